@@ -1,6 +1,7 @@
 package io.flotilla.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.terminal.Pause;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -47,13 +48,13 @@ final class MoveLoad {
         clients.execute(() -> write(http, number, timeline));
       }
       try {
-        Thread.sleep(WARM_UP);
+        Pause.of(WARM_UP);
         timeline.begin();
         for (int move = 0; move < moves; move++) {
-          Thread.sleep(PAUSE);
+          Pause.of(PAUSE);
           move(move % SHARDS, groups, timeline);
         }
-        Thread.sleep(PAUSE);
+        Pause.of(PAUSE);
       } finally {
         isEnding = true;
       }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.Endpoints.Answer;
 import io.flotilla.cli.Endpoints.Request;
+import io.flotilla.terminal.Pause;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

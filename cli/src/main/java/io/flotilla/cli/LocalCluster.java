@@ -1,5 +1,6 @@
 package io.flotilla.cli;
 
+import io.flotilla.terminal.Pause;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.mapreduce.job.JobSpec;
+import io.flotilla.terminal.Pause;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

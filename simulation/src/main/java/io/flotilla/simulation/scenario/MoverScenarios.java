@@ -36,7 +36,7 @@ final class MoverScenarios {
         unreliable("SG12", "OneConcurrentClerkUnreliable", MANY.length, story -> joinLeaveWithClients(story, 1)),
         reliable("SG13", "ManyConcurrentClerkReliable", MANY.length, story -> joinLeaveWithClients(story, 10)),
         unreliable("SG14", "ManyConcurrentClerkUnreliable", MANY.length, story -> joinLeaveWithClients(story, 10)),
-        reliable("SG15", "JoinLeave", 2, MoverScenarios::waitForGroups),
+        reliable("SG15", "JoinLeaveWhileDown", 2, MoverScenarios::waitForGroups),
         reliable("SG16", "RecoverCtrler", 2, story -> moverFails(story, 5, false)),
         reliable("SG17", "ConcurrentReliable", 5, MoverScenarios::manyOperators),
         unreliable("SG18", "AcquireLockConcurrentUnreliable", 5, MoverScenarios::manyOperators),
