@@ -64,7 +64,7 @@ final class Sessions {
    * Sessions for another group.
    *
    * @param sessions the least recently used first
-   * @param untilMillis when the last of them was used
+   * @param untilMillis where the copy continues
    * @param isAll whether no session was used later
    */
   record Used(List<CopiedSession> sessions, long untilMillis, long sizeBytes, boolean isAll) {}
@@ -86,7 +86,8 @@ final class Sessions {
     long bytes = 0;
     for (Session session : found.reversed()) {
       if (bytes > limitBytes && session.lastUsedMillis() > untilMillis) {
-        return new Used(copied, untilMillis, bytes, false);
+        // Continues after the copied sessions. Otherwise a page full of sessions with the same time would be repeated forever.
+        return new Used(copied, session.lastUsedMillis(), bytes, false);
       }
       copied.add(new CopiedSession(session.id(), session.firstOutstanding(), session.latestSequence(), new TreeMap<>(session.replies())));
       untilMillis = session.lastUsedMillis();

@@ -70,10 +70,26 @@ class MovesTest {
     assertThat(phase(g2)).isEqualTo(Phase.ABSENT);
   }
 
+  @Test
+  void aPassEndsEvenIfSessionsWithTheSameTimeFillAPage() {
+    for (int session = 0; session < 2_000; session++) {
+      g1.apply(new UUID(5, session), 0, 0, Machine.putOf("b", "", Condition.ALWAYS));
+    }
+    g1.timeMillis++;
+    g1.put("b", "later");
+    advance(g2, 5, Step.TAKE_OVER);
+    advance(g1, 5, Step.HAND_OVER);
+
+    copyPass(false);
+
+    assertThat(progress().pages()).isEqualTo(2);
+  }
+
   /** Copies pages until the pass has ended. */
   private void copyPass(boolean isLast) {
     int pass = progress().pass();
     while (progress().pass() == pass) {
+      assertThat(progress().pages()).isLessThan(10);
       CopyPage page = decode(() -> CopyPage.CODEC.decode(g1.machine.query(
           KvQuery.CODEC.encode(new MoveQuery.ReadPage(5, RANGE, progress()))).orElseThrow()));
       apply(g2, new MoveCommand.Import(5, RANGE, progress().pages(), page));
