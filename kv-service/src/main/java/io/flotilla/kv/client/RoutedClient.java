@@ -7,7 +7,7 @@ import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.codec.MalformedException;
-import io.flotilla.kv.Key;
+import io.flotilla.kv.DividedBatch;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvLimits;
@@ -79,14 +79,8 @@ final class RoutedClient implements KvClient {
     }
     ShardMap map = shards.get();
     Shard shard = map.shardOf(firstKeyOf(request));
-    if (request instanceof KvRequest.Batch batch) {
-      Optional<Key> foreign = batch.keys().stream().filter(key -> !map.shardOf(key.utf8()).equals(shard)).findFirst();
-      if (foreign.isPresent()) {
-        return CompletableFuture.completedFuture(new KvReply.Invalid("all keys of a batch must be in one shard, but '%s' is in %s and '%s' in %s"
-            .formatted(batch.keys().getFirst(), shard.id(), foreign.get(), map.shardOf(foreign.get().utf8()).id())));
-      }
-    }
-    Optional<Taken> taken = take(request, callersStamp, shard.group());
+    Optional<KvReply.Invalid> divided = request instanceof KvRequest.Batch batch ? refusalIfDivided(batch, shard, map) : Optional.empty();
+    Optional<Taken> taken = take(request, callersStamp, shard.group(), divided);
     if (taken.isEmpty()) {
       return CompletableFuture.completedFuture(unavailable(Reason.OVERLOADED));
     }
@@ -96,6 +90,12 @@ final class RoutedClient implements KvClient {
       return request instanceof KvRequest.Scan scan && reply instanceof KvReply.Scanned(var items, var cursor) && items.isEmpty()
           && cursor.isPresent() ? execute(scan.from(cursor.get())) : CompletableFuture.completedFuture(reply);
     });
+  }
+
+  private static Optional<KvReply.Invalid> refusalIfDivided(KvRequest.Batch batch, Shard first, ShardMap map) {
+    return batch.keys().stream().filter(key -> !map.shardOf(key.utf8()).equals(first)).findFirst()
+        .map(key -> new KvReply.Invalid("all keys of a batch must be in one shard, but '%s' is in %s and '%s' in %s; give them the same {tag}"
+            .formatted(batch.keys().getFirst(), first.id(), key, map.shardOf(key.utf8()).id())));
   }
 
   /** Sends the request to a group. If another group serves the key, waits until that group is ready, and sends the same bytes there. */
@@ -136,7 +136,7 @@ final class RoutedClient implements KvClient {
    * Encodes the request, with a number if it is a write that has none, and counts it as in progress. Empty if there would be too many requests in
    * progress, or their total size would be too large.
    */
-  private synchronized Optional<Taken> take(KvRequest request, Optional<SessionStamp> callersStamp, String group) {
+  private synchronized Optional<Taken> take(KvRequest request, Optional<SessionStamp> callersStamp, String group, Optional<KvReply.Invalid> divided) {
     ClientSession session = sessions.computeIfAbsent(group, _ -> new ClientSession(sessionIds.get()));
     boolean usesClientSession = request instanceof KvRequest.Write && callersStamp.isEmpty();
     if (pendingRequests >= settings.maxPendingOperations() || (usesClientSession && session.isFull())) {
@@ -144,7 +144,8 @@ final class RoutedClient implements KvClient {
     }
     Optional<SessionStamp> stamp = usesClientSession ? Optional.of(session.next()) : callersStamp;
     byte[] payload = switch (request) {
-      case KvRequest.Write write -> encode(write, stamp.orElseThrow(), usesClientSession ? session.firstOutstanding() : stamp.orElseThrow().sequence());
+      case KvRequest.Write write ->
+          encode(write, stamp.orElseThrow(), usesClientSession ? session.firstOutstanding() : stamp.orElseThrow().sequence(), divided);
       case KvRequest.Read read -> KvQuery.CODEC.encode(read);
     };
     if (pendingBytes + payload.length > settings.maxPendingBytes()) {
@@ -157,8 +158,9 @@ final class RoutedClient implements KvClient {
   }
 
   /** A caller with its own session has one write in progress at a time. So its new number means that the answers to all earlier ones have arrived. */
-  private byte[] encode(KvRequest.Write write, SessionStamp stamp, long firstOutstanding) {
-    return KvCommand.CODEC.encode(new WriteCommand(stamp, firstOutstanding, settings.bounds(), write));
+  private byte[] encode(KvRequest.Write write, SessionStamp stamp, long firstOutstanding, Optional<KvReply.Invalid> divided) {
+    WriteCommand command = new WriteCommand(stamp, firstOutstanding, settings.bounds(), write);
+    return KvCommand.CODEC.encode(divided.isPresent() ? new DividedBatch(command, divided.get()) : command);
   }
 
   private synchronized void settle(Taken taken) {

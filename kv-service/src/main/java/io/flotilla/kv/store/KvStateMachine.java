@@ -3,6 +3,7 @@ package io.flotilla.kv.store;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.kv.CopyPage;
+import io.flotilla.kv.DividedBatch;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvQuery;
@@ -22,6 +23,7 @@ import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.machine.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -67,30 +69,35 @@ public final class KvStateMachine implements StateMachine {
       return KvResult.CODEC.encode(new Invalid(e.getMessage()));
     }
     return switch (decoded) {
-      case WriteCommand write -> apply(write, index, timeMillis);
+      case WriteCommand write -> once(write, timeMillis, () -> KvResult.CODEC.encode(execute(write, index)));
+      case DividedBatch(var batch, var refusal) -> once(batch, timeMillis, () -> KvResult.CODEC.encode(refusal));
       case MoveCommand move -> MoveState.CODEC.encode(moves.apply(move, records, sessions, timeMillis));
     };
   }
 
-  private byte[] apply(WriteCommand command, long index, long timeMillis) {
-    // Before the sessions. Otherwise they would store this reply, and the group that serves the key would get it with them.
-    for (Key key : command.write().keys()) {
-      Ownership ownership = moves.ranges().of(key.utf8());
-      if (!ownership.isServed()) {
-        return KvResult.CODEC.encode(new KvResult.Elsewhere(ownership.other()));
-      }
+  /** Only the group that serves the first key decides about a write. That group has the sessions of all groups that served the key before. */
+  private byte[] once(WriteCommand command, long timeMillis, Supplier<byte[]> decide) {
+    List<Key> keys = command.write().keys();
+    if (keys.isEmpty()) {
+      return KvResult.CODEC.encode(new Invalid("a batch must have at least one write"));
     }
-    return sessions.once(command, timeMillis, () -> {
-      KvReply reply = execute(command, index);
-      command.write().keys().forEach(key -> moves.onWritten(key.utf8(), records.revision()));
-      return KvResult.CODEC.encode(reply);
-    });
+    Ownership ownership = moves.ranges().of(keys.getFirst().utf8());
+    // The session must not store a redirection. Otherwise the group that serves the key would get it with the sessions, and repeat it.
+    return ownership.isServed() ? sessions.once(command, timeMillis, decide) : KvResult.CODEC.encode(new KvResult.Elsewhere(ownership.other()));
   }
 
   /** The session stores a failure like any reply. Otherwise a delayed copy of the write could be applied after its client was told that it failed. */
   private KvReply execute(WriteCommand command, long index) {
+    List<Key> keys = command.write().keys();
+    for (Key key : keys) {
+      if (!moves.ranges().of(key.utf8()).isServed()) {
+        return new Invalid("all keys of a batch must be in one shard, but '%s' is not in the shard of '%s'".formatted(key, keys.getFirst()));
+      }
+    }
     try {
-      return records.apply(command.write(), command.bounds().maxValueBytes());
+      KvReply reply = records.apply(command.write(), command.bounds().maxValueBytes());
+      keys.forEach(key -> moves.onWritten(key.utf8(), records.revision()));
+      return reply;
     } catch (RuntimeException | AssertionError | StackOverflowError bug) {
       LOG.error("The write at index {} failed and has no effect", index, bug);
       return new Failed();

@@ -6,9 +6,11 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.kv.CopyPage;
 import io.flotilla.kv.CopyProgress;
+import io.flotilla.kv.DividedBatch;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvQuery;
 import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvRequest.Condition;
 import io.flotilla.kv.KvResult;
 import io.flotilla.kv.MoveCommand;
@@ -19,6 +21,7 @@ import io.flotilla.kv.Ownership.Phase;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.WriteCommand;
 import java.io.IOException;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +86,19 @@ class MovesTest {
     copyPass(false);
 
     assertThat(progress().pages()).isEqualTo(2);
+  }
+
+  @Test
+  void aBatchWhoseKeysWereDividedIsRefusedUnlessItWasAppliedBefore() {
+    KvRequest.Batch batch = new KvRequest.Batch(List.of(Machine.putOf("a", "", Condition.ALWAYS), Machine.putOf("b", "", Condition.ALWAYS)));
+    WriteCommand first = new WriteCommand(new SessionStamp(SESSION, 0), 0, Machine.BOUNDS, batch);
+    KvReply applied = g1.apply(first);
+    advance(g1, 5, Step.HAND_OVER);
+    advance(g1, 5, Step.FREEZE);
+
+    assertThat(g1.apply(first)).isEqualTo(applied);
+    assertThat(Machine.decoded(g1.applyRaw(KvCommand.CODEC.encode(new DividedBatch(first, new KvReply.Invalid("divided")))))).isEqualTo(applied);
+    assertThat(g1.apply(batch)).isEqualTo(new KvReply.Invalid("all keys of a batch must be in one shard, but 'b' is not in the shard of 'a'"));
   }
 
   /** Copies pages until the pass has ended. */

@@ -1,0 +1,9 @@
+package io.flotilla.kv;
+
+/**
+ * A batch whose keys are in several shards. It is refused, unless its session shows that it was applied before the shard was split. If the client
+ * refused it by itself, a retry could be told "not applied" about a batch that was applied.
+ *
+ * @param refusal the reply if the batch was not applied before
+ */
+public record DividedBatch(WriteCommand batch, KvReply.Invalid refusal) implements KvCommand {}
