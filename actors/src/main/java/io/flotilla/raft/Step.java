@@ -13,7 +13,7 @@ public record Step(RaftState next, List<Effect> effects) {
     effects = List.copyOf(effects);
   }
 
-  static Step to(RaftState next, Effect... effects) {
+  public static Step to(RaftState next, Effect... effects) {
     return new Step(next, List.of(effects));
   }
 

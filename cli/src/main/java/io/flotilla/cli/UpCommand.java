@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
       "The environment variable FLOTILLA_NODE_OPTIONS adds JVM options for the nodes."})
 final class UpCommand implements Callable<Integer> {
   private static final int MAX_NODES = 9;
-  private static final int MAX_GROUPS = 64;
+  private static final int MAX_GROUPS = 512;
   private static final long MIN_HEAP_MIB = 64;
   private static final Duration LONG = Duration.ofDays(1);
 

@@ -27,6 +27,7 @@ import io.flotilla.raft.RaftAlgorithm;
 import io.flotilla.raft.actor.ArteryNetwork;
 import io.flotilla.raft.actor.FileSnapshotSpool;
 import io.flotilla.raft.actor.NodeBudget;
+import io.flotilla.raft.actor.Pulses;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.raft.machine.SectionedStateMachine;
@@ -64,9 +65,12 @@ record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupMan
     directory.follow(view -> router.tell(new GroupRouter.UseView(view)));
     context.spawn(ViewProtocol.serve(directory), ViewProtocol.NAME);
     GroupClient groups = GroupClient.of(router);
+    Pulses pulses = new Pulses(settings.self().id(),
+        (node, message) -> directory.latest().addressOf(node).ifPresent(address -> actors.service(address, Pulses.NAME).tell(message)));
+    context.spawn(pulses.exchange(settings.raft()), Pulses.NAME);
     ActorRef<GroupManager.Command> manager = context.spawn(GroupManager.create(
         new GroupManager.Settings(settings.self(), Optional.of(settings.httpUrl()), settings.founding(), REGISTRY_RETRY_INTERVAL),
-        directory, actors, groups, persistence.nodeRecord(), replicas(system, settings, directory, persistence), host),
+        directory, actors, groups, persistence.nodeRecord(), replicas(system, settings, directory, persistence, pulses), host),
         GroupManager.NAME, DispatcherSelector.blocking());
     ClusterAdmin admin = new RegistryAdmin(system, directory, actors, groups, settings.self().id(), manager);
     CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "hand-over-leaderships",
@@ -91,13 +95,13 @@ record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupMan
   }
 
   private static ReplicaFactory replicas(ActorSystem<?> system, NodeSettings settings, ClusterDirectory directory,
-      RocksPersistence persistence) {
+      RocksPersistence persistence, Pulses pulses) {
     NodeBudget budget = new NodeBudget(settings.raft());
     return (groupId, self, bootstrap) -> new ReplicaSpec(groupId, self, bootstrap, settings.raft(),
         machines(groupId), new ArteryNetwork(system, groupId,
             peer -> directory.latest().addressOf(peer.node()).map(address -> "pekko://%s@%s".formatted(NodeSettings.SYSTEM, address))),
         persistence.journalArchive(), persistence.snapshotArchive(),
-        new FileSnapshotSpool(settings.folder().resolve("spool").resolve(groupId)), persistence::hasRoom, budget,
+        new FileSnapshotSpool(settings.folder().resolve("spool").resolve(groupId)), persistence::hasRoom, budget, Optional.of(pulses),
         RaftClock.system(), new SplittableRandom(), RaftAlgorithm.CORE);
   }
 

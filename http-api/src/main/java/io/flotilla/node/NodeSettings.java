@@ -50,7 +50,7 @@ public record NodeSettings(Contact self, String httpUrl, Path folder, List<Conta
   private static final String INSECURE = "flotilla.insecure";
   private static final String REMOTING_HOST = "flotilla.remoting.host";
   private static final String REMOTING_TLS = "flotilla.remoting.tls.key-store";
-  private static final int MAX_GROUPS = 64;
+  private static final int MAX_GROUPS = 512;
 
   public NodeSettings {
     contacts = List.copyOf(contacts);

@@ -41,10 +41,11 @@ import org.slf4j.Logger;
 /**
  * One replica of one Raft group. It feeds {@link RaftCore} and carries out its effects. The core makes all decisions of the protocol.
  * {@link Admission} decides which commands to refuse because there is no room for them, and {@link SnapshotCycle} when to take a snapshot.
+ * {@link Rest} holds back the timers while the group is idle.
  */
 public final class RaftPeer {
   public sealed interface Command extends ReplicaSupervisor.Command permits Requests, PeerMessage, ChangeMembership, TransferLeadership,
-      GetStatus, TimerFired, SnapshotCycle.Retry, RaftLog.Reply, StateMachineActor.Report, SnapshotTransfers.Event {}
+      GetStatus, TimerFired, Rest.Wake, SnapshotCycle.Retry, RaftLog.Reply, StateMachineActor.Report, SnapshotTransfers.Event {}
 
   /**
    * A message between the replicas of a group.
@@ -88,6 +89,7 @@ public final class RaftPeer {
   private final Admission admission;
   private final SnapshotTransfers snapshots;
   private final SnapshotCycle snapshotCycle;
+  private final Rest rest;
   private final Map<Long, ActorRef<Effect.ChangeOutcome>> changes = new HashMap<>();
   private long nextChangeId;
 
@@ -115,6 +117,8 @@ public final class RaftPeer {
     this.admission = new Admission(replica, budget);
     this.snapshots = new SnapshotTransfers(context, replica);
     this.snapshotCycle = new SnapshotCycle(context, timers, replica, machine, writeQueue, snapshots);
+    this.rest = new Rest(replica, context.getSelf());
+    replica.pulses().ifPresent(pulses -> pulses.add(replica.groupId(), rest));
   }
 
   /** One run of a replica. */
@@ -149,6 +153,7 @@ public final class RaftPeer {
       case TransferLeadership transfer               -> onTransferLeadership(state, transfer);
       case GetStatus(var replyTo)                    -> onGetStatus(state, replyTo);
       case TimerFired(var timer)                     -> advance(state, new Input.TimerFired(timer));
+      case Rest.Wake _                               -> onWake(state);
       case RaftLog.Persisted(var writeNumber)        -> onPersisted(state, writeNumber);
       case RaftLog.SnapshotSaved saved               -> advance(state, snapshotCycle.onSaved(state, saved));
       case RaftLog.SnapshotNotSaved notSaved         -> snapshotCycle.onNotSaved(state, notSaved);
@@ -182,7 +187,15 @@ public final class RaftPeer {
   }
 
   private RaftState step(RaftState state, Input input) {
-    return carryOut(replica.algorithm().step(state, input, replica.clock().nanos()));
+    long nowNanos = replica.clock().nanos();
+    RaftState next = carryOut(rest.maybeIntercept(state, input, nowNanos).orElseGet(() -> replica.algorithm().step(state, input, nowNanos)));
+    rest.onStep(input, next).ifPresent(heartbeat -> carryOut(next, heartbeat));
+    return next;
+  }
+
+  private Behavior<Command> onWake(RaftState state) {
+    rest.end().ifPresent(heartbeat -> carryOut(state, heartbeat));
+    return Behaviors.same();
   }
 
   private RaftState carryOut(Step step) {
@@ -275,7 +288,7 @@ public final class RaftPeer {
       case ChangeMembership change -> change.replyTo().tell(new Effect.ChangeOutcome.NotLeader(Optional.empty()));
       case TransferLeadership transfer -> transfer.replyTo().tell(new Effect.ChangeOutcome.NotLeader(Optional.empty()));
       case GetStatus(var replyTo) -> replyTo.tell(ReplicaStatus.idle(replica.groupId(), replica.self(), status));
-      case PeerMessage _, TimerFired _, SnapshotCycle.Retry _, RaftLog.Reply _, StateMachineActor.Report _, SnapshotTransfers.Event _ ->
+      case PeerMessage _, TimerFired _, Rest.Wake _, SnapshotCycle.Retry _, RaftLog.Reply _, StateMachineActor.Report _, SnapshotTransfers.Event _ ->
           log.debug("{} is {} and drops {}", replica, status, command);
     }
   }
@@ -425,6 +438,7 @@ public final class RaftPeer {
     return switch (signal) {
       case PostStop _ -> {
         budget.close();
+        replica.pulses().ifPresent(pulses -> pulses.remove(replica.groupId()));
         yield Behaviors.same();
       }
       case ChildFailed failed -> throw new IllegalStateException("%s stops: its %s failed".formatted(replica,

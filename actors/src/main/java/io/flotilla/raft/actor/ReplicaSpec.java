@@ -6,6 +6,7 @@ import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.RaftAlgorithm;
 import io.flotilla.raft.machine.StateMachine;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -21,18 +22,19 @@ import java.util.random.RandomGenerator;
  * @param spool collects a leader's snapshot. Not shared with other replicas
  * @param hasRoom whether this node's disk has room for more data. Called for each message, so it must be thread-safe and fast
  * @param budget the memory limits that all replicas of this node share
+ * @param pulses replace the heartbeats while the group is idle. Empty: the group never rests
  * @param random draws election timeouts. Not shared with other replicas
  * @param algorithm {@link RaftAlgorithm#CORE}, or a simulation's replacement
  */
 public record ReplicaSpec(String groupId, PeerId self, Membership bootstrap, RaftGroupSettings settings,
     Supplier<StateMachine> stateMachines, Network network, JournalArchive journalArchive, SnapshotArchive snapshotArchive, SnapshotSpool spool,
-    BooleanSupplier hasRoom, NodeBudget budget, RaftClock clock, RandomGenerator random, RaftAlgorithm algorithm) {
+    BooleanSupplier hasRoom, NodeBudget budget, Optional<Pulses> pulses, RaftClock clock, RandomGenerator random, RaftAlgorithm algorithm) {
 
   /** A replica that runs {@link RaftAlgorithm#CORE}, with a memory budget of its own and a disk that always has room. */
   public ReplicaSpec(String groupId, PeerId self, Membership bootstrap, RaftGroupSettings settings, Supplier<StateMachine> stateMachines,
       Network network, JournalArchive journalArchive, SnapshotArchive snapshotArchive, SnapshotSpool spool, RaftClock clock, RandomGenerator random) {
     this(groupId, self, bootstrap, settings, stateMachines, network, journalArchive, snapshotArchive, spool, () -> true,
-        new NodeBudget(settings), clock, random, RaftAlgorithm.CORE);
+        new NodeBudget(settings), Optional.empty(), clock, random, RaftAlgorithm.CORE);
   }
 
   /** The id of this replica in the journal and in the snapshot store. */

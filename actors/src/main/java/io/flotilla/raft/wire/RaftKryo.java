@@ -10,6 +10,7 @@ import io.flotilla.raft.Effect.ChangeOutcome;
 import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.RaftMessage;
+import io.flotilla.raft.actor.Pulses;
 import io.flotilla.raft.actor.RaftClientProtocol.Replies;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
@@ -38,7 +39,8 @@ public final class RaftKryo implements KryoModule {
       Reply.Overloaded.class, Reply.DisksFull.class, Reply.TooLarge.class, Reply.Failed.class, Reply.OutcomeUnknown.class, Reply.NotYet.class,
       RaftPeer.ChangeMembership.class, RaftPeer.TransferLeadership.class, RaftPeer.GetStatus.class, ReplicaStatus.class,
       ChangeOutcome.Done.class, ChangeOutcome.NotLeader.class, ChangeOutcome.Rejected.class, ChangeOutcome.OutcomeUnknown.class,
-      RaftLogEvent.Bootstrapped.class, RaftLogEvent.PrefixDropped.class, RaftLogEvent.SnapshotInstalled.class, SnapshotHeader.class) {};
+      RaftLogEvent.Bootstrapped.class, RaftLogEvent.PrefixDropped.class, RaftLogEvent.SnapshotInstalled.class, SnapshotHeader.class,
+      Pulses.Pulse.class, Pulses.Echo.class) {};
 
   @Override
   public void register(Kryo kryo, ExtendedActorSystem system) {

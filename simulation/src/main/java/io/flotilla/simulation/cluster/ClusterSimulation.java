@@ -25,6 +25,7 @@ import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.RaftAlgorithm;
 import io.flotilla.raft.actor.NodeBudget;
+import io.flotilla.raft.actor.Pulses;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.raft.actor.ReplicaSupervisor;
@@ -133,6 +134,8 @@ public final class ClusterSimulation {
 
   private ReplicaFactory replicas(Node node) {
     NodeBudget budget = new NodeBudget(settings);
+    Pulses pulses = new Pulses(node.id(), (to, message) -> world.network().send(node, world.node(to), Pulses.NAME, message));
+    node.offer(Pulses.NAME, node.spawn(pulses.exchange(settings), Pulses.NAME));
     int incarnation = node.incarnation();
     return (String groupId, PeerId self, Membership bootstrap) -> {
       GroupWatch watch = watches.computeIfAbsent(groupId, _ -> new GroupWatch(world, Law.all()));
@@ -142,8 +145,8 @@ public final class ClusterSimulation {
         if (node.incarnation() == incarnation) {
           world.network().send(node, world.node(message.to().node()), Simulation.service(groupId), message);
         }
-      }, node.disk()::read, node.disk()::find, new MemorySnapshotSpool(), node.disk()::hasRoom, budget, node.clock(), world.newRandom(),
-          watch.around(RaftAlgorithm.CORE, self, node.disk().durable(persistenceId)));
+      }, node.disk()::read, node.disk()::find, new MemorySnapshotSpool(), node.disk()::hasRoom, budget, Optional.of(pulses), node.clock(),
+          world.newRandom(), watch.around(RaftAlgorithm.CORE, self, node.disk().durable(persistenceId)));
     };
   }
 

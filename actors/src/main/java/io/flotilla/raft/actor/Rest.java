@@ -1,0 +1,128 @@
+package io.flotilla.raft.actor;
+
+import com.esotericsoftware.kryo.io.Input;
+import io.flotilla.raft.Effect;
+import io.flotilla.raft.Quorum;
+import io.flotilla.raft.RaftMessage;
+import io.flotilla.raft.RaftSettings;
+import io.flotilla.raft.RaftState;
+import io.flotilla.raft.Role;
+import io.flotilla.raft.Step;
+import io.flotilla.raft.Timer;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * Lets an idle group rest. Its leader sends no heartbeats, and {@link Pulses} between the nodes take their place. This only holds back timers and
+ * drops pre-votes, which Raft tolerates at any time. So the core knows nothing of it, and a mistake here cannot lose data (decision 0067).
+ *
+ * <p>Each {@link RaftPeer} has one instance. The methods for pulses may be called from another thread.
+ */
+final class Rest {
+  /** Asks a resting leader to send heartbeats again. */
+  enum Wake implements RaftPeer.Command { INSTANCE }
+
+  /** A leader rests after this many heartbeats without other work. They tell the followers what is committed. */
+  private static final int IDLE_HEARTBEATS = 3;
+
+  private final ReplicaSpec replica;
+  private final ActorRef<RaftPeer.Command> peer;
+  private final RaftSettings settings;
+  /** By node, when a pulse last showed that its replica agrees with this one. */
+  private final Map<String, Long> agreedNanos = new ConcurrentHashMap<>();
+  private volatile Optional<RaftState> latest = Optional.empty();
+  private volatile boolean isResting;
+  private int idleHeartbeats;
+
+  Rest(ReplicaSpec replica, ActorRef<RaftPeer.Command> peer) {
+    this.replica = replica;
+    this.peer = peer;
+    this.settings = replica.settings().raft();
+  }
+
+  // For the peer
+
+  /** The step that replaces the core's step for this input. Empty if the core must handle the input. */
+  Optional<Step> maybeIntercept(RaftState state, Input input, long nowNanos) {
+    if (input instanceof Input.TimerFired(var timer) && replica.pulses().isPresent()) {
+      return switch (timer) {
+        case HEARTBEAT -> maybeBegin(state);
+        case ELECTION -> timeToElection(state, nowNanos).map(left -> Step.to(state, electionTimer(left)));
+        case CHECK_QUORUM -> hasQuorum(state, nowNanos)
+            ? Optional.of(Step.to(state, new Effect.SetTimer(timer, settings.electionTimeoutMax(), settings.electionTimeoutMax())))
+            : Optional.empty();
+        case TRANSFER -> Optional.empty();
+      };
+    }
+    // The core would grant the pre-vote, because it has not heard from the leader. Then each node that restarts would depose healthy leaders.
+    return input instanceof Input.Received(RaftMessage.PreVote _) ? timeToElection(state, nowNanos).map(_ -> Step.to(state)) : Optional.empty();
+  }
+
+  private Optional<Step> maybeBegin(RaftState state) {
+    isResting = ++idleHeartbeats > IDLE_HEARTBEATS && state.role() instanceof Role.Leader leader && state.commitIndex() == state.log().lastIndex()
+        && leader.reads().inRound().isEmpty() && leader.change().isEmpty() && leader.transfer().isEmpty();
+    return isResting ? Optional.of(Step.to(state)) : Optional.empty();
+  }
+
+  /** What is left of the shortest election timeout since the leader's last pulse. Empty if it has passed. */
+  private Optional<Duration> timeToElection(RaftState state, long nowNanos) {
+    return state.leaderId().map(leader -> agreedNanos.get(leader.node()))
+        .map(agreed -> settings.electionTimeoutMin().minusNanos(nowNanos - agreed)).filter(Duration::isPositive);
+  }
+
+  /** Uses only the first third of the usual range. Otherwise the slowest of a dead node's many groups would always need the longest timeout. */
+  private Effect electionTimer(Duration left) {
+    return new Effect.SetTimer(Timer.ELECTION, left, left.plus(settings.electionTimeoutMax().minus(settings.electionTimeoutMin()).dividedBy(3)));
+  }
+
+  private boolean hasQuorum(RaftState state, long nowNanos) {
+    long oldest = nowNanos - settings.electionTimeoutMax().toNanos();
+    return state.role() instanceof Role.Leader leader && Quorum.has(state.membership(), member -> member.equals(state.self())
+        || Math.max(leader.followers().get(member).lastHeardNanos(), agreedNanos.getOrDefault(member.node(), Long.MIN_VALUE)) >= oldest);
+  }
+
+  /** The core has taken a step. Returns the timer for the next heartbeat if this ends the rest. */
+  Optional<Effect> onStep(Input input, RaftState next) {
+    latest = Optional.of(next);
+    boolean isRoutine = input instanceof Input.TimerFired || input instanceof Input.Received(RaftMessage.AppendAccepted _);
+    return isRoutine && next.role() instanceof Role.Leader ? Optional.empty() : end();
+  }
+
+  /** Returns the timer for the next heartbeat if the replica was resting. */
+  Optional<Effect> end() {
+    idleHeartbeats = 0;
+    if (!isResting) {
+      return Optional.empty();
+    }
+    isResting = false;
+    return Optional.of(new Effect.SetTimer(Timer.HEARTBEAT, settings.heartbeatInterval(), settings.heartbeatInterval()));
+  }
+
+  // For pulses
+
+  /** The state of this replica, if it is a resting leader. */
+  Optional<RaftState> restingLeader() {
+    return isResting ? latest : Optional.empty();
+  }
+
+  /** Whether a heartbeat from this node would change nothing. If the disk is full, the leader must learn that from the answer to a heartbeat. */
+  boolean agrees(String leaderNode, Pulses.Beat beat) {
+    return hasRoom() && latest.filter(state -> state.currentTerm() == beat.term() && state.commitIndex() == beat.commitIndex()
+        && state.leaderId().filter(leader -> leader.node().equals(leaderNode)).isPresent()).isPresent();
+  }
+
+  boolean hasRoom() {
+    return replica.hasRoom().getAsBoolean();
+  }
+
+  void onAgreed(String node) {
+    agreedNanos.put(node, replica.clock().nanos());
+  }
+
+  void wake() {
+    peer.tell(Wake.INSTANCE);
+  }
+}
