@@ -46,7 +46,8 @@ class ArchitectureTest {
       .because("equal state and input must give an equal step");
 
   @ArchTest
-  static final ArchRule THE_TASK_SCHEDULER_IS_PURE = noClasses().that().resideInAPackage("io.flotilla.mapreduce.scheduler")
+  static final ArchRule SCHEDULING_AND_PLACEMENT_ARE_PURE = noClasses().that()
+      .resideInAnyPackage("io.flotilla.mapreduce.scheduler", "io.flotilla.cluster.placement")
       .should().dependOnClassesThat().resideInAnyPackage("org.apache.pekko..", "org.slf4j..", "java.io..", "java.net..",
           "java.nio..", "java.util.concurrent..", "java.util.random..", "io.flotilla.mapreduce.actor..", "io.flotilla.raft.actor..")
       .orShould().dependOnClassesThat().haveFullyQualifiedName("java.util.Random")

@@ -21,10 +21,11 @@ import java.util.TreeMap;
  * @param groups number of groups for keys when the cluster was created
  * @param formed whether the cluster was ever ready. After that, a founder with an empty data folder has lost its data
  * @param heap heap size of each node's JVM, such as {@code 512m}
+ * @param zones the nodes get these zones in turn
  * @param settings configuration keys, each with the value that was given last
  * @param nodes all nodes ever started here
  */
-record ClusterPlan(List<String> founders, int groups, boolean formed, String heap, Map<String, String> settings, List<Node> nodes) {
+record ClusterPlan(List<String> founders, int groups, boolean formed, String heap, List<String> zones, Map<String, String> settings, List<Node> nodes) {
   static final String NAME = "cluster.json";
   static final String DEFAULT_HEAP = "512m";
 
@@ -37,11 +38,10 @@ record ClusterPlan(List<String> founders, int groups, boolean formed, String hea
     }
   }
 
-  /** A file from an older version has neither heap nor settings. */
   ClusterPlan {
     founders = List.copyOf(founders);
-    heap = heap == null ? DEFAULT_HEAP : heap;
-    settings = settings == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(settings));
+    zones = List.copyOf(zones);
+    settings = Collections.unmodifiableMap(new TreeMap<>(settings));
     nodes = List.copyOf(nodes);
   }
 
@@ -68,28 +68,32 @@ record ClusterPlan(List<String> founders, int groups, boolean formed, String hea
     for (int number = 1; number <= nodes; number++) {
       founders.add("n" + number);
     }
-    return new ClusterPlan(founders, groups, false, DEFAULT_HEAP, Map.of(), List.of());
+    return new ClusterPlan(founders, groups, false, DEFAULT_HEAP, List.of(), Map.of(), List.of());
   }
 
   Optional<Node> find(String id) {
     return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
   }
 
+  String zoneOf(Node node) {
+    return zones.isEmpty() ? "" : zones.get(nodes.indexOf(node) % zones.size());
+  }
+
   ClusterPlan with(Node node) {
     List<Node> more = new ArrayList<>(nodes.stream().filter(other -> !other.id().equals(node.id())).toList());
     more.add(node);
     more.sort(Comparator.comparing(Node::id));
-    return new ClusterPlan(founders, groups, formed, heap, settings, more);
+    return new ClusterPlan(founders, groups, formed, heap, zones, settings, more);
   }
 
   ClusterPlan whenFormed() {
-    return new ClusterPlan(founders, groups, true, heap, settings, nodes);
+    return new ClusterPlan(founders, groups, true, heap, zones, settings, nodes);
   }
 
-  /** Returns this plan with the new heap and settings. Settings that are not given again keep their values. */
-  ClusterPlan with(Optional<String> newHeap, Map<String, String> newSettings) {
+  /** Returns this plan with the new heap, zones and settings. Settings that are not given again keep their values. */
+  ClusterPlan with(Optional<String> newHeap, List<String> newZones, Map<String, String> newSettings) {
     Map<String, String> merged = new TreeMap<>(settings);
     merged.putAll(newSettings);
-    return new ClusterPlan(founders, groups, formed, newHeap.orElse(heap), merged, nodes);
+    return new ClusterPlan(founders, groups, formed, newHeap.orElse(heap), newZones.isEmpty() ? zones : newZones, merged, nodes);
   }
 }

@@ -39,7 +39,11 @@ final class Endpoints {
     }
 
     static Request get(String path) {
-      return new Request("GET", path, Map.of(), NO_BODY);
+      return of("GET", path);
+    }
+
+    static Request of(String method, String path) {
+      return new Request(method, path, Map.of(), NO_BODY);
     }
 
     static Request json(String method, String path, Object body) throws IOException {

@@ -14,7 +14,8 @@ import picocli.CommandLine.ScopeType;
 @Command(name = "flotilla", mixinStandardHelpOptions = true, versionProvider = FlotillaCommand.Version.class, scope = ScopeType.INHERIT,
     description = "A strongly consistent, replicated data platform.",
     subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class, KvCommand.class, GroupsCommand.class,
-      NodesCommand.class, ShardsCommand.class, MovesCommand.class, MapReduceCommand.class, BenchCommand.class, SimulateCommand.class},
+      NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class, MapReduceCommand.class, BenchCommand.class,
+      SimulateCommand.class},
     footer = {"", "Exit status: 0 success, 1 failed, 2 wrong usage."})
 final class FlotillaCommand {
   static final class Version implements IVersionProvider {

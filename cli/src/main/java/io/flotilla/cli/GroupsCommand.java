@@ -1,60 +1,59 @@
 package io.flotilla.cli;
 
+import static io.flotilla.cli.AdminRequests.path;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.Endpoints.Request;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code flotilla groups}: Raft groups, their members and leaders. */
-@Command(name = "groups", mixinStandardHelpOptions = true, description = "Shows and changes Raft groups.")
+@Command(name = "groups", preprocessor = AdminRequests.ShowByDefault.class, description = "Shows, adds, removes and changes Raft groups.")
 final class GroupsCommand {
-  /** A node answers within a minute, even if the change takes longer. */
-  static final Duration CHANGE = Duration.ofSeconds(70);
-
   private record Members(List<String> voters, List<String> learners) {}
 
-  @Spec
-  private CommandSpec spec;
-
-  @Command(name = "list", mixinStandardHelpOptions = true, description = "Shows groups with their leaders and replicas.")
-  int list(@Mixin EndpointOptions endpoints, @Option(names = "--json", description = "print JSON") boolean json)
-      throws IOException {
-    JsonNode groups = Endpoints.ok(endpoints.open().send(Request.get("/v1/groups")));
-    if (json) {
-      spec.commandLine().getOut().println(groups);
-    } else {
-      Tables.groups(groups).print(spec.commandLine().getOut());
-    }
-    return 0;
+  @Command(name = "list", description = "Shows groups with their leaders and replicas.")
+  void list(@Mixin AdminRequests cluster) throws IOException {
+    JsonNode groups = cluster.send(Request.get(path("groups")));
+    cluster.print(groups, Tables.groups(groups).text());
   }
 
-  @Command(name = "members", mixinStandardHelpOptions = true,
-      description = "Changes the members of a group. Returns once the new membership is in force. If that takes longer than a minute, the command "
-          + "fails, but the change continues.")
-  int members(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "GROUP") String group,
+  @Command(name = "add", description = "Adds a group. It then gets its share of the shards.")
+  void add(@Mixin AdminRequests cluster, @Parameters(paramLabel = "GROUP") String group,
+      @Option(names = "--replicas", split = ",", paramLabel = "NODE", description = "pin it to these nodes (default: the cluster chooses)")
+      List<String> replicas) throws IOException {
+    JsonNode added = cluster.begin(Request.json("POST", path("groups"), replicas == null ? Map.of("id", group) : Map.of("id", group, "replicas", replicas)));
+    cluster.print(added, "%s runs on %s.".formatted(group, added.path("voters").valueStream().map(JsonNode::asText).collect(Collectors.joining(", "))));
+  }
+
+  @Command(name = "remove", description = "Moves a group's shards to the other groups, and removes it. After Ctrl-C, the removal continues.")
+  void remove(@Mixin AdminRequests cluster, @Parameters(paramLabel = "GROUP") String group) throws IOException {
+    cluster.print(cluster.complete(Request.of("DELETE", path("groups", group))), group + " is removed.");
+  }
+
+  @Command(name = "members", description = "Pins a group to these members. Returns once they are in force. After Ctrl-C, the change continues.")
+  void members(@Mixin AdminRequests cluster, @Parameters(paramLabel = "GROUP") String group,
       @Option(names = "--voters", required = true, split = ",", paramLabel = "NODE", description = "nodes that vote") List<String> voters,
       @Option(names = "--learners", split = ",", paramLabel = "NODE", description = "nodes that only hold a copy") List<String> learners)
       throws IOException {
-    return change(endpoints, "PUT", group, "members", new Members(voters, learners == null ? List.of() : learners));
+    Members members = new Members(voters, learners == null ? List.of() : learners);
+    cluster.print(cluster.complete(Request.json("PUT", path("groups", group, "members"), members)), group + " is pinned to these members.");
   }
 
-  @Command(name = "transfer", mixinStandardHelpOptions = true, description = "Transfers a group's leadership to a node.")
-  int transfer(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "GROUP") String group,
-      @Parameters(paramLabel = "NODE") String node) throws IOException {
-    return change(endpoints, "POST", group, "leader", Map.of("node", node));
+  @Command(name = "unpin", description = "Lets the cluster choose a group's members again.")
+  void unpin(@Mixin AdminRequests cluster, @Parameters(paramLabel = "GROUP") String group) throws IOException {
+    cluster.print(cluster.send(Request.of("DELETE", path("groups", group, "pin"))), group + " is not pinned.");
   }
 
-  private static int change(EndpointOptions endpoints, String method, String group, String what, Object body)
+  @Command(name = "transfer", description = "Transfers a group's leadership to a node. The balancing may move it again.")
+  void transfer(@Mixin AdminRequests cluster, @Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "NODE") String node)
       throws IOException {
-    Endpoints.ok(endpoints.open(CHANGE).send(Request.json(method, "/v1/groups/%s/%s".formatted(Endpoints.encode(group), what), body)));
-    return 0;
+    cluster.print(cluster.begin(Request.json("POST", path("groups", group, "leader"), Map.of("node", node))), "%s leads %s.".formatted(node, group));
   }
 }

@@ -19,6 +19,7 @@ final class NodeConfig {
   static final String HOST = "127.0.0.1";
 
   private static final String ID = "flotilla.node.id";
+  private static final String ZONE = "flotilla.node.zone";
   private static final String DIRECTORY = "flotilla.persistence.directory";
   private static final String HTTP_PORT = "flotilla.http.port";
   private static final String HTTPS = "flotilla.http.tls";
@@ -28,7 +29,7 @@ final class NodeConfig {
   private static final String INITIAL_NODES = "flotilla.cluster.initial-nodes";
   private static final String CONTACTS = "flotilla.cluster.contacts";
   private static final Set<String> PLANNED =
-      Set.of(ID, DIRECTORY, HTTP_PORT, REMOTING_PORT, GROUPS, BOOTSTRAP, INITIAL_NODES, CONTACTS);
+      Set.of(ID, ZONE, DIRECTORY, HTTP_PORT, REMOTING_PORT, GROUPS, BOOTSTRAP, INITIAL_NODES, CONTACTS);
 
   private NodeConfig() {}
 
@@ -54,6 +55,7 @@ final class NodeConfig {
   /** Names every node that was ever started here, so that this node finds the others, whichever of them are running. */
   static Config of(Path folder, ClusterPlan plan, ClusterPlan.Node node) {
     return ConfigFactory.parseMap(new TreeMap<>(Map.of(
+        ZONE, plan.zoneOf(node),
         DIRECTORY, folder.resolve(node.id()).toString(),
         HTTP_PORT, node.httpPort(),
         REMOTING_PORT, node.remotingPort(),

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Prints a table. Each column is as wide as its widest cell. */
 final class Tables {
@@ -25,15 +27,15 @@ final class Tables {
   }
 
   void print(PrintWriter out) {
-    for (List<String> row : rows) {
-      StringBuilder line = new StringBuilder();
-      for (int column = 0; column < row.size(); column++) {
-        String cell = row.get(column);
-        line.append(cell).append(" ".repeat(width(column) - cell.length())).append(GAP);
-      }
-      out.println(line.toString().stripTrailing());
-    }
+    out.println(text());
     out.flush();
+  }
+
+  String text() {
+    int[] widths = IntStream.range(0, rows.getFirst().size()).map(this::width).toArray();
+    return rows.stream().map(row -> IntStream.range(0, row.size())
+        .mapToObj(column -> row.get(column) + " ".repeat(widths[column] - row.get(column).length()))
+        .collect(Collectors.joining(GAP)).stripTrailing()).collect(Collectors.joining(System.lineSeparator()));
   }
 
   private int width(int column) {
@@ -42,12 +44,13 @@ final class Tables {
 
   /** A table of the replicas in a response to {@code GET /v1/groups}. */
   static Tables groups(JsonNode groups) {
-    Tables table = new Tables("GROUP", "LEADER", "NODE", "ROLE", "TERM", "COMMIT", "APPLIED", "LAST", "SNAPSHOT");
+    Tables table = new Tables("GROUP", "LEADER", "NODE", "ROLE", "TERM", "COMMIT", "APPLIED", "LAST", "SNAPSHOT", "PINNED");
     for (JsonNode group : groups.path("groups")) {
       for (JsonNode replica : group.path("replicas")) {
         table.row(group.path("id").asText(), group.path("leader").asText("-"), replica.path("node").asText(),
             replica.path("role").asText(), replica.path("term").asLong(), replica.path("commitIndex").asLong(),
-            replica.path("lastApplied").asLong(), replica.path("lastIndex").asLong(), replica.path("snapshotIndex").asLong());
+            replica.path("lastApplied").asLong(), replica.path("lastIndex").asLong(), replica.path("snapshotIndex").asLong(),
+            group.path("pinned").asBoolean() ? "yes" : "-");
       }
     }
     return table;

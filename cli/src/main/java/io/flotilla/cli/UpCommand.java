@@ -37,7 +37,6 @@ import picocli.CommandLine.Spec;
       "The environment variable FLOTILLA_NODE_OPTIONS adds JVM options for the nodes."})
 final class UpCommand implements Callable<Integer> {
   private static final int MAX_NODES = 9;
-  private static final int MAX_GROUPS = 512;
   private static final long MIN_HEAP_MIB = 64;
   private static final Duration LONG = Duration.ofDays(1);
 
@@ -59,6 +58,9 @@ final class UpCommand implements Callable<Integer> {
   @Option(names = "--groups", paramLabel = "N", defaultValue = "1",
       description = "number of Raft groups g1 to gN of a new cluster, in addition to meta; see 'flotilla shards' (default: 1)")
   private int groups;
+
+  @Option(names = "--zones", split = ",", paramLabel = "ZONE", description = "zones that the nodes get in turn (default: as before in DIR, otherwise none)")
+  private List<String> zones = List.of();
 
   @Option(names = "--heap", paramLabel = "SIZE",
       description = "heap of each node that is started, at least 64m (default: as before in DIR, otherwise " + ClusterPlan.DEFAULT_HEAP + ")")
@@ -103,7 +105,7 @@ final class UpCommand implements Callable<Integer> {
 
   private void validate() {
     require(nodes == null || (nodes >= 1 && nodes <= MAX_NODES), "--nodes = %d: must be from 1 to %d", nodes, MAX_NODES);
-    require(groups >= 1 && groups <= MAX_GROUPS, "--groups = %d: must be from 1 to %d", groups, MAX_GROUPS);
+    require(groups >= 1 && groups <= NodeSettings.MAX_GROUPS, "--groups = %d: must be from 1 to %d", groups, NodeSettings.MAX_GROUPS);
     require(httpPort == null || (httpPort >= 1 && httpPort <= SettingsReader.MAX_PORT - MAX_NODES), "--http-port = %d: must be from 1 to %d",
         httpPort, SettingsReader.MAX_PORT - MAX_NODES);
     for (String key : settings.keySet()) {
@@ -129,14 +131,14 @@ final class UpCommand implements Callable<Integer> {
   private List<LocalNode> bringUp(LocalCluster cluster, Consumer<LocalNode> onStarted) throws IOException, InterruptedException {
     List<LocalNode> all = new ArrayList<>(cluster.running());
     all.forEach(node -> say("%s is already running (pid %d, %s)".formatted(node.id(), node.entry().pid(), node.entry().http())));
-    ClusterPlan plan = planner().plan(cluster.folder(), all).with(Optional.ofNullable(heap), settings);
+    ClusterPlan plan = planner().plan(cluster.folder(), all).with(Optional.ofNullable(heap), zones, settings);
     checkSettings(cluster.folder(), plan);
     plan.write(cluster.folder());
-    if (!all.isEmpty() && (heap != null || httpPort != null || !settings.isEmpty())) {
-      say("Running nodes keep their ports. The new heap and settings apply to them after a restart.");
+    if (!all.isEmpty() && (heap != null || httpPort != null || !zones.isEmpty() || !settings.isEmpty())) {
+      say("Running nodes keep their ports. The new heap, zones and settings apply to them after a restart.");
     }
     if (nodes != null && nodes < plan.nodes().size()) {
-      say("%s keeps its %d nodes; use 'groups members' to remove a node from its groups.".formatted(cluster.folder(), plan.nodes().size()));
+      say("%s keeps its %d nodes; use 'nodes drain' to empty one.".formatted(cluster.folder(), plan.nodes().size()));
     }
     Set<String> running = new HashSet<>(all.stream().map(LocalNode::id).toList());
     for (ClusterPlan.Node node : plan.nodes()) {
@@ -163,9 +165,9 @@ final class UpCommand implements Callable<Integer> {
 
   /** Refuses settings that a node would refuse, before they are saved in the plan and before any node starts. */
   private void checkSettings(Path folder, ClusterPlan plan) {
-    if (!settings.isEmpty()) {
+    if (!settings.isEmpty() || !zones.isEmpty()) {
       try {
-        NodeSettings.from(NodeConfig.withSettings(folder, plan, plan.nodes().getFirst()));
+        plan.nodes().forEach(node -> NodeSettings.from(NodeConfig.withSettings(folder, plan, node)));
       } catch (ConfigException | IllegalArgumentException refused) {
         throw new CommandFailedException(refused.getMessage());
       }

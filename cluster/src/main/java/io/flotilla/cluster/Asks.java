@@ -1,8 +1,12 @@
 package io.flotilla.cluster;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
@@ -18,5 +22,17 @@ public final class Asks {
       boolean _ = failure == null ? answered.complete(answer) : answered.completeExceptionally(failure);
     }, system.executionContext());
     return answered;
+  }
+
+  /** Returns the reply, or empty if there is none within {@code limit}. */
+  public static <Q, A> CompletionStage<Optional<A>> maybeAsk(ActorSystem<?> system, ActorRef<Q> target, Function<ActorRef<A>, Q> question,
+      Duration limit) {
+    return ask(system, target, question, limit).handle((answer, _) -> Optional.ofNullable(answer));
+  }
+
+  /** Waits for all replies, and returns them in the same order. */
+  public static <T> CompletionStage<List<T>> gather(Stream<CompletionStage<T>> replies) {
+    List<CompletableFuture<T>> all = replies.map(CompletionStage::toCompletableFuture).toList();
+    return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new)).thenApply(_ -> all.stream().map(CompletableFuture::join).toList());
   }
 }

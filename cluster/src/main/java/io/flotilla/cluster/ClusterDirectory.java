@@ -1,12 +1,12 @@
 package io.flotilla.cluster;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /** This node's latest view of the cluster. Thread-safe. */
 public final class ClusterDirectory {
-  private final List<Consumer<ClusterView>> followers = new CopyOnWriteArrayList<>();
+  private final List<Consumer<ClusterView>> followers = new ArrayList<>();
   private volatile ClusterView latest;
 
   public ClusterDirectory(ClusterView first) {
@@ -18,14 +18,16 @@ public final class ClusterDirectory {
   }
 
   /** Passes the latest view to the follower at once, and then each new one. */
-  public void follow(Consumer<ClusterView> follower) {
+  public synchronized void follow(Consumer<ClusterView> follower) {
     followers.add(follower);
     follower.accept(latest);
   }
 
-  /** Only one thread at a time may publish. Otherwise followers could get views in the wrong order. */
-  public void publish(ClusterView view) {
-    latest = view;
-    followers.forEach(follower -> follower.accept(view));
+  /** Replaces the latest view, unless that one is newer. */
+  public synchronized void publish(ClusterView view) {
+    if (view.version() >= latest.version()) {
+      latest = view;
+      followers.forEach(follower -> follower.accept(view));
+    }
   }
 }

@@ -10,14 +10,16 @@
  *   <li>{@code registry}: the list of all nodes and groups, with the nodes that should have a replica of each group. The group {@code meta}
  *       replicates it;
  *   <li>{@code host}: starts and removes the replicas of one node, as the registry demands;
+ *   <li>{@code placement}: decides which nodes a group is on, which group a shard is in, and which node leads;
+ *   <li>{@code planner}: the actors that collect the facts for these decisions, and carry them out;
  *   <li>{@code admin}: the commands of operators;
  *   <li>{@code wire}: serialization of the messages.
  * </ul>
  *
- * <p>When an operator changes the members of a group, these steps follow:
+ * <p>When the members of a group change, these steps follow:
  *
  * <ol>
- *   <li>{@code RegistryAdmin} stores the desired members in the registry.
+ *   <li>The {@code Planner}, or {@code RegistryAdmin} for an operator, stores the desired members in the registry.
  *   <li>Each node has a {@code GroupManager}, which reads the registry. If its node is a new member, it sends {@code HostCommand.StartReplica} to
  *       the node's root actor ({@code NodeGuardian} in the module {@code http-api}), which spawns a {@code ReplicaSupervisor}.
  *   <li>The {@code GroupManager} on the leader's node sends {@code RaftPeer.ChangeMembership} to the leader. When the change is complete, it

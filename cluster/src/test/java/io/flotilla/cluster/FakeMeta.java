@@ -114,7 +114,7 @@ public final class FakeMeta implements AutoCloseable {
   }
 
   /** Creates the specification of a replica. The test never starts it. */
-  public static ReplicaSpec replica(String groupId, PeerId self, Membership bootstrap) {
+  public static ReplicaSpec replica(String groupId, long generation, PeerId self, Membership bootstrap) {
     return new ReplicaSpec(groupId, self, bootstrap, RaftGroupSettings.from(ConfigFactory.load()), RegistryStateMachine::new,
         _ -> {}, (_, _, _) -> List.of(), (_, _) -> Optional.empty(), new FileSnapshotSpool(Path.of("target/no-spool")), RaftClock.system(),
         new SplittableRandom(1));

@@ -1,6 +1,7 @@
 package io.flotilla.http;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.http.Problem.Kind;
 import io.flotilla.kv.KvReply;
@@ -11,6 +12,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpCharsets;
@@ -82,12 +88,25 @@ final class Answers {
   static HttpResponse of(AdminReply reply, HttpResponse done) {
     return switch (reply) {
       case AdminReply.Done _ -> done;
+      case AdminReply.InProgress(var detail, var subject) -> json(Map.of("detail", detail)).withStatus(202).addHeader(Location.create("/v1/" + subject));
       case AdminReply.NotFound(var detail) -> problem(Problem.of(Kind.NOT_FOUND, detail));
       case AdminReply.Conflict(var detail) -> problem(Problem.of(Kind.CONFLICT, detail));
       case AdminReply.Invalid(var detail) -> problem(Problem.badRequest(detail));
       case AdminReply.Unavailable(var detail) -> problem(Problem.unavailable(detail, 1));
       case AdminReply.OutcomeUnknown(var detail) -> problem(Problem.outcomeUnknown(detail));
     };
+  }
+
+  /** Shows what {@code meta} or the planner has answered. */
+  static <T> CompletionStage<HttpResponse> show(CompletionStage<Optional<T>> answer, Function<T, CompletionStage<HttpResponse>> show) {
+    return answer.thenCompose(known -> known.map(show).orElseGet(() -> CompletableFuture.completedFuture(of(ClusterAdmin.NO_META_LEADER, OK))));
+  }
+
+  /** Shows the state after a change. If that state cannot be read, the response must not say that the change was not applied. */
+  static CompletionStage<HttpResponse> after(CompletionStage<AdminReply> change, Supplier<CompletionStage<HttpResponse>> show) {
+    return change.thenCompose(reply -> reply instanceof AdminReply.Done
+        ? show.get().thenApply(shown -> shown.status().isSuccess() ? shown : json(Map.of("detail", "done, but the new state cannot be shown")))
+        : CompletableFuture.completedFuture(of(reply, OK)));
   }
 
   /** The response to an operation on MapReduce jobs. */

@@ -14,16 +14,21 @@ final class Api {
 
   private final KvRoutes kv;
   private final ClusterRoutes cluster;
+  private final PlacementRoutes placement;
   private final ShardRoutes shards;
+  private final MoveRoutes moves;
   private final JobRoutes jobs;
   private final OperationsRoutes operations;
   private final Bodies bodies;
   private final HttpMetrics metrics;
 
-  Api(KvRoutes kv, ClusterRoutes cluster, ShardRoutes shards, JobRoutes jobs, OperationsRoutes operations, Bodies bodies, HttpMetrics metrics) {
+  Api(KvRoutes kv, ClusterRoutes cluster, PlacementRoutes placement, ShardRoutes shards, MoveRoutes moves, JobRoutes jobs,
+      OperationsRoutes operations, Bodies bodies, HttpMetrics metrics) {
     this.kv = kv;
     this.cluster = cluster;
+    this.placement = placement;
     this.shards = shards;
+    this.moves = moves;
     this.jobs = jobs;
     this.operations = operations;
     this.bodies = bodies;
@@ -87,13 +92,21 @@ final class Api {
       case GROUP -> call.method().equals("DELETE") ? cluster.remove(call) : cluster.group(call);
       case LEADER -> cluster.transferLeadership(call);
       case MEMBERS -> cluster.changeMembers(call);
+      case GROUP_PIN -> placement.unpinGroup(call);
+      case BALANCE -> call.method().equals("PUT") ? placement.setBalance(call) : placement.balance(call);
+      case NODES -> placement.nodes(call);
+      case NODE -> call.method().equals("DELETE") ? placement.remove(call) : placement.node(call);
+      case DRAIN -> placement.drain(call);
+      case PAUSE -> placement.pause(call);
+      case RESUME -> placement.resume(call);
       case REPAIR -> cluster.repair(call);
       case SHARDS -> shards.shards(call);
       case MOVE_SHARD -> shards.move(call);
       case SPLIT_SHARD -> shards.split(call);
       case MERGE_SHARD -> shards.merge(call);
-      case MOVES -> shards.moves(call);
-      case MOVE -> shards.cancel(call);
+      case SHARD_PIN -> shards.unpin(call);
+      case MOVES -> moves.moves(call);
+      case MOVE -> call.method().equals("DELETE") ? moves.cancel(call) : moves.move(call);
       case JOBS -> call.method().equals("POST") ? jobs.submit(call) : jobs.list(call);
       case JOB -> call.method().equals("DELETE") ? jobs.cancel(call) : jobs.status(call);
       case LIVEZ -> operations.livez(call);

@@ -1,5 +1,7 @@
 package io.flotilla.http;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -11,6 +13,9 @@ import org.apache.pekko.stream.Materializer;
 
 /** Reads request bodies, with limits on their size, their total memory and the time. */
 final class Bodies {
+  /** The largest bodies of operators are lists of nodes. */
+  private static final long MAX_ADMIN_BYTES = 64 * 1024;
+
   private final HttpSettings settings;
   private final ByteBudget budget;
   private final Materializer materializer;
@@ -42,6 +47,24 @@ final class Bodies {
       share.giveBack();
       throw e;
     }
+  }
+
+  /** Reads the JSON object of an operator's request, which may have these fields. */
+  CompletionStage<HttpResponse> readObject(Call call, List<String> names, Function<JsonFields, CompletionStage<HttpResponse>> use) {
+    call.query();
+    call.checkJson();
+    return read(call.request(), "body", MAX_ADMIN_BYTES, body -> {
+      JsonFields fields = JsonFields.of("", Json.parse(body));
+      fields.checkNames(names);
+      return use.apply(fields);
+    });
+  }
+
+  /** Reads an object with a single string that may be missing. Then the whole body may be missing too. */
+  CompletionStage<HttpResponse> readOptional(Call call, String name, Function<Optional<String>, CompletionStage<HttpResponse>> use) {
+    call.query();
+    return call.request().entity().isKnownEmpty() ? use.apply(Optional.empty())
+        : readObject(call, List.of(name), body -> use.apply(body.has(name) ? Optional.of(body.string(name)) : Optional.empty()));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.flotilla.http;
 
+import io.flotilla.cluster.registry.Registry;
 import java.util.List;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 
@@ -13,6 +14,15 @@ record Call(Route route, String method, Target target, HttpRequest request) {
 
   QueryParameters query(String... allowed) {
     return QueryParameters.parse(target.query(), List.of(allowed));
+  }
+
+  /** The id of a group, a node or a shard: the third segment of the path. */
+  String id(String name) {
+    String id = target.text(2, name);
+    if (!Registry.isValidId(id)) {
+      throw Problem.badRequest("%s: must be %s, not '%s'".formatted(name, Registry.ID_RULE, id)).refused();
+    }
+    return id;
   }
 
   /** Refuses the request unless its Content-Type is JSON. */

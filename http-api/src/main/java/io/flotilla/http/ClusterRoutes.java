@@ -8,22 +8,16 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.Location;
 
-/** {@code /v1/cluster}, {@code /v1/groups} and {@code /v1/nodes}: shows and changes the cluster. */
+/** {@code /v1/cluster} and {@code /v1/groups}: shows and changes the groups, and repairs nodes that have lost their data. */
 final class ClusterRoutes {
-  /** The largest bodies are lists of nodes. */
-  private static final long MAX_BODY_BYTES = 64 * 1024;
-
   // The responses. See Json.write.
 
   private record Cluster(List<NodeView> nodes, List<GroupView> groups) {}
 
   private record Groups(List<GroupView> groups) {}
-
-  private record Added(String id, NavigableSet<String> replicas) {}
 
   private record Removed(String id, boolean removed) {}
 
@@ -53,7 +47,10 @@ final class ClusterRoutes {
 
   CompletionStage<HttpResponse> group(Call call) {
     call.query();
-    String groupId = groupId(call);
+    return group(groupId(call));
+  }
+
+  private CompletionStage<HttpResponse> group(String groupId) {
     return admin.groups().thenApply(groups -> groups.stream()
         .filter(group -> group.id().equals(groupId))
         .findFirst()
@@ -70,13 +67,11 @@ final class ClusterRoutes {
   }
 
   CompletionStage<HttpResponse> add(Call call) {
-    return change(call, body -> {
-      body.checkNames(List.of("id", "replicas"));
+    return bodies.readObject(call, List.of("id", "replicas"), body -> {
       String groupId = id(body, "id", body.string("id"));
-      NavigableSet<String> replicas = nodes(body, "replicas", true);
-      HttpResponse created = Answers.json(new Added(groupId, replicas)).withStatus(201)
-          .addHeader(Location.create("/v1/groups/" + PercentEncoding.encode(groupId)));
-      return admin.addGroup(groupId, replicas).thenApply(reply -> Answers.of(reply, created));
+      NavigableSet<String> replicas = nodes(body, "replicas", body.has("replicas"));
+      return Answers.after(admin.addGroup(groupId, replicas), () -> group(groupId)).thenApply(response -> response.status().intValue() == 200
+          ? response.withStatus(201).addHeader(Location.create("/v1/groups/" + groupId)) : response);
     });
   }
 
@@ -88,8 +83,7 @@ final class ClusterRoutes {
 
   CompletionStage<HttpResponse> transferLeadership(Call call) {
     String groupId = groupId(call);
-    return change(call, body -> {
-      body.checkNames(List.of("node"));
+    return bodies.readObject(call, List.of("node"), body -> {
       String node = id(body, "node", body.string("node"));
       return admin.transferLeadership(groupId, node).thenApply(reply -> Answers.of(reply, Answers.json(new Led(groupId, node))));
     });
@@ -97,8 +91,7 @@ final class ClusterRoutes {
 
   CompletionStage<HttpResponse> changeMembers(Call call) {
     String groupId = groupId(call);
-    return change(call, body -> {
-      body.checkNames(List.of("voters", "learners"));
+    return bodies.readObject(call, List.of("voters", "learners"), body -> {
       NavigableSet<String> voters = nodes(body, "voters", true);
       NavigableSet<String> learners = nodes(body, "learners", false);
       learners.stream().filter(voters::contains).findFirst().ifPresent(both -> {
@@ -111,28 +104,12 @@ final class ClusterRoutes {
 
   CompletionStage<HttpResponse> repair(Call call) {
     call.query();
-    String node = id(call, "node");
-    return bodies.discard(call.request()).thenCompose(_ -> admin.repairNode(node))
-        .thenApply(reply -> Answers.of(reply, Answers.json(new Repaired(node, true))));
-  }
-
-  private CompletionStage<HttpResponse> change(Call call, Function<JsonFields, CompletionStage<HttpResponse>> use) {
-    call.query();
-    call.checkJson();
-    return bodies.read(call.request(), "body", MAX_BODY_BYTES, body -> use.apply(JsonFields.of("", Json.parse(body))));
+    String node = call.id("node");
+    return admin.repairNode(node).thenApply(reply -> Answers.of(reply, Answers.json(new Repaired(node, true))));
   }
 
   private static String groupId(Call call) {
-    return id(call, "group");
-  }
-
-  /** The third segment of the path. */
-  private static String id(Call call, String name) {
-    String id = call.target().text(2, name);
-    if (!Registry.isValidId(id)) {
-      throw Problem.badRequest("%s: must be %s, not '%s'".formatted(name, Registry.ID_RULE, id)).refused();
-    }
-    return id;
+    return call.id("group");
   }
 
   private static String id(JsonFields body, String name, String id) {

@@ -2,6 +2,7 @@ package io.flotilla.http;
 
 import com.typesafe.config.Config;
 import io.flotilla.cluster.admin.ClusterAdmin;
+import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.mapreduce.job.JobClient;
@@ -66,15 +67,16 @@ public final class HttpServer {
    *
    * @return fails if the address cannot be bound
    */
-  public static CompletionStage<Binding> start(ActorSystem<?> system, KvClient client, ClusterAdmin admin, ShardAdmin shards, JobClient jobs,
-      HttpSettings settings, PrometheusMeterRegistry registry) {
+  public static CompletionStage<Binding> start(ActorSystem<?> system, KvClient client, ClusterAdmin admin, PlacementAdmin placement, ShardAdmin shards,
+      JobClient jobs, HttpSettings settings, PrometheusMeterRegistry registry) {
     ProcessMetrics.bindTo(registry, BuildInfo.version());
     Materializer materializer = Materializer.matFromSystem(system);
     ByteBudget budget = new ByteBudget(settings.maxRequestBytesInFlight());
     Connections connections = new Connections(settings.maxConnections());
     Bodies bodies = new Bodies(settings, budget, materializer);
     Api api = new Api(new KvRoutes(client, settings, bodies, new ReadAnswers(budget)), new ClusterRoutes(admin, bodies),
-        new ShardRoutes(shards, bodies), new JobRoutes(jobs, bodies), new OperationsRoutes(admin, registry), bodies, new HttpMetrics(registry, budget, connections));
+        new PlacementRoutes(placement, bodies), new ShardRoutes(shards, bodies), new MoveRoutes(shards), new JobRoutes(jobs, bodies),
+        new OperationsRoutes(admin, registry), bodies, new HttpMetrics(registry, budget, connections));
     Problem tooMany = Problem.unavailable("overloaded: the limit of %d connections is reached"
         .formatted(settings.maxConnections()), 1);
     ConnectionStage stage = new ConnectionStage(connections, api::handle, request -> api.refuse(request, tooMany)

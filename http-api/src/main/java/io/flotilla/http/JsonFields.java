@@ -44,6 +44,14 @@ final class JsonFields {
     return node.textValue();
   }
 
+  boolean bool(String name) {
+    JsonNode node = required(name);
+    if (!node.isBoolean()) {
+      throw refused(name, "must be true or false, not %s".formatted(kind(node)));
+    }
+    return node.booleanValue();
+  }
+
   long number(String name) {
     JsonNode node = required(name);
     if (!node.isIntegralNumber() || !node.canConvertToLong() || node.longValue() < 0) {

@@ -26,6 +26,7 @@ record Problem(Kind kind, String detail, Outcome outcome, Map<String, Object> me
     METHOD_NOT_ALLOWED(405, "Method not allowed"),
     REQUEST_TIMEOUT(408, "Request body too slow"),
     CONFLICT(409, "Conflict"),
+    GONE(410, "Gone"),
     PRECONDITION_FAILED(412, "Precondition failed"),
     TOO_LARGE(413, "Too large"),
     URI_TOO_LONG(414, "Request target too long"),

@@ -16,13 +16,21 @@ enum Route {
   GROUP("/v1/groups/{group}", "GET", "DELETE"),
   LEADER("/v1/groups/{group}/leader", "POST"),
   MEMBERS("/v1/groups/{group}/members", "PUT"),
+  GROUP_PIN("/v1/groups/{group}/pin", "DELETE"),
+  BALANCE("/v1/balance", "GET", "PUT"),
+  NODES("/v1/nodes", "GET"),
+  NODE("/v1/nodes/{node}", "GET", "DELETE"),
+  DRAIN("/v1/nodes/{node}/drain", "POST"),
+  PAUSE("/v1/nodes/{node}/pause", "POST"),
+  RESUME("/v1/nodes/{node}/resume", "POST"),
   REPAIR("/v1/nodes/{node}/repair", "POST"),
   SHARDS("/v1/shards", "GET"),
   MOVE_SHARD("/v1/shards/{shard}/move", "POST"),
   SPLIT_SHARD("/v1/shards/{shard}/split", "POST"),
   MERGE_SHARD("/v1/shards/{shard}/merge", "POST"),
+  SHARD_PIN("/v1/shards/{shard}/pin", "DELETE"),
   MOVES("/v1/moves", "GET"),
-  MOVE("/v1/moves/{move}", "DELETE"),
+  MOVE("/v1/moves/{move}", "GET", "DELETE"),
   JOBS("/v1/mapreduce/jobs", "GET", "POST"),
   JOB("/v1/mapreduce/jobs/{job}", "GET", "DELETE"),
   LIVEZ("/livez", "GET"),
@@ -62,7 +70,7 @@ enum Route {
 
   /** Whether requests with this method have a body. */
   boolean takesBody(String method) {
-    return method.equals("PUT") || method.equals("POST");
+    return method.equals("PUT") || (method.equals("POST") && this != DRAIN && this != RESUME && this != REPAIR);
   }
 
   /** The methods, in the format of the {@code Allow} header. */

@@ -4,9 +4,9 @@ import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.registry.Registry;
+import io.flotilla.kv.KeySizes;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.client.KvClients;
-import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.mapreduce.actor.ClusterJobClient;
 import io.flotilla.mapreduce.actor.KnownCoordinator;
 import io.flotilla.mapreduce.actor.MapReduceCoordinator;
@@ -52,7 +52,7 @@ final class JobParts {
 
   /** Starts the parts. Throws if the folder for tasks cannot be used, or if the shuffle's host is not an address of this machine. */
   static JobClient start(ActorContext<?> context, NodeSettings settings, ClusterDirectory directory, NodeActors actors, GroupClient groups,
-      MeterRegistry metrics) {
+      KeySizes sizes, MeterRegistry metrics) {
     ActorSystem<?> system = context.getSystem();
     MapReduceSettings mapReduce = settings.mapReduce();
     KvClient client = KvClients.patient(groups, directory, settings.kv(), STORE_LIMIT, new SecureRandom());
@@ -67,7 +67,7 @@ final class JobParts {
         (node, message) -> directory.latest().addressOf(node)
             .ifPresent(address -> actors.<WorkerProtocol>service(address, MapReduceWorker.NAME).tell(message)),
         () -> actors.replica(settings.self().address(), Registry.META),
-        new FileJobPlanner(mapReduce, runner.probe(new LocalJobProbe(mapReduce, store, Jobs::builtIn)), store, new ShardAdmin(groups)), mapReduce,
+        new FileJobPlanner(mapReduce, runner.probe(new LocalJobProbe(mapReduce, store, Jobs::builtIn)), store, sizes), mapReduce,
         RaftClock.system(), new JobMetrics(metrics))), COORDINATOR);
     return new ClusterJobClient(system, coordinator);
   }

@@ -1,26 +1,34 @@
 package io.flotilla.node;
 
 import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.admin.ClusterAdmin;
+import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.admin.RegistryAdmin;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRouter;
+import io.flotilla.cluster.client.ViewFollower;
 import io.flotilla.cluster.client.ViewProtocol;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.host.HostCommand;
 import io.flotilla.cluster.host.ReplicaFactory;
 import io.flotilla.cluster.host.Views;
+import io.flotilla.cluster.planner.Planner;
+import io.flotilla.cluster.planner.PlannerClient;
+import io.flotilla.cluster.planner.Reporter;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.http.HttpServer;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.client.KvClients;
+import io.flotilla.kv.move.KvShardMeter;
 import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.kv.move.ShardMover;
 import io.flotilla.kv.store.KvStateMachine;
 import io.flotilla.mapreduce.actor.JobsStateMachine;
 import io.flotilla.mapreduce.job.JobClient;
+import io.flotilla.metrics.PlacementGauges;
 import io.flotilla.metrics.ShardMetrics;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.raft.RaftAlgorithm;
@@ -41,6 +49,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -49,7 +58,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /** Wires up the parts of a node, and specifies how its replicas are built. */
 record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupManager.Command> manager, ClusterAdmin admin,
-    ShardAdmin shards, KvClient client, JobClient jobs, PrometheusMeterRegistry metrics) {
+    PlacementAdmin placement, ShardAdmin shards, KvClient client, JobClient jobs, PrometheusMeterRegistry metrics) {
   /** A node that cannot carry out a change of the registry yet tries again after this time. */
   private static final Duration REGISTRY_RETRY_INTERVAL = Duration.ofMillis(250);
 
@@ -64,29 +73,40 @@ record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupMan
         GroupRouter.create(settings.kv().routing(), Optional.of(settings.self().id()), actors), "group-router");
     directory.follow(view -> router.tell(new GroupRouter.UseView(view)));
     context.spawn(ViewProtocol.serve(directory), ViewProtocol.NAME);
+    context.spawn(ViewFollower.create(actors, Stream.concat(Stream.of(settings.self()), settings.contacts().stream()).map(Contact::address).toList(),
+        directory, ViewFollower.REFRESH), "view-follower");
     GroupClient groups = GroupClient.of(router);
+    RaftClock clock = RaftClock.system();
+    NodeBudget budget = new NodeBudget(settings.raft());
     Pulses pulses = new Pulses(settings.self().id(),
         (node, message) -> directory.latest().addressOf(node).ifPresent(address -> actors.service(address, Pulses.NAME).tell(message)));
     context.spawn(pulses.exchange(settings.raft()), Pulses.NAME);
     ActorRef<GroupManager.Command> manager = context.spawn(GroupManager.create(
-        new GroupManager.Settings(settings.self(), Optional.of(settings.httpUrl()), settings.founding(), REGISTRY_RETRY_INTERVAL),
-        directory, actors, groups, persistence.nodeRecord(), replicas(system, settings, directory, persistence, pulses), host),
+        new GroupManager.Settings(settings.self(), Optional.of(settings.httpUrl()), settings.zone(), settings.founding(), REGISTRY_RETRY_INTERVAL),
+        directory, actors, groups, persistence.nodeRecord(), replicas(system, settings, directory, persistence, budget, pulses), host),
         GroupManager.NAME, DispatcherSelector.blocking());
-    ClusterAdmin admin = new RegistryAdmin(system, directory, actors, groups, settings.self().id(), manager);
+    ClusterAdmin admin = new RegistryAdmin(system, directory, actors, groups, settings.self().id(), manager, clock);
     CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "hand-over-leaderships",
         () -> Handover.run(admin, settings.self().id()));
     PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     ShardMetrics shardMetrics = new ShardMetrics(metrics);
     directory.follow(view -> shardMetrics.show(view.shards()));
-    context.spawn(ShardMover.create(directory, () -> actors.replica(settings.self().address(), Registry.META), groups, RaftClock.system(),
-        shardMetrics), "shard-mover");
+    context.spawn(ShardMover.create(directory, () -> actors.replica(settings.self().address(), Registry.META), groups, clock,
+        settings.placement().moveBytesPerSecond(), shardMetrics), "shard-mover");
+    context.spawn(new Reporter(settings.self(), directory, actors, new KvShardMeter(groups, clock),
+        () -> persistence.hasRoom() ? budget.freeStateBytes() : 0, clock).serve(), Reporter.NAME);
+    context.spawn(Planner.create(new Planner.Setup(settings.self(), settings.placement(), directory, actors, groups, clock,
+        new PlacementGauges(metrics)::show)), Planner.NAME, DispatcherSelector.blocking());
+
+    PlannerClient planner = PlannerClient.of(system, directory, actors);
+    ShardAdmin shards = new ShardAdmin(groups, planner, clock);
     KvClient client = KvClients.inNode(groups, directory, settings.kv(), new SecureRandom());
-    return new NodeParts(system, settings, manager, admin, new ShardAdmin(groups), client,
-        JobParts.start(context, settings, directory, actors, groups, metrics), metrics);
+    return new NodeParts(system, settings, manager, admin, new PlacementAdmin(groups, planner, clock), shards, client,
+        JobParts.start(context, settings, directory, actors, groups, shards, metrics), metrics);
   }
 
   CompletionStage<HttpServer.Binding> serveHttp() {
-    return HttpServer.start(system, client, admin, shards, jobs, settings.http(), metrics);
+    return HttpServer.start(system, client, admin, placement, shards, jobs, settings.http(), metrics);
   }
 
   /** When the node stops, it first answers the requests in progress. */
@@ -95,19 +115,18 @@ record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupMan
   }
 
   private static ReplicaFactory replicas(ActorSystem<?> system, NodeSettings settings, ClusterDirectory directory,
-      RocksPersistence persistence, Pulses pulses) {
-    NodeBudget budget = new NodeBudget(settings.raft());
-    return (groupId, self, bootstrap) -> new ReplicaSpec(groupId, self, bootstrap, settings.raft(),
-        machines(groupId), new ArteryNetwork(system, groupId,
+      RocksPersistence persistence, NodeBudget budget, Pulses pulses) {
+    return (groupId, generation, self, bootstrap) -> new ReplicaSpec(groupId, self, bootstrap, settings.raft(),
+        machines(groupId, generation), new ArteryNetwork(system, groupId,
             peer -> directory.latest().addressOf(peer.node()).map(address -> "pekko://%s@%s".formatted(NodeSettings.SYSTEM, address))),
         persistence.journalArchive(), persistence.snapshotArchive(),
         new FileSnapshotSpool(settings.folder().resolve("spool").resolve(groupId)), persistence::hasRoom, budget, Optional.of(pulses),
         RaftClock.system(), new SplittableRandom(), RaftAlgorithm.CORE);
   }
 
-  private static Supplier<StateMachine> machines(String groupId) {
+  private static Supplier<StateMachine> machines(String groupId, long generation) {
     return groupId.equals(Registry.META)
         ? () -> new SectionedStateMachine(new RegistryStateMachine(), Map.of(JobsStateMachine.TAG, new JobsStateMachine()))
-        : () -> new KvStateMachine(groupId);
+        : () -> new KvStateMachine(groupId, generation);
   }
 }

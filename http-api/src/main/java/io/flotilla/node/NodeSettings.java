@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.flotilla.cluster.Contact;
+import io.flotilla.cluster.placement.PlacementSettings;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.kv.client.KvSettings;
@@ -33,11 +34,13 @@ import java.util.function.Predicate;
  * @param founding the groups of a new cluster with their voters; empty if this node must not found a cluster
  * @param config the whole configuration, for the actor system
  */
-public record NodeSettings(Contact self, String httpUrl, Path folder, List<Contact> contacts,
-    SortedMap<String, SortedSet<String>> founding, HttpSettings http, KvSettings kv,
+public record NodeSettings(Contact self, String zone, String httpUrl, Path folder, List<Contact> contacts,
+    SortedMap<String, SortedSet<String>> founding, HttpSettings http, KvSettings kv, PlacementSettings placement,
     RaftGroupSettings raft, MapReduceSettings mapReduce, Config config) {
   /** The name of every node's actor system. It is part of the node's address. */
   public static final String SYSTEM = "flotilla";
+  /** The most groups for keys that a cluster can have. */
+  public static final int MAX_GROUPS = Registry.MAX_GROUPS;
 
   private static final String NODE_CONFIG = "flotilla-node.conf";
   private static final String ID = "flotilla.node.id";
@@ -50,7 +53,7 @@ public record NodeSettings(Contact self, String httpUrl, Path folder, List<Conta
   private static final String INSECURE = "flotilla.insecure";
   private static final String REMOTING_HOST = "flotilla.remoting.host";
   private static final String REMOTING_TLS = "flotilla.remoting.tls.key-store";
-  private static final int MAX_GROUPS = 512;
+  private static final String ZONE = "flotilla.node.zone";
 
   public NodeSettings {
     contacts = List.copyOf(contacts);
@@ -80,8 +83,8 @@ public record NodeSettings(Contact self, String httpUrl, Path folder, List<Conta
     KvSettings kv = KvSettings.from(config);
     RaftGroupSettings raft = RaftGroupSettings.from(config);
     MessageSizes.check(reader, kv, raft);
-    return new NodeSettings(self, httpUrl(http, self), PersistenceSettings.from(config).directory(), all,
-        founding(reader, self.id(), initial), http, kv, raft, MapReduceSettings.from(config),
+    return new NodeSettings(self, reader.anyText(ZONE).isEmpty() ? "" : id(reader, ZONE), httpUrl(http, self), PersistenceSettings.from(config).directory(), all,
+        founding(reader, self.id(), initial), http, kv, PlacementSettings.from(config), raft, MapReduceSettings.from(config),
         withSeedNodes(config, all));
   }
 
@@ -92,11 +95,15 @@ public record NodeSettings(Contact self, String httpUrl, Path folder, List<Conta
   }
 
   private static Contact self(SettingsReader reader) {
-    String id = reader.text(ID);
+    return new Contact(id(reader, ID), reader.text(REMOTING_HOST), reader.integer("flotilla.remoting.port", 1, SettingsReader.MAX_PORT));
+  }
+
+  private static String id(SettingsReader reader, String key) {
+    String id = reader.text(key);
     if (!Registry.isValidId(id)) {
-      throw new IllegalArgumentException("%s = %s: must be %s".formatted(ID, id, Registry.ID_RULE));
+      throw new IllegalArgumentException("%s = %s: must be %s".formatted(key, id, Registry.ID_RULE));
     }
-    return new Contact(id, reader.text(REMOTING_HOST), reader.integer("flotilla.remoting.port", 1, SettingsReader.MAX_PORT));
+    return id;
   }
 
   /** If HTTP listens on all addresses, the URL contains the host of the actor system. */

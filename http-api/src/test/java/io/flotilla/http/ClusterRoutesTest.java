@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The REST API for operators. */
@@ -46,7 +47,7 @@ class ClusterRoutesTest {
   void groupsListTheirReplicas() {
     assertThat(server.get("/v1/groups").body()).startsWith("{\"groups\":[{\"id\":\"g1\",\"leader\":\"n2\",\"term\":3,"
         + "\"voters\":[\"n1\",\"n2\"],\"learners\":[\"n3\"],\"replicas\":[{\"node\":\"n1\",\"role\":\"follower\",\"term\":3,"
-        + "\"commitIndex\":10,\"lastApplied\":9,\"lastIndex\":11,\"snapshotIndex\":5}]}");
+        + "\"commitIndex\":10,\"lastApplied\":9,\"lastIndex\":11,\"snapshotIndex\":5}],\"pinned\":true}");
   }
 
   @Test
@@ -69,6 +70,7 @@ class ClusterRoutesTest {
   static Stream<Arguments> changes() {
     return Stream.of(
         Arguments.of("POST", "/v1/groups", "{\"id\":\"g2\",\"replicas\":[\"n3\",\"n1\"]}", 201, "add g2 [n1, n3]"),
+        Arguments.of("POST", "/v1/groups", "{\"id\":\"g2\"}", 201, "add g2 []"),
         Arguments.of("DELETE", "/v1/groups/g2", "", 200, "remove g2"),
         Arguments.of("POST", "/v1/groups/g1/leader", "{\"node\":\"n3\"}", 200, "transfer g1 to n3"),
         Arguments.of("POST", "/v1/nodes/n3/repair", "", 200, "repair n3"),
@@ -104,6 +106,41 @@ class ClusterRoutesTest {
     assertThat(response.statusCode()).isEqualTo(status);
     assertThat(response.body()).contains("\"outcome\":\"" + outcome + '"');
     assertThat(response.headers().firstValue("Retry-After").isPresent()).isEqualTo(status == 503);
+  }
+
+  @Test
+  void aSlowChangeIsAcceptedAndSaysWhereToWatchIt() {
+    server.cluster.answerWith(new AdminReply.InProgress("g1 has 3 shards left", "groups/g1"));
+
+    HttpResponse<String> response = server.send("DELETE", "/v1/groups/g1", "");
+
+    assertThat(response.statusCode()).isEqualTo(202);
+    assertThat(response.headers().firstValue("Location")).contains("/v1/groups/g1");
+    assertThat(response.body()).contains("3 shards left");
+  }
+
+  /** The server's {@code meta} has no leader, so valid requests end with 503. */
+  @ParameterizedTest(name = "{0} {1} {2}: {3}")
+  @CsvSource(delimiter = '|', textBlock = """
+      GET    | /v1/nodes                   | ''                | 503 | no leader
+      POST   | /v1/nodes/n1/drain?wait=0s  | ''                | 503 | no leader
+      POST   | /v1/nodes/n1/drain?wait=51s | ''                | 400 | from 0s to 50s
+      POST   | /v1/nodes/..%2Fn1/resume    | ''                | 400 | lower-case letters
+      POST   | /v1/nodes/n1/pause          | {"for":"2h"}      | 503 | no leader
+      POST   | /v1/nodes/n1/pause          | {"for":"soon"}    | 400 | from 1s to 30d
+      POST   | /v1/nodes/n1/pause          | {}                | 400 | /for: missing
+      PUT    | /v1/balance                 | {"enabled":"yes"} | 400 | true or false
+      GET    | /v1/shards?number=-1        | ''                | 400 | number
+      POST   | /v1/shards/s1/split         | ''                | 503 | no leader
+      POST   | /v1/shards/s1/split         | {"at":""}         | 400 | /at
+      POST   | /v1/shards/s1/move          | {"to":"g2"}       | 400 | unknown field
+      DELETE | /v1/moves/first             | ''                | 400 | move
+      """)
+  void requestsAboutPlacementAreChecked(String method, String path, String body, int status, String detail) {
+    HttpResponse<String> response = server.send(method, path, body, "Content-Type", "application/json");
+
+    assertThat(response.statusCode()).isEqualTo(status);
+    assertThat(response.body()).contains(detail, "not-applied");
   }
 
   @Test

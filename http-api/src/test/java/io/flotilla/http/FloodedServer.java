@@ -6,7 +6,6 @@ import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.SessionStamp;
-import io.flotilla.kv.move.ShardAdmin;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +44,7 @@ final class FloodedServer {
         flotilla { kv.max-value-size = 1 MiB, http.port = 0 }
         """).withFallback(ConfigFactory.parseResources("flotilla-node.conf")).withFallback(ConfigFactory.load());
     ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "flooded", config);
-    HttpServer.Binding binding = HttpServer.start(system, new SlowStore(), new FakeCluster(), new ShardAdmin(TestServer.NO_GROUPS), new FakeJobs(), HttpSettings.from(config),
+    HttpServer.Binding binding = HttpServer.start(system, new SlowStore(), new FakeCluster(), TestServer.PLACEMENT, TestServer.SHARDS, new FakeJobs(), HttpSettings.from(config),
         new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)).toCompletableFuture().join();
     System.out.println("port " + binding.address().getPort());
     System.in.readAllBytes();

@@ -2,9 +2,12 @@ package io.flotilla.http;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
+import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.kv.move.ShardAdmin;
+import io.flotilla.raft.actor.RaftClock;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -14,6 +17,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -27,7 +31,10 @@ final class TestServer implements AutoCloseable {
       """;
 
   /** No group has a leader. */
-  static final GroupClient NO_GROUPS = _ -> CompletableFuture.completedFuture(new GroupReply.NotApplied(GroupReply.Reason.NO_LEADER));
+  private static final GroupClient NO_GROUPS = _ -> CompletableFuture.completedFuture(new GroupReply.NotApplied(GroupReply.Reason.NO_LEADER));
+  private static final PlannerClient NO_PLANNER = () -> CompletableFuture.completedFuture(Optional.empty());
+  static final PlacementAdmin PLACEMENT = new PlacementAdmin(NO_GROUPS, NO_PLANNER, RaftClock.system());
+  static final ShardAdmin SHARDS = new ShardAdmin(NO_GROUPS, NO_PLANNER, RaftClock.system());
 
   final FakeStore store = new FakeStore();
   final FakeCluster cluster = new FakeCluster();
@@ -41,7 +48,7 @@ final class TestServer implements AutoCloseable {
     Config root = ConfigFactory.parseString(config)
         .withFallback(ConfigFactory.parseString(TEST_CONFIG)).withFallback(ConfigFactory.load());
     testKit = ActorTestKit.create("http", root);
-    binding = HttpServer.start(testKit.system(), store, cluster, new ShardAdmin(NO_GROUPS), jobs, HttpSettings.from(root),
+    binding = HttpServer.start(testKit.system(), store, cluster, PLACEMENT, SHARDS, jobs, HttpSettings.from(root),
         new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)).toCompletableFuture().join();
   }
 

@@ -42,7 +42,7 @@ class HandoverTest {
 
   /** n4 is a learner. */
   private static GroupView group(String id, String leader, List<ReplicaView> replicas) {
-    return new GroupView(id, Optional.of(leader), 3, List.of("n1", "n2", "n3"), List.of("n4"), replicas);
+    return new GroupView(id, Optional.of(leader), 3, List.of("n1", "n2", "n3"), List.of("n4"), replicas, false);
   }
 
   private static ReplicaView replica(String node, long lastIndex) {

@@ -7,6 +7,8 @@ public sealed interface MoveCommand extends KvCommand {
   /** The number of the move, see {@link io.flotilla.cluster.sharding.Shard.Move}. */
   long number();
 
+  KeyRange range();
+
   /**
    * Changes how the group holds the range, as {@link Ownership#after} says.
    *
@@ -23,10 +25,10 @@ public sealed interface MoveCommand extends KvCommand {
 
   /** The steps of a move, in the order in which they happen. */
   enum Step {
-    /** The new group begins an empty copy. */
-    TAKE_OVER,
     /** The former group still serves the range, and records which keys change. */
     HAND_OVER,
+    /** The new group begins an empty copy. */
+    TAKE_OVER,
     /** The former group stops serving the range. */
     FREEZE,
     /** The new group serves the range. */

@@ -1,6 +1,8 @@
 package io.flotilla.kv;
 
 import io.flotilla.cluster.sharding.KeyRange;
+import java.time.Duration;
+import java.util.List;
 
 /** A query about how a group holds keys. */
 public sealed interface MoveQuery extends KvQuery {
@@ -15,4 +17,17 @@ public sealed interface MoveQuery extends KvQuery {
 
   /** Asks how much the range contains. The reply is a {@link RangeSize}. */
   record Measure(KeyRange range) implements MoveQuery {}
+
+  /**
+   * Asks for the sizes and loads of shards. The reply is a {@link GroupLoad}.
+   *
+   * @param earlierOperations from an earlier reply of the same replica
+   * @param elapsed the time since that reply
+   */
+  record MeasureShards(List<KeyRange> ranges, long earlierOperations, Duration elapsed) implements MoveQuery {
+    /** Without an earlier reply, all loads are 0. */
+    public MeasureShards(List<KeyRange> ranges) {
+      this(ranges, Long.MAX_VALUE, Duration.ZERO);
+    }
+  }
 }

@@ -46,6 +46,7 @@ final class Forms {
     know(Duration.class, (out, value) -> writeNumber(out, value.toNanos()), in -> Duration.ofNanos(readNumber(in)));
     know(UUID.class, (out, value) -> out.writeLong(value.getMostSignificantBits()).writeLong(value.getLeastSignificantBits()),
         in -> new UUID(in.readLong(), in.readLong()));
+    known.put(Boolean.class, known.get(boolean.class));
     known.put(Integer.class, known.get(int.class));
     known.put(Long.class, known.get(long.class));
     more.forEach(form -> known.put(form.type(), form));

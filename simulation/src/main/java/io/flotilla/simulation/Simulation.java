@@ -184,7 +184,7 @@ public final class Simulation implements AutoCloseable {
           }
         }, node.disk()::read, node.disk()::find, new MemorySnapshotSpool(), node.disk()::hasRoom, new NodeBudget(settings), Optional.empty(),
         node.clock(), world.newRandom(), watch.around(algorithms.apply(peer), peer, node.disk().durable(persistenceId)));
-    Behavior<ReplicaSupervisor.Command> group = Behaviors.intercept(() -> new FailureWatch(peer, watch),
+    Behavior<ReplicaSupervisor.Command> group = Behaviors.intercept(() -> new FailureWatch(peer, world),
         ReplicaSupervisor.create(replica, world.ref("failures", _ -> { })));
     Acknowledgements acknowledged = new Acknowledgements(world, watch, peer, node.spawn(group, SERVICE));
     doors.put(peer, acknowledged);

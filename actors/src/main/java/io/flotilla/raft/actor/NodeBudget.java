@@ -15,6 +15,11 @@ public final class NodeBudget {
     this.settings = settings;
   }
 
+  /** How much the state machines of the node may still grow. */
+  public long freeStateBytes() {
+    return Math.max(0, settings.maxStateBytes() - stateBytes.get());
+  }
+
   /** Adds a replica that starts. */
   Share open() {
     replicas.incrementAndGet();

@@ -19,6 +19,10 @@ import java.util.Optional;
 public record ReplicaStatus(String groupId, PeerId self, String role, Optional<PeerId> leaderId, long term, long commitIndex,
     long lastApplied, long lastIndex, long snapshotIndex, Membership membership, boolean hasCaughtUp, long stateSizeBytes,
     long logSizeBytes, long inFlightBytes, long waitingReads) {
+  public boolean isLeader() {
+    return role.equals("leader");
+  }
+
   /** The status of a replica that is not running, or not yet. */
   static ReplicaStatus idle(String groupId, PeerId self, String role) {
     return new ReplicaStatus(groupId, self, role, Optional.empty(), 0, 0, 0, 0, 0, Membership.NONE, false, 0, 0, 0, 0);

@@ -1,7 +1,7 @@
 package io.flotilla.raft.actor;
 
-import com.esotericsoftware.kryo.io.Input;
 import io.flotilla.raft.Effect;
+import io.flotilla.raft.Input;
 import io.flotilla.raft.Quorum;
 import io.flotilla.raft.RaftMessage;
 import io.flotilla.raft.RaftSettings;

@@ -5,18 +5,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Shows and changes the cluster, from any node. Thread-safe. Results complete exceptionally only on bugs. */
 public interface ClusterAdmin {
+  AdminReply NO_META_LEADER = new AdminReply.Unavailable("the group meta currently has no leader");
+
   CompletionStage<List<NodeView>> nodes();
 
   /** All groups, ordered by id, with the status of each replica. Replicas that do not reply in time are left out. */
   CompletionStage<List<GroupView>> groups();
 
-  /** Creates a group with these voters. Completes once the group has a leader. */
+  /** Creates a group with these voters. If there are none, the planner chooses them. Completes once the group has a leader. */
   CompletionStage<AdminReply> addGroup(String groupId, SortedSet<String> replicas);
 
+  /** Removes a group. Completes once its shards have moved to other groups. */
   CompletionStage<AdminReply> removeGroup(String groupId);
 
   CompletionStage<AdminReply> transferLeadership(String groupId, String node);
@@ -41,9 +45,9 @@ public interface ClusterAdmin {
    */
   record NodeView(String id, String address, Optional<String> http, String state, List<String> groups, int shards) {}
 
-  /** One group. {@code leader} is empty if no leader is known. */
+  /** One group. {@code leader} is empty if no leader is known. {@code pinned}: an operator has chosen its members. */
   record GroupView(String id, Optional<String> leader, long term, List<String> voters, List<String> learners,
-      List<ReplicaView> replicas) {}
+      List<ReplicaView> replicas, boolean pinned) {}
 
   record ReplicaView(String node, String role, long term, long commitIndex, long lastApplied, long lastIndex,
       long snapshotIndex) {}
@@ -61,9 +65,10 @@ public interface ClusterAdmin {
 
   /** The outcome of a change. */
   sealed interface AdminReply {
-    AdminReply NO_META_LEADER = new Unavailable("the group meta currently has no leader");
-
     record Done() implements AdminReply {}
+
+    /** The change has begun and continues. {@code subject} names what shows its progress, such as {@code nodes/n3}. */
+    record InProgress(String detail, String subject) implements AdminReply {}
 
     /** The group or node does not exist. */
     record NotFound(String detail) implements AdminReply {}
@@ -78,6 +83,11 @@ public interface ClusterAdmin {
 
     /** The change did not complete in time. It may still complete later. */
     record OutcomeUnknown(String detail) implements AdminReply {}
+
+    /** This reply, without a delay. */
+    default CompletionStage<AdminReply> now() {
+      return CompletableFuture.completedFuture(this);
+    }
 
     /** The outcome of a command to the registry. */
     static AdminReply of(Optional<RegistryReply> reply) {

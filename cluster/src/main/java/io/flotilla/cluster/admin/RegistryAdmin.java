@@ -5,6 +5,8 @@ import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.host.GroupManager;
+import io.flotilla.cluster.placement.Plan;
+import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.Registry;
@@ -12,10 +14,10 @@ import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.raft.Effect.ChangeOutcome;
 import io.flotilla.raft.PeerId;
+import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaStatus;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -28,36 +30,32 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Future;
-import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Implements {@link ClusterAdmin}: it changes the registry, which the nodes follow, and asks the replicas for their status. */
 public final class RegistryAdmin implements ClusterAdmin {
-  /** If a change takes longer than this, its outcome is reported as unknown. */
-  public static final Duration CHANGE_LIMIT = Duration.ofSeconds(60);
-
-  private static final Duration META_LIMIT = Duration.ofSeconds(5);
   private static final Duration LOOK_LIMIT = Duration.ofSeconds(2);
   private static final Duration STATUS_LIMIT = Duration.ofMillis(800);
   private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(5);
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
-  private static final String LEADER = "leader";
 
   private final ActorSystem<?> system;
   private final ClusterDirectory directory;
   private final NodeActors actors;
   private final RegistryClient meta;
+  private final RegistryChanges changes;
+  private final PlannerClient planner;
   private final String self;
   private final ActorRef<GroupManager.Command> manager;
 
   public RegistryAdmin(ActorSystem<?> system, ClusterDirectory directory, NodeActors actors, GroupClient groups, String self,
-      ActorRef<GroupManager.Command> manager) {
+      ActorRef<GroupManager.Command> manager, RaftClock clock) {
     this.system = system;
     this.directory = directory;
     this.actors = actors;
     this.meta = new RegistryClient(groups);
+    this.changes = new RegistryChanges(groups, clock);
+    this.planner = PlannerClient.of(system, directory, actors);
     this.self = self;
     this.manager = manager;
   }
@@ -77,20 +75,30 @@ public final class RegistryAdmin implements ClusterAdmin {
 
   @Override
   public CompletionStage<AdminReply> addGroup(String groupId, SortedSet<String> replicas) {
-    return execute(new RegistryCommand.AddGroup(groupId, replicas, UUID.randomUUID().toString()))
-        .thenCompose(reply -> reply instanceof AdminReply.Done ? awaitSettled(groupId, Optional.empty(), limit()) : completed(reply));
+    return !replicas.isEmpty() ? addGroup(groupId, replicas, true) : RegistryChanges.with(planner.overview(), overview -> {
+      SortedSet<String> chosen = Plan.nodesFor(overview.survey(), groupId);
+      return chosen.isEmpty() ? new AdminReply.Conflict("no active node has room for " + groupId).now() : addGroup(groupId, chosen, false);
+    });
+  }
+
+  private CompletionStage<AdminReply> addGroup(String groupId, SortedSet<String> replicas, boolean pins) {
+    return changes.execute(new RegistryCommand.AddGroup(groupId, replicas, UUID.randomUUID().toString(), pins), RegistryChanges.WAIT,
+        registry -> outcome(registry, groupId, Optional.empty()));
   }
 
   @Override
   public CompletionStage<AdminReply> removeGroup(String groupId) {
-    return execute(new RegistryCommand.RemoveGroup(groupId));
+    return changes.execute(new RegistryCommand.RemoveGroup(groupId), RegistryChanges.WAIT, registry ->
+        registry.groups().containsKey(groupId) && registry.groups().get(groupId).leaving()
+            ? new AdminReply.InProgress("%s has %d shards left".formatted(groupId, registry.shards().countOf(groupId)), "groups/" + groupId)
+            : new AdminReply.Done());
   }
 
   @Override
   public CompletionStage<AdminReply> changeMembers(String groupId, SortedSet<String> voters, SortedSet<String> learners) {
     Members wanted = new Members(voters, learners);
-    return execute(new RegistryCommand.SetMembers(groupId, wanted))
-        .thenCompose(reply -> reply instanceof AdminReply.Done ? awaitSettled(groupId, Optional.of(wanted), limit()) : completed(reply));
+    return changes.execute(new RegistryCommand.SetMembers(groupId, wanted), RegistryChanges.WAIT,
+        registry -> outcome(registry, groupId, Optional.of(wanted)));
   }
 
   @Override
@@ -101,41 +109,25 @@ public final class RegistryAdmin implements ClusterAdmin {
           "node %s does not exist; existing nodes: %s".formatted(node, directory.latest().addresses().keySet())));
     }
     // Asks the node itself, because the registry may still contain the id of the former folder.
-    return Asks.<GroupManager.Command, GroupManager.Origin>ask(system, there.get(), GroupManager.GetOrigin::new, STATUS_LIMIT)
-        .handle((answer, _) -> Optional.ofNullable(answer)).thenCompose(answer -> answer.map(data -> repairNode(node, data.folderId()))
+    return Asks.<GroupManager.Command, GroupManager.Origin>maybeAsk(system, there.get(), GroupManager.GetOrigin::new, STATUS_LIMIT)
+        .thenCompose(answer -> answer.map(data -> repairNode(node, data.folderId()))
             .orElseGet(() -> completed(new AdminReply.Unavailable("%s does not reply; a node must run to be repaired".formatted(node)))));
   }
 
   private CompletionStage<AdminReply> repairNode(String node, String folderId) {
-    Future<Void> limit = limit();
-    return execute(new RegistryCommand.RepairNode(node, folderId)).thenCompose(reply -> reply instanceof AdminReply.Done
-        ? read().thenCompose(registry -> registry.map(read -> awaitSettled(groupsOn(node, read), limit))
-            .orElseGet(() -> completed(new AdminReply.OutcomeUnknown("the group meta did not reply in time; the repair continues"))))
-        : completed(reply));
-  }
-
-  private static List<String> groupsOn(String node, Registry registry) {
-    return registry.groups().values().stream().filter(group -> group.replicas().containsKey(node)).map(GroupEntry::id).toList();
-  }
-
-  private CompletionStage<AdminReply> awaitSettled(List<String> groupIds, Future<Void> limit) {
-    CompletionStage<AdminReply> all = completed(new AdminReply.Done());
-    for (String groupId : groupIds) {
-      all = all.thenCompose(reply -> reply instanceof AdminReply.Done ? awaitSettled(groupId, Optional.empty(), limit) : completed(reply));
-    }
-    return all;
+    return changes.execute(new RegistryCommand.RepairNode(node, folderId), RegistryChanges.WAIT, registry -> {
+      long left = registry.groupsOn(node).stream().filter(groupId -> !registry.groups().get(groupId).settled()).count();
+      return left == 0 ? new AdminReply.Done() : new AdminReply.InProgress("%d replicas on %s are catching up".formatted(left, node), "nodes/" + node);
+    });
   }
 
   @Override
   public CompletionStage<AdminReply> transferLeadership(String groupId, String node) {
-    return read().thenCompose(registry -> {
-      if (registry.isEmpty()) {
-        return completed(AdminReply.NO_META_LEADER);
-      }
-      GroupEntry group = registry.get().groups().get(groupId);
+    return RegistryChanges.with(changes.read(), registry -> {
+      GroupEntry group = registry.groups().get(groupId);
       if (group == null) {
         return completed(new AdminReply.NotFound(
-            "group %s does not exist; existing groups: %s".formatted(groupId, registry.get().groups().keySet())));
+            "group %s does not exist; existing groups: %s".formatted(groupId, registry.groups().keySet())));
       }
       if (!group.inForce().voters().contains(node)) {
         return completed(new AdminReply.Conflict("%s is not a voter of %s; its voters are %s".formatted(node, groupId,
@@ -149,7 +141,7 @@ public final class RegistryAdmin implements ClusterAdmin {
 
   @Override
   public CompletionStage<SortedMap<String, ReplicaView>> localReplicas() {
-    return hosted().thenCompose(hosted -> gather(hosted.groups().stream().map(groupId -> status(self, groupId)).toList())).thenApply(statuses -> {
+    return hosted().thenCompose(hosted -> Asks.gather(hosted.groups().stream().map(groupId -> status(self, groupId)))).thenApply(statuses -> {
       SortedMap<String, ReplicaView> byGroup = new TreeMap<>();
       statuses.stream().flatMap(Optional::stream).forEach(status -> byGroup.put(status.groupId(), replicaView(status)));
       return byGroup;
@@ -164,7 +156,7 @@ public final class RegistryAdmin implements ClusterAdmin {
   private CompletionStage<Readiness> readiness(GroupManager.Hosted hosted) {
     SortedSet<String> expected = new TreeSet<>(hosted.groups());
     expected.addAll(hosted.failures().keySet());
-    return gather(expected.stream().map(groupId -> status(self, groupId)).toList()).thenApply(statuses -> {
+    return Asks.gather(expected.stream().map(groupId -> status(self, groupId))).thenApply(statuses -> {
       SortedMap<String, String> reasons = new TreeMap<>();
       expected.forEach(groupId -> reasons.put(groupId, "its replica on this node knows no leader"));
       statuses.stream().flatMap(Optional::stream).filter(status -> status.leaderId().isPresent()).forEach(status -> {
@@ -200,45 +192,21 @@ public final class RegistryAdmin implements ClusterAdmin {
             });
   }
 
-  private CompletionStage<AdminReply> execute(RegistryCommand command) {
-    return meta.execute(command, META_LIMIT).thenApply(AdminReply::of);
-  }
-
   /**
-   * Polls the registry until the group has its desired membership.
+   * The outcome of a change of members so far.
    *
    * @param wanted the members that the operator requested. Empty: accepts any membership
    */
-  private CompletionStage<AdminReply> awaitSettled(String groupId, Optional<Members> wanted, Future<Void> limit) {
-    return read().thenCompose(registry -> {
-      Optional<GroupEntry> group = registry.map(read -> read.groups().get(groupId));
-      if (registry.isPresent() && group.isEmpty()) {
-        return completed(new AdminReply.Conflict("%s was removed in the meantime".formatted(groupId)));
-      }
-      Optional<AdminReply> outcome = group.flatMap(entry -> outcome(entry, wanted));
-      if (outcome.isPresent()) {
-        return completed(outcome.get());
-      }
-      if (limit.isDone()) {
-        return completed(new AdminReply.OutcomeUnknown("%s is still changing to %s".formatted(groupId,
-            group.map(entry -> entry.desired().toString()).orElse("the requested members"))));
-      }
-      return after(LOOK_AGAIN).thenCompose(_ -> awaitSettled(groupId, wanted, limit));
-    });
-  }
-
-  /** The outcome of a change of members. Empty while the change is in progress. */
-  private static Optional<AdminReply> outcome(GroupEntry group, Optional<Members> wanted) {
+  private static AdminReply outcome(Registry registry, String groupId, Optional<Members> wanted) {
+    GroupEntry group = registry.groups().get(groupId);
+    if (group == null) {
+      return new AdminReply.Conflict("%s was removed in the meantime".formatted(groupId));
+    }
     Members target = wanted.orElse(group.desired());
     if (group.desired().equals(target) && !group.settled()) {
-      return Optional.empty();
+      return new AdminReply.InProgress("%s is still changing to %s".formatted(groupId, target), "groups/" + groupId);
     }
-    return Optional.of(group.inForce().equals(target)
-        ? new AdminReply.Done() : new AdminReply.Conflict("another change replaced this one"));
-  }
-
-  private CompletionStage<Optional<Registry>> read() {
-    return meta.read(META_LIMIT);
+    return group.inForce().equals(target) ? new AdminReply.Done() : new AdminReply.Conflict("another change replaced this one");
   }
 
   /** The registry. If it cannot be read, returns the version that this node read last, so that operators can still inspect the cluster. */
@@ -252,11 +220,11 @@ public final class RegistryAdmin implements ClusterAdmin {
   }
 
   private CompletionStage<List<Polled>> poll(Registry registry) {
-    return gather(registry.groups().values().stream().map(this::poll).toList());
+    return Asks.gather(registry.groups().values().stream().map(this::poll));
   }
 
   private CompletionStage<Polled> poll(GroupEntry group) {
-    return gather(group.replicas().keySet().stream().map(node -> status(node, group.id())).toList()).thenApply(answers -> {
+    return Asks.gather(group.replicas().keySet().stream().map(node -> status(node, group.id()))).thenApply(answers -> {
       SortedMap<String, ReplicaStatus> byNode = new TreeMap<>();
       answers.stream().flatMap(Optional::stream).forEach(status -> byNode.put(status.self().node(), status));
       return new Polled(group, byNode);
@@ -270,16 +238,13 @@ public final class RegistryAdmin implements ClusterAdmin {
   /** The status of a replica, or empty if it does not reply in time. */
   private CompletionStage<Optional<ReplicaStatus>> status(String node, String groupId) {
     return replica(node, groupId)
-        .<CompletionStage<Optional<ReplicaStatus>>>map(peer -> Asks
-            .<RaftPeer.Command, ReplicaStatus>ask(system, peer, RaftPeer.GetStatus::new, STATUS_LIMIT)
-            .handle((status, _) -> Optional.ofNullable(status)))
+        .map(peer -> Asks.<RaftPeer.Command, ReplicaStatus>maybeAsk(system, peer, RaftPeer.GetStatus::new, STATUS_LIMIT))
         .orElseGet(() -> completed(Optional.empty()));
   }
 
   /** The leader with the highest term, if any. A deposed leader may still report that it is the leader. */
   private static Optional<ReplicaStatus> leader(Polled polled) {
-    return polled.statuses.values().stream().filter(status -> status.role().equals(LEADER))
-        .max(Comparator.comparingLong(ReplicaStatus::term));
+    return polled.statuses.values().stream().filter(ReplicaStatus::isLeader).max(Comparator.comparingLong(ReplicaStatus::term));
   }
 
   private static GroupView groupView(Polled polled) {
@@ -287,7 +252,7 @@ public final class RegistryAdmin implements ClusterAdmin {
     long term = polled.statuses.values().stream().mapToLong(ReplicaStatus::term).max().orElse(0);
     Members members = polled.group.inForce();
     return new GroupView(polled.group.id(), leader(polled).map(status -> status.self().node()), term, List.copyOf(members.voters()),
-        List.copyOf(members.learners()), replicas);
+        List.copyOf(members.learners()), replicas, polled.group.pinned());
   }
 
   private static ReplicaView replicaView(ReplicaStatus status) {
@@ -299,8 +264,8 @@ public final class RegistryAdmin implements ClusterAdmin {
     Set<String> answered = new HashSet<>();
     answered.add(self);
     polled.forEach(group -> answered.addAll(group.statuses.keySet()));
-    return registry.nodes().values().stream().map(node -> {
-      List<String> groups = groupsOn(node.id(), registry);
+    return registry.currentNodes().stream().map(node -> {
+      List<String> groups = registry.groupsOn(node.id());
       // A node without replicas was not asked, so it is assumed to be up.
       boolean up = groups.isEmpty() || answered.contains(node.id());
       return new NodeView(node.id(), directory.latest().addressOf(node.id()).orElse(node.address()), node.http(), up ? "up" : "unreachable", groups,
@@ -308,29 +273,7 @@ public final class RegistryAdmin implements ClusterAdmin {
     }).toList();
   }
 
-  private static <T> CompletionStage<List<T>> gather(List<CompletionStage<T>> stages) {
-    CompletionStage<List<T>> all = completed(new ArrayList<>());
-    for (CompletionStage<T> stage : stages) {
-      all = all.thenCombine(stage, (list, element) -> {
-        list.add(element);
-        return list;
-      });
-    }
-    return all;
-  }
-
   private static <T> CompletionStage<T> completed(T value) {
     return CompletableFuture.completedFuture(value);
-  }
-
-  /** Completes when the time limit of a change has passed. */
-  private Future<Void> limit() {
-    return after(CHANGE_LIMIT);
-  }
-
-  private CompletableFuture<Void> after(Duration delay) {
-    CompletableFuture<Void> passed = new CompletableFuture<>();
-    Cancellable _ = system.scheduler().scheduleOnce(delay, () -> passed.complete(null), system.executionContext());
-    return passed;
   }
 }

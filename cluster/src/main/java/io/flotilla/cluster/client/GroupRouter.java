@@ -73,6 +73,8 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private final long silenceTicks;
   private final long longQueryMillis;
   private final Map<String, GroupState> groups = new TreeMap<>();
+  /** The groups that have something to flush, or may need to ask for their leader. Visiting hundreds of idle groups would slow each request. */
+  private final Set<GroupState> busy = new LinkedHashSet<>();
   private final Set<PendingRequest> pending = new LinkedHashSet<>();
   private final Map<Long, Attempt> attempts = new HashMap<>();
   private final Map<Long, Question> questions = new LinkedHashMap<>();
@@ -157,6 +159,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   /** Sends the request, or lets it wait until a leader is known. */
   private void dispatch(PendingRequest request) {
     GroupState group = request.group();
+    busy.add(group);
     group.target(request).ifPresentOrElse(target -> send(request, target), () -> {
       request.awaitLeader();
       group.waiting().add(request);
@@ -180,7 +183,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
 
   private void onFlush() {
     flushing = false;
-    for (GroupState group : groups.values()) {
+    for (GroupState group : busy) {
       if (group.needsLeader() && group.belief().isTimeToAsk(tick)) {
         group.believe(group.belief().onAsked(tick));
         group.outboxes().keySet().forEach(replica -> ask(group, replica));
@@ -190,7 +193,8 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   }
 
   private void flushAll() {
-    groups.values().forEach(group -> group.outboxes().values().forEach(Outbox::flush));
+    busy.forEach(group -> group.outboxes().values().forEach(Outbox::flush));
+    busy.removeIf(group -> !group.needsLeader());
   }
 
   private void ask(GroupState group, String replica) {
@@ -209,7 +213,8 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
       onReply(attempt, reply);
     } else if (question != null) {
       onHeard(question.group(), question.target());
-      if (reply instanceof Reply.Leads(long _, long term)) {
+      // The replica may have left the group since it was asked.
+      if (reply instanceof Reply.Leads(long _, long term) && question.group().outboxes().containsKey(question.target())) {
         onClaim(question.group(), question.target(), term);
       }
     } // Otherwise the request is already complete, or has timed out.
@@ -316,11 +321,18 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     if (latest.version() < view.version() || latest.equals(view)) {
       return;
     }
+    view.members().keySet().stream().filter(groupId -> !latest.members().containsKey(groupId)).forEach(this::onRemoved);
     view = latest;
     flushAll(); // The new outboxes do not contain these requests.
     latest.members().forEach((groupId, members) -> groups.computeIfAbsent(groupId, _ -> newGroup()).useOutboxes(outboxes(groupId, members)));
     groups.values().forEach(this::dispatchWaiting);
     flushSoon();
+  }
+
+  /** A removed group never replies. Its callers can try another group at once. */
+  private void onRemoved(String groupId) {
+    GroupState group = groups.remove(groupId);
+    pending.stream().filter(request -> request.group() == group).toList().forEach(this::giveUp);
   }
 
   private NavigableMap<String, Outbox> outboxes(String groupId, SortedSet<String> members) {

@@ -15,7 +15,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Keeps the view of an external client up to date. It asks all contacts until one replies, and then asks one known node after another. The
+ * Gets newer views from other nodes. An external client has no other source. A node needs them if {@code meta} has moved to nodes that it does not
+ * know yet.
+ *
+ * <p>The follower asks all contacts until one replies, and then asks one known node after another. The
  * contacts stay on its list, and each reply may add nodes. So it works as long as a contact or a node of the latest view is reachable.
  */
 public final class ViewFollower {
@@ -26,6 +29,8 @@ public final class ViewFollower {
 
   private enum Ask implements Command { INSTANCE }
 
+  /** The usual interval between two questions. */
+  public static final Duration REFRESH = Duration.ofSeconds(2);
   private static final Duration FIRST_ANSWER_PAUSE = Duration.ofMillis(200);
 
   private final NodeActors actors;
@@ -82,8 +87,10 @@ public final class ViewFollower {
   }
 
   private Behavior<Command> onHeard(ClusterView view, int next) {
-    directory.publish(view);
-    Set<String> nodes = new LinkedHashSet<>(view.addresses().values());
+    if (view.version() > directory.latest().version()) {
+      directory.publish(view);
+    }
+    Set<String> nodes = new LinkedHashSet<>(directory.latest().addresses().values());
     nodes.addAll(contacts);
     return following(new ArrayList<>(nodes), next);
   }

@@ -6,7 +6,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Questions of external clients about the cluster. On every node, an actor named {@value #NAME} answers them. */
+/** Questions of external clients and other nodes about the cluster. On every node, an actor named {@value #NAME} answers them. */
 public sealed interface ViewProtocol {
   String NAME = "cluster-view";
 

@@ -46,7 +46,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * Makes this node follow the registry. First it starts the replicas in the node's own record. Then it reads each new version of the registry.
- * Operators decide the members of a group. {@link Reconciliation} works out which replicas this node must start or remove. If this node leads a
+ * The planner or an operator decides the members of a group.
+ * {@link Reconciliation} works out which replicas this node must start or remove. If this node leads a
  * group, the manager also asks the Raft core to change the group's members to the desired ones.
  *
  * <p>If the node's database is empty and {@code bootstrap} is on, {@link Founding} decides first whether the node may found the cluster.
@@ -116,10 +117,11 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
    *
    * @param self this node's id and the address of its actor system
    * @param http base URL of its REST API
+   * @param zone the rack, room or data centre of the node; may be empty
    * @param founding the groups of a new cluster with their voters; empty if this node must not found a cluster
    * @param retryInterval after this time without a change of the registry, the node tries again what it could not do yet
    */
-  public record Settings(Contact self, Optional<String> http, SortedMap<String, SortedSet<String>> founding,
+  public record Settings(Contact self, Optional<String> http, String zone, SortedMap<String, SortedSet<String>> founding,
       Duration retryInterval) {}
 
   /** The actor's name under the user guardian. */
@@ -189,7 +191,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
         run(replica);
       }
     });
-    directory.publish(Views.remembered(directory.latest(), record.replicas().values()));
+    directory.publish(Views.remembered(directory.latest(), record));
     context.getSelf().tell(record.founders().isEmpty() && !settings.founding().isEmpty() ? AskOrigins.INSTANCE : Poll.INSTANCE);
   }
 
@@ -244,7 +246,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
         failures.remove(Registry.META);
         remember(record.foundedBy(founders, Reconciliation.founding(self, settings.founding())));
         record.replicas().values().forEach(this::run);
-        directory.publish(Views.remembered(directory.latest(), record.replicas().values()));
+        directory.publish(Views.remembered(directory.latest(), record));
         onPoll();
       }
       case Decision.Exists(var founders) -> {
@@ -295,12 +297,15 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
       directory.publish(Views.registered(directory.latest(), registry, news));
     }
     registry = news;
+    if (!record.addresses().equals(directory.latest().addresses())) {
+      remember(record.withAddresses(directory.latest().addresses()));
+    }
     if (news.groups().isEmpty() && !settings.founding().isEmpty()) {
       tell(new RegistryCommand.Found(settings.founding(), record.founders()));
     }
     if (!isRegistered()) {
       Contact self = settings.self();
-      tell(new RegistryCommand.RegisterNode(self.id(), self.host(), self.port(), settings.http(), record.folderId()));
+      tell(new RegistryCommand.RegisterNode(self.id(), self.host(), self.port(), settings.http(), settings.zone(), record.folderId()));
       return; // a replica belongs to a data folder, so the registry must first know this node's folder
     }
     Reconciliation.plan(settings.self().id(), news, record.replicas()).forEach(this::carryOut);
@@ -311,7 +316,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
     Contact self = settings.self();
     NodeEntry entry = registry.nodes().get(self.id());
     return entry != null && entry.address().equals(self.address()) && entry.http().equals(settings.http())
-        && entry.folderId().equals(record.folderId());
+        && entry.zone().equals(settings.zone()) && entry.folderId().equals(record.folderId());
   }
 
   private void carryOut(Action action) {
@@ -341,7 +346,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
   }
 
   private void run(HostedReplica replica) {
-    ReplicaSpec started = factory.create(replica.groupId(), replica.on(settings.self().id()), replica.bootstrap());
+    ReplicaSpec started = factory.create(replica.groupId(), replica.generation(), replica.on(settings.self().id()), replica.bootstrap());
     running.put(replica.groupId(), started);
     guardian.tell(new HostCommand.StartReplica(started));
   }

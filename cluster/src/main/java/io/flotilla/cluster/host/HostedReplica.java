@@ -9,11 +9,12 @@ import java.util.TreeSet;
 /**
  * A replica on this node, as stored in the node's own record.
  *
+ * @param generation see {@link io.flotilla.cluster.registry.GroupEntry#generation}
  * @param number distinguishes it from earlier replicas of the group on this node; see {@link PeerId}
  * @param foundingVoters the first voters of the group. Their replicas all have the same number. Empty if this replica joined later, because it gets
  *     the membership from the leader. A node that lost its data must never start as a founder. Otherwise it could vote twice in one term
  */
-record HostedReplica(String groupId, long number, SortedSet<String> foundingVoters) {
+record HostedReplica(String groupId, long generation, long number, SortedSet<String> foundingVoters) {
   HostedReplica {
     foundingVoters = Collections.unmodifiableSortedSet(new TreeSet<>(foundingVoters));
   }

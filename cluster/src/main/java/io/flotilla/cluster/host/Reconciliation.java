@@ -46,22 +46,21 @@ final class Reconciliation {
   static List<Action> plan(String self, Registry registry, Map<String, HostedReplica> hosted) {
     List<Action> actions = new ArrayList<>();
     registry.removedGroups().forEach((id, holders) -> {
-      if (holders.contains(self)) {
-        actions.add(gone(id, hosted));
+      if (holders.contains(self) && !hosted.containsKey(id)) {
+        actions.add(new Action.ConfirmRemoved(id));
       }
     });
     for (GroupEntry group : registry.groups().values()) {
-      if (group.departing().contains(self)) {
-        actions.add(gone(group.id(), hosted));
+      if (group.departing().contains(self) && !hosted.containsKey(group.id())) {
+        actions.add(new Action.ConfirmRemoved(group.id()));
       } else if (group.replicas().containsKey(self)) {
         maybeChange(self, registry, group, hosted).ifPresent(actions::add);
       }
     }
+    // This includes replicas that the registry has forgotten, because the node was removed while it was down.
+    hosted.keySet().stream().filter(groupId -> !registry.groups().isEmpty() && !registry.hasReplica(groupId, self)).sorted()
+        .forEach(groupId -> actions.add(new Action.Remove(groupId)));
     return actions;
-  }
-
-  private static Action gone(String groupId, Map<String, HostedReplica> hosted) {
-    return hosted.containsKey(groupId) ? new Action.Remove(groupId) : new Action.ConfirmRemoved(groupId);
   }
 
   private static Optional<Action> maybeChange(String self, Registry registry, GroupEntry group, Map<String, HostedReplica> hosted) {
@@ -82,12 +81,12 @@ final class Reconciliation {
     // Always false for the first groups: their replicas have the number 0, and start when the cluster is founded.
     boolean beganWithGroup = entry.number() == group.createdNumber();
     return Optional.of(new Action.Start(
-        new HostedReplica(group.id(), entry.number(), beganWithGroup ? group.foundingVoters() : new TreeSet<>())));
+        new HostedReplica(group.id(), group.generation(), entry.number(), beganWithGroup ? group.foundingVoters() : new TreeSet<>())));
   }
 
   /** The replicas of a founder, one for each of the first groups that it belongs to. */
   static List<HostedReplica> founding(String self, SortedMap<String, SortedSet<String>> votersByGroup) {
     return votersByGroup.entrySet().stream().filter(group -> group.getValue().contains(self))
-        .map(group -> new HostedReplica(group.getKey(), 0, group.getValue())).toList();
+        .map(group -> new HostedReplica(group.getKey(), 0, 0, group.getValue())).toList();
   }
 }

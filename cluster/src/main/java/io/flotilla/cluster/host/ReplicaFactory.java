@@ -10,7 +10,8 @@ public interface ReplicaFactory {
   /**
    * Creates the specification of a replica.
    *
+   * @param generation see {@link io.flotilla.cluster.registry.GroupEntry#generation}
    * @param bootstrap the first membership, if the replica's log is empty
    */
-  ReplicaSpec create(String groupId, PeerId self, Membership bootstrap);
+  ReplicaSpec create(String groupId, long generation, PeerId self, Membership bootstrap);
 }

@@ -3,6 +3,7 @@ package io.flotilla.cluster.host;
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.registry.NodeEntry;
+import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.sharding.ShardMap;
 import java.util.Collection;
@@ -11,6 +12,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Creates views of the cluster: first from the configuration and the node's own record, later from the registry. */
 public final class Views {
@@ -23,12 +25,14 @@ public final class Views {
     return new ClusterView(0, new TreeMap<>(Map.of(Registry.META, new TreeSet<>(addresses.keySet()))), addresses, ShardMap.FIRST);
   }
 
-  /** Adds the groups of the node's replicas, with their first voters. A replica that joined later does not know the other members. */
-  static ClusterView remembered(ClusterView view, Collection<HostedReplica> hosted) {
-    SortedMap<String, SortedSet<String>> members = new TreeMap<>(view.members());
-    hosted.stream().filter(replica -> !replica.foundingVoters().isEmpty())
-        .forEach(replica -> members.put(replica.groupId(), replica.foundingVoters()));
-    return new ClusterView(0, members, view.addresses(), view.shards());
+  /** Adds the nodes and groups of the node's record. Replicas may have moved since, so any node may be a member of these groups. */
+  static ClusterView remembered(ClusterView view, NodeRecord record) {
+    SortedMap<String, String> addresses = new TreeMap<>(record.addresses());
+    addresses.putAll(view.addresses());
+    SortedMap<String, SortedSet<String>> members = new TreeMap<>();
+    Stream.concat(Stream.of(Registry.META), record.replicas().keySet().stream())
+        .forEach(groupId -> members.put(groupId, new TreeSet<>(addresses.keySet())));
+    return new ClusterView(0, members, addresses, view.shards());
   }
 
   /**
@@ -38,13 +42,15 @@ public final class Views {
    * @param before the registry that {@code view} was created from
    */
   static ClusterView registered(ClusterView view, Registry before, Registry now) {
-    SortedMap<String, SortedSet<String>> members = new TreeMap<>();
+    SortedMap<String, SortedSet<String>> members = new TreeMap<>(now.groups().isEmpty() ? view.members() : Map.of());
     // Includes replicas that are being added or removed. Asking one too many only costs a message.
     now.groups().values().forEach(group -> members.put(group.id(), new TreeSet<>(group.replicas().keySet())));
     SortedMap<String, String> addresses = new TreeMap<>(view.addresses());
     for (NodeEntry node : now.nodes().values()) {
       NodeEntry known = before.nodes().get(node.id());
-      if (known == null) {
+      if (node.state() == NodeState.REMOVED) {
+        addresses.remove(node.id());
+      } else if (known == null || known.state() == NodeState.REMOVED) {
         addresses.putIfAbsent(node.id(), node.address());
       } else if (!known.address().equals(node.address())) {
         addresses.put(node.id(), node.address());

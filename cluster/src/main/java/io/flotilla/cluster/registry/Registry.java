@@ -1,10 +1,10 @@
 package io.flotilla.cluster.registry;
 
 import io.flotilla.cluster.registry.RegistryReply.Reason;
-import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.raft.machine.RecordStateMachine.Outcome;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -23,20 +23,22 @@ import java.util.stream.Stream;
  * @param nodes by id
  * @param groups by id
  * @param removedGroups removed groups, with the nodes that have not yet confirmed that their replica is deleted
- * @param endedMoves the latest moves of shards that have ended, by number
+ * @param balancing whether the planner may improve the balance. Empty until an operator decides: the configuration applies
  */
 public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMap<String, GroupEntry> groups,
-    SortedMap<String, SortedSet<String>> removedGroups, ShardMap shards, SortedMap<Long, EndedMove> endedMoves) {
+    SortedMap<String, SortedSet<String>> removedGroups, ShardMap shards, ShardHistory history, Optional<Boolean> balancing) {
   /** The group that replicates the registry. */
   public static final String META = "meta";
 
-  public static final Registry EMPTY = new Registry(0, new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), ShardMap.FIRST, new TreeMap<>());
+  public static final Registry EMPTY =
+      new Registry(0, new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), ShardMap.FIRST, ShardHistory.NONE, Optional.empty());
   public static final RecordCodec<Registry> CODEC = RecordCodec.of(Registry.class);
 
   /** The rule of {@link #isValidId}, for error messages. */
   public static final String ID_RULE = "1 to 32 lower-case letters, digits and hyphens, not a hyphen first";
 
-  private static final int MAX_ENDED_MOVES = 100;
+  /** The most groups in addition to {@code meta}. The registry travels in one message, so it must stay small. */
+  public static final int MAX_GROUPS = 512;
 
   /** Ids are parts of actor paths and persistence ids, so other characters are not safe. */
   private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
@@ -45,12 +47,30 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
     nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
     groups = Collections.unmodifiableSortedMap(new TreeMap<>(groups));
     removedGroups = Collections.unmodifiableSortedMap(new TreeMap<>(removedGroups));
-    endedMoves = Collections.unmodifiableSortedMap(new TreeMap<>(endedMoves));
   }
 
   /** Whether a node or a group may have this id. */
   public static boolean isValidId(String id) {
     return ID.matcher(id).matches();
+  }
+
+  /** The nodes that were not removed, ordered by id. */
+  public List<NodeEntry> currentNodes() {
+    return nodes.values().stream().filter(node -> node.state() != NodeState.REMOVED).toList();
+  }
+
+  public boolean hasReplica(String groupId, String node) {
+    return groups.containsKey(groupId) && groups.get(groupId).replicas().containsKey(node);
+  }
+
+  /** The groups that have a replica on the node, or are getting one. */
+  public List<String> groupsOn(String node) {
+    return groups.keySet().stream().filter(groupId -> hasReplica(groupId, node)).toList();
+  }
+
+  /** The shard map when the registry had this number. Empty if it is no longer known. */
+  public Optional<ShardMap> shardsAt(long earlier) {
+    return history.mapAt(earlier, shards);
   }
 
   public Outcome<Registry, RegistryReply> apply(RegistryCommand command) {
@@ -69,7 +89,8 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
       case RegistryCommand.RepairNode(var id, _) -> Stream.of(id);
       case RegistryCommand.MembersInForce report -> Stream.of(report.id());
       case RegistryCommand.ReplicaRemoved(var id, var node) -> Stream.of(id, node);
-      case RegistryCommand.ShardCommand _ -> Stream.empty();
+      case RegistryCommand.ShardCommand _, RegistryCommand.SetNodeState _, RegistryCommand.SetBalancing _, RegistryCommand.Planned _,
+          RegistryCommand.PlaceGroup _, RegistryCommand.UnpinGroup _ -> Stream.empty();
     };
   }
 
@@ -79,12 +100,29 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
       case RegistryCommand.RegisterNode register -> onRegisterNode(register);
       case RegistryCommand.AddGroup add -> onAddGroup(add);
       case RegistryCommand.RemoveGroup remove -> onRemoveGroup(remove.id());
-      case RegistryCommand.SetMembers set -> onSetMembers(set.id(), set.members());
+      case RegistryCommand.SetMembers set -> onSetMembers(set.id(), set.members(), true);
+      case RegistryCommand.PlaceGroup place -> onSetMembers(place.id(), place.members(), false);
+      case RegistryCommand.UnpinGroup(var id) -> groups.containsKey(id) ? withGroup(groups.get(id).withPin(false)) : noGroup(id);
+      case RegistryCommand.SetNodeState set -> onSetNodeState(set);
+      case RegistryCommand.SetBalancing(var enabled) ->
+          next(new Registry(number + 1, nodes, groups, removedGroups, shards, history, Optional.of(enabled)));
+      case RegistryCommand.Planned planned -> onPlanned(planned);
       case RegistryCommand.RepairNode repair -> onRepairNode(repair.id(), repair.folderId());
       case RegistryCommand.MembersInForce report -> onMembersInForce(report);
       case RegistryCommand.ReplicaRemoved removed -> onReplicaRemoved(removed.id(), removed.node());
       case RegistryCommand.ShardCommand shards -> ShardCommands.apply(this, shards);
     };
+  }
+
+  private Outcome<Registry, RegistryReply> onPlanned(RegistryCommand.Planned planned) {
+    if (planned.number() != number) {
+      return refused(Reason.CONFLICT, "the plan was made for number %d of the registry, which now has number %d", planned.number(), number);
+    }
+    Registry changed = this;
+    for (RegistryCommand command : planned.commands()) {
+      changed = changed.apply(command).next();
+    }
+    return next(changed);
   }
 
   private Outcome<Registry, RegistryReply> onFound(RegistryCommand.Found found) {
@@ -101,12 +139,44 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
   }
 
   private Outcome<Registry, RegistryReply> onRegisterNode(RegistryCommand.RegisterNode register) {
-    NodeEntry entry = new NodeEntry(register.id(), register.host(), register.port(), register.http(), register.folderId());
-    if (entry.equals(nodes.get(register.id()))) {
+    NodeEntry fresh = new NodeEntry(register.id(), register.host(), register.port(), register.http(), register.zone(), register.folderId(),
+        NodeState.ACTIVE, number + 1, Duration.ZERO);
+    NodeEntry known = nodes.get(register.id());
+    boolean isNew = known == null || (known.state() == NodeState.REMOVED && !known.folderId().equals(register.folderId()));
+    NodeEntry entry = isNew ? fresh : fresh.withState(known.state(), known.stateNumber(), known.pause());
+    return entry.equals(known) ? unchanged() : withNode(entry);
+  }
+
+  private Outcome<Registry, RegistryReply> onSetNodeState(RegistryCommand.SetNodeState set) {
+    NodeEntry node = nodes.get(set.id());
+    if (node != null && node.state() == set.state() && set.state() != NodeState.PAUSED) {
       return unchanged();
     }
+    if (node == null || node.state() == NodeState.REMOVED) {
+      return noNodes(List.of(set.id()));
+    }
+    if (set.state() == NodeState.PAUSED && node.state() == NodeState.DRAINING) {
+      return refused(Reason.CONFLICT, "%s cannot be paused: it is draining; resume it first", node.id());
+    }
+    NodeEntry changed = node.withState(set.state(), number + 1, set.pause());
+    return set.state() == NodeState.REMOVED ? onRemoveNode(changed) : withNode(changed);
+  }
+
+  /** A removed node may be dead, so the registry no longer waits until it has deleted its former replicas. */
+  private Outcome<Registry, RegistryReply> onRemoveNode(NodeEntry node) {
+    if (!groupsOn(node.id()).isEmpty()) {
+      return refused(Reason.CONFLICT, "%s cannot be removed before it is drained: it has replicas of %s", node.id(), groupsOn(node.id()));
+    }
+    Registry changed = this;
+    for (String groupId : Stream.concat(groups.keySet().stream(), removedGroups.keySet().stream()).toList()) {
+      changed = changed.onReplicaRemoved(groupId, node.id()).next();
+    }
+    return changed.withNode(node);
+  }
+
+  private Outcome<Registry, RegistryReply> withNode(NodeEntry node) {
     SortedMap<String, NodeEntry> more = new TreeMap<>(nodes);
-    more.put(entry.id(), entry);
+    more.put(node.id(), node);
     return changed(more, groups, removedGroups);
   }
 
@@ -128,7 +198,16 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
     if (!unknown.isEmpty()) {
       return noNodes(unknown);
     }
-    return withGroup(GroupEntry.founded(id, number + 1, add.requestId(), newReplicas(add.voters())));
+    if (groups.size() > MAX_GROUPS) {
+      return refused(Reason.CONFLICT, "there are already %d groups, which is the maximum", MAX_GROUPS);
+    }
+    return refusalIfDraining(add.voters().stream())
+        .orElseGet(() -> withGroup(GroupEntry.founded(id, number + 1, add.requestId(), newReplicas(add.voters())).withPin(add.pins())));
+  }
+
+  private Optional<Outcome<Registry, RegistryReply>> refusalIfDraining(Stream<String> newMembers) {
+    return newMembers.filter(node -> nodes.get(node).state() == NodeState.DRAINING).findFirst()
+        .map(node -> refused(Reason.CONFLICT, "%s is draining, so it takes no new replicas", node));
   }
 
   private SortedMap<String, ReplicaEntry> newReplicas(Collection<String> ids) {
@@ -152,12 +231,11 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
     if (id.equals(META)) {
       return refused(Reason.CONFLICT, "meta cannot be removed: it holds the registry of nodes and groups");
     }
-    if (id.equals(ShardMap.FIRST_GROUP)) {
-      // A new group with this name would serve all keys, as in a new cluster.
-      return refused(Reason.CONFLICT, "%s cannot be removed: it is the first group of the key-value store", id);
+    if (groups.values().stream().noneMatch(other -> other.takesShards() && !other.id().equals(id))) {
+      return refused(Reason.CONFLICT, "%s cannot be removed: no other group could take its shards", id);
     }
     if (shards.uses(id)) {
-      return refused(Reason.CONFLICT, "%s cannot be removed: it serves shards or takes part in a move; move its shards to other groups first", id);
+      return withGroup(group.withLeaving());
     }
     SortedMap<String, GroupEntry> fewer = new TreeMap<>(groups);
     fewer.remove(id);
@@ -168,7 +246,7 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
     return changed(nodes, fewer, removed);
   }
 
-  private Outcome<Registry, RegistryReply> onSetMembers(String id, Members members) {
+  private Outcome<Registry, RegistryReply> onSetMembers(String id, Members members, boolean pins) {
     GroupEntry group = groups.get(id);
     if (group == null) {
       return noGroup(id);
@@ -183,14 +261,16 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
     if (!unknown.isEmpty()) {
       return noNodes(unknown);
     }
+    GroupEntry chosen = group.withPin(pins || group.pinned());
     if (members.equals(group.desired())) {
-      return unchanged();
+      return withGroup(chosen);
     }
     List<String> departing = members.all().stream().filter(node -> group.departing().contains(node)).toList();
     if (!departing.isEmpty()) {
       return refused(Reason.CONFLICT, "%s must first delete the former replica of %s", departing, id);
     }
-    return withGroup(group.withDesired(members, number + 1, newReplicas(members.all())));
+    return refusalIfDraining(members.all().stream().filter(node -> !hasReplica(id, node)))
+        .orElseGet(() -> withGroup(chosen.withDesired(members, number + 1, newReplicas(members.all()))));
   }
 
   private Outcome<Registry, RegistryReply> onRepairNode(String id, String folderId) {
@@ -227,18 +307,17 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
   }
 
   private List<String> unknownNodes(Collection<String> ids) {
-    return ids.stream().filter(id -> !nodes.containsKey(id)).toList();
+    return ids.stream().filter(id -> !nodes.containsKey(id) || nodes.get(id).state() == NodeState.REMOVED).toList();
   }
 
   private Outcome<Registry, RegistryReply> withGroup(GroupEntry group) {
     SortedMap<String, GroupEntry> more = new TreeMap<>(groups);
-    more.put(group.id(), group);
-    return changed(nodes, more, removedGroups);
+    return group.equals(more.put(group.id(), group)) ? unchanged() : changed(nodes, more, removedGroups);
   }
 
   private Outcome<Registry, RegistryReply> changed(SortedMap<String, NodeEntry> newNodes, SortedMap<String, GroupEntry> newGroups,
       SortedMap<String, SortedSet<String>> newRemovedGroups) {
-    return next(new Registry(number + 1, newNodes, newGroups, newRemovedGroups, shards, endedMoves));
+    return next(new Registry(number + 1, newNodes, newGroups, newRemovedGroups, shards, history, balancing));
   }
 
   private static Outcome<Registry, RegistryReply> next(Registry next) {
@@ -246,18 +325,12 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
   }
 
   Outcome<Registry, RegistryReply> withShards(ShardMap changed) {
-    return next(new Registry(number + 1, nodes, groups, removedGroups, changed, endedMoves));
+    return withShards(changed, history);
   }
 
-  /** Forgets the shard's move in the map, and adds it to the moves that have ended. */
-  Outcome<Registry, RegistryReply> withMoveEnded(Shard shard) {
-    Shard.Move move = shard.move().orElseThrow();
-    SortedMap<Long, EndedMove> ended = new TreeMap<>(endedMoves);
-    ended.put(move.number(), new EndedMove(shard.id(), move.from(), move.to(), move.stage() == Shard.Stage.HANDED_OVER, move.problem()));
-    if (ended.size() > MAX_ENDED_MOVES) {
-      ended.remove(ended.firstKey());
-    }
-    return next(new Registry(number + 1, nodes, groups, removedGroups, shards.withoutMove(shard), ended));
+  Outcome<Registry, RegistryReply> withShards(ShardMap changed, ShardHistory earlier) {
+    return changed.equals(shards) ? unchanged()
+        : next(new Registry(number + 1, nodes, groups, removedGroups, changed, earlier.withChange(number + 1, shards, changed), balancing));
   }
 
   Outcome<Registry, RegistryReply> unchanged() {
@@ -265,7 +338,7 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
   }
 
   private Outcome<Registry, RegistryReply> noNodes(List<String> unknown) {
-    return refused(Reason.NOT_FOUND, "node %s does not exist; existing nodes: %s", unknown, nodes.keySet());
+    return refused(Reason.NOT_FOUND, "node %s does not exist; existing nodes: %s", unknown, currentNodes().stream().map(NodeEntry::id).toList());
   }
 
   Outcome<Registry, RegistryReply> noGroup(String id) {

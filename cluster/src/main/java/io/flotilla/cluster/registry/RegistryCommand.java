@@ -1,7 +1,9 @@
 package io.flotilla.cluster.registry;
 
 import io.flotilla.codec.RecordCodec;
+import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -27,17 +29,40 @@ public sealed interface RegistryCommand {
   }
 
   /** Records the address and the data folder of a node. */
-  record RegisterNode(String id, String host, int port, Optional<String> http, String folderId) implements RegistryCommand {}
+  record RegisterNode(String id, String host, int port, Optional<String> http, String zone, String folderId) implements RegistryCommand {}
 
-  record AddGroup(String id, SortedSet<String> voters, String requestId) implements RegistryCommand {
+  /** Drains, pauses, resumes or removes a node, or marks it as lost. {@code pause} is only used for {@link NodeState#PAUSED}. */
+  record SetNodeState(String id, NodeState state, Duration pause) implements RegistryCommand {
+    public SetNodeState(String id, NodeState state) {
+      this(id, state, Duration.ZERO);
+    }
+  }
+
+  /** Allows or forbids the changes that only improve the balance. */
+  record SetBalancing(boolean enabled) implements RegistryCommand {}
+
+  /**
+   * The planner's commands. They apply only if the registry still has the number that the plan was made for. Otherwise a deposed planner, or a
+   * delayed message, could undo what an operator or the next planner has done.
+   */
+  record Planned(long number, List<RegistryCommand> commands) implements RegistryCommand {}
+
+  record AddGroup(String id, SortedSet<String> voters, String requestId, boolean pins) implements RegistryCommand {
     public AddGroup {
       voters = Collections.unmodifiableSortedSet(new TreeSet<>(voters));
     }
   }
 
+  /** Removes a group. If it has shards, it is only marked as leaving. The planner then moves them away and repeats this command. */
   record RemoveGroup(String id) implements RegistryCommand {}
 
+  /** An operator's choice of members, which pins the group. */
   record SetMembers(String id, Members members) implements RegistryCommand {}
+
+  /** The planner's choice of members. */
+  record PlaceGroup(String id, Members members) implements RegistryCommand {}
+
+  record UnpinGroup(String id) implements RegistryCommand {}
 
   /** Replaces all replicas that a node has lost with its former data. {@code folderId} is its current data folder. */
   record RepairNode(String id, String folderId) implements RegistryCommand {}
@@ -52,7 +77,9 @@ public sealed interface RegistryCommand {
   sealed interface ShardCommand extends RegistryCommand {}
 
   /** Starts a move of a shard to another group. The node that leads {@code meta} then carries it out. */
-  record MoveShard(String shard, String group) implements ShardCommand {}
+  record MoveShard(String shard, String group, boolean pins) implements ShardCommand {}
+
+  record UnpinShard(String shard) implements ShardCommand {}
 
   /** Commits a move: the new group has all keys, and the former one no longer serves them. */
   record ShardHandedOver(long moveNumber) implements ShardCommand {}
@@ -61,7 +88,7 @@ public sealed interface RegistryCommand {
   record CancelMove(long moveNumber, String problem) implements ShardCommand {}
 
   /** Reports that both groups have finished a committed or cancelled move. */
-  record MoveEnded(long moveNumber) implements ShardCommand {}
+  record MoveEnded(long moveNumber, long copiedBytes, Duration stall) implements ShardCommand {}
 
   /** Divides a shard into two. The second one starts at the key {@code at}. */
   record SplitShard(String shard, String at) implements ShardCommand {}

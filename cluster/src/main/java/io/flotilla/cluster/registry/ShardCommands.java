@@ -11,20 +11,18 @@ import java.util.function.Function;
 
 /** Applies the commands about shards to a registry. */
 final class ShardCommands {
-  /** The registry travels in one message, so it must stay small. */
-  private static final int MAX_SHARDS = 10_000;
-
   private ShardCommands() {}
 
   static Outcome<Registry, RegistryReply> apply(Registry registry, ShardCommand command) {
     return switch (command) {
-      case RegistryCommand.MoveShard(var id, var group) -> with(registry, id, shard -> onMove(registry, shard, group));
+      case RegistryCommand.MoveShard(var id, var group, var pins) -> with(registry, id, shard -> onMove(registry, shard, group, pins));
+      case RegistryCommand.UnpinShard(var id) -> with(registry, id, shard -> registry.withShards(registry.shards().withPin(shard, false)));
       case RegistryCommand.SplitShard(var id, var at) -> with(registry, id, shard -> onSplit(registry, shard, at));
       case RegistryCommand.MergeShards(var id, var nextId) -> with(registry, id, shard -> onMerge(registry, shard, nextId));
       case RegistryCommand.ShardHandedOver(var number) -> onDecided(registry, number, Stage.HANDED_OVER, "");
       case RegistryCommand.CancelMove(var number, var problem) -> onDecided(registry, number, Stage.CANCELLED, problem);
-      case RegistryCommand.MoveEnded(var number) -> registry.shards().moving(number)
-          .map(shard -> registry.withMoveEnded(shard)).orElseGet(registry::unchanged);
+      case RegistryCommand.MoveEnded ended -> registry.shards().moving(ended.moveNumber())
+          .map(shard -> onEnded(registry, shard, ended)).orElseGet(registry::unchanged);
     };
   }
 
@@ -33,7 +31,7 @@ final class ShardCommands {
     return shard.isPresent() ? change.apply(shard.get()) : registry.refused(Reason.NOT_FOUND, "shard %s does not exist", id);
   }
 
-  private static Outcome<Registry, RegistryReply> onMove(Registry registry, Shard shard, String group) {
+  private static Outcome<Registry, RegistryReply> onMove(Registry registry, Shard shard, String group, boolean pins) {
     if (!registry.groups().containsKey(group)) {
       return registry.noGroup(group);
     }
@@ -43,8 +41,18 @@ final class ShardCommands {
     if (shard.move().isPresent()) {
       return shard.move().get().stage() != Stage.CANCELLED && shard.move().get().to().equals(group) ? registry.unchanged() : moving(registry, shard);
     }
-    return shard.group().equals(group) ? registry.unchanged()
-        : registry.withShards(registry.shards().withMove(shard, group, registry.number() + 1));
+    if (registry.groups().get(group).leaving()) {
+      return registry.refused(Reason.CONFLICT, "%s is being removed, so it takes no shards", group);
+    }
+    ShardMap map = registry.shards();
+    return registry.withShards(shard.group().equals(group) ? map.withPin(shard, pins) : map.withMove(shard, group, registry.number() + 1, pins));
+  }
+
+  private static Outcome<Registry, RegistryReply> onEnded(Registry registry, Shard shard, RegistryCommand.MoveEnded report) {
+    Shard.Move move = shard.move().orElseThrow();
+    EndedMove ended = new EndedMove(shard.id(), move.from(), move.to(), move.stage() == Stage.HANDED_OVER, move.problem(), report.copiedBytes(),
+        report.stall());
+    return registry.withShards(registry.shards().withoutMove(shard), registry.history().withEnded(move.number(), ended));
   }
 
   private static Outcome<Registry, RegistryReply> moving(Registry registry, Shard shard) {
@@ -65,15 +73,16 @@ final class ShardCommands {
     if (shard.move().isPresent()) {
       return moving(registry, shard);
     }
-    return registry.shards().shards().size() >= MAX_SHARDS
-        ? registry.refused(Reason.CONFLICT, "there are already %d shards, which is the maximum", MAX_SHARDS)
+    return registry.shards().isFull()
+        ? registry.refused(Reason.CONFLICT, "the map is full with its %d shards; merge some of them first", registry.shards().shards().size())
         : registry.withShards(registry.shards().withSplit(shard, at, "s" + (registry.number() + 2))); // s1 is the first shard
   }
 
   private static Outcome<Registry, RegistryReply> onMerge(Registry registry, Shard shard, String nextId) {
     Optional<Shard> next = registry.shards().next(shard).filter(other -> other.id().equals(nextId));
     if (next.isEmpty()) {
-      return registry.unchanged(); // a retry: the shards were already merged
+      return registry.shards().find(nextId).isEmpty() ? registry.unchanged() // a retry: the shards were already merged
+          : registry.refused(Reason.CONFLICT, "shard %s does not directly follow shard %s; only neighbours can be merged", nextId, shard.id());
     }
     if (shard.move().isPresent() || next.get().move().isPresent()) {
       return moving(registry, shard.move().isPresent() ? shard : next.get());
@@ -88,10 +97,11 @@ final class ShardCommands {
   /** Only the first decision about a move counts. */
   private static Outcome<Registry, RegistryReply> onDecided(Registry registry, long number, Stage stage, String problem) {
     Optional<Shard> shard = registry.shards().moving(number);
-    if (shard.isEmpty()) {
-      return registry.refused(Reason.NOT_FOUND, "there is no move %d in progress", number);
+    EndedMove ended = registry.history().endedMoves().get(number);
+    if (shard.isEmpty() && ended == null) {
+      return registry.refused(Reason.NOT_FOUND, "move %d does not exist", number);
     }
-    Stage current = shard.get().move().orElseThrow().stage();
+    Stage current = shard.flatMap(Shard::move).map(Shard.Move::stage).orElseGet(() -> ended.committed() ? Stage.HANDED_OVER : Stage.CANCELLED);
     if (current == Stage.COPYING) {
       return registry.withShards(registry.shards().withStage(shard.get(), stage, problem));
     }

@@ -27,7 +27,7 @@ public record KeyRange(String start, String end) {
     return Arrays.compareUnsigned(key, utf8(other));
   }
 
-  private static byte[] utf8(String key) {
+  static byte[] utf8(String key) {
     return key.getBytes(StandardCharsets.UTF_8);
   }
 

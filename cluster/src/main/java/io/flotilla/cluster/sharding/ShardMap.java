@@ -4,8 +4,13 @@ import io.flotilla.cluster.sharding.Shard.Move;
 import io.flotilla.cluster.sharding.Shard.Stage;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The shards of the key-value store, in the order of their keys. Each key belongs to exactly one of them. Immutable. */
 public record ShardMap(List<Shard> shards) {
@@ -13,7 +18,10 @@ public record ShardMap(List<Shard> shards) {
   public static final String FIRST_GROUP = "g1";
 
   /** The first shard, which contains all keys. */
-  public static final ShardMap FIRST = new ShardMap(List.of(new Shard("s1", "", FIRST_GROUP, Optional.empty())));
+  public static final ShardMap FIRST = new ShardMap(List.of(new Shard("s1", "", FIRST_GROUP, false, Optional.empty())));
+  /** The map travels in one message, so it must stay small. This is enough for some 10,000 shards. */
+  private static final int MAX_BYTES = 512 * 1024;
+  private static final int SHARD_OVERHEAD_BYTES = 32;
 
   public ShardMap {
     shards = List.copyOf(shards);
@@ -21,6 +29,10 @@ public record ShardMap(List<Shard> shards) {
 
   /** The shard of a key, which is given in UTF-8. */
   public Shard shardOf(byte[] key) {
+    return shards.get(indexOf(key));
+  }
+
+  private int indexOf(byte[] key) {
     int low = 0;
     int high = shards.size() - 1;
     while (low < high) {
@@ -31,7 +43,7 @@ public record ShardMap(List<Shard> shards) {
         high = middle - 1;
       }
     }
-    return shards.get(low);
+    return low;
   }
 
   public Optional<Shard> find(String id) {
@@ -45,7 +57,13 @@ public record ShardMap(List<Shard> shards) {
 
   /** The shard after this one. */
   public Optional<Shard> next(Shard shard) {
-    return shards.stream().skip(shards.indexOf(shard) + 1L).findFirst();
+    int next = indexOf(KeyRange.utf8(shard.start())) + 1;
+    return next < shards.size() ? Optional.of(shards.get(next)) : Optional.empty();
+  }
+
+  /** Whether there is no room for another shard. */
+  public boolean isFull() {
+    return shards.stream().mapToLong(shard -> SHARD_OVERHEAD_BYTES + KeyRange.utf8(shard.start()).length).sum() >= MAX_BYTES;
   }
 
   public KeyRange rangeOf(Shard shard) {
@@ -64,15 +82,19 @@ public record ShardMap(List<Shard> shards) {
   }
 
   /** Starts a move. The shard must not have one in progress. */
-  public ShardMap withMove(Shard shard, String to, long number) {
-    return with(shard, shard.withMove(Optional.of(new Move(number, shard.group(), to, Stage.COPYING, ""))));
+  public ShardMap withMove(Shard shard, String to, long number, boolean pins) {
+    return with(shard, shard.withMove(Optional.of(new Move(number, shard.group(), to, pins, Stage.COPYING, ""))));
   }
 
   /** Commits or cancels the shard's move. */
   public ShardMap withStage(Shard shard, Stage stage, String problem) {
     Move move = shard.move().orElseThrow();
-    return with(shard, shard.withGroup(stage == Stage.HANDED_OVER ? move.to() : move.from())
-        .withMove(Optional.of(new Move(move.number(), move.from(), move.to(), stage, problem))));
+    Shard placed = stage == Stage.HANDED_OVER ? shard.withGroup(move.to(), move.pins()) : shard;
+    return with(shard, placed.withMove(Optional.of(move.withStage(stage, problem))));
+  }
+
+  public ShardMap withPin(Shard shard, boolean pinned) {
+    return with(shard, shard.withGroup(shard.group(), pinned));
   }
 
   /** Forgets the shard's move, which both groups have finished. */
@@ -83,7 +105,7 @@ public record ShardMap(List<Shard> shards) {
   /** Divides a shard. The new shard starts at {@code at}, and both stay in the same group. So nothing has to be copied. */
   public ShardMap withSplit(Shard shard, String at, String newId) {
     List<Shard> more = new ArrayList<>(shards);
-    more.add(shards.indexOf(shard) + 1, new Shard(newId, at, shard.group(), Optional.empty()));
+    more.add(shards.indexOf(shard) + 1, new Shard(newId, at, shard.group(), shard.pinned(), Optional.empty()));
     return new ShardMap(more);
   }
 
@@ -92,6 +114,17 @@ public record ShardMap(List<Shard> shards) {
     List<Shard> fewer = new ArrayList<>(shards);
     fewer.remove(shards.indexOf(shard) + 1);
     return new ShardMap(fewer);
+  }
+
+  /** The shards that the other map does not have in the same state. */
+  public List<Shard> without(ShardMap other) {
+    Set<Shard> others = new HashSet<>(other.shards);
+    return shards.stream().filter(shard -> !others.contains(shard)).toList();
+  }
+
+  public ShardMap withReplaced(List<String> removedIds, List<Shard> added) {
+    return new ShardMap(Stream.concat(shards.stream().filter(shard -> !removedIds.contains(shard.id())), added.stream())
+        .sorted(Comparator.comparing(shard -> KeyRange.utf8(shard.start()), Arrays::compareUnsigned)).toList());
   }
 
   private ShardMap with(Shard before, Shard after) {
@@ -108,9 +141,17 @@ public record ShardMap(List<Shard> shards) {
     return close < 0 || close == key.length() - 1;
   }
 
-  /** The last key at which a shard may start, at or before this one. */
-  public static String startBefore(String key) {
-    return mayStartAt(key) ? key : key.substring(0, key.indexOf('}', key.indexOf('{')) + 1);
+  /**
+   * The shortest start of a shard that separates two keys, which are given in UTF-8. Whole keys could make the map too large.
+   *
+   * @return empty if the keys are equal or must share a shard
+   */
+  public static Optional<String> startBetween(byte[] lower, byte[] higher) {
+    int length = Arrays.mismatch(lower, higher) + 1;
+    while (length < higher.length && (higher[length] & 0xC0) == 0x80) { // the remaining bytes of the character
+      length++;
+    }
+    return Optional.of(new String(higher, 0, length, StandardCharsets.UTF_8)).filter(start -> !start.isEmpty() && mayStartAt(start));
   }
 
   /** Whether the key is inside the shard, but not its first key. Only there can the shard be split. */

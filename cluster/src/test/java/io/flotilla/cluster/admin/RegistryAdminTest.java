@@ -13,6 +13,7 @@ import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryFixture;
+import io.flotilla.raft.actor.RaftClock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedSet;
@@ -55,7 +56,7 @@ class RegistryAdminTest {
   }
 
   private RegistryAdmin admin(GroupClient groups) {
-    return new RegistryAdmin(meta.system(), meta.directory, meta.actors, groups, "n1", manager);
+    return new RegistryAdmin(meta.system(), meta.directory, meta.actors, groups, "n1", manager, RaftClock.system());
   }
 
   @AfterEach
@@ -82,7 +83,7 @@ class RegistryAdminTest {
 
   @Test
   void aNodeServesTheShardsOfItsGroups() {
-    meta.apply(new RegistryCommand.AddGroup("g2", nodes("n1", "n2"), "request"));
+    meta.apply(new RegistryCommand.AddGroup("g2", nodes("n1", "n2"), "request", false));
     meta.apply(new RegistryCommand.SetMembers("g1", new Members(nodes("n1", "n2"), nodes())));
     meta.apply(new RegistryCommand.MembersInForce("g1", meta.registry().groups().get("g1").desiredNumber()));
     assertThat(done(admin.nodes())).extracting(ClusterAdmin.NodeView::id, ClusterAdmin.NodeView::groups, ClusterAdmin.NodeView::shards)

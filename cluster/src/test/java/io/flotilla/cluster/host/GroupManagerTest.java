@@ -51,7 +51,7 @@ class GroupManagerTest {
     assertThat(started()).isEqualTo("meta [n1]");
     await(manager, GroupManager.Hosted::registered);
     meta.spawnLeader("g2");
-    assertThat(meta.apply(new RegistryCommand.AddGroup("g2", new TreeSet<>(List.of("n1")), "request")))
+    assertThat(meta.apply(new RegistryCommand.AddGroup("g2", new TreeSet<>(List.of("n1")), "request", false)))
         .isInstanceOf(RegistryReply.Accepted.class);
     assertThat(started()).isEqualTo("g2 [n1#3]");
     assertThat(disk.decoded().replicas()).containsKey("g2");
@@ -63,9 +63,8 @@ class GroupManagerTest {
 
   @Test
   void aReplicaThatIsNoLongerDesiredIsStoppedAndDeleted() {
-    ActorRef<GroupManager.Command> manager = start(founding("g2", "meta"));
-    assertThat(started()).isEqualTo("g2 [n1]");
-    assertThat(started()).isEqualTo("meta [n1]");
+    ActorRef<GroupManager.Command> manager = start(founding("g1", "g2", "meta"));
+    assertThat(List.of(started(), started(), started())).containsExactly("g1 [n1]", "g2 [n1]", "meta [n1]");
     await(manager, GroupManager.Hosted::registered);
     meta.apply(new RegistryCommand.RemoveGroup("g2"));
     assertThat(host.receiveMessage()).isEqualTo(new HostCommand.StopReplica("g2"));
@@ -114,7 +113,7 @@ class GroupManagerTest {
   @Test
   void anInterruptedDeletionContinuesAfterARestart() {
     meta.beSilent(true);
-    HostedReplica leaving = new HostedReplica("g2", 0, new TreeSet<>(List.of("n1")));
+    HostedReplica leaving = new HostedReplica("g2", 0, 0, new TreeSet<>(List.of("n1")));
     disk.write(NodeRecord.CODEC.encode(
         NodeRecord.blank("folder").foundedBy(new TreeMap<>(Map.of("n1", "folder")), List.of(leaving)).withLeaving("g2")));
     await(start(founding("g2", "meta")), hosted -> hosted.groups().isEmpty());
@@ -130,7 +129,7 @@ class GroupManagerTest {
 
   private ActorRef<GroupManager.Command> start(SortedMap<String, SortedSet<String>> founding) {
     return meta.testKit.spawn(GroupManager.create(new GroupManager.Settings(meta.contact("n1"), Optional.of("http://127.0.0.1:8080"),
-        founding, Duration.ofMillis(20)), meta.directory, meta.actors, meta.groups, disk, FakeMeta::replica, host.getRef()));
+        "", founding, Duration.ofMillis(20)), meta.directory, meta.actors, meta.groups, disk, FakeMeta::replica, host.getRef()));
   }
 
   private static SortedMap<String, SortedSet<String>> founding(String... groups) {

@@ -13,8 +13,8 @@ class NodeRecordTest {
   @Test
   void aRecordIsReadBackAsItWasWritten() throws MalformedException {
     NodeRecord record = NodeRecord.blank("folder-n1")
-        .foundedBy(new TreeMap<>(Map.of("n1", "folder-n1")), List.of(new HostedReplica("meta", 0, new TreeSet<>(List.of("n1")))))
-        .with(new HostedReplica("g2", 17, new TreeSet<>())).withLeaving("g2");
+        .foundedBy(new TreeMap<>(Map.of("n1", "folder-n1")), List.of(new HostedReplica("meta", 0, 0, new TreeSet<>(List.of("n1")))))
+        .with(new HostedReplica("g2", 17, 17, new TreeSet<>())).withLeaving("g2");
     assertThat(NodeRecord.CODEC.decode(NodeRecord.CODEC.encode(record))).isEqualTo(record);
   }
 }

@@ -25,7 +25,7 @@ class ReconciliationTest {
   void anAddedNodeStartsAnEmptyReplicaWithoutVoters() {
     Registry adding = RegistryFixture.after(THREE, RegistryFixture.register("n4", "folder-n4"), setMembers("n1", "n2", "n3", "n4"));
     assertThat(Reconciliation.plan("n4", adding, Map.of()))
-        .containsExactly(new Action.Start(new HostedReplica("g1", adding.number(), new TreeSet<>())));
+        .containsExactly(new Action.Start(new HostedReplica("g1", 0, adding.number(), new TreeSet<>())));
   }
 
   @Test
@@ -39,9 +39,9 @@ class ReconciliationTest {
 
   @Test
   void theFirstNodesOfANewGroupStartItTogether() {
-    Registry added = RegistryFixture.after(THREE, new RegistryCommand.AddGroup("g2", new TreeSet<>(List.of("n1", "n2")), "r1"));
+    Registry added = RegistryFixture.after(THREE, new RegistryCommand.AddGroup("g2", new TreeSet<>(List.of("n1", "n2")), "r1", false));
     assertThat(Reconciliation.plan("n2", added, hosted("meta", "g1")))
-        .containsExactly(new Action.Start(new HostedReplica("g2", added.number(), new TreeSet<>(List.of("n1", "n2")))));
+        .containsExactly(new Action.Start(new HostedReplica("g2", added.number(), added.number(), new TreeSet<>(List.of("n1", "n2")))));
     assertThat(Reconciliation.plan("n3", added, hosted("meta", "g1"))).isEmpty();
   }
 
@@ -57,8 +57,8 @@ class ReconciliationTest {
     Registry repaired = RegistryFixture.after(THREE, RegistryFixture.register("n2", "another-folder"),
         new RegistryCommand.RepairNode("n2", "another-folder"));
     assertThat(Reconciliation.plan("n2", repaired, Map.of())).containsExactly(
-        new Action.Start(new HostedReplica("g1", repaired.number(), new TreeSet<>())),
-        new Action.Start(new HostedReplica("meta", repaired.number(), new TreeSet<>())));
+        new Action.Start(new HostedReplica("g1", 0, repaired.number(), new TreeSet<>())),
+        new Action.Start(new HostedReplica("meta", 0, repaired.number(), new TreeSet<>())));
   }
 
   /** The disk of n2 was not mounted, so the node was repaired. Then the disk returns with the former replicas. */
@@ -82,7 +82,7 @@ class ReconciliationTest {
   @Test
   void replicasOfARemovedGroupAreDeleted() {
     Registry removed = RegistryFixture.after(THREE,
-        new RegistryCommand.AddGroup("g2", new TreeSet<>(List.of("n1", "n2")), "r1"), new RegistryCommand.RemoveGroup("g2"));
+        new RegistryCommand.AddGroup("g2", new TreeSet<>(List.of("n1", "n2")), "r1", false), new RegistryCommand.RemoveGroup("g2"));
     assertThat(Reconciliation.plan("n1", removed, hosted("meta", "g1", "g2"))).containsExactly(new Action.Remove("g2"));
   }
 
@@ -97,6 +97,6 @@ class ReconciliationTest {
 
   private static Map<String, HostedReplica> hosted(String... groups) {
     return List.of(groups).stream().collect(Collectors.toMap(group -> group,
-        group -> new HostedReplica(group, 0, new TreeSet<>(List.of("n1", "n2", "n3")))));
+        group -> new HostedReplica(group, 0, 0, new TreeSet<>(List.of("n1", "n2", "n3")))));
   }
 }

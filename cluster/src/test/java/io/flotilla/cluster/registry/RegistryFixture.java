@@ -30,7 +30,7 @@ public final class RegistryFixture {
   }
 
   public static RegistryCommand register(String node, String folderId) {
-    return new RegistryCommand.RegisterNode(node, "127.0.0.1", 7000, Optional.of("http://127.0.0.1:8000"), folderId);
+    return new RegistryCommand.RegisterNode(node, "127.0.0.1", 7000, Optional.of("http://127.0.0.1:8000"), "", folderId);
   }
 
   public static Registry after(Registry start, RegistryCommand... commands) {

@@ -17,7 +17,7 @@ class RegistryStateMachineTest {
     return Stream.of(
         RegistryFixture.found(),
         RegistryFixture.register("n1", "folder"),
-        new RegistryCommand.AddGroup("g2", new TreeSet<>(List.of("n1", "n2")), "request"),
+        new RegistryCommand.AddGroup("g2", new TreeSet<>(List.of("n1", "n2")), "request", false),
         new RegistryCommand.RemoveGroup("g2"),
         new RegistryCommand.SetMembers("g1", Members.of(List.of("n1"), List.of("n2"))),
         new RegistryCommand.RepairNode("n1", "another"),

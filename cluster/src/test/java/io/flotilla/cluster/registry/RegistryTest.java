@@ -38,7 +38,7 @@ class RegistryTest {
 
   @Test
   void aRepairReplacesOnlyLostReplicas() {
-    apply(new RegistryCommand.RegisterNode("n1", "elsewhere", 1, Optional.empty(), "folder-n1"));
+    apply(new RegistryCommand.RegisterNode("n1", "elsewhere", 1, Optional.empty(), "", "folder-n1"));
     Registry healthy = registry;
     assertThat(apply(new RegistryCommand.RepairNode("n1", "folder-n1"))).isInstanceOf(Accepted.class);
     assertThat(registry).as("a node that moved has lost nothing").isEqualTo(healthy);
@@ -65,16 +65,16 @@ class RegistryTest {
       "g2, N1, INVALID",
       "g2, n1 n9, NOT_FOUND"})
   void aNewGroupNeedsAFreeNameAndKnownNodes(String id, String nodes, String refusal) {
-    RegistryReply reply = apply(new RegistryCommand.AddGroup(id, voters(nodes.split(" ")), "r1"));
+    RegistryReply reply = apply(new RegistryCommand.AddGroup(id, voters(nodes.split(" ")), "r1", false));
     assertThat(reply instanceof Refused(var reason, _) ? reason.name() : "").isEqualTo(refusal);
   }
 
   @Test
   void aRepeatedRequestForANewGroupChangesNothing() {
-    RegistryCommand add = new RegistryCommand.AddGroup("g2", voters("n1"), "r1");
+    RegistryCommand add = new RegistryCommand.AddGroup("g2", voters("n1"), "r1", false);
     RegistryReply first = apply(add);
     assertThat(apply(add)).isEqualTo(first);
-    assertRefused(new RegistryCommand.AddGroup("g2", voters("n1"), "r2"), Reason.CONFLICT);
+    assertRefused(new RegistryCommand.AddGroup("g2", voters("n1"), "r2", false), Reason.CONFLICT);
   }
 
   @Test
@@ -86,10 +86,10 @@ class RegistryTest {
 
   @Test
   void theNameOfARemovedGroupIsFreeOnceAllItsReplicasAreDeleted() {
-    apply(new RegistryCommand.AddGroup("g2", voters("n1", "n2"), "r1"));
+    apply(new RegistryCommand.AddGroup("g2", voters("n1", "n2"), "r1", false));
     apply(new RegistryCommand.RemoveGroup("g2"));
     apply(new RegistryCommand.ReplicaRemoved("g2", "n1"));
-    RegistryCommand again = new RegistryCommand.AddGroup("g2", voters("n1"), "r2");
+    RegistryCommand again = new RegistryCommand.AddGroup("g2", voters("n1"), "r2", false);
     assertRefused(again, Reason.CONFLICT);
     apply(new RegistryCommand.ReplicaRemoved("g2", "n2"));
     assertThat(apply(again)).isInstanceOf(Accepted.class);
@@ -132,11 +132,11 @@ class RegistryTest {
 
   @Test
   void aGroupWithAReusedNameGetsNewReplicas() {
-    apply(new RegistryCommand.AddGroup("g2", voters("n1"), "r1"));
+    apply(new RegistryCommand.AddGroup("g2", voters("n1"), "r1", false));
     PeerId former = registry.groups().get("g2").peer("n1");
     apply(new RegistryCommand.RemoveGroup("g2"));
     apply(new RegistryCommand.ReplicaRemoved("g2", "n1"));
-    apply(new RegistryCommand.AddGroup("g2", voters("n1"), "r2"));
+    apply(new RegistryCommand.AddGroup("g2", voters("n1"), "r2", false));
     assertThat(registry.groups().get("g2").peer("n1").number()).isGreaterThan(former.number());
   }
 

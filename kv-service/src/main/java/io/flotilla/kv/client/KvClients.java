@@ -24,8 +24,6 @@ public final class KvClients {
   /** The name of every node's actor system. */
   private static final String NODES_SYSTEM = "flotilla";
   private static final String CLIENT_SYSTEM = "flotilla-client";
-  /** How often a client in its own JVM updates its list of nodes and groups. */
-  private static final Duration DIRECTORY_REFRESH = Duration.ofSeconds(2);
 
   private KvClients() {}
 
@@ -66,7 +64,7 @@ public final class KvClients {
       NodeActors actors = NodeActors.remote(context.getSystem(), NODES_SYSTEM);
       ActorRef<GroupRouter.Command> router = context.spawn(GroupRouter.create(settings.routing(), Optional.empty(), actors), "group-router");
       directory.follow(view -> router.tell(new GroupRouter.UseView(view)));
-      context.spawn(ViewFollower.create(actors, addresses, directory, DIRECTORY_REFRESH), "view-follower");
+      context.spawn(ViewFollower.create(actors, addresses, directory, ViewFollower.REFRESH), "view-follower");
       return Behaviors.receiveMessage(command -> {
         router.tell(command);
         return Behaviors.same();

@@ -104,6 +104,8 @@ final class RoutedClient implements KvClient {
     Kind kind = redirects > 0 && request instanceof KvRequest.Read ? Kind.QUERY : kindOf(request);
     return groups.send(new GroupRequest(group, kind, taken.payload(), settings.requestTimeout(), waitsForRoom)).thenCompose(answer -> {
       return switch (resultOf(taken, answer)) {
+        case KvReply.Unavailable _, KvReply.OutcomeUnknown _ when redirects < MAX_REDIRECTS && !groupOf(request).equals(group) ->
+            send(taken, request, groupOf(request), redirects + 1); // The key has moved meanwhile, and its former group may no longer exist.
         case KvReply reply -> CompletableFuture.completedFuture(redirects > 0 ? afterRedirect(taken, reply) : reply);
         case KvResult.Elsewhere _ when redirects == MAX_REDIRECTS ->
             CompletableFuture.completedFuture(afterRedirect(taken, unavailable(Reason.TIMED_OUT)));
@@ -111,10 +113,14 @@ final class RoutedClient implements KvClient {
           byte[] wait = KvQuery.CODEC.encode(new MoveQuery.AwaitOwner(firstKeyOf(request)));
           // If the other group does not reply, the move may have been cancelled.
           yield groups.send(new GroupRequest(other, Kind.LONG_QUERY, wait, OWNER_LIMIT, true)).thenCompose(ready -> send(taken, request,
-              ready instanceof GroupReply.Answered ? other : shards.get().shardOf(firstKeyOf(request)).group(), redirects + 1));
+              ready instanceof GroupReply.Answered ? other : groupOf(request), redirects + 1));
         }
       };
     });
+  }
+
+  private String groupOf(KvRequest request) {
+    return shards.get().shardOf(firstKeyOf(request)).group();
   }
 
   /** An earlier copy of the write may have been applied before the move. If the new group does not reply, the outcome is unknown. */

@@ -56,11 +56,12 @@ final class MovePlan {
   }
 
   private static Action copying(Move move, Optional<MoveState> from, Optional<MoveState> to) {
-    if (to.isEmpty()) {
-      return new Action.Tell(move.to(), Step.TAKE_OVER);
-    }
+    // The former group first. Otherwise, if the new group is dead, the next mover would not notice that the keys are frozen.
     if (from.isEmpty()) {
       return new Action.Tell(move.from(), Step.HAND_OVER);
+    }
+    if (to.isEmpty()) {
+      return new Action.Tell(move.to(), Step.TAKE_OVER);
     }
     if (!isIn(move, to, Phase.TAKING_OVER)) {
       return refuses(move.to());

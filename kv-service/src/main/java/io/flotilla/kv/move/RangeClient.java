@@ -40,14 +40,18 @@ final class RangeClient {
     return groups.send(new GroupRequest(group, kind, KvCommand.CODEC.encode(command), limit, false)).thenApply(reply -> switch (reply) {
       case GroupReply.Answered(var result) -> new Told.State(decode(MoveState.CODEC, result));
       case GroupReply.NotApplied(var reason) when reason == Reason.STATE_FULL || reason == Reason.DISKS_FULL -> new Told.NoRoom();
-      default -> new Told.NoReply();
+      case GroupReply.NotApplied _, GroupReply.OutcomeUnknown _, GroupReply.TooLarge _, GroupReply.Failed _ -> new Told.NoReply();
     });
   }
 
   /** Asks a group. The result is empty if it does not reply in time. */
 
   <T> CompletionStage<Optional<T>> ask(String group, MoveQuery query, RecordCodec<T> replies, Duration limit) {
-    return groups.send(new GroupRequest(group, Kind.QUERY, KvQuery.CODEC.encode(query), limit, true))
+    return ask(group, Kind.QUERY, query, replies, limit);
+  }
+
+  <T> CompletionStage<Optional<T>> ask(String group, Kind kind, MoveQuery query, RecordCodec<T> replies, Duration limit) {
+    return groups.send(new GroupRequest(group, kind, KvQuery.CODEC.encode(query), limit, true))
         .thenApply(reply -> reply instanceof GroupReply.Answered(var result) ? Optional.of(decode(replies, result)) : Optional.empty());
   }
 

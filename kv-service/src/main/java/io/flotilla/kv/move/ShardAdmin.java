@@ -1,173 +1,166 @@
 package io.flotilla.kv.move;
 
+import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
+import io.flotilla.cluster.admin.RegistryChanges;
 import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.registry.EndedMove;
+import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Registry;
-import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.Shard.Move;
+import io.flotilla.cluster.sharding.ShardLoad;
 import io.flotilla.cluster.sharding.ShardMap;
-import io.flotilla.kv.Key;
+import io.flotilla.kv.GroupLoad;
 import io.flotilla.kv.KeySizes;
 import io.flotilla.kv.MoveQuery;
 import io.flotilla.kv.MoveState;
 import io.flotilla.kv.RangeSize;
+import io.flotilla.raft.actor.RaftClock;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** Shows and changes the shards of the key-value store, from any node. Thread-safe. */
 public final class ShardAdmin implements KeySizes {
   private static final Duration LIMIT = Duration.ofSeconds(5);
   private static final Duration STATE_LIMIT = Duration.ofSeconds(1);
 
-  private final RegistryClient registry;
+  private final RegistryChanges changes;
+  private final PlannerClient planner;
   private final RangeClient ranges;
 
-  public ShardAdmin(GroupClient groups) {
-    registry = new RegistryClient(groups);
-    ranges = new RangeClient(groups);
+  public ShardAdmin(GroupClient groups, PlannerClient planner, RaftClock clock) {
+    this.changes = new RegistryChanges(groups, clock);
+    this.planner = planner;
+    this.ranges = new RangeClient(groups);
   }
-
-  /**
-   * A shard.
-   *
-   * @param end the first key after the shard; empty for the last shard
-   * @param size what it contains; empty if its group does not reply
-   */
-  public record ShardView(Shard shard, String end, Optional<RangeSize> size) {}
 
   /**
    * A move in progress.
    *
    * @param from how the former group holds the keys; empty if it does not reply
    * @param to the same for the new group
+   * @param size what the shard contains; empty if its group does not reply
    */
-  public record MoveView(String shard, Move move, Optional<MoveState> from, Optional<MoveState> to) {}
+  public record MoveView(String shard, Move move, Optional<MoveState> from, Optional<MoveState> to, Optional<RangeSize> size) {}
 
-  /** All moves: those in progress, and the latest that have ended, by number. */
-  public record Moves(List<MoveView> running, SortedMap<Long, EndedMove> ended) {}
+  /** The registry with the latest map. Empty if it cannot be read. */
+  public CompletionStage<Optional<Registry>> registry() {
+    return changes.read();
+  }
 
-  /** All shards, or only the one with this key. Empty if the registry cannot be read. */
-  public CompletionStage<Optional<List<ShardView>>> shards(Optional<Key> key) {
-    return registry.read(LIMIT).thenCompose(read -> read.map(known -> {
-      ShardMap map = known.shards();
-      List<Shard> wanted = key.map(one -> List.of(map.shardOf(one.utf8()))).orElse(map.shards());
-      return gather(wanted.stream().map(shard -> ranges.ask(shard.group(), new MoveQuery.Measure(map.rangeOf(shard)), RangeSize.CODEC, STATE_LIMIT)
-          .thenApply(size -> new ShardView(shard, map.rangeOf(shard).end(), size))).toList()).thenApply(Optional::of);
-    }).orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
+  /** What the shard contains. Empty if its group does not reply. */
+  public CompletionStage<Optional<RangeSize>> sizeOf(ShardMap map, Shard shard) {
+    return ranges.ask(shard.group(), new MoveQuery.Measure(map.rangeOf(shard)), RangeSize.CODEC, STATE_LIMIT);
   }
 
   @Override
   public CompletionStage<List<Part>> measure(KeyRange range) {
-    return registry.read(LIMIT).thenCompose(read -> {
+    return changes.read().thenCompose(read -> {
       ShardMap map = read.orElseThrow(() -> new CompletionException(new IOException("the registry cannot be read"))).shards();
-      return gather(map.shards().stream().flatMap(shard -> map.rangeOf(shard).intersect(range)
+      return Asks.gather(map.shards().stream().flatMap(shard -> map.rangeOf(shard).intersect(range)
           .map(part -> ranges.ask(shard.group(), new MoveQuery.Measure(part), RangeSize.CODEC, LIMIT).thenApply(size -> new Part(part,
               size.orElseThrow(() -> new CompletionException(new IOException("group %s does not reply".formatted(shard.group())))))))
-          .stream()).toList());
+          .stream()));
     });
   }
 
-  /** All moves. Empty if the registry cannot be read. */
-  public CompletionStage<Optional<Moves>> moves() {
-    return registry.read(LIMIT).thenCompose(read -> read.map(known -> gather(known.shards().shards().stream()
-        .flatMap(shard -> shard.move().map(move -> view(known.shards(), shard, move)).stream()).toList())
-        .thenApply(running -> Optional.of(new Moves(running, known.endedMoves()))))
-        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
+  /** How far the moves in progress are. */
+  public CompletionStage<List<MoveView>> moves(ShardMap map) {
+    return Asks.gather(map.shards().stream().flatMap(shard -> shard.move().map(move -> view(map, shard, move)).stream()));
   }
 
   private CompletionStage<MoveView> view(ShardMap map, Shard shard, Move move) {
     MoveQuery state = new MoveQuery.GetState(map.rangeOf(shard));
-    return ranges.ask(move.from(), state, MoveState.CODEC, STATE_LIMIT)
-        .thenCombine(ranges.ask(move.to(), state, MoveState.CODEC, STATE_LIMIT), (from, to) -> new MoveView(shard.id(), move, from, to));
+    return Asks.gather(Stream.of(move.from(), move.to()).map(group -> ranges.ask(group, state, MoveState.CODEC, STATE_LIMIT)))
+        .thenCombine(sizeOf(map, shard), (states, size) -> new MoveView(shard.id(), move, states.getFirst(), states.getLast(), size));
   }
 
-  /** Moves a shard to another group. Completes when the move has ended, or when the limit has passed. */
-  public CompletionStage<AdminReply> move(String shardId, String group, Duration limit) {
-    return execute(new RegistryCommand.MoveShard(shardId, group)).thenCompose(reply -> reply instanceof AdminReply.Done
-        ? registry.read(LIMIT).thenCompose(read -> read.map(known -> awaitEnd(known, shardId, group, limit)).orElseGet(ShardAdmin::continues))
-        : CompletableFuture.completedFuture(reply));
+  /** Moves a shard to another group, and pins it there. Refuses at once if that group has no room. Completes when the move has ended. */
+  public CompletionStage<AdminReply> move(String shardId, String group) {
+    return withShard(shardId, (map, shard) -> loadOf(map, shard).thenCompose(load -> RegistryChanges.with(planner.overview(), overview -> {
+      GroupEntry target = overview.survey().registry().groups().get(group);
+      long bytes = load.map(ShardLoad::sizeBytes).orElse(0L);
+      if (target != null && !shard.destination().equals(group) && overview.survey().roomOf(target) <= bytes) {
+        return new AdminReply.Conflict("%s has no room for shard %s: the shard takes %d bytes, and a node of the group has only %d free"
+            .formatted(group, shardId, bytes, overview.survey().roomOf(target))).now();
+      }
+      return changes.execute(new RegistryCommand.MoveShard(shardId, group, true), RegistryChanges.WAIT, registry -> moved(registry, shard, group));
+    })));
   }
 
-  private CompletionStage<AdminReply> awaitEnd(Registry known, String shardId, String group, Duration limit) {
-    Optional<Shard> shard = known.shards().find(shardId);
-    Optional<Move> move = shard.flatMap(Shard::move);
-    if (move.isEmpty()) {
-      return CompletableFuture.completedFuture(shard.filter(ended -> ended.group().equals(group)).isPresent() ? new AdminReply.Done()
-          : new AdminReply.Conflict("the move of shard %s to %s was cancelled: %s".formatted(shardId, group, problemOf(known, shardId))));
+  /** Finds the shard by its first key, because it may have been merged since its move. */
+  private static AdminReply moved(Registry registry, Shard before, String group) {
+    Shard shard = registry.shards().shardOf(before.start().getBytes(StandardCharsets.UTF_8));
+    Optional<Move> move = shard.move().filter(running -> running.to().equals(group));
+    if (move.isPresent() && move.get().stage() != Shard.Stage.CANCELLED) {
+      return new AdminReply.InProgress("shard %s is still moving to %s".formatted(shard.id(), group), "moves/" + move.get().number());
     }
-    return registry.readNewerThan(known.number(), limit)
-        .thenCompose(read -> read.map(newer -> awaitEnd(newer, shardId, group, limit)).orElseGet(ShardAdmin::continues));
+    return shard.group().equals(group) ? new AdminReply.Done() : new AdminReply.Conflict("the move of shard %s to %s was cancelled: %s"
+        .formatted(before.id(), group, move.map(Move::problem).orElseGet(() -> problemOf(registry, before.id()))));
   }
 
-  private static String problemOf(Registry known, String shardId) {
-    return known.endedMoves().reversed().values().stream().filter(move -> move.shard().equals(shardId)).findFirst()
+  private static String problemOf(Registry registry, String shardId) {
+    return registry.history().endedMoves().reversed().values().stream().filter(move -> move.shard().equals(shardId)).findFirst()
         .map(EndedMove::problem).orElse("the reason is no longer known");
   }
 
-  private static CompletionStage<AdminReply> continues() {
-    return CompletableFuture.completedFuture(new AdminReply.OutcomeUnknown("the move has not ended in time; it continues"));
+  /** Lets the planner choose the shard's group again. */
+  public CompletionStage<AdminReply> unpin(String shardId) {
+    return changes.execute(new RegistryCommand.UnpinShard(shardId));
   }
 
   /** Divides a shard at a key, or in the middle if there is none. */
   public CompletionStage<AdminReply> split(String shardId, Optional<String> at) {
-    return at.isPresent() ? execute(new RegistryCommand.SplitShard(shardId, at.get())) : withShard(shardId, (map, shard) ->
-        ranges.ask(shard.group(), new MoveQuery.Measure(map.rangeOf(shard)), RangeSize.CODEC, LIMIT).thenCompose(size -> size
-            .flatMap(RangeSize::middle).map(key -> ShardMap.startBefore(key.toString())).filter(key -> map.isInside(shard, key))
-            .map(key -> execute(new RegistryCommand.SplitShard(shardId, key)))
-            .orElseGet(() -> CompletableFuture.completedFuture(
-                new AdminReply.Conflict("shard %s has no key at which it could be divided into two halves".formatted(shardId))))));
+    if (at.isPresent()) {
+      return changes.execute(new RegistryCommand.SplitShard(shardId, at.get()));
+    }
+    return withShard(shardId, (map, shard) -> loadOf(map, shard).thenCompose(load -> {
+      if (load.isEmpty()) {
+        return new AdminReply.Unavailable("%s, the group of shard %s, does not reply".formatted(shard.group(), shardId)).now();
+      }
+      return load.get().middle().isPresent() ? split(shardId, load.get().middle())
+          : new AdminReply.Conflict("shard %s has no middle: it has fewer than two keys, or all have the same {tag}".formatted(shardId)).now();
+    }));
   }
 
-  /** Unites a shard with the next one. */
-  public CompletionStage<AdminReply> merge(String shardId) {
-    return withShard(shardId, (map, shard) -> map.next(shard).map(next -> execute(new RegistryCommand.MergeShards(shardId, next.id())))
-        .orElseGet(() -> CompletableFuture.completedFuture(
-            new AdminReply.Conflict("shard %s is the last one, so there is no next shard".formatted(shardId)))));
+  /**
+   * Unites a shard with the next one.
+   *
+   * @param nextId the shard that the caller takes for the next one. Empty: whichever it is
+   */
+  public CompletionStage<AdminReply> merge(String shardId, Optional<String> nextId) {
+    return withShard(shardId, (map, shard) -> nextId.or(() -> map.next(shard).map(Shard::id))
+        .map(next -> map.find(next).isPresent() ? changes.execute(new RegistryCommand.MergeShards(shardId, next)) : noShard(next))
+        .orElseGet(new AdminReply.Conflict("shard %s is the last one, so there is no next shard".formatted(shardId))::now));
   }
 
   /** Cancels a move, unless it is already committed. */
   public CompletionStage<AdminReply> cancel(long moveNumber) {
-    return execute(new RegistryCommand.CancelMove(moveNumber, "an operator cancelled it"));
+    return changes.execute(new RegistryCommand.CancelMove(moveNumber, "an operator cancelled it"));
   }
 
-  private interface ShardAction {
-    CompletionStage<AdminReply> on(ShardMap map, Shard shard);
+  private CompletionStage<Optional<ShardLoad>> loadOf(ShardMap map, Shard shard) {
+    return ranges.ask(shard.group(), new MoveQuery.MeasureShards(List.of(map.rangeOf(shard))), GroupLoad.CODEC, STATE_LIMIT)
+        .thenApply(load -> load.map(known -> known.shards().getFirst()));
   }
 
-  private CompletionStage<AdminReply> withShard(String shardId, ShardAction action) {
-    return registry.read(LIMIT).thenCompose(read -> {
-      if (read.isEmpty()) {
-        return CompletableFuture.completedFuture(AdminReply.NO_META_LEADER);
-      }
-      ShardMap map = read.get().shards();
-      return map.find(shardId).map(shard -> action.on(map, shard))
-          .orElseGet(() -> CompletableFuture.completedFuture(new AdminReply.NotFound("shard %s does not exist".formatted(shardId))));
-    });
+  private CompletionStage<AdminReply> withShard(String shardId, BiFunction<ShardMap, Shard, CompletionStage<AdminReply>> action) {
+    return RegistryChanges.with(changes.read(), registry -> registry.shards().find(shardId).map(shard -> action.apply(registry.shards(), shard))
+        .orElseGet(() -> noShard(shardId)));
   }
 
-  private CompletionStage<AdminReply> execute(RegistryCommand command) {
-    return registry.execute(command, LIMIT).thenApply(AdminReply::of);
-  }
-
-  private static <T> CompletionStage<List<T>> gather(List<CompletionStage<T>> stages) {
-    CompletionStage<List<T>> all = CompletableFuture.completedFuture(new ArrayList<>());
-    for (CompletionStage<T> stage : stages) {
-      all = all.thenCombine(stage, (list, element) -> {
-        list.add(element);
-        return list;
-      });
-    }
-    return all;
+  private static CompletionStage<AdminReply> noShard(String shardId) {
+    return new AdminReply.NotFound("shard %s does not exist".formatted(shardId)).now();
   }
 }

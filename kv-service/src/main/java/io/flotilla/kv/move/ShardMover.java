@@ -22,8 +22,10 @@ import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaStatus;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -64,6 +66,8 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
     private Move move;
     private final KeyRange range;
     private final Map<String, MoveState> states = new TreeMap<>();
+    /** The groups whose state may have changed unnoticed, because a reply was lost or another mover has continued. */
+    private final Set<String> outdated = new HashSet<>();
     private Optional<String> problem = Optional.empty();
     private long progressNanos;
     private long copiedBytes;
@@ -78,10 +82,15 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
     }
 
     Optional<MoveState> stateOf(String group) {
-      return Optional.ofNullable(states.get(group));
+      return Optional.ofNullable(states.get(group)).filter(_ -> !outdated.contains(group));
+    }
+
+    boolean isInFirstPass() {
+      return move.stage() == Stage.COPYING && stateOf(move.to()).flatMap(MoveState::copy).filter(copy -> copy.pass() == 0).isPresent();
     }
 
     private void onState(String group, MoveState state, long nowNanos) {
+      outdated.remove(group);
       if (state.equals(states.put(group, state))) {
         return;
       }
@@ -110,11 +119,15 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
   private final RegistryClient registry;
   private final RaftClock clock;
   private final MoveEvents events;
+  private final TimerScheduler<Command> timers;
+  private final long bytesPerSecond;
   private final Map<Long, Running> running = new TreeMap<>();
   private boolean isAsking;
+  /** When the pages that are copied so far would have been copied at the configured rate. */
+  private long nextPageNanos;
 
   private ShardMover(ActorContext<Command> context, TimerScheduler<Command> timers, ClusterDirectory directory,
-      Supplier<ActorRef<RaftPeer.Command>> meta, GroupClient groups, RaftClock clock, MoveEvents events) {
+      Supplier<ActorRef<RaftPeer.Command>> meta, GroupClient groups, RaftClock clock, long bytesPerSecond, MoveEvents events) {
     super(context);
     this.context = context;
     this.directory = directory;
@@ -123,17 +136,23 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
     this.registry = new RegistryClient(groups);
     this.clock = clock;
     this.events = events;
-    timers.startTimerWithFixedDelay(Tick.INSTANCE, TICK);
+    this.timers = timers;
+    this.bytesPerSecond = bytesPerSecond;
+    this.nextPageNanos = clock.nanos();
+    ActorRef<Command> self = context.getSelf();
+    directory.follow(_ -> self.tell(Tick.INSTANCE));
   }
 
   /**
    * Creates a mover.
    *
    * @param meta returns the local replica of {@code meta}. If there is none, messages to it are lost
+   * @param bytesPerSecond limits the first passes of all moves together. Later passes must be faster than the clients' writes
    */
   public static Behavior<Command> create(ClusterDirectory directory, Supplier<ActorRef<RaftPeer.Command>> meta, GroupClient groups, RaftClock clock,
-      MoveEvents events) {
-    return Behaviors.setup(context -> Behaviors.withTimers(timers -> new ShardMover(context, timers, directory, meta, groups, clock, events)));
+      long bytesPerSecond, MoveEvents events) {
+    return Behaviors.setup(context -> Behaviors.withTimers(timers ->
+        new ShardMover(context, timers, directory, meta, groups, clock, bytesPerSecond, events)));
   }
 
   @Override
@@ -142,14 +161,17 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
       case Tick _ -> onTick();
       case MetaStatus(var status) -> {
         isAsking = false;
-        if (status.filter(known -> known.role().equals("leader")).isPresent()) {
+        timers.startSingleTimer(Tick.INSTANCE, TICK);
+        if (status.filter(ReplicaStatus::isLeader).isPresent()) {
           startMoves(directory.latest().shards());
         } else {
           running.clear();
         }
       }
       case Acted(var move, var result) -> {
-        if (isRunning(move)) {
+        if (result.equals(Optional.of(new Result.Decided(Optional.empty())))) {
+          onEnded(move);
+        } else if (isRunning(move)) {
           onActed(move, result);
         }
       }
@@ -163,7 +185,7 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
   }
 
   private void onTick() {
-    if (!isAsking && directory.latest().shards().shards().stream().anyMatch(shard -> shard.move().isPresent())) {
+    if (!isAsking && (!running.isEmpty() || directory.latest().shards().shards().stream().anyMatch(shard -> shard.move().isPresent()))) {
       isAsking = true;
       context.pipeToSelf(Asks.<RaftPeer.Command, ReplicaStatus>ask(context.getSystem(), meta.get(), RaftPeer.GetStatus::new, ASK_LIMIT),
           (status, _) -> new MetaStatus(Optional.ofNullable(status)));
@@ -188,8 +210,7 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
 
   private void act(Running current) {
     Move move = current.move;
-    boolean isFrozen = current.stateOf(move.from()).filter(state -> state.ownership().phase() == Phase.FROZEN).isPresent();
-    Duration patience = isFrozen ? FROZEN_PATIENCE : PATIENCE;
+    Duration patience = current.frozenAtNanos != 0 ? FROZEN_PATIENCE : PATIENCE;
     if (current.problem.isEmpty() && clock.nanos() - current.progressNanos > patience.toNanos()) {
       current.problem = Optional.of("no progress for %d s".formatted(patience.toSeconds()));
     }
@@ -200,7 +221,8 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
       case Action.Copy _ -> copy(current);
       case Action.Commit _ -> decide(new RegistryCommand.ShardHandedOver(move.number()), Optional.of(Stage.HANDED_OVER));
       case Action.Cancel(var problem) -> decide(new RegistryCommand.CancelMove(move.number(), problem), Optional.of(Stage.CANCELLED));
-      case Action.End _ -> decide(new RegistryCommand.MoveEnded(move.number()), Optional.empty());
+      case Action.End _ -> decide(new RegistryCommand.MoveEnded(move.number(), current.copiedBytes, Duration.ofNanos(current.frozenNanos)),
+          Optional.empty());
     };
     context.pipeToSelf(result, (known, _) -> new Acted(current, known == null ? Optional.empty() : known));
   }
@@ -226,24 +248,36 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
 
   private void onActed(Running current, Optional<Result> result) {
     if (result.isEmpty() || result.get() instanceof Result.Told(var _, RangeClient.Told.NoReply _)) {
-      // A group did not reply. Another mover may have continued, so this one asks the new group again how far the copy is.
-      current.states.remove(current.move.to());
+      current.outdated.addAll(current.states.keySet());
       context.scheduleOnce(TICK, context.getSelf(), new Retry(current));
       return;
     }
+    long copiedBefore = current.copiedBytes;
     switch (result.get()) {
       case Result.Told(var group, RangeClient.Told.State(var state)) -> current.onState(group, state, clock.nanos());
       case Result.Told(var group, var _) -> current.problem = Optional.of("%s has no room for more data".formatted(group));
       case Result.Decided(var stage) -> {
-        if (stage.isEmpty()) {
-          context.getLog().info("move {} has ended", current.move.number());
-          events.ended(current.move.stage() == Stage.CANCELLED, current.copiedBytes, Duration.ofNanos(current.frozenNanos));
-          return; // It stays in the list until the registry's news arrive here. Otherwise it would start again.
+        if (current.move.stage() == Stage.COPYING) {
+          current.move = current.move.withStage(stage.orElseThrow(), "");
         }
-        Move move = current.move;
-        current.move = move.stage() == Stage.COPYING ? new Move(move.number(), move.from(), move.to(), stage.get(), "") : move;
       }
     }
-    act(current);
+    if (current.isInFirstPass() && copiedBefore > 0 && current.copiedBytes > copiedBefore) {
+      context.scheduleOnce(pauseAfter(current.copiedBytes - copiedBefore), context.getSelf(), new Retry(current));
+    } else {
+      act(current);
+    }
+  }
+
+  private Duration pauseAfter(long pageBytes) {
+    long nowNanos = clock.nanos();
+    nextPageNanos = Math.max(nextPageNanos, nowNanos) + Duration.ofSeconds(pageBytes).dividedBy(bytesPerSecond).toNanos();
+    return Duration.ofNanos(nextPageNanos - nowNanos);
+  }
+
+  /** The move stays in the list until the registry's news arrive here. Otherwise it would start again. */
+  private void onEnded(Running ended) {
+    context.getLog().info("move {} has ended", ended.move.number());
+    events.ended(ended.move.stage() == Stage.CANCELLED, ended.copiedBytes, Duration.ofNanos(ended.frozenNanos));
   }
 }

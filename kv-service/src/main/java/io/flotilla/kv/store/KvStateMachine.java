@@ -4,6 +4,7 @@ import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.kv.CopyPage;
 import io.flotilla.kv.DividedBatch;
+import io.flotilla.kv.GroupLoad;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvQuery;
@@ -38,19 +39,26 @@ public final class KvStateMachine implements StateMachine {
 
   private final Supplier<TreeStore> stores;
   private final Ownership initial;
+  private final UsedKeys used = new UsedKeys();
   private Records records;
   private Sessions sessions;
   private Moves moves;
 
-  /** Creates the state machine of a group. In a new cluster, {@link ShardMap#FIRST_GROUP} serves all keys. */
-  public KvStateMachine(String groupId) {
-    this(groupId, TreeStore::new);
+  /**
+   * Creates the state machine of a group. In a new cluster, {@link ShardMap#FIRST_GROUP} serves all keys.
+   *
+   * @param generation 0 for the first groups of a cluster, otherwise the registry's number when the group was added. Moves with lower numbers
+   *     were meant for an earlier group with the same id
+   */
+  public KvStateMachine(String groupId, long generation) {
+    this(groupId, generation, TreeStore::new);
   }
 
   /** Creates a state machine whose records are in a store from {@code stores}. */
-  KvStateMachine(String groupId, Supplier<TreeStore> stores) {
+  KvStateMachine(String groupId, long generation, Supplier<TreeStore> stores) {
     this.stores = stores;
-    initial = new Ownership(groupId.equals(ShardMap.FIRST_GROUP) ? Phase.SERVING : Phase.ABSENT, 0, ShardMap.FIRST_GROUP);
+    boolean isFirst = groupId.equals(ShardMap.FIRST_GROUP) && generation == 0;
+    initial = new Ownership(isFirst ? Phase.SERVING : Phase.ABSENT, generation, ShardMap.FIRST_GROUP);
     clear();
   }
 
@@ -94,6 +102,7 @@ public final class KvStateMachine implements StateMachine {
         return new Invalid("all keys of a batch must be in one shard, but '%s' is not in the shard of '%s'".formatted(key, keys.getFirst()));
       }
     }
+    used.add(keys.getFirst().utf8());
     try {
       KvReply reply = records.apply(command.write(), command.bounds().maxValueBytes());
       keys.forEach(key -> moves.onWritten(key.utf8(), records.revision()));
@@ -119,7 +128,8 @@ public final class KvStateMachine implements StateMachine {
           .filter(ownership -> ownership.phase() != Phase.TAKING_OVER)
           .map(ownership -> MoveState.CODEC.encode(new MoveState(ownership, Optional.empty())));
       case MoveQuery.ReadPage page -> Optional.of(CopyPage.CODEC.encode(moves.read(page, records, sessions)));
-      case MoveQuery.Measure(var range) -> Optional.of(RangeSize.CODEC.encode(records.measure(range)));
+      case MoveQuery.Measure(var range) -> Optional.of(RangeSize.CODEC.encode(RangeSample.of(records.store(), range).size()));
+      case MoveQuery.MeasureShards shards -> Optional.of(GroupLoad.CODEC.encode(used.loadOf(shards, records.store())));
     };
   }
 
@@ -132,6 +142,7 @@ public final class KvStateMachine implements StateMachine {
     if (!ownership.isServed()) {
       return new KvResult.Elsewhere(ownership.other());
     }
+    used.add(first);
     return switch (read) {
       case KvRequest.Get get -> records.get(get);
       case KvRequest.Scan scan -> records.scan(scan, moves.ranges().servedUntil(first));

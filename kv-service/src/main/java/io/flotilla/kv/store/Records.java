@@ -28,7 +28,6 @@ import io.flotilla.kv.KvRequest.KeyWrite;
 import io.flotilla.kv.KvRequest.Put;
 import io.flotilla.kv.KvRequest.Scan;
 import io.flotilla.kv.KvRequest.Write;
-import io.flotilla.kv.RangeSize;
 import io.flotilla.kv.ScanCursor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,7 +38,6 @@ import java.util.Optional;
 
 /** Executes writes and reads on a store. It counts the commands that changed something, and this count is the revision of their changes. */
 final class Records {
-  private static final int MAX_COUNTED_KEYS = 20_000;
   private static final Versioned NOTHING = new Versioned(new byte[0], 0, 0);
 
   private final TreeStore store;
@@ -201,37 +199,6 @@ final class Records {
     List<byte[]> first = new ArrayList<>(1);
     store.scan(Ranges.utf8(range.start()), (key, _) -> range.contains(key) && !first.add(key));
     return first.isEmpty();
-  }
-
-  /**
-   * Counts the keys of the range, adds up their sizes, and finds a key in the middle. If there are many, the result is an estimate, because
-   * visiting them all would delay other requests.
-   */
-  RangeSize measure(KeyRange range) {
-    RangeSize estimate = measure(range, store::sample);
-    return estimate.keys() > MAX_COUNTED_KEYS ? estimate
-        : measure(range, (from, visitor) -> store.scan(from, (key, record) -> visitor.visit(key, record, 1)));
-  }
-
-  private interface Scanner {
-    void scan(byte[] from, CopyOnWriteTree.Sampler<Versioned> visitor);
-  }
-
-  private static RangeSize measure(KeyRange range, Scanner scanner) {
-    long[] keysAndBytes = new long[2];
-    scanner.scan(Ranges.utf8(range.start()), (key, record, count) -> {
-      boolean isInside = range.contains(key);
-      keysAndBytes[0] += isInside ? count : 0;
-      keysAndBytes[1] += isInside ? count * ((long) key.length + record.value().length) : 0;
-      return isInside;
-    });
-    long[] left = {keysAndBytes[0] / 2};
-    List<Key> middle = new ArrayList<>(1);
-    scanner.scan(Ranges.utf8(range.start()), (key, _, count) -> {
-      left[0] -= count;
-      return left[0] >= 0 || !middle.add(new Key(key));
-    });
-    return new RangeSize(keysAndBytes[0], keysAndBytes[1], keysAndBytes[0] < 2 ? Optional.empty() : middle.stream().findFirst());
   }
 
   KvReply get(Get get) {

@@ -3,7 +3,7 @@ package io.flotilla.kv.store;
 import java.util.function.BiPredicate;
 
 /**
- * The records of one shard in memory, in key order (unsigned bytes): a {@link CopyOnWriteTree} that also tracks its size in bytes. Only one thread
+ * The records of one group in memory, in key order (unsigned bytes): a {@link CopyOnWriteTree} that also tracks its size in bytes. Only one thread
  * may use a store, but the result of {@link #view} is thread-safe. If an operation throws, it has changed nothing.
  */
 class TreeStore {
@@ -11,7 +11,7 @@ class TreeStore {
    * Memory of a record in addition to its key and value: two array headers (16 each), the {@link Versioned} (32), two slots of a leaf that is about
    * two thirds full (12), and a share of the branches and node objects (4).
    */
-  private static final long RECORD_OVERHEAD_BYTES = 80;
+  static final long RECORD_OVERHEAD_BYTES = 80;
 
   private final CopyOnWriteTree<Versioned> tree = new CopyOnWriteTree<>();
   private long sizeBytes;

@@ -72,7 +72,7 @@ class KvClientTest {
     node = ActorSystem.create(Behaviors.setup(context -> {
       RocksPersistence persistence = RocksPersistence.get(context.getSystem());
       ReplicaSpec replica = new ReplicaSpec("g1", N1, Membership.ofVoters(List.of(N1)), RaftGroupSettings.from(config),
-          () -> new KvStateMachine("g1"), _ -> {}, persistence.journalArchive(), persistence.snapshotArchive(),
+          () -> new KvStateMachine("g1", 0), _ -> {}, persistence.journalArchive(), persistence.snapshotArchive(),
           new FileSnapshotSpool(folder.resolve("spool")), RaftClock.system(), new SplittableRandom(1));
       context.spawn(ReplicaSupervisor.create(replica, context.getSystem().ignoreRef()), RaftPaths.groupName("g1"));
       String address = Cluster.get(context.getSystem()).selfMember().address().hostPort().replaceFirst(".*@", "");

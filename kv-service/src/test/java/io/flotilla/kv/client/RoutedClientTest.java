@@ -9,6 +9,8 @@ import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupReply.Answered;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.client.GroupRequest.Kind;
+import io.flotilla.cluster.sharding.Shard;
+import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvClient;
@@ -23,6 +25,7 @@ import io.flotilla.kv.WriteCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,6 +39,7 @@ class RoutedClientTest {
 
   private final List<GroupRequest> sent = new ArrayList<>();
   private final List<CompletableFuture<GroupReply>> answers = new ArrayList<>();
+  private final ClusterDirectory directory = new ClusterDirectory(ClusterView.EMPTY);
   private KvClient client = client("");
 
   private KvClient client(String config) {
@@ -43,7 +47,7 @@ class RoutedClientTest {
       sent.add(request);
       answers.add(new CompletableFuture<>());
       return answers.getLast();
-    }, new ClusterDirectory(ClusterView.EMPTY), KvSettings.from(ConfigFactory.parseString(config).withFallback(ConfigFactory.load())), new SplittableRandom(1));
+    }, directory, KvSettings.from(ConfigFactory.parseString(config).withFallback(ConfigFactory.load())), new SplittableRandom(1));
   }
 
   @Test
@@ -67,6 +71,20 @@ class RoutedClientTest {
     client.execute(put(1), stamp);
     assertThat(command(0).stamp()).isEqualTo(stamp);
     assertThat(command(0).firstOutstanding()).isEqualTo(17);
+  }
+
+  @Test
+  void aWriteFollowsItsKeyIfTheFormerGroupDoesNotReply() {
+    CompletionStage<KvReply> reply = client.put("a", new byte[1]);
+    ShardMap moving = ShardMap.FIRST.withMove(ShardMap.FIRST.shards().getFirst(), "g2", 5, false);
+    directory.publish(new ClusterView(6, new TreeMap<>(), new TreeMap<>(), moving.withStage(moving.shards().getFirst(), Shard.Stage.HANDED_OVER, "")));
+
+    answers.getFirst().complete(new GroupReply.OutcomeUnknown());
+    answers.getLast().complete(new Answered(WRITTEN));
+
+    assertThat(sent).extracting(GroupRequest::groupId).containsExactly("g1", "g2");
+    assertThat(command(1).stamp()).isEqualTo(command(0).stamp());
+    assertThat(reply.toCompletableFuture().join()).isInstanceOf(KvReply.Written.class);
   }
 
   @Test

@@ -18,8 +18,8 @@ class MovePlanTest {
   /** The two groups, each as its phase and the number of its latest move. {@code -}: not asked yet. */
   @ParameterizedTest(name = "{0}: g1 {1}, g2 {2}, copy {3}: {4}")
   @CsvSource({
-      "COPYING,     -,              -,              none,     'Tell[group=g2, step=TAKE_OVER]'",
-      "COPYING,     -,              TAKING_OVER 7,  none,     'Tell[group=g1, step=HAND_OVER]'",
+      "COPYING,     -,              -,              none,     'Tell[group=g1, step=HAND_OVER]'",
+      "COPYING,     HANDING_OVER 7, -,              none,     'Tell[group=g2, step=TAKE_OVER]'",
       "COPYING,     HANDING_OVER 7, TAKING_OVER 7,  none,     Copy[]",
       "COPYING,     HANDING_OVER 7, TAKING_OVER 7,  short,    'Tell[group=g1, step=FREEZE]'",
       "COPYING,     FROZEN 7,       TAKING_OVER 7,  short,    Copy[]",
@@ -39,7 +39,7 @@ class MovePlanTest {
       case "complete" -> new CopyProgress(3, 2, Optional.empty(), 0, 0, false, 0, 100, 0, 0, true);
       default -> CopyProgress.NOTHING;
     };
-    Move move = new Move(MOVE, "g1", "g2", stage, "");
+    Move move = new Move(MOVE, "g1", "g2", false, stage, "");
     assertThat(MovePlan.next(move, state(from, CopyProgress.NOTHING), state(to, progress), Optional.of(copy).filter("stuck"::equals))).hasToString(action);
   }
 

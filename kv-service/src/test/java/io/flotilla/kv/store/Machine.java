@@ -35,7 +35,7 @@ final class Machine {
   long timeMillis = 1_000_000;
 
   Machine() {
-    this(new KvStateMachine("g1"));
+    this(new KvStateMachine("g1", 0));
   }
 
   Machine(KvStateMachine machine) {

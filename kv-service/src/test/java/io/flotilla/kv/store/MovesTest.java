@@ -30,8 +30,8 @@ class MovesTest {
   private static final KeyRange RANGE = new KeyRange("b", "d");
   private static final UUID SESSION = new UUID(3, 3);
 
-  private final Machine g1 = new Machine(new KvStateMachine("g1"));
-  private final Machine g2 = new Machine(new KvStateMachine("g2"));
+  private final Machine g1 = new Machine(new KvStateMachine("g1", 0));
+  private final Machine g2 = new Machine(new KvStateMachine("g2", 0));
 
   @Test
   void theKeysAndTheirSessionsMove() throws IOException {

@@ -1,28 +1,34 @@
 package io.flotilla.simulation.cluster;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.admin.ClusterAdmin;
+import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.admin.RegistryAdmin;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRouter;
+import io.flotilla.cluster.client.ViewFollower;
+import io.flotilla.cluster.client.ViewProtocol;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.host.HostCommand;
 import io.flotilla.cluster.host.ReplicaFactory;
 import io.flotilla.cluster.host.Views;
+import io.flotilla.cluster.placement.PlacementSettings;
+import io.flotilla.cluster.planner.Planner;
+import io.flotilla.cluster.planner.PlannerClient;
+import io.flotilla.cluster.planner.Reporter;
+import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Registry;
-import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.kv.client.KvSettings;
+import io.flotilla.kv.move.KvShardMeter;
 import io.flotilla.kv.move.MoveEvents;
 import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.kv.move.ShardMover;
-import io.flotilla.kv.store.KvStateMachine;
-import io.flotilla.raft.Membership;
-import io.flotilla.raft.PeerId;
 import io.flotilla.raft.RaftAlgorithm;
 import io.flotilla.raft.actor.NodeBudget;
 import io.flotilla.raft.actor.Pulses;
@@ -43,6 +49,7 @@ import io.flotilla.simulation.world.World;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,8 +67,9 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Simulates whole nodes, each with the real {@link GroupManager}, the router and a store. The nodes create and delete replicas as the registry
- * says. The laws of Raft are checked in every group. All acknowledged writes are recorded for {@link #expectAllWrites}.
+ * Simulates whole nodes, each with the real {@link GroupManager}, planner, mover, router and store. The laws of Raft are checked in every group.
+ * {@link RegistryWatch} and {@link MoveWatch} check the laws that concern several groups.
+ * All acknowledged writes are recorded for {@link #expectAllWrites}.
  */
 public final class ClusterSimulation {
   private static final int FIRST_PORT = 7000;
@@ -71,7 +79,12 @@ public final class ClusterSimulation {
   private record Running(ActorRef<GroupManager.Command> manager, GroupClient groups, KvClient store, Services services, ClusterDirectory directory) {}
 
   private final World world;
+  private final RegistryWatch registry;
+  private final MoveWatch moves;
+  private Config config;
   private RaftGroupSettings settings;
+  private List<String> zones = List.of("");
+  /** Only the founders. A node must learn the addresses of the others from the cluster. */
   private final List<Contact> contacts = new ArrayList<>();
   private final Map<String, Node> byAddress = new HashMap<>();
   private final Map<String, Running> running = new TreeMap<>();
@@ -80,7 +93,10 @@ public final class ClusterSimulation {
 
   private ClusterSimulation(World world) {
     this.world = world;
-    settings = RaftGroupSettings.from(world.kernel().system().settings().config());
+    registry = new RegistryWatch(world);
+    moves = new MoveWatch(world, registry);
+    config = world.kernel().system().settings().config();
+    settings = RaftGroupSettings.from(config);
   }
 
   /** Creates a cluster that n1 to n{@code initial} will found, and {@code others} more nodes that may join it. No node is started yet. */
@@ -95,8 +111,8 @@ public final class ClusterSimulation {
     for (int number = 1; number <= initial + others; number++) {
       String id = "n" + number;
       Contact contact = new Contact(id, "127.0.0.1", FIRST_PORT + number);
-      cluster.contacts.add(contact);
       if (number <= initial) {
+        cluster.contacts.add(contact);
         founders.add(id);
       }
       cluster.byAddress.put(contact.address(), world.addNode(id, node -> cluster.run(node, contact, founders, groups)));
@@ -104,9 +120,16 @@ public final class ClusterSimulation {
     return cluster;
   }
 
-  /** Changes settings of the groups, in the format of {@code application.conf}. Call this before the first node starts. */
+  /** Changes settings, in the format of {@code application.conf}. Call this before the first node starts. */
   public ClusterSimulation config(String lines) {
-    settings = RaftGroupSettings.from(ConfigFactory.parseString(lines).withFallback(world.kernel().system().settings().config()));
+    config = ConfigFactory.parseString(lines).withFallback(config);
+    settings = RaftGroupSettings.from(config);
+    return this;
+  }
+
+  /** Gives these zones to the nodes in turn. Call this before the first node starts. */
+  public ClusterSimulation zones(String... names) {
+    zones = List.of(names);
     return this;
   }
 
@@ -120,38 +143,51 @@ public final class ClusterSimulation {
     }
     ClusterDirectory directory = new ClusterDirectory(Views.configured(contacts));
     Services services = new Services(world, node, byAddress::get);
-    KvSettings kv = KvSettings.from(world.kernel().system().settings().config());
+    KvSettings kv = KvSettings.from(config);
+    PlacementSettings placement = PlacementSettings.from(config);
     ActorRef<GroupRouter.Command> router = node.spawn(GroupRouter.create(kv.routing(), Optional.of(node.id()), services), "router");
     directory.follow(view -> router.tell(new GroupRouter.UseView(view)));
+    node.offer(ViewProtocol.NAME, node.spawn(ViewProtocol.serve(directory), ViewProtocol.NAME));
+    node.spawn(ViewFollower.create(services, contacts.stream().map(Contact::address).toList(), directory, ViewFollower.REFRESH), "view-follower");
     GroupClient groups = GroupClient.of(router);
+    NodeBudget budget = new NodeBudget(settings);
+    String zone = zones.get((self.port() - FIRST_PORT - 1) % zones.size());
     ActorRef<GroupManager.Command> manager = node.spawn(GroupManager.create(
-        new GroupManager.Settings(self, Optional.empty(), founding, Duration.ofMillis(250)), directory, services, groups,
-        node.disk().nodeRecord(), replicas(node), world.ref("host", new Host(node)::onCommand)), GroupManager.NAME);
+        new GroupManager.Settings(self, Optional.empty(), zone, founding, Duration.ofMillis(250)), directory, services, groups,
+        node.disk().nodeRecord(), replicas(node, directory, budget), world.ref("host", new Host(node)::onCommand)), GroupManager.NAME);
     node.offer(GroupManager.NAME, manager);
-    node.spawn(ShardMover.create(directory, () -> services.replica(self.address(), Registry.META), groups, node.clock(), MoveEvents.NONE), "mover");
+    node.spawn(ShardMover.create(directory, () -> services.replica(self.address(), Registry.META), groups, node.clock(),
+        placement.moveBytesPerSecond(), MoveEvents.NONE), "mover");
+    node.offer(Reporter.NAME, node.spawn(new Reporter(self, directory, services, new KvShardMeter(groups, node.clock()),
+        () -> node.disk().hasRoom() ? budget.freeStateBytes() : 0, node.clock()).serve(), Reporter.NAME));
+    node.offer(Planner.NAME, node.spawn(Planner.create(
+        new Planner.Setup(self, placement, directory, services, groups, node.clock(), _ -> { })), Planner.NAME));
     running.put(node.id(), new Running(manager, groups, KvClients.inNode(groups, directory, kv, world.newRandom()), services, directory));
   }
 
-  private ReplicaFactory replicas(Node node) {
-    NodeBudget budget = new NodeBudget(settings);
-    Pulses pulses = new Pulses(node.id(), (to, message) -> world.network().send(node, world.node(to), Pulses.NAME, message));
+  private ReplicaFactory replicas(Node node, ClusterDirectory directory, NodeBudget budget) {
+    Pulses pulses = new Pulses(node.id(), (to, message) -> send(node, directory, to, Pulses.NAME, message));
     node.offer(Pulses.NAME, node.spawn(pulses.exchange(settings), Pulses.NAME));
     int incarnation = node.incarnation();
-    return (String groupId, PeerId self, Membership bootstrap) -> {
-      GroupWatch watch = watches.computeIfAbsent(groupId, _ -> new GroupWatch(world, Law.all()));
+    return (groupId, generation, self, bootstrap) -> {
+      GroupWatch watch = watches.computeIfAbsent(groupId + "/" + generation, _ -> new GroupWatch(world, Law.all()));
       String persistenceId = ReplicaSpec.persistenceId(groupId, self);
       SimulatedStorage.get(world.kernel().system()).keep(persistenceId, node);
-      return new ReplicaSpec(groupId, self, bootstrap, settings, () -> new WatchedMachine(machine(groupId), self, watch), message -> {
+      return new ReplicaSpec(groupId, self, bootstrap, settings, () -> new WatchedMachine(machine(groupId, generation), self, watch), message -> {
         if (node.incarnation() == incarnation) {
-          world.network().send(node, world.node(message.to().node()), Simulation.service(groupId), message);
+          send(node, directory, message.to().node(), Simulation.service(groupId), message);
         }
       }, node.disk()::read, node.disk()::find, new MemorySnapshotSpool(), node.disk()::hasRoom, budget, Optional.of(pulses), node.clock(),
           world.newRandom(), watch.around(RaftAlgorithm.CORE, self, node.disk().durable(persistenceId)));
     };
   }
 
-  private static StateMachine machine(String groupId) {
-    return groupId.equals(Registry.META) ? new RegistryStateMachine() : new KvStateMachine(groupId);
+  private void send(Node from, ClusterDirectory directory, String to, String service, Object message) {
+    directory.latest().addressOf(to).ifPresent(address -> world.network().send(from, byAddress.get(address), service, message));
+  }
+
+  private StateMachine machine(String groupId, long generation) {
+    return groupId.equals(Registry.META) ? registry.newMachine() : moves.newMachine(groupId, generation);
   }
 
   /** Creates the groups' actors for one start of a node, like the product's guardian. */
@@ -170,7 +206,7 @@ public final class ClusterSimulation {
         case HostCommand.StartReplica(var replica) -> {
           String name = Simulation.service(replica.groupId());
           ActorRef<ReplicaSupervisor.Command> group = node.spawn(Behaviors.intercept(
-              () -> new FailureWatch(replica.self(), watches.get(replica.groupId())),
+              () -> new FailureWatch(replica.self(), world),
               ReplicaSupervisor.create(replica, world.ref("failures", _ -> { }))), name);
           groups.put(replica.groupId(), group);
           node.offer(name, group);
@@ -179,6 +215,23 @@ public final class ClusterSimulation {
             _ -> running.get(node.id()).manager().tell(new GroupManager.ReplicaStopped(groupId)))));
       }
     }
+  }
+
+  /** The latest registry that any replica has reached. A scenario can look at it without sending a message. */
+  public Registry registry() {
+    return registry.latest();
+  }
+
+  public MoveWatch moves() {
+    return moves;
+  }
+
+  /** The running node that leads the group in the highest term. */
+  public Optional<String> leader(String groupId) {
+    GroupEntry group = registry().groups().get(groupId);
+    return Optional.ofNullable(watches.get(groupId + "/" + group.generation())).flatMap(watch -> group.replicas().keySet().stream()
+        .filter(node -> world.node(node).isUp() && watch.leads(group.peer(node)))
+        .max(Comparator.comparingLong(node -> watch.state(group.peer(node)).orElseThrow().currentTerm())));
   }
 
   // Clients and operators
@@ -213,7 +266,16 @@ public final class ClusterSimulation {
 
   /** The administration of shards through this node. */
   public ShardAdmin shards(String node) {
-    return new ShardAdmin(running.get(node).groups());
+    return new ShardAdmin(groups(node), planner(node), world.node(node).clock());
+  }
+
+  /** The administration of nodes and of the balance through this node. */
+  public PlacementAdmin placement(String node) {
+    return new PlacementAdmin(groups(node), planner(node), world.node(node).clock());
+  }
+
+  private PlannerClient planner(String node) {
+    return PlannerClient.of(Adapter.toTyped(world.kernel().system()), running.get(node).directory(), running.get(node).services());
   }
 
   /** The node's own client of the store. */
@@ -225,7 +287,7 @@ public final class ClusterSimulation {
   public ClusterAdmin admin(String node) {
     ActorSystem<?> system = Adapter.toTyped(world.kernel().system());
     Running there = running.get(node);
-    return new RegistryAdmin(system, there.directory(), there.services(), there.groups(), node, there.manager());
+    return new RegistryAdmin(system, there.directory(), there.services(), there.groups(), node, there.manager(), world.node(node).clock());
   }
 
   /** Repeats an operator's request until it succeeds. It must succeed within the bound. */

@@ -60,7 +60,7 @@ public final class KvSimulation {
 
   /** Starts the prepared group, with the store as its state machine. */
   public static KvSimulation start(Simulation prepared) {
-    return new KvSimulation(prepared.stateMachine(() -> new KvStateMachine(GROUP)).start());
+    return new KvSimulation(prepared.stateMachine(() -> new KvStateMachine(GROUP, 0)).start());
   }
 
   /** The Raft group of the store. */

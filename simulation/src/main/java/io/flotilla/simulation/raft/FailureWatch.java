@@ -2,6 +2,8 @@ package io.flotilla.simulation.raft;
 
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.ReplicaSupervisor;
+import io.flotilla.simulation.law.LawBroken;
+import io.flotilla.simulation.world.World;
 import java.io.IOException;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
@@ -15,12 +17,12 @@ import org.apache.pekko.actor.typed.TypedActorContext;
  */
 public final class FailureWatch extends BehaviorInterceptor<ReplicaSupervisor.Command, ReplicaSupervisor.Command> {
   private final PeerId peer;
-  private final GroupWatch watch;
+  private final World world;
 
-  public FailureWatch(PeerId peer, GroupWatch watch) {
+  public FailureWatch(PeerId peer, World world) {
     super(ReplicaSupervisor.Command.class);
     this.peer = peer;
-    this.watch = watch;
+    this.world = world;
   }
 
   @Override
@@ -33,7 +35,7 @@ public final class FailureWatch extends BehaviorInterceptor<ReplicaSupervisor.Co
   public Behavior<ReplicaSupervisor.Command> aroundSignal(TypedActorContext<ReplicaSupervisor.Command> context, Signal signal,
       SignalTarget<ReplicaSupervisor.Command> target) {
     if (signal instanceof ChildFailed failed && !isExpected(failed.getCause())) {
-      watch.onReplicaFailed(peer, failed.getCause());
+      world.fail(new LawBroken("Invariants", "%s failed: %s".formatted(peer, GroupWatch.rootOf(failed.getCause()))));
     }
     return target.apply(context, signal);
   }

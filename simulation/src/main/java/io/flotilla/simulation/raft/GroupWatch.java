@@ -140,10 +140,6 @@ public final class GroupWatch {
     }
   }
 
-  void onReplicaFailed(PeerId peer, Throwable cause) {
-    world.fail(new LawBroken("Invariants", "%s failed: %s".formatted(peer, rootOf(cause))));
-  }
-
   static Throwable rootOf(Throwable cause) {
     Throwable root = cause;
     while (root.getCause() != null) {

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 
 /**
  * The course's scenarios of shard groups with a separate controller. Here, the controller is the node that leads the registry: it carries out the
- * moves, and may fail during each of them.
+ * moves, and may fail during each of them. From SG15 on, it also plans them.
  */
 final class MoverScenarios {
   private static final int SHARDS = 12;
@@ -24,6 +24,9 @@ final class MoverScenarios {
 
   static List<Scenario> all() {
     return List.of(
+        reliable("SG1", "InitQuery", 1, story -> require(story.world().kernel().await(story.admin().registry()).orElseThrow().shards().countOf("g1")
+            == SHARDS, "Contract", "the first group does not have all shards")),
+        reliable("SG2", "StaticOneShardGroup", 1, MoverScenarios::oneGroup),
         reliable("SG3", "JoinBasic", 2, MoverScenarios::join),
         ShardStory.of("SG4", "DeleteBasic", new Stage(2, SHARDS, KEYS_PER_SHARD, LinkConditions.RELIABLE, 1), MoverScenarios::deletion),
         reliable("SG5", "JoinLeaveBasic", 2, MoverScenarios::joinLeave),
@@ -53,6 +56,12 @@ final class MoverScenarios {
 
   private static Scenario unreliable(String id, String title, int groups, Consumer<ShardStory> play) {
     return ShardStory.of(id, title, new Stage(groups, SHARDS, KEYS_PER_SHARD, LinkConditions.UNRELIABLE, 50), play);
+  }
+
+  private static void oneGroup(ShardStory story) {
+    story.putAll(0);
+    story.world().node(story.cluster().leader("g1").orElseThrow()).crash();
+    story.readAll();
   }
 
   private static void join(ShardStory story) {
@@ -117,7 +126,9 @@ final class MoverScenarios {
     story.use("g1", "g2", "g3", "g4", "g5");
     for (int round = 0; round < 4; round++) {
       story.want(round % 2 == 0 ? new String[] {"g1", "g2", "g3", "g4", "g5", "g6"} : new String[] {"g1", "g2", "g3", "g4", "g5"});
+      story.world().kernel().until(story::isMoving, ShardStory.LIMIT);
       require(story.answeredSoon(story.keys()) == story.keys().size(), "Contract", "keys are not served during moves");
+      story.expect(story::isPlaced, "the shards are not moved");
     }
   }
 
@@ -129,6 +140,7 @@ final class MoverScenarios {
 
   /** A move waits for a group that is down. It ends soon after the group has returned. */
   private static void waitForGroups(ShardStory story) {
+    story.leaveToPlanner();
     story.putAll(0);
     story.stop("g1");
     story.want("g1", "g2");
@@ -159,13 +171,12 @@ final class MoverScenarios {
 
   private static void failAgainAndAgain(ShardStory story, int times, boolean returns) {
     RandomGenerator random = story.world().newRandom();
+    story.leaveToPlanner();
     for (int i = 0; i < times; i++) {
-      for (int left = random.nextInt(3); left >= 0; left--) {
-        story.use("g2");
-        story.use("g1", "g2");
-      }
+      story.use("g1", "g2");
       story.want("g2");
-      story.advance(random.nextInt(300));
+      story.world().kernel().until(story::isMoving, ShardStory.LIMIT);
+      story.advance(random.nextInt(random.nextBoolean() ? 10 : 300));
       story.stop("g1");
       story.advance(1000);
       Node mover = story.mover();
@@ -188,6 +199,7 @@ final class MoverScenarios {
   }
 
   private static void moverReturns(ShardStory story) {
+    story.leaveToPlanner();
     story.putAll(0);
     story.stop("g2");
     story.want("g1", "g2");
@@ -203,7 +215,7 @@ final class MoverScenarios {
     story.readAll();
   }
 
-  /** Several operators move the same shards to different groups. */
+  /** Several operators move the same shards to different groups. Then the planner must empty these groups. */
   private static void manyOperators(ShardStory story) {
     story.putAll(0);
     for (int operator = 2; operator <= 5; operator++) {
@@ -216,7 +228,7 @@ final class MoverScenarios {
       });
     }
     story.advance(2500);
-    story.use("g1");
+    story.leaveToPlanner();
     story.readAll();
   }
 }

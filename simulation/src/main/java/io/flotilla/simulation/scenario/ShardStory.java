@@ -2,18 +2,23 @@ package io.flotilla.simulation.scenario;
 
 import static io.flotilla.simulation.law.LawBroken.require;
 
+import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.admin.RegistryChanges;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.Registry;
-import io.flotilla.cluster.registry.RegistryClient;
+import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.sharding.Shard;
-import io.flotilla.cluster.sharding.Shard.Move;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.kv.KvClient;
+import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvQuery;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvResult;
+import io.flotilla.kv.MoveCommand;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.simulation.cluster.ClusterSimulation;
@@ -30,12 +35,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -43,9 +50,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Support for scenarios of shards. Each group has three nodes of its own, so that a scenario can stop it alone. Three more nodes have the registry,
- * and the clients use another one. An operator moves the shards, so that the groups that the scenario names share them evenly. At the end, the
- * clients' history must be linearizable.
+ * Support for scenarios of shards. The first three groups have three nodes each, so that a scenario can stop them alone. The registry and further
+ * groups are on n1 to n3, and the clients use the last node. The groups that the scenario names share the shards evenly: either an operator moves
+ * them, or the operator adds and removes groups and the planner moves them. At the end, the clients' history must be linearizable.
  */
 final class ShardStory {
   static final Duration LIMIT = Duration.ofSeconds(60);
@@ -53,6 +60,7 @@ final class ShardStory {
   static final Duration SOON = Duration.ofSeconds(2);
 
   private static final int REPLICAS = 3;
+  private static final int GROUPS_WITH_OWN_NODES = 3;
   private static final Duration OPERATOR_PAUSE = Duration.ofMillis(50);
   private static final int RETRY_PAUSE_MILLIS = 10;
   private static final Duration END_LIMIT = Duration.ofSeconds(20);
@@ -63,10 +71,12 @@ final class ShardStory {
   private final int shards;
   private final int keysPerShard;
   private final List<Operation> history = new ArrayList<>();
+  private final Map<Integer, Client> clientsOfShards = new HashMap<>();
   private long moment;
   private int clients;
   private int busy;
   private boolean isEnding;
+  private boolean isPlanned;
   private List<String> wanted = List.of(ShardMap.FIRST_GROUP);
 
   /**
@@ -77,26 +87,38 @@ final class ShardStory {
    */
   record Stage(int groups, int shards, int keysPerShard, LinkConditions network, int snapshotAfter) {}
 
-  private ShardStory(World world, ClusterSimulation cluster, String door, int shards, int keysPerShard) {
+  /** Splits the keys of a cluster whose nodes are started. Clients and operators use the node {@code door}, which must not fail. */
+  ShardStory(World world, ClusterSimulation cluster, String door, int shards, int keysPerShard) {
     this.world = world;
     this.cluster = cluster;
     this.door = door;
     this.shards = shards;
     this.keysPerShard = keysPerShard;
-    world.nodes().forEach(Node::start);
-    cluster.put("n1", "first", "value");
-    for (int shard = shards - 1; shard > 0; shard--) {
-      String start = key(shard * keysPerShard);
-      cluster.expectDone(LIMIT, () -> admin().split("s1", Optional.of(start)));
-    }
+    cluster.put(door, "first", "value");
+    executeAll(IntStream.range(1, shards).mapToObj(shard -> new RegistryCommand.SplitShard("s1", key((shards - shard) * keysPerShard))));
   }
 
-  /** Creates a scenario. Each group has its own nodes. */
+  /** Changes the registry in one step, which takes far fewer messages than an operator's single requests. */
+  void executeAll(Stream<RegistryCommand> commands) {
+    List<RegistryCommand> all = commands.toList();
+    cluster.expectDone(LIMIT, () -> changes().execute(new RegistryCommand.Planned(cluster.registry().number(), all)));
+  }
+
+  RegistryChanges changes() {
+    return new RegistryChanges(cluster.groups(door), world.node(door).clock());
+  }
+
+  ClusterSimulation cluster() {
+    return cluster;
+  }
+
+  /** Creates a scenario in which an operator moves the shards, until it calls {@link #leaveToPlanner}. */
   static Scenario of(String id, String title, Stage stage, Consumer<ShardStory> play) {
     return new Scenario(id, title, world -> {
-      ClusterSimulation cluster = ClusterSimulation.of(world, REPLICAS, REPLICAS * stage.groups + 1)
-          .config("flotilla.raft { snapshot-after-entries = %d, retain-log-size = 0 }".formatted(stage.snapshotAfter));
-      ShardStory story = new ShardStory(world, cluster, "n" + (REPLICAS * (stage.groups + 1) + 1), stage.shards, stage.keysPerShard);
+      ClusterSimulation cluster = ClusterSimulation.of(world, REPLICAS, REPLICAS * Math.min(stage.groups, GROUPS_WITH_OWN_NODES) + 1)
+          .config("flotilla { cluster.balance = off, kv.shards = 1, raft.snapshot-after-entries = %d }".formatted(stage.snapshotAfter));
+      world.nodes().forEach(Node::start);
+      ShardStory story = new ShardStory(world, cluster, "n" + world.nodes().size(), stage.shards, stage.keysPerShard);
       story.placeGroups(stage.groups);
       world.network().setConditions(stage.network);
       story.go(story::operate);
@@ -105,18 +127,29 @@ final class ShardStory {
     });
   }
 
-  /** Creates a cluster in which all groups share three nodes. Nobody moves shards, except the scenario. */
+  /** Creates a cluster in which all groups share three nodes. Only the scenario moves shards. */
   static ShardStory onSharedNodes(World world, int groups, int shards) {
-    return new ShardStory(world, ClusterSimulation.of(world, REPLICAS, 1, groups), "n" + (REPLICAS + 1), shards, 2);
+    ClusterSimulation cluster = ClusterSimulation.of(world, REPLICAS, 1, groups).config("flotilla.cluster.balance = off");
+    world.nodes().forEach(Node::start);
+    return new ShardStory(world, cluster, "n" + (REPLICAS + 1), shards, 2);
   }
 
   private void placeGroups(int groups) {
-    for (int group = 1; group <= groups; group++) {
-      String id = "g" + group;
-      TreeSet<String> nodes = new TreeSet<>(nodesOf(id));
-      cluster.expectDone(LIMIT, () -> id.equals(ShardMap.FIRST_GROUP) ? cluster.admin(door).changeMembers(id, nodes, new TreeSet<>())
-          : cluster.admin(door).addGroup(id, nodes));
-    }
+    expect(() -> cluster.registry().nodes().size() == world.nodes().size(), "the nodes do not join");
+    executeAll(Stream.concat(Stream.of(Registry.META, ShardMap.FIRST_GROUP).map(id -> new RegistryCommand.SetMembers(id, Members.ofVoters(nodesOf(id)))),
+        IntStream.rangeClosed(2, groups).mapToObj(number -> addition("g" + number))));
+    expect(() -> cluster.registry().groups().values().stream().allMatch(GroupEntry::settled), "the groups do not start");
+  }
+
+  private static RegistryCommand addition(String group) {
+    return new RegistryCommand.AddGroup(group, new TreeSet<>(nodesOf(group)), "story", true);
+  }
+
+  /** From now on, the operator only adds and removes groups. */
+  void leaveToPlanner() {
+    isPlanned = true;
+    expect(() -> isPlaced() && cluster.registry().removedGroups().isEmpty(), "the unused groups are not removed");
+    cluster.expectDone(LIMIT, () -> cluster.placement(door).setBalancing(true));
   }
 
   /** Waits until all clients and moves have ended, and checks the history. */
@@ -161,7 +194,8 @@ final class ShardStory {
   // Groups
 
   private static List<String> nodesOf(String group) {
-    int last = REPLICAS * (Integer.parseInt(group.substring(1)) + 1);
+    int place = group.equals(Registry.META) ? 0 : Integer.parseInt(group.substring(1));
+    int last = REPLICAS * (place <= GROUPS_WITH_OWN_NODES ? place + 1 : 1);
     return IntStream.rangeClosed(last - REPLICAS + 1, last).mapToObj(number -> "n" + number).toList();
   }
 
@@ -198,8 +232,7 @@ final class ShardStory {
 
   /** The node that leads the registry, and thus carries out the moves. */
   Node mover() {
-    return world.node(world.kernel().await(cluster.admin(door).groups()).stream().filter(group -> group.id().equals("meta"))
-        .findFirst().flatMap(group -> group.leader()).orElse("n1"));
+    return world.node(cluster.leader(Registry.META).orElse("n1"));
   }
 
   // Shards
@@ -216,20 +249,15 @@ final class ShardStory {
   }
 
   boolean isPlaced() {
-    return plan(shards()).isEmpty() && !isMoving();
+    return !isMoving() && plan(shards()).isEmpty() && requests().findAny().isEmpty();
   }
 
-  private boolean isMoving() {
+  boolean isMoving() {
     return shards().shards().stream().anyMatch(shard -> shard.move().isPresent());
   }
 
   ShardMap shards() {
-    while (true) {
-      Optional<Registry> registry = world.kernel().await(new RegistryClient(cluster.groups(door)).read(SOON));
-      if (registry.isPresent()) {
-        return registry.get().shards();
-      }
-    }
+    return cluster.registry().shards();
   }
 
   String groupOf(String key) {
@@ -238,7 +266,7 @@ final class ShardStory {
 
   /** Requests the move of every shard to this group. */
   void moveAll(String group) {
-    shards().shards().forEach(shard -> admin().move(shard.id(), group, LIMIT));
+    shards().shards().forEach(shard -> changes().execute(new RegistryCommand.MoveShard(shard.id(), group, false)));
   }
 
   ShardAdmin admin() {
@@ -247,7 +275,7 @@ final class ShardStory {
 
   /** Sends a read to this group, whether it serves the key or not. */
   KvResult ask(String group, KvRequest.Read read) {
-    GroupReply reply = world.kernel().await(cluster.groups(door).send(new GroupRequest(group, GroupRequest.Kind.QUERY, KvQuery.CODEC.encode(read), LIMIT, true)));
+    GroupReply reply = world.kernel().await(send(group, GroupRequest.Kind.QUERY, KvQuery.CODEC.encode(read)));
     try {
       return KvResult.CODEC.decode(((GroupReply.Answered) reply).result());
     } catch (MalformedException e) {
@@ -255,11 +283,30 @@ final class ShardStory {
     }
   }
 
+  /** Delivers a command of a move as if it had been delayed, or sent by a mover that was deposed long ago. */
+  void sendLate(String group, MoveCommand command) {
+    var _ = send(group, GroupRequest.Kind.RECLAIMING_COMMAND, KvCommand.CODEC.encode(command));
+  }
+
+  private CompletionStage<GroupReply> send(String group, GroupRequest.Kind kind, byte[] payload) {
+    return cluster.groups(door).send(new GroupRequest(group, kind, payload, LIMIT, true));
+  }
+
   private void operate() {
     while (!isEnding) {
-      plan(shards()).forEach((shard, group) -> admin().move(shard, group, LIMIT));
+      world.kernel().await(Asks.gather(requests().map(changes()::execute)));
       world.advance(OPERATOR_PAUSE);
     }
+  }
+
+  private Stream<RegistryCommand> requests() {
+    if (!isPlanned) {
+      return plan(shards()).entrySet().stream().filter(move -> shards().find(move.getKey()).orElseThrow().move().isEmpty())
+          .map(move -> new RegistryCommand.MoveShard(move.getKey(), move.getValue(), false));
+    }
+    Map<String, GroupEntry> groups = cluster.registry().groups();
+    return Stream.concat(wanted.stream().filter(id -> !groups.containsKey(id)).map(ShardStory::addition), groups.values().stream()
+        .filter(group -> group.takesShards() && !wanted.contains(group.id())).map(group -> new RegistryCommand.RemoveGroup(group.id())));
   }
 
   /** The moves, by shard, that give the wanted groups equal shares. As few as possible. */
@@ -267,7 +314,7 @@ final class ShardStory {
     Map<String, List<String>> byGroup = new TreeMap<>();
     wanted.forEach(group -> byGroup.put(group, new ArrayList<>()));
     for (Shard shard : map.shards()) {
-      byGroup.computeIfAbsent(shard.move().map(Move::to).orElse(shard.group()), _ -> new ArrayList<>()).add(shard.id());
+      byGroup.computeIfAbsent(shard.destination(), _ -> new ArrayList<>()).add(shard.id());
     }
     Map<String, String> moves = new TreeMap<>();
     while (true) {
@@ -298,21 +345,29 @@ final class ShardStory {
   }
 
   void putAll(int valueBytes) {
-    Client client = newClient();
-    keys().forEach(key -> client.call(key, new Call.Put(key + "x".repeat(valueBytes))));
+    forEachKey((client, key) -> client.call(key, new Call.Put(key + "x".repeat(valueBytes))));
   }
 
   void readAll() {
-    Client client = newClient();
-    keys().forEach(key -> client.call(key, new Call.Get()));
+    forEachKey((client, key) -> client.call(key, new Call.Get()));
   }
 
   void readAndAppend() {
-    Client client = newClient();
-    for (String key : keys()) {
+    forEachKey((client, key) -> {
       client.call(key, new Call.Get());
       client.call(key, new Call.Append("+"));
-    }
+    });
+  }
+
+  /** Each shard has a client of its own. With a single one, a run would spend most of its time waiting for lost messages. */
+  private void forEachKey(BiConsumer<Client, String> calls) {
+    int[] finished = new int[1];
+    IntStream.range(0, shards).forEach(shard -> go(() -> {
+      Client client = clientsOfShards.computeIfAbsent(shard, _ -> newClient());
+      IntStream.range(0, keysPerShard).forEach(number -> calls.accept(client, key(shard * keysPerShard + number)));
+      finished[0]++;
+    }));
+    expect(() -> finished[0] == shards, "not all keys are served");
   }
 
   /** Lets one client read each of these keys, and returns how many have an answer after two seconds. The others continue to try. */
@@ -328,7 +383,7 @@ final class ShardStory {
         answered[0]++;
       });
     }
-    world.advance(limit);
+    world.kernel().until(() -> answered[0] == keys.size(), limit);
     return answered[0];
   }
 
@@ -350,7 +405,7 @@ final class ShardStory {
         Client client = newClient();
         for (int piece = 0; !isEnding; piece++) {
           client.call(key, new Call.Append(client.number + "." + piece + " "));
-          advance(1 + random.nextInt(longestPauseMillis));
+          pause(random, longestPauseMillis);
         }
       });
     }
@@ -371,7 +426,7 @@ final class ShardStory {
             case 2, 3, 4, 5, 6, 7, 8 -> new Call.Get();
             default -> new Call.Append(value);
           });
-          advance(1 + random.nextInt(longestPauseMillis));
+          pause(random, longestPauseMillis);
         }
       });
     }
@@ -387,10 +442,18 @@ final class ShardStory {
         for (int piece = 0; !isEnding; piece++) {
           client.call(key, new Call.Cas(version, client.number + "." + piece));
           version = client.call(key, new Call.Get()) instanceof Outcome.Found found ? found.version() : 0;
-          advance(1 + random.nextInt(80));
+          pause(random, 80);
         }
       });
     }
+  }
+
+  /** While no shard moves, clients pause ten times as long. Their calls would take most of the run's time then, and test little. */
+  private void pause(RandomGenerator random, int longestMillis) {
+    int pauses = 0;
+    do {
+      advance(1 + random.nextInt(longestMillis));
+    } while (++pauses < 10 && !isMoving());
   }
 
   /** Makes one call after the other, and repeats each until its outcome is known. */

@@ -1,8 +1,10 @@
 package io.flotilla.simulation.scenario;
 
+import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.Shard.Move;
 import io.flotilla.simulation.Faults;
+import io.flotilla.simulation.cluster.MoveWatch;
 import io.flotilla.simulation.world.LinkConditions;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
@@ -41,18 +43,21 @@ final class ShardSwarm {
     long untilNanos = world.nowNanos() + CHAOS.toNanos();
     while (world.nowNanos() < untilNanos) {
       if (random.nextInt(10) < faultsIn10) {
-        fail(world.node("n" + (1 + random.nextInt(NODES))));
+        fail(world.node("n" + (1 + random.nextInt(NODES))), random);
       } else {
         changeShards();
+        repeatOldCommand();
       }
       story.advance(random.nextInt(400));
     }
     world.network().setConditions(LinkConditions.RELIABLE);
+    story.readAll();
     story.end();
   }
 
   /** Stops a node for a while, in one of three ways. */
-  private void fail(Node node) {
+  static void fail(Node node, RandomGenerator random) {
+    World world = node.world();
     Duration pause = Duration.ofMillis(10 + random.nextInt(random.nextInt(4) > 0 ? 500 : 4000));
     switch (random.nextInt(3)) {
       case 0 -> {
@@ -72,15 +77,23 @@ final class ShardSwarm {
     }
   }
 
+  private void repeatOldCommand() {
+    List<MoveWatch.Applied> applied = story.cluster().moves().applied();
+    if (!applied.isEmpty()) {
+      MoveWatch.Applied old = applied.get(random.nextInt(applied.size()));
+      world.after(Duration.ofMillis(random.nextInt(20)), () -> story.sendLate(old.groupId(), old.command()));
+    }
+  }
+
   /** Does not wait for the reply, so that several changes are in progress. */
   private void changeShards() {
     List<Shard> shards = story.shards().shards();
     Shard shard = shards.get(random.nextInt(shards.size()));
     var _ = switch (random.nextInt(6)) {
       case 0 -> story.admin().split(shard.id(), Optional.of(story.keys().get(random.nextInt(story.keys().size()))));
-      case 1 -> story.admin().merge(shard.id());
+      case 1 -> story.admin().merge(shard.id(), Optional.empty());
       case 2 -> story.admin().cancel(shard.move().map(Move::number).orElse(0L));
-      default -> story.admin().move(shard.id(), "g" + (1 + random.nextInt(groups)), ShardStory.LIMIT);
+      default -> story.changes().execute(new RegistryCommand.MoveShard(shard.id(), "g" + (1 + random.nextInt(groups)), true));
     };
   }
 }

@@ -2,6 +2,8 @@ package io.flotilla.simulation.world;
 
 import io.flotilla.cluster.client.ViewProtocol;
 import io.flotilla.cluster.host.GroupManager;
+import io.flotilla.cluster.planner.Planner;
+import io.flotilla.cluster.planner.Reporter;
 import io.flotilla.mapreduce.actor.WorkerProtocol;
 import io.flotilla.raft.actor.RaftClientProtocol.Requests;
 import io.flotilla.raft.actor.RaftPeer;
@@ -38,6 +40,8 @@ final class MessageCodec {
       case RaftPeer.TransferLeadership transfer -> Optional.of(transfer.replyTo());
       case ViewProtocol.GetView get -> Optional.of(get.replyTo());
       case GroupManager.GetOrigin get -> Optional.of(get.replyTo());
+      case Reporter.GetReport get -> Optional.of(get.replyTo());
+      case Planner.GetOverview get -> Optional.of(get.replyTo());
       case WorkerProtocol.Announce announce -> Optional.of(announce.coordinator());
       default -> Optional.empty();
     };
@@ -52,6 +56,8 @@ final class MessageCodec {
           new RaftPeer.ChangeMembership(change.voters(), change.learners(), replyTo.unsafeUpcast());
       case RaftPeer.TransferLeadership transfer -> new RaftPeer.TransferLeadership(transfer.target(), replyTo.unsafeUpcast());
       case ViewProtocol.GetView _ -> new ViewProtocol.GetView(replyTo.unsafeUpcast());
+      case Reporter.GetReport _ -> new Reporter.GetReport(replyTo.unsafeUpcast());
+      case Planner.GetOverview _ -> new Planner.GetOverview(replyTo.unsafeUpcast());
       case GroupManager.GetOrigin _ -> new GroupManager.GetOrigin(replyTo.unsafeUpcast());
       case WorkerProtocol.Announce announce ->
           new WorkerProtocol.Announce(announce.epoch(), announce.node(), replyTo.unsafeUpcast());

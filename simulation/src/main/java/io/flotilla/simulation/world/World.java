@@ -2,6 +2,7 @@ package io.flotilla.simulation.world;
 
 import io.flotilla.simulation.kernel.Digest;
 import io.flotilla.simulation.kernel.Kernel;
+import io.flotilla.simulation.law.LawBroken;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -180,6 +181,13 @@ public final class World implements AutoCloseable {
   public void fail(Throwable broken) {
     if (failure.isEmpty()) {
       failure = Optional.of(broken);
+    }
+  }
+
+  /** Ends the run unless the law holds. For code that runs inside an actor, where an exception would only reach that actor. */
+  public void check(boolean holds, String law, String format, Object... values) {
+    if (!holds) {
+      fail(new LawBroken(law, format.formatted(values)));
     }
   }
 

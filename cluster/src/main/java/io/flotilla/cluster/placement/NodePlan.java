@@ -1,0 +1,51 @@
+package io.flotilla.cluster.placement;
+
+import io.flotilla.cluster.placement.PlanStep.Action;
+import io.flotilla.cluster.placement.PlanStep.Subject;
+import io.flotilla.cluster.registry.NodeEntry;
+import io.flotilla.cluster.registry.NodeState;
+import io.flotilla.cluster.registry.RegistryCommand;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides when a silent node counts as lost, and when a lost or paused node becomes active again. */
+final class NodePlan {
+  private NodePlan() {}
+
+  static List<PlanStep> of(Survey survey) {
+    return survey.registry().currentNodes().stream().flatMap(node -> stepOf(survey, node).stream()).toList();
+  }
+
+  private static Optional<PlanStep> stepOf(Survey survey, NodeEntry node) {
+    String id = node.id();
+    Action activate = new Action.Execute(new RegistryCommand.SetNodeState(id, NodeState.ACTIVE));
+    return switch (node.state()) {
+      case ACTIVE -> survey.answers(id) ? Optional.empty()
+          : step(id, "replace its replicas", "silent for %d s".formatted(survey.silenceOf(id).toSeconds()), repair(survey, id));
+      case LOST -> survey.answers(id) ? step(id, "use it again", "it answers again", activate) : Optional.empty();
+      case PAUSED -> step(id, "use it again", "its pause ends", survey.endedPauses().contains(id) ? activate
+          : new Action.Waiting("its pause of %d s has not ended".formatted(node.pause().toSeconds())));
+      case DRAINING, REMOVED -> Optional.empty();
+    };
+  }
+
+  /** If several nodes are silent, the network is the likely cause. Copying all their data would only add load. */
+  private static Action repair(Survey survey, String node) {
+    Duration repairAfter = survey.settings().repairAfter();
+    List<String> silent = survey.registry().nodes().keySet().stream().filter(id -> survey.isIn(id, NodeState.ACTIVE) && !survey.answers(id)).toList();
+    if (repairAfter.isZero()) {
+      return new Action.Waiting("automatic repair is off; if the node is dead, drain it");
+    }
+    if (silent.size() > 1) {
+      return new Action.Waiting("%s are silent at the same time; if they are dead, drain them".formatted(String.join(" and ", silent)));
+    }
+    Duration left = repairAfter.minus(survey.silenceOf(node));
+    return left.isPositive() ? new Action.Waiting("repair-after ends in %d s".formatted(left.toSeconds()))
+        : new Action.Execute(new RegistryCommand.SetNodeState(node, NodeState.LOST));
+  }
+
+  private static Optional<PlanStep> step(String node, String change, String reason, Action action) {
+    return Optional.of(new PlanStep(Subject.NODE, node + ": " + change, reason, List.of(node), action));
+  }
+}

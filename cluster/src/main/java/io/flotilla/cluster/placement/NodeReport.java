@@ -1,0 +1,16 @@
+package io.flotilla.cluster.placement;
+
+import java.time.Duration;
+import java.util.SortedMap;
+import java.util.SortedSet;
+
+/**
+ * What a node reports about itself.
+ *
+ * @param freeBytes how much more state its memory can take; 0 if its disk is full
+ * @param replicas by group
+ */
+public record NodeReport(long freeBytes, Duration uptime, SortedMap<String, Replica> replicas) {
+  /** One replica. {@code voters} are the nodes of the latest membership in its log. */
+  public record Replica(boolean leads, long term, boolean hasCaughtUp, long sizeBytes, SortedSet<String> voters) {}
+}

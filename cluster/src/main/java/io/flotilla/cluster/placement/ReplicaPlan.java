@@ -1,0 +1,177 @@
+package io.flotilla.cluster.placement;
+
+import io.flotilla.cluster.placement.PlanStep.Action;
+import io.flotilla.cluster.placement.PlanStep.Subject;
+import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.registry.Members;
+import io.flotilla.cluster.registry.RegistryCommand;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.StringJoiner;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides which nodes each group is on. First it empties lost and draining nodes, then it gives each group the right number of replicas, and then
+ * it spreads the replicas over zones and nodes.
+ *
+ * <p>Steps start strictly in their order, and each depends only on the steps before it. So later plans continue exactly as this one shows.
+ */
+final class ReplicaPlan {
+  private static final int COPIES_PER_NODE = 2;
+  /** A change is cancelled if its new node is silent for this long. Otherwise it might never end. */
+  private static final Duration CANCEL_AFTER = Duration.ofSeconds(10);
+  private static final Action NO_TARGET = new Action.Waiting("each active node has a replica already, or no room; add a node");
+
+  private final Survey survey;
+  private final Layout layout;
+  private final List<PlanStep> steps = new ArrayList<>();
+  private final Set<String> changingGroups = new HashSet<>();
+  /** A node is listed once for each replica that it is receiving. */
+  private final List<String> receivers = new ArrayList<>();
+  private boolean isQueueing;
+
+  private ReplicaPlan(Survey survey) {
+    this.survey = survey;
+    this.layout = new Layout(survey);
+    survey.groups().stream().filter(group -> !group.settled()).forEach(this::follow);
+    survey.groups().stream().sorted(Comparator.comparingLong(survey::liveVoters)).forEach(this::emptyNodes);
+  }
+
+  static List<PlanStep> of(Survey survey) {
+    ReplicaPlan plan = new ReplicaPlan(survey);
+    List<GroupEntry> movable = survey.groups().stream().filter(plan::isMovable).toList();
+    movable.forEach(plan::resize);
+    plan.spread(movable);
+    return plan.steps;
+  }
+
+  static SortedSet<String> nodesFor(Survey survey, String groupId) {
+    return new Layout(survey).resized(groupId, List.of(), Math.clamp(survey.possibleVoters(), 1, survey.settings().replicationFactor()));
+  }
+
+  /** A group that has a leader, but whose replica cannot leave this draining node. */
+  static Optional<String> firstWithoutTarget(Survey survey, String node) {
+    Layout planned = new ReplicaPlan(survey).layout;
+    return survey.groups().stream().filter(group -> survey.leaderOf(group).isPresent() && planned.membersOf(group).all().contains(node))
+        .map(GroupEntry::id).findFirst();
+  }
+
+  /** Shows what a change in progress waits for, or cancels it. */
+  private void follow(GroupEntry group) {
+    Optional<SortedSet<String>> voting = survey.leaderOf(group).flatMap(leader -> survey.replica(group, leader)).map(NodeReport.Replica::voters);
+    if (voting.isEmpty()) {
+      add(group, group.inForce(), group.desired(), "in progress", new Action.Waiting(group.id() + " has no leader"));
+      return; // It does not count towards the limit. Otherwise a dead group could block the repair of all others.
+    }
+    changingGroups.add(group.id());
+    List<String> newcomers = without(group.desired().voters(), voting.get());
+    Optional<String> silent = newcomers.stream().filter(node -> survey.silenceOf(node).compareTo(CANCEL_AFTER) >= 0).findFirst();
+    if (silent.isPresent()) {
+      Members former = Members.of(voting.get(), without(group.inForce().learners(), voting.get()));
+      add(group, group.desired(), former, silent.get() + " is silent", new Action.Execute(new RegistryCommand.PlaceGroup(group.id(), former)));
+      layout.place(group, former);
+      return;
+    }
+    receivers.addAll(newcomers);
+    add(group, group.inForce(), group.desired(), "in progress", new Action.Waiting(newcomers.stream().findFirst()
+        .map(node -> node + (survey.answers(node) ? " is catching up" : " is silent")).orElse("the new members are not committed yet")));
+  }
+
+  private void emptyNodes(GroupEntry group) {
+    Members now = layout.membersOf(group);
+    // Lost nodes come last, so that they are the first to be replaced if there are too few other nodes.
+    List<String> leaving = now.all().stream().filter(survey::mustBeEmptied).sorted(Comparator.comparing(node -> !survey.answers(node))).toList();
+    if (leaving.isEmpty()) {
+      return;
+    }
+    int size = Math.min(now.voters().size(), survey.wantedVoters(group));
+    NavigableSet<String> voters = layout.resized(group.id(), without(now.voters(), leaving), size);
+    leaving.stream().filter(node -> now.voters().contains(node)).limit(size - voters.size()).forEach(voters::add);
+    Members next = Members.of(voters, without(without(now.learners(), leaving), voters));
+    String reason = leaving.stream().map(node -> node + " is " + survey.registry().nodes().get(node).state().label()).collect(Collectors.joining(", "));
+    if (survey.leaderOf(group).isPresent() && !next.equals(now)) {
+      change(group, next, reason, true);
+    } else {
+      steps.add(new PlanStep(Subject.REPLICAS, "%s: leave %s".formatted(group.id(), String.join(", ", leaving)), reason, leaving,
+          next.equals(now) ? NO_TARGET : new Action.Waiting(group.id() + " has no leader")));
+    }
+  }
+
+  /** A group that already lacks a replica is not changed only for the sake of balance. */
+  private boolean isMovable(GroupEntry group) {
+    return !group.pinned() && !group.leaving() && survey.leaderOf(group).isPresent() && layout.membersOf(group).voters().stream()
+        .allMatch(node -> survey.answers(node) && !survey.mustBeEmptied(node)
+            && (survey.replica(group, node).isPresent() || !group.inForce().voters().contains(node)));
+  }
+
+  private void resize(GroupEntry group) {
+    int size = survey.wantedVoters(group);
+    Members next = Members.ofVoters(layout.resized(group.id(), layout.membersOf(group).voters(), size));
+    if (next.voters().size() == size && !next.equals(layout.membersOf(group))) {
+      change(group, next, "it should have %d replicas".formatted(size), survey.isBalancing());
+    }
+  }
+
+  private void spread(List<GroupEntry> groups) {
+    for (Optional<Layout.Swap> best = layout.bestSwap(groups); best.isPresent(); best = layout.bestSwap(groups)) {
+      Layout.Swap swap = best.get();
+      SortedSet<String> voters = new TreeSet<>(layout.membersOf(swap.group()).voters());
+      voters.remove(swap.from());
+      voters.add(swap.to());
+      change(swap.group(), Members.ofVoters(voters), swap.zoneGain() > 0 ? "it has no replica in zone '%s'".formatted(survey.zoneOf(swap.to()))
+          : "%s has %d replicas more than %s".formatted(swap.from(), swap.difference(), swap.to()), survey.isBalancing());
+    }
+  }
+
+  private void change(GroupEntry group, Members next, String reason, boolean isAllowed) {
+    Members now = layout.membersOf(group);
+    add(group, now, next, reason, isAllowed ? start(group, next, without(next.all(), now.all())) : PlanStep.BALANCE_IS_OFF);
+    layout.place(group, next);
+  }
+
+  private Action start(GroupEntry group, Members next, List<String> newcomers) {
+    Optional<String> obstacle = isQueueing ? Optional.of("earlier changes come first")
+        : changingGroups.contains(group.id()) ? Optional.of(group.id() + " is still changing")
+        : newcomers.stream().flatMap(node -> obstacleToCopy(group, node).stream()).findFirst();
+    if (obstacle.isPresent()) {
+      isQueueing = true;
+      return new Action.Queued(obstacle.get());
+    }
+    changingGroups.add(group.id());
+    receivers.addAll(newcomers);
+    return new Action.Execute(new RegistryCommand.PlaceGroup(group.id(), next));
+  }
+
+  private Optional<String> obstacleToCopy(GroupEntry group, String node) {
+    if (group.departing().contains(node)) {
+      return Optional.of(node + " is deleting its former replica");
+    }
+    return Collections.frequency(receivers, node) < COPIES_PER_NODE ? Optional.empty()
+        : Optional.of("%s is receiving %d other replicas".formatted(node, COPIES_PER_NODE));
+  }
+
+  private void add(GroupEntry group, Members before, Members after, String reason, Action action) {
+    List<String> from = without(before.all(), after.all());
+    List<String> to = without(after.all(), before.all());
+    StringJoiner change = new StringJoiner(", ", group.id() + ": ", "").setEmptyValue("%s: start with %s".formatted(group.id(), after));
+    to.forEach(node -> change.add("add " + node));
+    from.forEach(node -> change.add("remove " + node));
+    List<String> nodes = Stream.concat(from.stream(), to.stream()).toList();
+    steps.add(new PlanStep(Subject.REPLICAS, change.toString(), reason, nodes.isEmpty() ? List.copyOf(after.all()) : nodes, action));
+  }
+
+  private static List<String> without(Collection<String> nodes, Collection<String> others) {
+    return nodes.stream().filter(node -> !others.contains(node)).toList();
+  }
+}

@@ -1,0 +1,145 @@
+package io.flotilla.cluster.placement;
+
+import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.registry.NodeEntry;
+import io.flotilla.cluster.registry.NodeState;
+import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.sharding.Shard;
+import io.flotilla.cluster.sharding.ShardLoad;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Everything that a plan depends on. Immutable.
+ *
+ * @param reports by node, for the nodes that answer
+ * @param silences by node, how long the other nodes have not answered
+ * @param endedPauses the paused nodes whose time is up
+ * @param loads by shard, for the shards that were measured. The operations are averages over about a minute
+ * @param calmShards the shards that have had little load for a long time
+ */
+public record Survey(PlacementSettings settings, Registry registry, SortedMap<String, NodeReport> reports, SortedMap<String, Duration> silences,
+    SortedSet<String> endedPauses, SortedMap<String, ShardLoad> loads, SortedSet<String> calmShards) {
+  private static final int META_REPLICAS = 5;
+
+  public Survey withRegistry(Registry other) {
+    return new Survey(settings, other, reports, silences, endedPauses, loads, calmShards);
+  }
+
+  /** A survey that is small enough for a message. */
+  public Survey withoutLoads() {
+    return new Survey(settings, registry, reports, silences, endedPauses, new TreeMap<>(), new TreeSet<>());
+  }
+
+  public boolean isBalancing() {
+    return registry.balancing().orElse(settings.balance());
+  }
+
+  // Nodes
+
+  boolean answers(String node) {
+    return reports.containsKey(node);
+  }
+
+  Duration silenceOf(String node) {
+    return silences.getOrDefault(node, Duration.ZERO);
+  }
+
+  /** False for an unknown node. A founder has replicas before it has registered itself. */
+  public boolean isIn(String node, NodeState state) {
+    return registry.nodes().containsKey(node) && registry.nodes().get(node).state() == state;
+  }
+
+  /** Whether the node's replicas must go elsewhere. */
+  boolean mustBeEmptied(String node) {
+    return isIn(node, NodeState.DRAINING) || isIn(node, NodeState.LOST);
+  }
+
+  /** The nodes that may get replicas and leaderships, ordered by id. */
+  List<String> usableNodes() {
+    return reports.keySet().stream().filter(node -> isIn(node, NodeState.ACTIVE)).toList();
+  }
+
+  String zoneOf(String node) {
+    return registry.nodes().containsKey(node) ? registry.nodes().get(node).zone() : "";
+  }
+
+  /** The state for operators: {@code active}, {@code silent}, {@code paused}, {@code draining}, {@code drained} or {@code lost}. */
+  public String labelOf(NodeEntry node) {
+    if (node.state() == NodeState.DRAINING && registry.groupsOn(node.id()).isEmpty()) {
+      return "drained";
+    }
+    return node.state() == NodeState.ACTIVE && !answers(node.id()) ? "silent" : node.state().label();
+  }
+
+  // Groups
+
+  Collection<GroupEntry> groups() {
+    return registry.groups().values();
+  }
+
+  Optional<NodeReport.Replica> replica(GroupEntry group, String node) {
+    return Optional.ofNullable(reports.get(node)).map(report -> report.replicas().get(group.id()));
+  }
+
+  boolean hasCaughtUp(GroupEntry group, String node) {
+    return replica(group, node).filter(NodeReport.Replica::hasCaughtUp).isPresent();
+  }
+
+  /** The node that leads in the highest term. A deposed leader may still report that it leads. */
+  public Optional<String> leaderOf(GroupEntry group) {
+    return group.replicas().keySet().stream().filter(node -> replica(group, node).filter(NodeReport.Replica::leads).isPresent())
+        .max(Comparator.comparingLong(node -> replica(group, node).orElseThrow().term()));
+  }
+
+  long sizeBytesOf(GroupEntry group) {
+    return group.replicas().keySet().stream().flatMap(node -> replica(group, node).stream()).mapToLong(NodeReport.Replica::sizeBytes).max().orElse(0);
+  }
+
+  /** The number of voters that the group should have. Draining nodes never reduces it below the replication factor. */
+  int wantedVoters(GroupEntry group) {
+    int current = group.desired().voters().size();
+    int factor = group.id().equals(Registry.META) ? Math.max(META_REPLICAS, settings.replicationFactor()) : settings.replicationFactor();
+    return group.pinned() ? current : Math.min(factor, Math.max(possibleVoters(), Math.min(current, settings.replicationFactor())));
+  }
+
+  /** An even number of voters survives no more failures than one voter fewer. But with two nodes, the second one protects against a lost disk. */
+  int possibleVoters() {
+    int nodes = (int) registry.currentNodes().stream().filter(node -> node.state() != NodeState.DRAINING).count();
+    return nodes == 2 || nodes % 2 == 1 ? nodes : nodes - 1;
+  }
+
+  long liveVoters(GroupEntry group) {
+    return group.inForce().voters().stream().filter(node -> hasCaughtUp(group, node)).count();
+  }
+
+  public boolean isUnderreplicated(GroupEntry group) {
+    return liveVoters(group) < Math.min(wantedVoters(group), Math.max(group.inForce().voters().size(), settings.replicationFactor()));
+  }
+
+  /** How much more the group can take: the least that one of its nodes has free. */
+  public long roomOf(GroupEntry group) {
+    return group.replicas().keySet().stream().filter(this::answers).mapToLong(node -> reports.get(node).freeBytes()).min().orElse(Long.MAX_VALUE);
+  }
+
+  // Shards
+
+  Optional<ShardLoad> loadOf(Shard shard) {
+    return Optional.ofNullable(loads.get(shard.id()));
+  }
+
+  long shardBytes(Shard shard) {
+    return loadOf(shard).map(ShardLoad::sizeBytes).orElse(0L);
+  }
+
+  long operationsPerSecond(Shard shard) {
+    return loadOf(shard).map(ShardLoad::operationsPerSecond).orElse(0L);
+  }
+}

@@ -1,0 +1,90 @@
+package io.flotilla.cluster.planner;
+
+import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.ClusterView;
+import io.flotilla.cluster.Contact;
+import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.placement.NodeReport;
+import io.flotilla.cluster.sharding.KeyRange;
+import io.flotilla.cluster.sharding.Shard;
+import io.flotilla.cluster.sharding.ShardLoad;
+import io.flotilla.raft.PeerId;
+import io.flotilla.raft.actor.RaftClock;
+import io.flotilla.raft.actor.RaftPeer;
+import io.flotilla.raft.actor.ReplicaStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** Reports the state of this node's replicas to the planner, and the shards of the groups that this node leads. */
+public final class Reporter {
+  /** The actor's name under the user guardian. */
+  public static final String NAME = "reporter";
+  private static final Duration STATUS_LIMIT = Duration.ofMillis(500);
+
+  public record GetReport(ActorRef<Report> replyTo) {}
+
+  public record Report(String node, NodeReport report, List<ShardLoad> shards) {}
+
+  private final Contact self;
+  private final ClusterDirectory directory;
+  private final NodeActors actors;
+  private final ShardMeter meter;
+  private final LongSupplier freeBytes;
+  private final RaftClock clock;
+  private final long startedNanos;
+
+  /** Creates the reporter of a node. {@code freeBytes} returns {@link NodeReport#freeBytes}, and must be thread-safe. */
+  public Reporter(Contact self, ClusterDirectory directory, NodeActors actors, ShardMeter meter, LongSupplier freeBytes, RaftClock clock) {
+    this.self = self;
+    this.directory = directory;
+    this.actors = actors;
+    this.meter = meter;
+    this.freeBytes = freeBytes;
+    this.clock = clock;
+    this.startedNanos = clock.nanos();
+  }
+
+  /** The actor that answers. */
+  public Behavior<GetReport> serve() {
+    return Behaviors.receive((context, request) -> {
+      ClusterView view = directory.latest();
+      var _ = replicas(context.getSystem(), view).thenCompose(replicas -> shards(view, replicas).thenAccept(shards -> request.replyTo()
+          .tell(new Report(self.id(), new NodeReport(freeBytes.getAsLong(), Duration.ofNanos(clock.nanos() - startedNanos), replicas), shards))));
+      return Behaviors.same();
+    });
+  }
+
+  private CompletionStage<SortedMap<String, NodeReport.Replica>> replicas(ActorSystem<?> system, ClusterView view) {
+    return Asks.gather(view.members().entrySet().stream().filter(group -> group.getValue().contains(self.id())).map(group -> Asks
+        .<RaftPeer.Command, ReplicaStatus>maybeAsk(system, actors.replica(self.address(), group.getKey()), RaftPeer.GetStatus::new, STATUS_LIMIT)))
+        .thenApply(statuses -> new TreeMap<>(statuses.stream().flatMap(Optional::stream)
+            .collect(Collectors.toMap(ReplicaStatus::groupId, Reporter::replica))));
+  }
+
+  private static NodeReport.Replica replica(ReplicaStatus status) {
+    return new NodeReport.Replica(status.isLeader(), status.term(), status.hasCaughtUp(), status.stateSizeBytes(),
+        status.membership().voters().stream().map(PeerId::node).collect(Collectors.toCollection(TreeSet::new)));
+  }
+
+  private CompletionStage<List<ShardLoad>> shards(ClusterView view, Map<String, NodeReport.Replica> replicas) {
+    boolean hasOneGroup = view.members().size() <= 2; // in addition to meta. Its shards are neither split nor moved
+    Map<String, List<KeyRange>> byGroup = view.shards().shards().stream()
+        .filter(shard -> !hasOneGroup && replicas.containsKey(shard.group()) && replicas.get(shard.group()).leads())
+        .collect(Collectors.groupingBy(Shard::group, TreeMap::new, Collectors.mapping(view.shards()::rangeOf, Collectors.toList())));
+    return Asks.gather(byGroup.entrySet().stream().map(group -> meter.measure(group.getKey(), group.getValue())))
+        .thenApply(loads -> loads.stream().flatMap(List::stream).toList());
+  }
+}

@@ -1,0 +1,82 @@
+package io.flotilla.http;
+
+import io.flotilla.cluster.registry.EndedMove;
+import io.flotilla.cluster.sharding.Shard;
+import io.flotilla.kv.CopyProgress;
+import io.flotilla.kv.MoveState;
+import io.flotilla.kv.Ownership;
+import io.flotilla.kv.RangeSize;
+import io.flotilla.kv.move.ShardAdmin;
+import io.flotilla.kv.move.ShardAdmin.MoveView;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** {@code /v1/moves}: shows and cancels the moves of shards. */
+final class MoveRoutes {
+  // The responses. See Json.write.
+
+  private record Moves(List<MoveJson> moves) {}
+
+  private record MoveJson(long number, String shard, String from, String to, String phase, Optional<Integer> pass, long copiedBytes,
+      Optional<Long> totalBytes, Optional<Long> stallMillis, Optional<String> waitingFor, Optional<String> problem) {}
+
+  private final ShardAdmin admin;
+
+  MoveRoutes(ShardAdmin admin) {
+    this.admin = admin;
+  }
+
+  CompletionStage<HttpResponse> moves(Call call) {
+    call.query();
+    return show(moves -> Answers.json(new Moves(moves.toList())));
+  }
+
+  CompletionStage<HttpResponse> move(Call call) {
+    long number = number(call);
+    return show(moves -> moves.filter(move -> move.number() == number).findFirst().map(Answers::json)
+        .orElseGet(() -> Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, "move %d does not exist, or ended long ago".formatted(number)))));
+  }
+
+  CompletionStage<HttpResponse> cancel(Call call) {
+    return Answers.after(admin.cancel(number(call)), () -> move(call));
+  }
+
+  private static long number(Call call) {
+    call.query();
+    return Numbers.parse("move", call.target().text(2, "move"), 1, Long.MAX_VALUE);
+  }
+
+  private CompletionStage<HttpResponse> show(Function<Stream<MoveJson>, HttpResponse> show) {
+    return Answers.show(admin.registry(), registry -> admin.moves(registry.shards()).thenApply(running -> show.apply(Stream.concat(
+        running.stream().map(MoveRoutes::json),
+        registry.history().endedMoves().reversed().entrySet().stream().map(ended -> json(ended.getKey(), ended.getValue()))))));
+  }
+
+  private static MoveJson json(long number, EndedMove ended) {
+    return new MoveJson(number, ended.shard(), ended.from(), ended.to(), ended.committed() ? "done" : "cancelled", Optional.empty(),
+        ended.copiedBytes(), Optional.empty(), Optional.of(ended.stall().toMillis()), Optional.empty(), unlessEmpty(ended.problem()));
+  }
+
+  private static MoveJson json(MoveView view) {
+    Shard.Move move = view.move();
+    Optional<CopyProgress> copy = view.to().flatMap(MoveState::copy);
+    Optional<String> silent = view.from().isEmpty() ? Optional.of(move.from()) : Optional.of(move.to()).filter(_ -> view.to().isEmpty());
+    String phase = switch (move.stage()) {
+      case CANCELLED -> "cancelling";
+      case HANDED_OVER -> "finishing";
+      case COPYING -> view.from().filter(from -> from.ownership().phase() == Ownership.Phase.FROZEN).isPresent() ? "frozen"
+          : silent.isPresent() ? "waiting" : "copying";
+    };
+    return new MoveJson(move.number(), view.shard(), move.from(), move.to(), phase, copy.map(CopyProgress::pass),
+        copy.map(CopyProgress::copiedBytes).orElse(0L), view.size().map(RangeSize::sizeBytes), Optional.empty(),
+        silent.map("%s has no leader that replies"::formatted), unlessEmpty(move.problem()));
+  }
+
+  private static Optional<String> unlessEmpty(String text) {
+    return text.isEmpty() ? Optional.empty() : Optional.of(text);
+  }
+}

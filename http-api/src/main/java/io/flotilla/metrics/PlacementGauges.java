@@ -1,0 +1,51 @@
+package io.flotilla.metrics;
+
+import io.flotilla.cluster.placement.PlanStep;
+import io.flotilla.cluster.planner.Overview;
+import io.flotilla.cluster.registry.GroupEntry;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.MultiGauge.Row;
+import io.micrometer.core.instrument.Tags;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Gauges of what the planner sees. Only the node with the active planner has them. Otherwise an alert could fire on outdated values. */
+public final class PlacementGauges {
+  private final Map<MultiGauge, Function<Overview, Stream<Row<?>>>> gauges = new LinkedHashMap<>();
+
+  public PlacementGauges(MeterRegistry registry) {
+    add(registry, "groups.underreplicated", "groups with too few voters that have caught up",
+        overview -> count(groups(overview).filter(overview.survey()::isUnderreplicated)));
+    add(registry, "groups.leaderless", "groups without a leader",
+        overview -> count(groups(overview).filter(group -> overview.survey().leaderOf(group).isEmpty())));
+    add(registry, "balance.planned", "changes that start now or wait for their turn",
+        overview -> count(overview.plan().steps().stream().filter(step -> !step.isWaiting())));
+    add(registry, "balance.waiting", "changes that are in progress or not possible yet",
+        overview -> count(overview.plan().steps().stream().filter(PlanStep::isWaiting)));
+    add(registry, "node.state", "1 for the state that a node is in", overview -> overview.survey().registry().currentNodes().stream()
+        .map(node -> Row.of(Tags.of("node", node.id(), "state", overview.survey().labelOf(node)), 1)));
+    add(registry, "node.free.bytes", "how much more state a node can take; 0 if its disk is full",
+        overview -> overview.survey().reports().entrySet().stream().map(node -> Row.of(Tags.of("node", node.getKey()), node.getValue().freeBytes())));
+  }
+
+  /** Replaces the values of all gauges. Without an overview, they disappear. */
+  public void show(Optional<Overview> overview) {
+    gauges.forEach((gauge, rows) -> gauge.register(overview.stream().flatMap(rows).toList(), true));
+  }
+
+  private void add(MeterRegistry registry, String name, String description, Function<Overview, Stream<Row<?>>> rows) {
+    gauges.put(MultiGauge.builder("flotilla." + name).description(description).register(registry), rows);
+  }
+
+  private static Stream<GroupEntry> groups(Overview overview) {
+    return overview.survey().registry().groups().values().stream();
+  }
+
+  private static Stream<Row<?>> count(Stream<?> things) {
+    return Stream.of(Row.of(Tags.empty(), things.count()));
+  }
+}

@@ -1,0 +1,52 @@
+package io.flotilla.simulation.cluster;
+
+import io.flotilla.codec.MalformedException;
+import io.flotilla.codec.RecordCodec;
+import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.raft.machine.StateMachine;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+
+/** A state machine that lets laws see its commands and queries. A subclass overrides the methods that it observes. */
+abstract class ObservedMachine implements StateMachine {
+  private final StateMachine machine;
+
+  ObservedMachine(StateMachine machine) {
+    this.machine = machine;
+  }
+
+  static <T> T decode(RecordCodec<T> codec, byte[] bytes) {
+    try {
+      return codec.decode(bytes);
+    } catch (MalformedException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public byte[] apply(long index, long timeMillis, byte[] command) {
+    return machine.apply(index, timeMillis, command);
+  }
+
+  @Override
+  public Optional<byte[]> query(byte[] query) {
+    return machine.query(query);
+  }
+
+  @Override
+  public SnapshotContent snapshot() {
+    return machine.snapshot();
+  }
+
+  @Override
+  public void restore(InputStream content) throws IOException {
+    machine.restore(content);
+  }
+
+  @Override
+  public long sizeBytes() {
+    return machine.sizeBytes();
+  }
+}

@@ -1,0 +1,64 @@
+package io.flotilla.simulation.cluster;
+
+import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.registry.NodeState;
+import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.cluster.registry.RegistryStateMachine;
+import io.flotilla.cluster.sharding.Shard;
+import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.simulation.world.World;
+
+/** Knows the latest registry that any replica has reached, and checks the laws of the registry at each change. */
+final class RegistryWatch {
+  private final World world;
+  private Registry latest = Registry.EMPTY;
+  private long latestIndex;
+
+  RegistryWatch(World world) {
+    this.world = world;
+  }
+
+  Registry latest() {
+    return latest;
+  }
+
+  StateMachine newMachine() {
+    return new ObservedMachine(new RegistryStateMachine()) {
+      @Override
+      public byte[] apply(long index, long timeMillis, byte[] command) {
+        if (index > latestIndex) {
+          latestIndex = index;
+          onCommand(decode(RegistryCommand.CODEC, command));
+        }
+        return super.apply(index, timeMillis, command);
+      }
+    };
+  }
+
+  private void onCommand(RegistryCommand command) {
+    Registry before = latest;
+    latest = before.apply(command).next();
+    for (Shard shard : latest.shards().without(before.shards())) {
+      world.check(!shard.start().matches("[^{]*\\{[^}]*}.+"), "Whole units", "%s divides keys with the same tag", shard);
+    }
+    latest.shards().shards().forEach(shard -> world.check(latest.groups().isEmpty() || latest.groups().containsKey(shard.group()), "One owner",
+        "the group of %s was removed", shard));
+    if (command instanceof RegistryCommand.Planned(var number, var commands) && latest.number() > before.number()) {
+      world.check(number == before.number(), "Current plans", "a plan for number %d changed number %d", number, before.number());
+      commands.forEach(planned -> checkPins(before, planned));
+    }
+  }
+
+  private void checkPins(Registry before, RegistryCommand planned) {
+    if (planned instanceof RegistryCommand.MoveShard move) {
+      Shard shard = before.shards().find(move.shard()).orElseThrow();
+      world.check(!shard.pinned() || before.groups().get(shard.group()).leaving(), "Pins", "the planner moves %s", shard);
+    }
+    if (planned instanceof RegistryCommand.PlaceGroup place) {
+      GroupEntry group = before.groups().get(place.id());
+      world.check(!group.pinned() || !group.settled() || group.desired().all().stream().anyMatch(node -> before.nodes().get(node).state() != NodeState.ACTIVE),
+          "Pins", "the planner changes %s", group);
+    }
+  }
+}
