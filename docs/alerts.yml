@@ -1,0 +1,29 @@
+# Alerting rules for Prometheus, for one cluster.
+groups:
+  - name: flotilla
+    rules:
+      - alert: FlotillaHasNoPlanner
+        expr: absent(flotilla_groups_leaderless)
+        for: 1m
+        labels: { severity: critical }
+        annotations: { summary: "meta has no leader, so the cluster cannot repair itself. Start a majority of its nodes." }
+      - alert: FlotillaGroupHasNoLeader
+        expr: max(flotilla_groups_leaderless) > 0
+        for: 30s
+        labels: { severity: critical }
+        annotations: { summary: "Some keys cannot be read or written. See 'flotilla groups'." }
+      - alert: FlotillaGroupIsUnderreplicated
+        expr: max(flotilla_groups_underreplicated) > 0
+        for: 20m
+        labels: { severity: warning }
+        annotations: { summary: "A replica is missing for longer than an automatic repair should take. See 'flotilla nodes'." }
+      - alert: FlotillaNodeFillsUp
+        expr: min by (node) (predict_linear(flotilla_node_free_bytes[1h], 4 * 3600)) <= 0
+        for: 15m
+        labels: { severity: warning }
+        annotations: { summary: "{{ $labels.node }} will have no room for more data within four hours. Add a node or delete keys." }
+      - alert: FlotillaChangeIsStuck
+        expr: max(flotilla_balance_waiting) > 0
+        for: 3h
+        labels: { severity: warning }
+        annotations: { summary: "A change has been waiting for hours. 'flotilla balance' shows the reason." }
