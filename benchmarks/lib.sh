@@ -54,6 +54,15 @@ leader() { # data folder
   return 1
 }
 
+# The processor time that all nodes have used so far.
+processor_ticks() { # data folder
+  local id ticks=0
+  for id in $(node_ids "$1"); do
+    ticks=$((ticks + $(awk '{ print $14 + $15 }' "/proc/$(node_field "$1" "$id" pid)/stat")))
+  done
+  echo "$ticks"
+}
+
 # Kills the leader while one client writes, and restarts the node. Prints the client's results as JSON.
 kill_leader() { # data folder, duration of the writes in seconds
   local id writer
@@ -114,5 +123,7 @@ await_job() { # data folder, job id
 job_millis() { # JSON of a job that ended
   echo $(($(date -d "$(json_field ended <<< "$1")" +%s%3N) - $(date -d "$(json_field submitted <<< "$1")" +%s%3N)))
 }
+
+ratio() { awk -v a="$1" -v b="$2" 'BEGIN { printf "%.2f", a / b }'; }
 
 median() { sort -n | awk '{ v[NR] = $1 } END { print NR % 2 ? v[(NR + 1) / 2] : (v[NR / 2] + v[NR / 2 + 1]) / 2 }'; }

@@ -17,13 +17,14 @@ import java.util.concurrent.Executors;
 final class MoveLoad {
   private static final int SHARDS = 8;
   private static final int CLIENTS_PER_SHARD = 2;
-  private static final int KEYS_PER_CLIENT = 50;
-  private static final Duration WARM_UP = Duration.ofSeconds(10);
+  /** Each shard has about 4 MB then, so that a move has something to copy. */
+  private static final int KEYS_PER_CLIENT = 2_000;
+  private static final Duration WARM_UP = Duration.ofSeconds(20);
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private final List<URI> endpoints;
-  private final Values values = new Values(256);
+  private final Values values = new Values(1024);
   private volatile boolean isEnding;
 
   MoveLoad(List<URI> endpoints) {
@@ -37,8 +38,14 @@ final class MoveLoad {
     if (groups.size() < 2) {
       throw new IOException("the cluster has only the group %s for keys, but moves need two: start it with 'up --groups 2'".formatted(groups));
     }
+    if (Cluster.get(endpoints, "/v1/balance").path("enabled").asBoolean()) {
+      throw new IOException("the cluster would move the same shards by itself: run 'flotilla balance off' first");
+    }
     for (int shard = 0; shard < SHARDS; shard++) {
-      Cluster.post(endpoints, "/v1/shards/%s/split".formatted(shardOf(shard).path("id").asText()), "{\"at\":\"%s\"}".formatted(prefix(shard)));
+      JsonNode present = shardOf(shard);
+      if (!present.path("start").asText().equals(prefix(shard))) {
+        Cluster.post(endpoints, "/v1/shards/%s/split".formatted(present.path("id").asText()), "{\"at\":\"%s\"}".formatted(prefix(shard)));
+      }
     }
     MoveTimeline timeline = new MoveTimeline(SHARDS);
     try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
