@@ -2,7 +2,7 @@
  * The REST API of a node. It only translates between HTTP and the interfaces behind it.
  *
  * <p>Start at {@link io.flotilla.http.HttpServer#start}, then read {@code Api}. It parses each request into a {@code Target} and finds its
- * {@code Route}. The handler ({@code KvRoutes}, {@code ClusterRoutes}, {@code JobRoutes} or {@code OperationsRoutes}) calls
+ * {@code Route}. The handler (a class whose name ends with {@code Routes}) calls a service, such as
  * {@link io.flotilla.kv.KvClient}, {@link io.flotilla.cluster.admin.ClusterAdmin} or {@link io.flotilla.mapreduce.job.JobClient}.
  * {@code Answers} turns the typed reply into a response. Only {@code Answers} maps outcomes to status codes.
  *

@@ -69,7 +69,7 @@ public final class MoveWatch {
         byte[] result = super.apply(index, timeMillis, command);
         switch (decoded) {
           case MoveCommand move -> onMove(groupId, move, before.orElseThrow(), decode(MoveState.CODEC, result));
-          case WriteCommand write -> onWrite(write, decode(KvResult.CODEC, result));
+          case WriteCommand write -> onWrite(write, phaseOf(write.write().keys().getFirst()), decode(KvResult.CODEC, result));
           case DividedBatch _ -> { }
         }
         return result;
@@ -78,11 +78,14 @@ public final class MoveWatch {
       @Override
       public Optional<byte[]> query(byte[] query) {
         Optional<byte[]> result = super.query(query);
-        if (decode(KvQuery.CODEC, query) instanceof KvRequest.Get(var key, _) && decode(KvResult.CODEC, result.orElseThrow()) instanceof KvReply) {
-          Phase phase = stateOf(new KeyRange(key.toString(), key + "\0")).ownership().phase();
-          world.check(phase == Phase.SERVING || phase == Phase.HANDING_OVER, "One owner", "%s answers a read of %s, which is %s there", groupId, key, phase);
+        if (decode(KvQuery.CODEC, query) instanceof KvRequest.Get(var key, _)) {
+          checkAnswer(key, phaseOf(key), decode(KvResult.CODEC, result.orElseThrow()));
         }
         return result;
+      }
+
+      private Phase phaseOf(Key key) {
+        return stateOf(new KeyRange(key.toString(), key + "\0")).ownership().phase();
       }
 
       private MoveState stateOf(KeyRange range) {
@@ -126,9 +129,16 @@ public final class MoveWatch {
     world.check(holds, "One owner", "%s carries out %s, but the registry says %s", groupId, advance, stage);
   }
 
-  private void onWrite(WriteCommand command, KvResult result) {
+  /** A group redirects a request exactly if it does not serve the key. */
+  private void checkAnswer(Key key, Phase phase, KvResult result) {
+    boolean isServed = phase == Phase.SERVING || phase == Phase.HANDING_OVER;
+    world.check(isServed == (result instanceof KvReply), "One owner", "a group in which %s is %s answers %s", key, phase, result);
+  }
+
+  private void onWrite(WriteCommand command, Phase phase, KvResult result) {
+    Key key = command.write().keys().getFirst();
+    checkAnswer(key, phase, result);
     if (result instanceof KvReply.Written reply && written.add(command.stamp())) {
-      Key key = command.write().keys().getFirst();
       Long former = revisions.put(key, reply.revision());
       world.check(former == null || former < reply.revision(), "Revisions", "%s gets revision %d after %d", key, reply.revision(), former);
     }
