@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.scenarios.cluster.Await;
+import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.traffic.Traffic;
 import java.io.IOException;
@@ -41,7 +42,8 @@ class AdministrationTest {
 
   @BeforeAll
   void start(@TempDir Path folder) {
-    cluster = LocalCluster.start(folder.resolve("cluster"), 3, "flotilla.raft.snapshot-after-entries=" + SNAPSHOT_AFTER_ENTRIES);
+    cluster = LocalCluster.start(folder.resolve("cluster"), 3, "flotilla.raft.snapshot-after-entries=" + SNAPSHOT_AFTER_ENTRIES,
+        "flotilla.cluster.balance=off");
   }
 
   @AfterAll
@@ -49,10 +51,10 @@ class AdministrationTest {
     cluster.close();
   }
 
-  /** Runs last, because it leaves five nodes, two of which are not members. */
+  /** Runs last, because it adds two nodes and removes one. */
   @Test
   @Order(Integer.MAX_VALUE)
-  void aGroupGrowsToFiveMembersAndShrinks() throws IOException {
+  void aGroupGrowsAndShrinksAndANodeIsRetired() throws IOException, InterruptedException {
     try (Traffic traffic = Traffic.start("membership", cluster::urls)) {
       cluster.up(5);
       List<String> all = cluster.ids();
@@ -71,8 +73,28 @@ class AdministrationTest {
       leaving.forEach(cluster::suspend);
       traffic.awaitProgress();   // the three members need no other node
       leaving.forEach(cluster::resume);
+
+      retire(staying.getFirst());
+      traffic.awaitProgress();
       traffic.verify();
     }
+  }
+
+  private void retire(String id) throws IOException, InterruptedException {
+    Await.until("all nodes answer the planner", () -> {
+      HttpResponse<String> nodes = cluster.get(id, "/v1/nodes");
+      return nodes.statusCode() == 200 && !nodes.body().contains("silent");
+    });
+    assertThat(run("nodes", "remove", id).err()).contains("before it is drained");
+    assertThat(run("balance").out()).contains("Balance is off", "it should have 5 replicas");
+    assertThat(run("nodes", "drain", id).out()).contains(id + " is drained.");
+    assertThat(run("nodes", "remove", id).status()).isZero();
+    cluster.kill(id);
+    assertThat(run("nodes").out()).contains("n1").doesNotContain(id);
+  }
+
+  private Cli.Result run(String... command) throws IOException, InterruptedException {
+    return Cli.run(cluster.folder().getParent(), Stream.concat(Stream.of(command), Stream.of("--data", cluster.folder().toString())).toArray(String[]::new));
   }
 
   @Test
@@ -101,7 +123,7 @@ class AdministrationTest {
       CompletableFuture<Integer> back = CompletableFuture.supplyAsync(() -> status(other, "/v1/shards/%s/move".formatted(shard), "{\"group\":\"g1\"}"));
       cluster.kill(leader);
       traffic.awaitProgress();
-      assertThat(back.join()).as("done, cancelled, or still in progress").isIn(200, 409, 503, 504);
+      assertThat(back.join()).as("done, cancelled, or still in progress").isIn(200, 202, 409, 503, 504);
       Await.until("the move has ended", () -> shardOf(other, "shards-shared-7").path("move").isNull());
       cluster.up(3);
       traffic.awaitProgress();

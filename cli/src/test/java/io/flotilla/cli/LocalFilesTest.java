@@ -94,8 +94,9 @@ class LocalFilesTest {
 
   @Test
   void heapAndSettingsAreStoredAndCanBeReplacedIndividually() throws IOException {
-    PLAN.with(Optional.of("1g"), Map.of("a.b", "1", "c", "2")).write(folder);
-    ClusterPlan next = ClusterPlan.read(folder).orElseThrow().with(Optional.empty(), Map.of("c", "3"));
+    PLAN.with(Optional.of("1g"), List.of("a", "b"), Map.of("a.b", "1", "c", "2")).write(folder);
+    ClusterPlan next = ClusterPlan.read(folder).orElseThrow().with(Optional.empty(), List.of(), Map.of("c", "3"));
+    assertThat(next.nodes()).map(next::zoneOf).containsExactly("a", "b", "a");
     assertThat(next.heap()).isEqualTo("1g");
     assertThat(next.settings()).isEqualTo(Map.of("a.b", "1", "c", "3"));
     assertThat(next.nodes()).isEqualTo(PLAN.nodes());
@@ -105,15 +106,6 @@ class LocalFilesTest {
   void nodesStayInOrderWhenTheirPortsChange() {
     assertThat(PLAN.with(new ClusterPlan.Node("n2", 9081, 19081)).nodes()).extracting(ClusterPlan.Node::id)
         .containsExactly("n1", "n2", "n3");
-  }
-
-  @Test
-  void anOlderPlanWithoutHeapAndSettingsIsRead() throws IOException {
-    Files.writeString(folder.resolve("cluster.json"), """
-        {"founders":["n1"],"groups":1,"formed":true,"nodes":[{"id":"n1","httpPort":8080,"remotingPort":18080}]}""");
-    ClusterPlan plan = ClusterPlan.read(folder).orElseThrow();
-    assertThat(plan.heap()).isEqualTo(ClusterPlan.DEFAULT_HEAP);
-    assertThat(plan.settings()).isEmpty();
   }
 
   @Test

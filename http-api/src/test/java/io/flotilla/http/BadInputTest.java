@@ -147,7 +147,6 @@ class BadInputTest {
         batch("{\"ops\":[{\"op\":\"delete\",\"key\":\"a\",\"version\":1,\"revision\":1}]}", "/ops/0/revision", "one condition"),
         batch("[".repeat(1000), "malformed JSON", "nesting depth"),
         row("POST /v1/batch", "Content-Type: application/json\r\nIf-Match: \"1\"", "{}", 400, "If-Match", "each operation"),
-        json("POST /v1/groups", "{\"id\":\"g2\"}", "/replicas: missing"),
         json("POST /v1/groups", "{\"id\":\" \",\"replicas\":[\"n1\"]}", "/id: must be 1 to 32", "' '"),
         json("POST /v1/groups", "{\"id\":\"../g\",\"replicas\":[\"n1\"]}", "/id: must be 1 to 32", "'../g'"),
         json("POST /v1/groups", "{\"id\":\"g2\",\"replicas\":[\"n1\\u0000\"]}", "/replicas: must be 1 to 32", "'n1\\u0000'"),

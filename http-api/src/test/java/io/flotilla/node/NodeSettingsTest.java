@@ -50,8 +50,8 @@ class NodeSettingsTest {
   @ParameterizedTest(name = "{0} = {1}: the message contains both and the rule, {2}")
   @CsvSource({
       "flotilla.node.id, N1, lower-case",
-      "flotilla.cluster.groups, 0, from 1 to 64",
-      "flotilla.cluster.groups, many, from 1 to 64",
+      "flotilla.cluster.groups, 0, from 1 to 512",
+      "flotilla.cluster.groups, many, from 1 to 512",
       "flotilla.cluster.bootstrap, perhaps, on or off",
       "flotilla.cluster.initial-nodes, n1, a list",
       "flotilla.remoting.port, 70000, to 65535",

@@ -97,8 +97,19 @@ public final class RegistryAdmin implements ClusterAdmin {
   @Override
   public CompletionStage<AdminReply> changeMembers(String groupId, SortedSet<String> voters, SortedSet<String> learners) {
     Members wanted = new Members(voters, learners);
-    return changes.execute(new RegistryCommand.SetMembers(groupId, wanted), RegistryChanges.WAIT,
-        registry -> outcome(registry, groupId, Optional.of(wanted)));
+    return RegistryChanges.with(changes.read(), before -> silentVoters(before, groupId, voters).thenCompose(silent ->
+        !silent.isEmpty() && 2 * silent.size() >= voters.size()
+            ? new AdminReply.Conflict("%s would have no majority, because its replicas on %s do not reply".formatted(groupId, silent)).now()
+            : changes.execute(new RegistryCommand.SetMembers(groupId, wanted), RegistryChanges.WAIT,
+                registry -> outcome(registry, groupId, Optional.of(wanted)))));
+  }
+
+  /** Those of the nodes that are already voters, but do not reply. The Raft core waits only for new voters before it relies on them. */
+  private CompletionStage<List<String>> silentVoters(Registry registry, String groupId, SortedSet<String> nodes) {
+    Set<String> voters = registry.groups().containsKey(groupId) ? registry.groups().get(groupId).inForce().voters() : Set.of();
+    return Asks.gather(nodes.stream().filter(voters::contains)
+        .map(node -> status(node, groupId).thenApply(status -> Optional.of(node).filter(_ -> status.isEmpty()))))
+        .thenApply(silent -> silent.stream().flatMap(Optional::stream).toList());
   }
 
   @Override

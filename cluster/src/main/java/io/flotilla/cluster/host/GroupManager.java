@@ -25,6 +25,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -130,6 +131,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
   private static final Duration ORIGIN_LIMIT = Duration.ofMillis(500);
   private static final Duration ORIGIN_PAUSE = Duration.ofMillis(50);
   private static final Duration READ_LIMIT = Duration.ofSeconds(2);
+  private static final Duration IDLE_LIMIT = Duration.ofSeconds(10);
   private static final Duration COMMAND_LIMIT = Duration.ofSeconds(3);
   private static final Duration CHANGE_LIMIT = Duration.ofSeconds(20);
 
@@ -137,6 +139,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
   private final TimerScheduler<Command> timers;
   private final Settings settings;
   private final ClusterDirectory directory;
+  private final Set<String> configuredNodes;
   private final NodeActors actors;
   private final RegistryClient meta;
   private final DurableRecord disk;
@@ -158,6 +161,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
     this.timers = timers;
     this.settings = settings;
     this.directory = directory;
+    this.configuredNodes = directory.latest().addresses().keySet();
     this.actors = actors;
     this.meta = new RegistryClient(groups);
     this.disk = disk;
@@ -275,26 +279,44 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
   // Following the registry
 
   private void onPoll() {
-    CompletionStage<Optional<Registry>> read = hasRegistry
-        ? meta.readNewerThan(registry.number(), settings.retryInterval()) : meta.read(READ_LIMIT);
+    await(hasRegistry ? meta.readNewerThan(registry.number(), hasWork() ? settings.retryInterval() : IDLE_LIMIT) : meta.read(READ_LIMIT));
+  }
+
+  private boolean hasWork() {
+    return registry.groups().isEmpty() || !isRegistered() || !unsettledGroups().isEmpty()
+        || !Reconciliation.plan(settings.self().id(), registry, record.replicas()).isEmpty();
+  }
+
+  private List<GroupEntry> unsettledGroups() {
+    return registry.groups().values().stream().filter(group -> !group.settled() && running.containsKey(group.id())).toList();
+  }
+
+  private void await(CompletionStage<Optional<Registry>> read) {
     context.pipeToSelf(read, (news, failure) -> failure == null ? new RegistryRead(news) : new ReadFailed(failure));
   }
 
   /**
-   * Without news, the node tries again what it could not do yet. Without a reply, the last version may be outdated. It is still safe to use: the
-   * replicas that it allows to delete never become members again.
+   * Without news, the node tries again what it could not do yet. The last version may be outdated then. It is still safe for deleting replicas,
+   * because they never become members again. But members are changed only right after a read. Otherwise a node that cannot reach {@code meta} could
+   * undo a later change as soon as it leads the group.
    */
   private void onRegistryRead(Optional<Registry> news) {
     hasRegistry |= news.isPresent();
     if (hasRegistry) {
       onRegistry(news.orElse(registry));
     }
-    onPoll();
+    List<GroupEntry> unsettled = unsettledGroups();
+    if (news.isEmpty() && !unsettled.isEmpty()) {
+      await(meta.read(READ_LIMIT));
+    } else {
+      unsettled.forEach(this::change);
+      onPoll();
+    }
   }
 
   private void onRegistry(Registry news) {
     if (news.number() > registry.number()) {
-      directory.publish(Views.registered(directory.latest(), registry, news));
+      directory.publish(Views.registered(directory.latest(), configuredNodes, registry, news));
     }
     registry = news;
     if (!record.addresses().equals(directory.latest().addresses())) {
@@ -309,7 +331,6 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
       return; // a replica belongs to a data folder, so the registry must first know this node's folder
     }
     Reconciliation.plan(settings.self().id(), news, record.replicas()).forEach(this::carryOut);
-    news.groups().values().stream().filter(group -> !group.settled() && running.containsKey(group.id())).forEach(this::change);
   }
 
   private boolean isRegistered() {

@@ -8,6 +8,7 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.sharding.ShardMap;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -41,7 +42,7 @@ public final class Views {
    *
    * @param before the registry that {@code view} was created from
    */
-  static ClusterView registered(ClusterView view, Registry before, Registry now) {
+  static ClusterView registered(ClusterView view, Set<String> configuredNodes, Registry before, Registry now) {
     SortedMap<String, SortedSet<String>> members = new TreeMap<>(now.groups().isEmpty() ? view.members() : Map.of());
     // Includes replicas that are being added or removed. Asking one too many only costs a message.
     now.groups().values().forEach(group -> members.put(group.id(), new TreeSet<>(group.replicas().keySet())));
@@ -50,9 +51,9 @@ public final class Views {
       NodeEntry known = before.nodes().get(node.id());
       if (node.state() == NodeState.REMOVED) {
         addresses.remove(node.id());
-      } else if (known == null || known.state() == NodeState.REMOVED) {
+      } else if (configuredNodes.contains(node.id()) && (known == null || known.address().equals(node.address()))) {
         addresses.putIfAbsent(node.id(), node.address());
-      } else if (!known.address().equals(node.address())) {
+      } else {
         addresses.put(node.id(), node.address());
       }
     }

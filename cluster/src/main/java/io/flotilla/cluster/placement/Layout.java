@@ -58,7 +58,7 @@ final class Layout {
   NavigableSet<String> resized(String groupId, Collection<String> voters, int size) {
     NavigableSet<String> next = new TreeSet<>(voters);
     while (next.size() > size) {
-      next.remove(Collections.min(next, Comparator.<String, Boolean>comparing(survey::answers)
+      next.remove(Collections.min(next, Comparator.<String, Boolean>comparing(node -> !survey.hasFailed(survey.registry().groups().get(groupId), node))
           .thenComparing(node -> !zonesWithout(node, next).contains(survey.zoneOf(node)))
           .thenComparingInt(node -> -replicasOn(node)).thenComparingInt(node -> hash(groupId, node))));
     }

@@ -30,7 +30,7 @@ final class LeaderPlan {
   /** While replicas move, leaders change by themselves. So only the leaders on draining nodes are planned then. */
   static List<PlanStep> of(Survey survey, List<PlanStep> replicaSteps) {
     boolean replicasMove = replicaSteps.stream().anyMatch(step -> !step.isWaiting())
-        || survey.groups().stream().anyMatch(group -> !group.settled() && survey.leaderOf(group).isPresent());
+        || survey.groups().stream().anyMatch(group -> !group.settled() && group.desired().voters().stream().allMatch(survey::answers));
     Map<String, Long> loads = survey.registry().shards().shards().stream()
         .collect(Collectors.groupingBy(Shard::destination, Collectors.summingLong(survey::operationsPerSecond)));
     List<Balance.Item<String>> items = survey.groups().stream().filter(group -> !group.id().equals(Registry.META))

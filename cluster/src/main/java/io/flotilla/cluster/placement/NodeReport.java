@@ -1,5 +1,6 @@
 package io.flotilla.cluster.placement;
 
+import io.flotilla.raft.PeerId;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -11,6 +12,6 @@ import java.util.SortedSet;
  * @param replicas by group
  */
 public record NodeReport(long freeBytes, Duration uptime, SortedMap<String, Replica> replicas) {
-  /** One replica. {@code voters} are the nodes of the latest membership in its log. */
-  public record Replica(boolean leads, long term, boolean hasCaughtUp, long sizeBytes, SortedSet<String> voters) {}
+  /** One replica. {@code voters} are those of the latest membership in its log. */
+  public record Replica(boolean leads, long term, boolean hasCaughtUp, long sizeBytes, SortedSet<PeerId> voters) {}
 }

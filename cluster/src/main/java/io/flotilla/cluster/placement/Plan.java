@@ -40,7 +40,7 @@ public record Plan(List<PlanStep> steps) {
             .formatted(survey.zoneOf(node), needed, group.id(), zonesLeft));
       }
     }
-    return ReplicaPlan.firstWithoutTarget(draining, node).map("no other active node has room for its replica of %s"::formatted);
+    return ReplicaPlan.firstWithoutTarget(draining, node).map("no other active node has room for the step '%s'"::formatted);
   }
 
   /** The commands for the registry that start now. */

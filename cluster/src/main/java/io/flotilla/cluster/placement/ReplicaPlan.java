@@ -5,6 +5,7 @@ import io.flotilla.cluster.placement.PlanStep.Subject;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.raft.PeerId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,7 +32,7 @@ final class ReplicaPlan {
   private static final int COPIES_PER_NODE = 2;
   /** A change is cancelled if its new node is silent for this long. Otherwise it might never end. */
   private static final Duration CANCEL_AFTER = Duration.ofSeconds(10);
-  private static final Action NO_TARGET = new Action.Waiting("each active node has a replica already, or no room; add a node");
+  private static final String NO_TARGET = "each active node has a replica already, or no room; add a node";
 
   private final Survey survey;
   private final Layout layout;
@@ -60,32 +61,52 @@ final class ReplicaPlan {
     return new Layout(survey).resized(groupId, List.of(), Math.clamp(survey.possibleVoters(), 1, survey.settings().replicationFactor()));
   }
 
-  /** A group that has a leader, but whose replica cannot leave this draining node. */
+  /** A step that finds no other node for a replica of this draining node. */
   static Optional<String> firstWithoutTarget(Survey survey, String node) {
-    Layout planned = new ReplicaPlan(survey).layout;
-    return survey.groups().stream().filter(group -> survey.leaderOf(group).isPresent() && planned.membersOf(group).all().contains(node))
-        .map(GroupEntry::id).findFirst();
+    return new ReplicaPlan(survey).steps.stream().filter(step -> step.nodes().contains(node) && step.action().equals(new Action.Waiting(NO_TARGET)))
+        .map(PlanStep::change).findFirst();
   }
 
   /** Shows what a change in progress waits for, or cancels it. */
   private void follow(GroupEntry group) {
-    Optional<SortedSet<String>> voting = survey.leaderOf(group).flatMap(leader -> survey.replica(group, leader)).map(NodeReport.Replica::voters);
+    Optional<SortedSet<PeerId>> voting = survey.leaderOf(group).flatMap(leader -> survey.replica(group, leader)).map(NodeReport.Replica::voters);
     if (voting.isEmpty()) {
       add(group, group.inForce(), group.desired(), "in progress", new Action.Waiting(group.id() + " has no leader"));
       return; // It does not count towards the limit. Otherwise a dead group could block the repair of all others.
     }
-    changingGroups.add(group.id());
-    List<String> newcomers = without(group.desired().voters(), voting.get());
-    Optional<String> silent = newcomers.stream().filter(node -> survey.silenceOf(node).compareTo(CANCEL_AFTER) >= 0).findFirst();
-    if (silent.isPresent()) {
-      Members former = Members.of(voting.get(), without(group.inForce().learners(), voting.get()));
-      add(group, group.desired(), former, silent.get() + " is silent", new Action.Execute(new RegistryCommand.PlaceGroup(group.id(), former)));
-      layout.place(group, former);
+    List<String> newcomers = group.desired().voters().stream().filter(node -> !voting.get().contains(group.peer(node))).toList();
+    Optional<String> hopeless = newcomers.stream().flatMap(node -> obstacleToJoin(group, node).stream()).findFirst();
+    if (hopeless.isPresent()) {
+      cancel(group, voting.get().stream().map(PeerId::node).toList(), hopeless.get());
       return;
     }
+    changingGroups.add(group.id());
     receivers.addAll(newcomers);
     add(group, group.inForce(), group.desired(), "in progress", new Action.Waiting(newcomers.stream().findFirst()
         .map(node -> node + (survey.answers(node) ? " is catching up" : " is silent")).orElse("the new members are not committed yet")));
+  }
+
+  private Optional<String> obstacleToJoin(GroupEntry group, String node) {
+    if (survey.mustBeEmptied(node)) {
+      return Optional.of(stateOf(node));
+    }
+    if (!survey.answers(node)) {
+      return Optional.of(node + " is silent").filter(_ -> survey.silenceOf(node).compareTo(CANCEL_AFTER) >= 0);
+    }
+    return survey.hasFailed(group, node) ? Optional.of(node + " has lost its data")
+        : Optional.of(node + " has no room").filter(_ -> survey.reports().get(node).freeBytes() == 0);
+  }
+
+  /** Returns to the present voters. If a node only replaces its own lost replica, these are the same nodes. That change waits for a later one. */
+  private void cancel(GroupEntry group, List<String> voters, String reason) {
+    Members present = Members.of(voters, without(group.inForce().learners(), voters));
+    if (present.equals(group.desired())) {
+      add(group, present, present, "in progress", new Action.Waiting(reason));
+    } else {
+      add(group, group.desired(), present, reason, new Action.Execute(new RegistryCommand.PlaceGroup(group.id(), present)));
+      layout.place(group, present);
+      changingGroups.add(group.id());
+    }
   }
 
   private void emptyNodes(GroupEntry group) {
@@ -99,20 +120,35 @@ final class ReplicaPlan {
     NavigableSet<String> voters = layout.resized(group.id(), without(now.voters(), leaving), size);
     leaving.stream().filter(node -> now.voters().contains(node)).limit(size - voters.size()).forEach(voters::add);
     Members next = Members.of(voters, without(without(now.learners(), leaving), voters));
-    String reason = leaving.stream().map(node -> node + " is " + survey.registry().nodes().get(node).state().label()).collect(Collectors.joining(", "));
-    if (survey.leaderOf(group).isPresent() && !next.equals(now)) {
+    String reason = leaving.stream().map(this::stateOf).collect(Collectors.joining(", "));
+    Optional<String> obstacle = obstacleToLeave(group, now, next);
+    if (obstacle.isEmpty()) {
       change(group, next, reason, true);
     } else {
       steps.add(new PlanStep(Subject.REPLICAS, "%s: leave %s".formatted(group.id(), String.join(", ", leaving)), reason, leaving,
-          next.equals(now) ? NO_TARGET : new Action.Waiting(group.id() + " has no leader")));
+          new Action.Waiting(obstacle.get())));
     }
+  }
+
+  private Optional<String> obstacleToLeave(GroupEntry group, Members now, Members next) {
+    if (next.equals(now)) {
+      return Optional.of(NO_TARGET);
+    }
+    if (survey.leaderOf(group).isEmpty()) {
+      return Optional.of(group.id() + " has no leader");
+    }
+    // The joint membership could never be committed, so the change would stop a group that still works.
+    return survey.hasMajority(group, next) ? Optional.empty() : Optional.of("most of the remaining %s have failed".formatted(next));
+  }
+
+  private String stateOf(String node) {
+    return node + " is " + survey.registry().nodes().get(node).state().label();
   }
 
   /** A group that already lacks a replica is not changed only for the sake of balance. */
   private boolean isMovable(GroupEntry group) {
     return !group.pinned() && !group.leaving() && survey.leaderOf(group).isPresent() && layout.membersOf(group).voters().stream()
-        .allMatch(node -> survey.answers(node) && !survey.mustBeEmptied(node)
-            && (survey.replica(group, node).isPresent() || !group.inForce().voters().contains(node)));
+        .noneMatch(node -> survey.hasFailed(group, node) || survey.mustBeEmptied(node));
   }
 
   private void resize(GroupEntry group) {
@@ -164,7 +200,7 @@ final class ReplicaPlan {
   private void add(GroupEntry group, Members before, Members after, String reason, Action action) {
     List<String> from = without(before.all(), after.all());
     List<String> to = without(after.all(), before.all());
-    StringJoiner change = new StringJoiner(", ", group.id() + ": ", "").setEmptyValue("%s: start with %s".formatted(group.id(), after));
+    StringJoiner change = new StringJoiner(", ", group.id() + ": ", "").setEmptyValue("%s: put %s in force".formatted(group.id(), after));
     to.forEach(node -> change.add("add " + node));
     from.forEach(node -> change.add("remove " + node));
     List<String> nodes = Stream.concat(from.stream(), to.stream()).toList();

@@ -69,7 +69,7 @@ final class ShardPlan {
   /** A starting group is a target too. Otherwise groups that are added together would pass shards on to each other. */
   private void spread(Set<Shard> mergedAway) {
     Map<String, Long> room = new TreeMap<>();
-    survey.groups().stream().filter(group -> group.takesShards() && (group.isStarting() || hasLeader(group.id())))
+    survey.groups().stream().filter(group -> group.takesShards() && (hasLeader(group.id()) || willHaveLeader(group)))
         .forEach(group -> room.put(group.id(), survey.roomOf(group)));
     List<Balance.Item<Shard>> items = registry.shards().shards().stream().filter(shard -> !mergedAway.contains(shard)).map(shard -> {
       boolean isFree = shard.move().isEmpty() && !planned.contains(shard);
@@ -125,6 +125,10 @@ final class ShardPlan {
 
   private Action ifBalancing(RegistryCommand command) {
     return survey.isBalancing() ? new Action.Execute(command) : PlanStep.BALANCE_IS_OFF;
+  }
+
+  private boolean willHaveLeader(GroupEntry group) {
+    return group.isStarting() && survey.hasMajority(group, group.desired());
   }
 
   private boolean hasLeader(String groupId) {

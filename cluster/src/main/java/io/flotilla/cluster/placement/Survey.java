@@ -1,6 +1,7 @@
 package io.flotilla.cluster.placement;
 
 import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.NodeEntry;
 import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.Registry;
@@ -97,6 +98,15 @@ public record Survey(PlacementSettings settings, Registry registry, SortedMap<St
   public Optional<String> leaderOf(GroupEntry group) {
     return group.replicas().keySet().stream().filter(node -> replica(group, node).filter(NodeReport.Replica::leads).isPresent())
         .max(Comparator.comparingLong(node -> replica(group, node).orElseThrow().term()));
+  }
+
+  /** Whether the node does not answer, or has lost its replica of the group. False for a node that answers and is not a member. */
+  boolean hasFailed(GroupEntry group, String node) {
+    return !answers(node) || (group.replicas().containsKey(node) && !group.replicas().get(node).folderId().equals(registry.nodes().get(node).folderId()));
+  }
+
+  boolean hasMajority(GroupEntry group, Members members) {
+    return 2 * members.voters().stream().filter(node -> !hasFailed(group, node)).count() > members.voters().size();
   }
 
   long sizeBytesOf(GroupEntry group) {

@@ -9,7 +9,6 @@ import io.flotilla.cluster.placement.NodeReport;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.ShardLoad;
-import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaStatus;
@@ -19,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -75,8 +73,7 @@ public final class Reporter {
   }
 
   private static NodeReport.Replica replica(ReplicaStatus status) {
-    return new NodeReport.Replica(status.isLeader(), status.term(), status.hasCaughtUp(), status.stateSizeBytes(),
-        status.membership().voters().stream().map(PeerId::node).collect(Collectors.toCollection(TreeSet::new)));
+    return new NodeReport.Replica(status.isLeader(), status.term(), status.hasCaughtUp(), status.stateSizeBytes(), status.membership().voters());
   }
 
   private CompletionStage<List<ShardLoad>> shards(ClusterView view, Map<String, NodeReport.Replica> replicas) {

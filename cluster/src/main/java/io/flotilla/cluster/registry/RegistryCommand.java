@@ -10,7 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A change of the {@link Registry}. All commands are idempotent, so a sender without a reply can retry. */
+/** A change of the {@link Registry}. A sender without a reply can retry: if the change is already made, the retry does no harm. */
 public sealed interface RegistryCommand {
   RecordCodec<RegistryCommand> CODEC = RecordCodec.of(RegistryCommand.class);
 

@@ -39,7 +39,8 @@ final class ShardCommands {
       return registry.refused(Reason.INVALID, "meta holds the registry and cannot serve shards");
     }
     if (shard.move().isPresent()) {
-      return shard.move().get().stage() != Stage.CANCELLED && shard.move().get().to().equals(group) ? registry.unchanged() : moving(registry, shard);
+      return shard.move().get().stage() != Stage.CANCELLED && shard.move().get().to().equals(group)
+          ? registry.withShards(registry.shards().withPin(shard, pins)) : moving(registry, shard);
     }
     if (registry.groups().get(group).leaving()) {
       return registry.refused(Reason.CONFLICT, "%s is being removed, so it takes no shards", group);

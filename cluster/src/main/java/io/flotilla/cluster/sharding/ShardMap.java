@@ -93,8 +93,10 @@ public record ShardMap(List<Shard> shards) {
     return with(shard, placed.withMove(Optional.of(move.withStage(stage, problem))));
   }
 
+  /** Pins or unpins the shard. If it is being copied, this takes effect when the move is committed. */
   public ShardMap withPin(Shard shard, boolean pinned) {
-    return with(shard, shard.withGroup(shard.group(), pinned));
+    return shard.move().filter(move -> move.stage() == Stage.COPYING).map(move -> withMove(shard, move.to(), move.number(), pinned))
+        .orElseGet(() -> with(shard, shard.withGroup(shard.group(), pinned)));
   }
 
   /** Forgets the shard's move, which both groups have finished. */
@@ -112,8 +114,8 @@ public record ShardMap(List<Shard> shards) {
   /** Unites a shard with the next one, which must be in the same group. */
   public ShardMap withMerged(Shard shard) {
     List<Shard> fewer = new ArrayList<>(shards);
-    fewer.remove(shards.indexOf(shard) + 1);
-    return new ShardMap(fewer);
+    Shard next = fewer.remove(shards.indexOf(shard) + 1);
+    return new ShardMap(fewer).withPin(shard, shard.pinned() || next.pinned());
   }
 
   /** The shards that the other map does not have in the same state. */

@@ -2,6 +2,7 @@ package io.flotilla.cluster.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryReply;
@@ -9,6 +10,7 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.ShardLoad;
 import io.flotilla.cluster.sharding.ShardMap;
+import io.flotilla.raft.PeerId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +32,7 @@ final class ModelCluster {
   final Map<String, ShardLoad> loads = new HashMap<>();
   final SortedSet<String> calmShards = new TreeSet<>();
   Registry registry = Registry.EMPTY;
+  private final Map<String, SortedSet<PeerId>> voters = new HashMap<>();
   private final Map<String, String> leaders = new HashMap<>();
 
   /** A cluster with a node in each of these zones. All groups begin on the first three nodes, and all shards in g1. It has no {@code meta}. */
@@ -62,6 +65,10 @@ final class ModelCluster {
     var outcome = registry.apply(command);
     assertThat(outcome.reply()).isInstanceOf(RegistryReply.Accepted.class);
     registry = outcome.next();
+    if (command instanceof RegistryCommand.MembersInForce report) {
+      GroupEntry group = registry.groups().get(report.id());
+      voters.put(group.id(), new TreeSet<>(group.inForce().voters().stream().map(group::peer).toList()));
+    }
   }
 
   Survey survey() {
@@ -69,7 +76,7 @@ final class ModelCluster {
     registry.nodes().keySet().stream().filter(node -> !silences.containsKey(node)).forEach(node -> {
       SortedMap<String, NodeReport.Replica> replicas = new TreeMap<>();
       registry.groupsOn(node).forEach(id ->
-          replicas.put(id, new NodeReport.Replica(node.equals(leader(id)), 1, true, 100, registry.groups().get(id).inForce().voters())));
+          replicas.put(id, new NodeReport.Replica(node.equals(leader(id)), 1, true, 100, voters.get(id))));
       reports.put(node, new NodeReport(freeBytes.getOrDefault(node, 1L << 40), Duration.ofHours(1), replicas));
     });
     SortedMap<String, ShardLoad> all = new TreeMap<>(loads);
@@ -84,8 +91,8 @@ final class ModelCluster {
   }
 
   private String leader(String groupId) {
-    List<String> voters = registry.groups().get(groupId).inForce().voters().stream().filter(node -> !silences.containsKey(node)).toList();
-    return voters.contains(leaders.getOrDefault(groupId, "")) ? leaders.get(groupId) : voters.getFirst();
+    List<String> alive = registry.groups().get(groupId).inForce().voters().stream().filter(node -> !silences.containsKey(node)).toList();
+    return alive.contains(leaders.getOrDefault(groupId, "")) ? leaders.get(groupId) : alive.getFirst();
   }
 
   List<PlanStep> plan(PlanStep.Subject subject) {
@@ -112,7 +119,7 @@ final class ModelCluster {
     }
   }
 
-  private void completeChanges() {
+  void completeChanges() {
     registry.groups().values().stream().filter(group -> !group.settled())
         .forEach(group -> apply(new RegistryCommand.MembersInForce(group.id(), group.desiredNumber())));
     registry.groups().values().forEach(group -> group.departing().forEach(node -> apply(new RegistryCommand.ReplicaRemoved(group.id(), node))));

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.cluster.placement.PlanStep.Subject;
 import io.flotilla.cluster.registry.Members;
+import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.RegistryCommand;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +47,46 @@ class PlanTest {
     assertThat(cluster.settle(Subject.NODE)).containsExactly("n2: replace its replicas");
     assertThat(cluster.settle(Subject.REPLICAS)).containsExactly("g1: add n4, remove n2");
     assertThat(cluster.survey().isUnderreplicated(cluster.registry.groups().get("g1"))).isFalse();
+  }
+
+  @Test
+  void aGroupDoesNotShrinkToItsDeadNodes() {
+    ModelCluster cluster = new ModelCluster(Collections.nCopies(5, ""), 1, 1);
+    cluster.apply(new RegistryCommand.PlaceGroup("g1", Members.ofVoters(cluster.registry.nodes().keySet())));
+    cluster.completeChanges();
+    List.of("n4", "n5").forEach(node -> cluster.apply(new RegistryCommand.SetNodeState(node, NodeState.DRAINING)));
+    List.of("n1", "n2").forEach(node -> cluster.silences.put(node, Duration.ZERO));
+
+    assertThat(cluster.plan(Subject.REPLICAS).getFirst().waitingFor()).contains("most of the remaining voters [n1, n2, n3] have failed");
+  }
+
+  @Test
+  void aNodeThatDiesDuringItsRepairIsReplaced() {
+    ModelCluster cluster = new ModelCluster(Collections.nCopies(4, ""), 1, 1);
+    cluster.apply(new RegistryCommand.RepairNode("n3", "new folder"));
+    cluster.silences.put("n3", Duration.ofHours(1));
+    cluster.apply(new RegistryCommand.SetNodeState("n3", NodeState.LOST));
+
+    assertThat(cluster.settle(Subject.REPLICAS)).containsExactly("g1: add n4, remove n3");
+  }
+
+  @Test
+  void aChangeIsCancelledIfItsNewNodeFillsUp() {
+    ModelCluster cluster = new ModelCluster(Collections.nCopies(4, ""), 1, 1);
+    cluster.apply(new RegistryCommand.PlaceGroup("g1", Members.ofVoters(List.of("n1", "n2", "n4"))));
+    cluster.freeBytes.put("n4", 0L);
+
+    assertThat(cluster.settle(Subject.REPLICAS)).containsExactly("g1: add n3, remove n4");
+  }
+
+  @Test
+  void shardsDoNotWaitForAGroupThatCannotStart() {
+    ModelCluster cluster = new ModelCluster(Collections.nCopies(4, ""), 2, 4);
+    cluster.silences.put("n4", Duration.ZERO);
+    cluster.apply(new RegistryCommand.AddGroup("g3", new TreeSet<>(List.of("n4")), "request", true));
+    cluster.apply(new RegistryCommand.RemoveGroup("g1"));
+
+    assertThat(new Plan(cluster.plan(Subject.SHARD)).commands()).hasSize(4);
   }
 
   @Test

@@ -81,6 +81,15 @@ class ShardCommandsTest {
   }
 
   @Test
+  void anOperatorPinsAShardThatThePlannerIsAlreadyMoving() {
+    accept(new RegistryCommand.MoveShard("s1", "g2", false));
+
+    accept(new RegistryCommand.ShardHandedOver(move()));
+
+    assertThat(shardOf("a").pinned()).isTrue();
+  }
+
+  @Test
   void onlyNeighboursAreMerged() {
     accept(new RegistryCommand.SplitShard("s1", "m"));
     accept(new RegistryCommand.SplitShard("s1", "f"));

@@ -1,5 +1,6 @@
 package io.flotilla.simulation.scenario;
 
+import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
@@ -7,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 
 /** Nodes found a cluster, lose their data, join and leave. No acknowledged write may be lost. */
@@ -22,7 +24,29 @@ final class ClusterScenarios {
     return List.of(
         new Scenario("CL1", "LostData", ClusterScenarios::lostData),
         new Scenario("CL2", "LostWhileTheClusterBegins", ClusterScenarios::lostWhileTheClusterBegins),
-        new Scenario("CL3", "NodesComeAndGo", ClusterScenarios::nodesComeAndGo));
+        new Scenario("CL3", "NodesComeAndGo", ClusterScenarios::nodesComeAndGo),
+        new Scenario("CL4", "OutdatedDesiredMembers", ClusterScenarios::outdatedDesiredMembers));
+  }
+
+  /** n2 reads a change of members, and then loses its connection to {@code meta} on n1. The group changes again, and then n2 becomes its leader. */
+  private static void outdatedDesiredMembers(World world) {
+    ClusterSimulation cluster = ClusterSimulation.of(world, 1, 4).config("flotilla.cluster.balance = off");
+    world.nodes().forEach(Node::start);
+    cluster.expectDone(LIMIT, () -> setVoters(cluster, "n2", "n3", "n4"));
+    cluster.expectDone(LIMIT, () -> cluster.admin("n3").transferLeadership("g1", "n3"));
+    world.node("n5").crash();
+    setVoters(cluster, "n2", "n3", "n5");
+    world.advance(Duration.ofSeconds(1));
+    world.network().cut(world.node("n1"), world.node("n2"));
+    cluster.expectDone(LIMIT, () -> setVoters(cluster, "n2", "n3", "n4"));
+    cluster.expectDone(LIMIT, () -> cluster.admin("n3").transferLeadership("g1", "n2"));
+    world.advance(SEVERAL_ELECTIONS);
+    // A leader refuses a transfer while it changes the members.
+    cluster.expectDone(SEVERAL_ELECTIONS, () -> cluster.admin("n3").transferLeadership("g1", "n3"));
+  }
+
+  private static CompletionStage<ClusterAdmin.AdminReply> setVoters(ClusterSimulation cluster, String... voters) {
+    return cluster.admin("n3").changeMembers("g1", new TreeSet<>(List.of(voters)), new TreeSet<>());
   }
 
   /**

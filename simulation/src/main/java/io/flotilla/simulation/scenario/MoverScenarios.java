@@ -32,7 +32,7 @@ final class MoverScenarios {
         reliable("SG5", "JoinLeaveBasic", 2, MoverScenarios::joinLeave),
         reliable("SG6", "ManyJoinLeaveReliable", MANY.length, MoverScenarios::manyJoinLeave),
         unreliable("SG7", "ManyJoinLeaveUnreliable", MANY.length, MoverScenarios::manyJoinLeave),
-        reliable("SG8", "Shutdown", 3, MoverScenarios::shutdown),
+        reliable("SG8", "ShardGroupsShutdown", 3, MoverScenarios::shutdown),
         reliable("SG9", "ProgressShutdown", 5, MoverScenarios::progressWithoutGroups),
         reliable("SG10", "ProgressJoin", 6, MoverScenarios::progressDuringMoves),
         reliable("SG11", "OneConcurrentClerkReliable", MANY.length, story -> joinLeaveWithClients(story, 1)),

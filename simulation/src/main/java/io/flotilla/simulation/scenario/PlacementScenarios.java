@@ -81,6 +81,7 @@ final class PlacementScenarios {
     require(story.replicasOn("n2") == replicas, "Repair", "n2 is replaced before repair-after");
     story.store().expect(() -> story.registry().groupsOn("n2").equals(List.of(Registry.META)), "n2 is not replaced");
     story.expectAllZones();
+    story.refused(story.admin().changeMembers(Registry.META, new TreeSet<>(List.of("n1", "n2")), new TreeSet<>()), "no majority");
     story.expectWaiting("add a node"); // meta has a replica on each of the five nodes
     story.world().node("n2").start();
     story.store().expect(() -> story.replicasOn("n2") == replicas, "n2 does not get its share again");
