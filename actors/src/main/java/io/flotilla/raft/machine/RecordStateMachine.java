@@ -22,6 +22,8 @@ public abstract class RecordStateMachine<S, C, R> implements StateMachine {
   private final RecordCodec<C> commands;
   private final RecordCodec<R> replies;
   private S state;
+  /** The encoded state, once a query has needed it. All nodes ask for each new state. */
+  private Optional<byte[]> encoded = Optional.empty();
 
   protected RecordStateMachine(S first, RecordCodec<S> states, RecordCodec<C> commands, RecordCodec<R> replies) {
     this.state = first;
@@ -54,12 +56,17 @@ public abstract class RecordStateMachine<S, C, R> implements StateMachine {
     Outcome<S, R> outcome = apply(state, decoded);
     byte[] reply = replies.encode(outcome.reply());
     state = outcome.next(); // last, so that a command that throws changes nothing
+    encoded = Optional.empty();
     return reply;
   }
 
   @Override
   public final Optional<byte[]> query(byte[] query) {
-    return isNews(state, query) ? Optional.of(states.encode(state)) : Optional.empty();
+    if (!isNews(state, query)) {
+      return Optional.empty();
+    }
+    encoded = encoded.or(() -> Optional.of(states.encode(state)));
+    return encoded;
   }
 
   @Override
@@ -71,6 +78,7 @@ public abstract class RecordStateMachine<S, C, R> implements StateMachine {
   @Override
   public final void restore(InputStream content) throws IOException {
     state = states.decode(content.readAllBytes());
+    encoded = Optional.empty();
   }
 
   @Override
