@@ -17,7 +17,7 @@ import java.util.List;
 final class MovePitfallScenarios {
   /** Each such value needs a page of its own. */
   private static final int LARGE_BYTES = 140_000;
-  private static final Stage ONE_SHARD = new Stage(2, 1, 4, LinkConditions.RELIABLE, 1000);
+  private static final Stage ONE_SHARD = new Stage(2, 2, 1, 4, LinkConditions.RELIABLE, 1000);
 
   private MovePitfallScenarios() {}
 

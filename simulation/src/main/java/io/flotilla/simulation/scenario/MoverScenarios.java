@@ -24,38 +24,38 @@ final class MoverScenarios {
 
   static List<Scenario> all() {
     return List.of(
-        reliable("SG1", "InitQuery", 1, story -> require(story.world().kernel().await(story.admin().registry()).orElseThrow().shards().countOf("g1")
+        reliable("SG1", "InitQuery", 1, 0, story -> require(story.world().kernel().await(story.admin().registry()).orElseThrow().shards().countOf("g1")
             == SHARDS, "Contract", "the first group does not have all shards")),
-        reliable("SG2", "StaticOneShardGroup", 1, MoverScenarios::oneGroup),
-        reliable("SG3", "JoinBasic", 2, MoverScenarios::join),
-        ShardStory.of("SG4", "DeleteBasic", new Stage(2, SHARDS, KEYS_PER_SHARD, LinkConditions.RELIABLE, 1), MoverScenarios::deletion),
-        reliable("SG5", "JoinLeaveBasic", 2, MoverScenarios::joinLeave),
-        reliable("SG6", "ManyJoinLeaveReliable", MANY.length, MoverScenarios::manyJoinLeave),
-        unreliable("SG7", "ManyJoinLeaveUnreliable", MANY.length, MoverScenarios::manyJoinLeave),
-        reliable("SG8", "ShardGroupsShutdown", 3, MoverScenarios::shutdown),
-        reliable("SG9", "ProgressShutdown", 5, MoverScenarios::progressWithoutGroups),
-        reliable("SG10", "ProgressJoin", 6, MoverScenarios::progressDuringMoves),
-        reliable("SG11", "OneConcurrentClerkReliable", MANY.length, story -> joinLeaveWithClients(story, 1)),
-        unreliable("SG12", "OneConcurrentClerkUnreliable", MANY.length, story -> joinLeaveWithClients(story, 1)),
-        reliable("SG13", "ManyConcurrentClerkReliable", MANY.length, story -> joinLeaveWithClients(story, 10)),
-        unreliable("SG14", "ManyConcurrentClerkUnreliable", MANY.length, story -> joinLeaveWithClients(story, 10)),
-        reliable("SG15", "JoinLeaveWhileDown", 2, MoverScenarios::waitForGroups),
-        reliable("SG16", "RecoverCtrler", 2, story -> moverFails(story, 5, false)),
-        reliable("SG17", "ConcurrentReliable", 5, MoverScenarios::manyOperators),
-        unreliable("SG18", "AcquireLockConcurrentUnreliable", 5, MoverScenarios::manyOperators),
-        reliable("SG19", "PartitionControllerJoin", 2, MoverScenarios::moverReturns),
-        reliable("SG20", "PartitionRecoveryReliableNoClerk", 2, story -> moverFails(story, 5, true)),
-        unreliable("SG21", "PartitionRecoveryUnreliableNoClerk", 2, story -> moverFails(story, 3, true)),
-        reliable("SG22", "PartitionRecoveryReliableClerks", 2, story -> moverFailsWithClients(story, 5)),
-        unreliable("SG23", "PartitionRecoveryUnreliableClerks", 2, story -> moverFailsWithClients(story, 3)));
+        reliable("SG2", "StaticOneShardGroup", 1, 1, MoverScenarios::oneGroup),
+        reliable("SG3", "JoinBasic", 2, 2, MoverScenarios::join),
+        ShardStory.of("SG4", "DeleteBasic", new Stage(2, 2, SHARDS, KEYS_PER_SHARD, LinkConditions.RELIABLE, 1), MoverScenarios::deletion),
+        reliable("SG5", "JoinLeaveBasic", 2, 2, MoverScenarios::joinLeave),
+        reliable("SG6", "ManyJoinLeaveReliable", MANY.length, 0, MoverScenarios::manyJoinLeave),
+        unreliable("SG7", "ManyJoinLeaveUnreliable", MANY.length, 0, MoverScenarios::manyJoinLeave),
+        reliable("SG8", "ShardGroupsShutdown", 3, 3, MoverScenarios::shutdown),
+        reliable("SG9", "ProgressShutdown", 5, 3, MoverScenarios::progressWithoutGroups),
+        reliable("SG10", "ProgressJoin", 6, 0, MoverScenarios::progressDuringMoves),
+        reliable("SG11", "OneConcurrentClerkReliable", MANY.length, 0, story -> joinLeaveWithClients(story, 1)),
+        unreliable("SG12", "OneConcurrentClerkUnreliable", MANY.length, 0, story -> joinLeaveWithClients(story, 1)),
+        reliable("SG13", "ManyConcurrentClerkReliable", MANY.length, 0, story -> joinLeaveWithClients(story, 10)),
+        unreliable("SG14", "ManyConcurrentClerkUnreliable", MANY.length, 0, story -> joinLeaveWithClients(story, 10)),
+        reliable("SG15", "JoinLeaveWhileDown", 2, 2, MoverScenarios::waitForGroups),
+        reliable("SG16", "RecoverCtrler", 2, 1, story -> moverFails(story, 5, false)),
+        reliable("SG17", "ConcurrentReliable", 5, 0, MoverScenarios::manyOperators),
+        unreliable("SG18", "AcquireLockConcurrentUnreliable", 5, 0, MoverScenarios::manyOperators),
+        reliable("SG19", "PartitionControllerJoin", 2, 2, MoverScenarios::moverReturns),
+        reliable("SG20", "PartitionRecoveryReliableNoClerk", 2, 1, story -> moverFails(story, 5, true)),
+        unreliable("SG21", "PartitionRecoveryUnreliableNoClerk", 2, 1, story -> moverFails(story, 3, true)),
+        reliable("SG22", "PartitionRecoveryReliableClerks", 2, 1, story -> moverFailsWithClients(story, 5)),
+        unreliable("SG23", "PartitionRecoveryUnreliableClerks", 2, 1, story -> moverFailsWithClients(story, 3)));
   }
 
-  private static Scenario reliable(String id, String title, int groups, Consumer<ShardStory> play) {
-    return ShardStory.of(id, title, new Stage(groups, SHARDS, KEYS_PER_SHARD, LinkConditions.RELIABLE, 50), play);
+  private static Scenario reliable(String id, String title, int groups, int stoppable, Consumer<ShardStory> play) {
+    return ShardStory.of(id, title, new Stage(groups, stoppable, SHARDS, KEYS_PER_SHARD, LinkConditions.RELIABLE, 50), play);
   }
 
-  private static Scenario unreliable(String id, String title, int groups, Consumer<ShardStory> play) {
-    return ShardStory.of(id, title, new Stage(groups, SHARDS, KEYS_PER_SHARD, LinkConditions.UNRELIABLE, 50), play);
+  private static Scenario unreliable(String id, String title, int groups, int stoppable, Consumer<ShardStory> play) {
+    return ShardStory.of(id, title, new Stage(groups, stoppable, SHARDS, KEYS_PER_SHARD, LinkConditions.UNRELIABLE, 50), play);
   }
 
   private static void oneGroup(ShardStory story) {

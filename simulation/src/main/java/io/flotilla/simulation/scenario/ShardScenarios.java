@@ -24,34 +24,34 @@ final class ShardScenarios {
 
   static List<Scenario> all() {
     return List.of(
-        reliable("SK1", "StaticShards", NEVER, ShardScenarios::staticShards),
-        reliable("SK2", "Rejection", NEVER, ShardScenarios::rejection),
-        reliable("SK3", "JoinLeave", NEVER, ShardScenarios::joinLeave),
-        ShardStory.of("SK4", "Snapshot", new Stage(3, 10, 3, LinkConditions.RELIABLE, 20), ShardScenarios::snapshot),
-        reliable("SK5", "MissChange", 20, ShardScenarios::missChange),
-        reliable("SK6", "Concurrent1", 20, ShardScenarios::concurrent1),
-        reliable("SK7", "Concurrent2", NEVER, ShardScenarios::concurrent2),
-        reliable("SK8", "Concurrent3", 50, ShardScenarios::concurrent3),
-        unreliable("SK9", "Unreliable1", ShardScenarios::unreliable1),
-        unreliable("SK10", "Unreliable2", story -> {
+        reliable("SK1", "StaticShards", 2, NEVER, ShardScenarios::staticShards),
+        reliable("SK2", "Rejection", 0, NEVER, ShardScenarios::rejection),
+        reliable("SK3", "JoinLeave", 1, NEVER, ShardScenarios::joinLeave),
+        ShardStory.of("SK4", "Snapshot", new Stage(3, 3, 10, 3, LinkConditions.RELIABLE, 20), ShardScenarios::snapshot),
+        reliable("SK5", "MissChange", 3, 20, ShardScenarios::missChange),
+        reliable("SK6", "Concurrent1", 3, 20, ShardScenarios::concurrent1),
+        reliable("SK7", "Concurrent2", 3, NEVER, ShardScenarios::concurrent2),
+        reliable("SK8", "Concurrent3", 3, 50, ShardScenarios::concurrent3),
+        unreliable("SK9", "Unreliable1", 0, ShardScenarios::unreliable1),
+        unreliable("SK10", "Unreliable2", 0, story -> {
           story.appendUntilEnd(CLIENTS, 20);
           changeGroups(story);
         }),
-        unreliable("SK11", "Unreliable3", story -> {
+        unreliable("SK11", "Unreliable3", 0, story -> {
           story.useKeysUntilEnd(CLIENTS, 20);
           changeGroups(story);
         }),
-        ShardStory.of("SK12", "Challenge1Delete", new Stage(3, 10, 3, LinkConditions.RELIABLE, 1), ShardScenarios::deletion),
-        unreliable("SK13", "Challenge2Unaffected", ShardScenarios::unaffected),
-        unreliable("SK14", "Challenge2Partial", ShardScenarios::partial));
+        ShardStory.of("SK12", "Challenge1Delete", new Stage(3, 3, 10, 3, LinkConditions.RELIABLE, 1), ShardScenarios::deletion),
+        unreliable("SK13", "Challenge2Unaffected", 1, ShardScenarios::unaffected),
+        unreliable("SK14", "Challenge2Partial", 3, ShardScenarios::partial));
   }
 
-  private static Scenario reliable(String id, String title, int snapshotAfter, Consumer<ShardStory> play) {
-    return ShardStory.of(id, title, new Stage(3, 10, 1, LinkConditions.RELIABLE, snapshotAfter), play);
+  private static Scenario reliable(String id, String title, int stoppable, int snapshotAfter, Consumer<ShardStory> play) {
+    return ShardStory.of(id, title, new Stage(3, stoppable, 10, 1, LinkConditions.RELIABLE, snapshotAfter), play);
   }
 
-  private static Scenario unreliable(String id, String title, Consumer<ShardStory> play) {
-    return ShardStory.of(id, title, new Stage(3, 10, 1, LinkConditions.UNRELIABLE, 20), play);
+  private static Scenario unreliable(String id, String title, int stoppable, Consumer<ShardStory> play) {
+    return ShardStory.of(id, title, new Stage(3, stoppable, 10, 1, LinkConditions.UNRELIABLE, 20), play);
   }
 
   private static void staticShards(ShardStory story) {

@@ -50,7 +50,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Support for scenarios of shards. The first three groups have three nodes each, so that a scenario can stop them alone. The registry and further
+ * Support for scenarios of shards. The first groups have three nodes each, so that a scenario can stop them alone. The registry and further
  * groups are on n1 to n3, and the clients use the last node. The groups that the scenario names share the shards evenly: either an operator moves
  * them, or the operator adds and removes groups and the planner moves them. At the end, the clients' history must be linearizable.
  */
@@ -60,7 +60,6 @@ final class ShardStory {
   static final Duration SOON = Duration.ofSeconds(2);
 
   private static final int REPLICAS = 3;
-  private static final int GROUPS_WITH_OWN_NODES = 3;
   private static final Duration OPERATOR_PAUSE = Duration.ofMillis(50);
   private static final int RETRY_PAUSE_MILLIS = 10;
   private static final Duration END_LIMIT = Duration.ofSeconds(20);
@@ -82,10 +81,11 @@ final class ShardStory {
   /**
    * The stage of a scenario.
    *
+   * @param stoppable the number of groups with nodes of their own. Each node makes a run slower
    * @param keysPerShard each shard gets this many keys
    * @param snapshotAfter a replica saves a snapshot after this many entries
    */
-  record Stage(int groups, int shards, int keysPerShard, LinkConditions network, int snapshotAfter) {}
+  record Stage(int groups, int stoppable, int shards, int keysPerShard, LinkConditions network, int snapshotAfter) {}
 
   /** Splits the keys of a cluster whose nodes are started. Clients and operators use the node {@code door}, which must not fail. */
   ShardStory(World world, ClusterSimulation cluster, String door, int shards, int keysPerShard) {
@@ -115,7 +115,7 @@ final class ShardStory {
   /** Creates a scenario in which an operator moves the shards, until it calls {@link #leaveToPlanner}. */
   static Scenario of(String id, String title, Stage stage, Consumer<ShardStory> play) {
     return new Scenario(id, title, world -> {
-      ClusterSimulation cluster = ClusterSimulation.of(world, REPLICAS, REPLICAS * Math.min(stage.groups, GROUPS_WITH_OWN_NODES) + 1)
+      ClusterSimulation cluster = ClusterSimulation.of(world, REPLICAS, REPLICAS * stage.stoppable + 1)
           .config("flotilla { cluster.balance = off, kv.shards = 1, raft.snapshot-after-entries = %d }".formatted(stage.snapshotAfter));
       world.nodes().forEach(Node::start);
       ShardStory story = new ShardStory(world, cluster, "n" + world.nodes().size(), stage.shards, stage.keysPerShard);
@@ -141,7 +141,7 @@ final class ShardStory {
     expect(() -> cluster.registry().groups().values().stream().allMatch(GroupEntry::settled), "the groups do not start");
   }
 
-  private static RegistryCommand addition(String group) {
+  private RegistryCommand addition(String group) {
     return new RegistryCommand.AddGroup(group, new TreeSet<>(nodesOf(group)), "story", true);
   }
 
@@ -193,9 +193,9 @@ final class ShardStory {
 
   // Groups
 
-  private static List<String> nodesOf(String group) {
+  private List<String> nodesOf(String group) {
     int place = group.equals(Registry.META) ? 0 : Integer.parseInt(group.substring(1));
-    int last = REPLICAS * (place <= GROUPS_WITH_OWN_NODES ? place + 1 : 1);
+    int last = REPLICAS * (REPLICAS * (place + 1) < world.nodes().size() ? place + 1 : 1);
     return IntStream.rangeClosed(last - REPLICAS + 1, last).mapToObj(number -> "n" + number).toList();
   }
 
@@ -305,7 +305,7 @@ final class ShardStory {
           .map(move -> new RegistryCommand.MoveShard(move.getKey(), move.getValue(), false));
     }
     Map<String, GroupEntry> groups = cluster.registry().groups();
-    return Stream.concat(wanted.stream().filter(id -> !groups.containsKey(id)).map(ShardStory::addition), groups.values().stream()
+    return Stream.concat(wanted.stream().filter(id -> !groups.containsKey(id)).map(this::addition), groups.values().stream()
         .filter(group -> group.takesShards() && !wanted.contains(group.id())).map(group -> new RegistryCommand.RemoveGroup(group.id())));
   }
 
