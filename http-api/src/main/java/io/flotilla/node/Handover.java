@@ -1,15 +1,22 @@
 package io.flotilla.node;
 
+import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.Contact;
+import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.ClusterAdmin.GroupView;
 import io.flotilla.cluster.admin.ClusterAdmin.ReplicaView;
+import io.flotilla.raft.Effect;
+import io.flotilla.raft.actor.RaftPeer;
+import io.flotilla.raft.actor.ReplicaStatus;
+import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import scala.util.hashing.MurmurHash3;
 
 /** Transfers a node's leaderships before the node stops. Otherwise its groups would have no leader until their election timeouts. */
@@ -20,9 +27,9 @@ final class Handover {
   private Handover() {}
 
   /** Always completes successfully, because the node can also stop without a handover. */
-  static CompletionStage<Done> run(ClusterAdmin admin, String self) {
-    return admin.groups().thenCompose(groups -> all(groups.stream().flatMap(group -> successor(group, self).stream()
-        .map(node -> admin.transferLeadership(group.id(), node))).toList()))
+  static CompletionStage<Done> run(ActorSystem<?> system, NodeActors actors, ClusterAdmin admin, Contact self) {
+    return admin.groups().thenCompose(groups -> Asks.gather(groups.stream().flatMap(group -> successor(group, self.id()).stream()
+        .map(node -> transfer(system, actors.replica(self.address(), group.id()), node)))))
         .toCompletableFuture().orTimeout(LIMIT_MILLIS, TimeUnit.MILLISECONDS).handle((_, _) -> Done.getInstance());
   }
 
@@ -40,7 +47,12 @@ final class Handover {
         .map(ReplicaView::node);
   }
 
-  private static CompletionStage<Void> all(List<? extends CompletionStage<?>> stages) {
-    return CompletableFuture.allOf(stages.stream().map(CompletionStage::toCompletableFuture).toArray(CompletableFuture<?>[]::new));
+  /** Asks the replica directly. An operator's transfer reads the registry first, which would take too long for a hundred groups. */
+  private static CompletionStage<Effect.ChangeOutcome> transfer(ActorSystem<?> system, ActorRef<RaftPeer.Command> leader, String node) {
+    Duration limit = Duration.ofMillis(LIMIT_MILLIS);
+    return Asks.<RaftPeer.Command, ReplicaStatus>ask(system, leader, RaftPeer.GetStatus::new, limit)
+        .thenApply(status -> status.membership().voters().stream().filter(voter -> voter.node().equals(node)).findFirst().orElseThrow())
+        .thenCompose(successor -> Asks.<RaftPeer.Command, Effect.ChangeOutcome>ask(system, leader,
+            replyTo -> new RaftPeer.TransferLeadership(successor, replyTo), limit));
   }
 }

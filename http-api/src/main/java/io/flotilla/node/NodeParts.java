@@ -87,7 +87,7 @@ record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupMan
         GroupManager.NAME, DispatcherSelector.blocking());
     ClusterAdmin admin = new RegistryAdmin(system, directory, actors, groups, settings.self().id(), manager, clock);
     CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "hand-over-leaderships",
-        () -> Handover.run(admin, settings.self().id()));
+        () -> Handover.run(system, actors, admin, settings.self()));
     PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     ShardMetrics shardMetrics = new ShardMetrics(metrics);
     directory.follow(view -> shardMetrics.show(view.shards()));
