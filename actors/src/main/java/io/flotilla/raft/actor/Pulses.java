@@ -2,6 +2,7 @@ package io.flotilla.raft.actor;
 
 import io.flotilla.raft.Role;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,20 +23,30 @@ public final class Pulses {
 
   public sealed interface Command {}
 
-  /** The resting groups that the sender leads and that have a replica on the receiver. */
-  public record Pulse(String from, List<Beat> beats) implements Command {}
+  /**
+   * The message from one node to another. It also answers the receiver's last pulse, because a message costs much more than its content.
+   *
+   * @param beats the resting groups that the sender leads and that have a replica on the receiver
+   */
+  public record Pulse(String from, List<Beat> beats, Echo echo) implements Command {}
 
-  /** The groups of a pulse, divided by whether the replica on the sender agrees with its leader. */
-  public record Echo(String from, List<String> agreeing, List<String> disagreeing) implements Command {}
+  /** The groups of a pulse, divided by whether the replica agrees with its leader. */
+  public record Echo(List<String> agreeing, List<String> disagreeing) {
+    static final Echo NONE = new Echo(List.of(), List.of());
+  }
 
   private enum Tick implements Command { INSTANCE }
 
   /** The state of a resting leader. */
   public record Beat(String groupId, long term, long commitIndex) {}
 
+  private static final int PULSES_PER_ELECTION_TIMEOUT = 4;
+
   private final String self;
   private final BiConsumer<String, Command> network;
   private final Map<String, Rest> replicas = new ConcurrentSkipListMap<>();
+  /** By node, the answer that the next pulse carries. Only the actor uses this map. */
+  private final Map<String, Echo> echoes = new HashMap<>();
 
   /**
    * Creates the pulses of one node.
@@ -50,12 +61,11 @@ public final class Pulses {
   /** The actor that sends and answers pulses. It must run on each node whose replicas use this instance. */
   public Behavior<Command> exchange(RaftGroupSettings settings) {
     return Behaviors.withTimers(timers -> {
-      timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.raft().heartbeatInterval());
+      timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.raft().electionTimeoutMin().dividedBy(PULSES_PER_ELECTION_TIMEOUT));
       return Behaviors.receiveMessage(command -> {
         switch (command) {
           case Tick _ -> onTick();
           case Pulse pulse -> onPulse(pulse);
-          case Echo echo -> onEcho(echo);
         }
         return Behaviors.same();
       });
@@ -72,15 +82,18 @@ public final class Pulses {
 
   private void onTick() {
     Map<String, List<Beat>> byNode = new TreeMap<>();
+    echoes.keySet().forEach(node -> byNode.put(node, new ArrayList<>()));
     replicas.forEach((groupId, replica) -> replica.restingLeader().ifPresent(state -> {
-      if (replica.hasRoom() && state.role() instanceof Role.Leader leader) {
+      // Only heartbeats repeat a lost confirmation round. And with a full disk, a leader accepts writes only after recent answers to heartbeats.
+      if (state.role() instanceof Role.Leader leader && leader.reads().inRound().isEmpty() && replica.hasRoom()) {
         Beat beat = new Beat(groupId, state.currentTerm(), state.commitIndex());
         leader.followers().keySet().forEach(follower -> byNode.computeIfAbsent(follower.node(), _ -> new ArrayList<>()).add(beat));
       } else {
-        replica.wake(); // With a full disk, a leader accepts writes only if its followers have recently answered heartbeats.
+        replica.wake();
       }
     }));
-    byNode.forEach((node, beats) -> network.accept(node, new Pulse(self, beats)));
+    byNode.forEach((node, beats) -> network.accept(node, new Pulse(self, beats, echoes.getOrDefault(node, Echo.NONE))));
+    echoes.clear();
   }
 
   private void onPulse(Pulse pulse) {
@@ -95,12 +108,11 @@ public final class Pulses {
         disagreeing.add(beat.groupId());
       }
     }
-    network.accept(pulse.from(), new Echo(self, agreeing, disagreeing));
-  }
-
-  private void onEcho(Echo echo) {
-    replicasOf(echo.agreeing()).forEach(replica -> replica.onAgreed(echo.from()));
-    replicasOf(echo.disagreeing()).forEach(Rest::wake);
+    if (!pulse.beats().isEmpty()) {
+      echoes.put(pulse.from(), new Echo(agreeing, disagreeing));
+    }
+    replicasOf(pulse.echo().agreeing()).forEach(replica -> replica.onAgreed(pulse.from()));
+    replicasOf(pulse.echo().disagreeing()).forEach(Rest::wake);
   }
 
   private Stream<Rest> replicasOf(List<String> groupIds) {

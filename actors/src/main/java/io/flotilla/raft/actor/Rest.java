@@ -87,7 +87,8 @@ final class Rest {
   /** The core has taken a step. Returns the timer for the next heartbeat if this ends the rest. */
   Optional<Effect> onStep(Input input, RaftState next) {
     latest = Optional.of(next);
-    boolean isRoutine = input instanceof Input.TimerFired || input instanceof Input.Received(RaftMessage.AppendAccepted _);
+    boolean isRoutine = input instanceof Input.TimerFired || input instanceof Input.Received(RaftMessage.AppendAccepted _)
+        || (input instanceof Input.Read read && read.mode() == Input.ReadMode.READ_INDEX); // It sends its own round.
     return isRoutine && next.role() instanceof Role.Leader ? Optional.empty() : end();
   }
 
