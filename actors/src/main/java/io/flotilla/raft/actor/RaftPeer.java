@@ -16,6 +16,7 @@ import io.flotilla.raft.actor.RaftClientProtocol.Replies;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import io.flotilla.raft.actor.RaftClientProtocol.Requests;
+import io.flotilla.raft.machine.StateMachine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -97,6 +98,7 @@ public final class RaftPeer {
   private long handedOverIndex;
 
   private long stateSizeBytes;
+  private Optional<StateMachine.Alarm> alarm = Optional.empty();
 
   /** A leader's snapshot that is saved on this disk, and from which the state machine is being restored. */
   private Optional<SavedSnapshot> installing = Optional.empty();
@@ -152,7 +154,7 @@ public final class RaftPeer {
       case ChangeMembership change                   -> onChangeMembership(state, change);
       case TransferLeadership transfer               -> onTransferLeadership(state, transfer);
       case GetStatus(var replyTo)                    -> onGetStatus(state, replyTo);
-      case TimerFired(var timer)                     -> advance(state, new Input.TimerFired(timer));
+      case TimerFired(var timer)                     -> onTimerFired(state, timer);
       case Rest.Wake _                               -> onWake(state);
       case RaftLog.Persisted(var writeNumber)        -> onPersisted(state, writeNumber);
       case RaftLog.SnapshotSaved saved               -> advance(state, snapshotCycle.onSaved(state, saved));
@@ -367,7 +369,19 @@ public final class RaftPeer {
     return advance(state, new Input.PersistedUpTo(writeNumber));
   }
 
+  /** Once an alarm is due, the leader proposes its command. It repeats this at each heartbeat until the command is applied. */
+  private Behavior<Command> onTimerFired(RaftState state, Timer timer) {
+    if (alarm.isPresent()) { // The time of a resting group stands still.
+      rest.end().ifPresent(heartbeat -> carryOut(state, heartbeat));
+    }
+    RaftState next = step(state, new Input.TimerFired(timer));
+    return alarm.filter(due -> timer == Timer.HEARTBEAT && next.time().millis() > due.timeMillis())
+        .map(due -> onRequests(next, new Requests(List.of(new Request.Propose(0, due.command(), true)), context.getSystem().ignoreRef())))
+        .orElseGet(() -> running(next));
+  }
+
   private Behavior<Command> onProgressed(RaftState state, StateMachineActor.Progressed progressed) {
+    alarm = progressed.alarm();
     stateSizeBytes = progressed.stateSizeBytes();
     proposals.onApplied(progressed.lastApplied());
     budget.use(stateSizeBytes, proposals.inFlightBytes());

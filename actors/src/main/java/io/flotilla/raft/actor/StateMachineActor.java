@@ -78,7 +78,7 @@ final class StateMachineActor {
   sealed interface Report extends RaftPeer.Command {}
 
   /** One report may cover many commands. {@code answeredReads} counts the reads answered since the previous report. */
-  record Progressed(long lastApplied, long stateSizeBytes, long answeredReads) implements Report {}
+  record Progressed(long lastApplied, long stateSizeBytes, long answeredReads, Optional<StateMachine.Alarm> alarm) implements Report {}
 
   record SnapshotTaken(long lastIncludedIndex, SnapshotContent content) implements Report {}
 
@@ -280,7 +280,7 @@ final class StateMachineActor {
   }
 
   private Behavior<Command> onReportProgress(Progress progress) {
-    peer.tell(new Progressed(progress.lastApplied(), machine.sizeBytes(), progress.answeredReads()));
+    peer.tell(new Progressed(progress.lastApplied(), machine.sizeBytes(), progress.answeredReads(), machine.alarm()));
     return running(new Progress(progress.lastApplied(), 0, false));
   }
 }

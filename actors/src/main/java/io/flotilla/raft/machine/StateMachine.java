@@ -50,4 +50,12 @@ public interface StateMachine {
 
   /** The approximate size of the state in memory, in bytes. It limits how much the group accepts. */
   long sizeBytes();
+
+  /** A command that the leader proposes once the group's time has passed {@code timeMillis}. It may be applied more than once. */
+  record Alarm(long timeMillis, byte[] command) {}
+
+  /** The next alarm, if something in the state expires. This call must be quick. A group with an alarm does not rest, so its time runs. */
+  default Optional<Alarm> alarm() {
+    return Optional.empty();
+  }
 }

@@ -49,4 +49,9 @@ abstract class ObservedMachine implements StateMachine {
   public long sizeBytes() {
     return machine.sizeBytes();
   }
+
+  @Override
+  public Optional<Alarm> alarm() {
+    return machine.alarm();
+  }
 }

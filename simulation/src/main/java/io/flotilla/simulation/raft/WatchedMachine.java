@@ -92,4 +92,9 @@ public final class WatchedMachine implements StateMachine {
   public long sizeBytes() {
     return machine.sizeBytes();
   }
+
+  @Override
+  public Optional<Alarm> alarm() {
+    return machine.alarm();
+  }
 }
