@@ -20,7 +20,9 @@ public record GroupRequest(String groupId, Kind kind, byte[] payload, Duration l
     QUERY,
     /** The same, but it waits until the state machine has what it asks for, or until the time limit. */
     LONG_QUERY,
-    /** The same guarantee without a round of messages, but only if clocks drift less than configured. */
+    /** A long query for which an outdated answer does no harm. The leader confirms its leadership only if the first wait brings no answer. */
+    LONG_UNCONFIRMED_QUERY,
+    /** Like {@link #QUERY} without a round of messages, but only if clocks drift less than configured. */
     LEASE_QUERY,
     /** A query that any replica may answer from its current state, which may be outdated. */
     STALE_QUERY
@@ -32,7 +34,7 @@ public record GroupRequest(String groupId, Kind kind, byte[] payload, Duration l
 
   /** Whether a read window bounds how many are in progress. Long queries would block it for others. */
   boolean needsWindow() {
-    return !isCommand() && kind != Kind.LONG_QUERY;
+    return !isCommand() && kind != Kind.LONG_QUERY && kind != Kind.LONG_UNCONFIRMED_QUERY;
   }
 
   /**
@@ -40,12 +42,14 @@ public record GroupRequest(String groupId, Kind kind, byte[] payload, Duration l
    *
    * @param waitMillis how long a long query may wait there
    */
-  Request toReplica(long requestId, long waitMillis) {
+  Request toReplica(long requestId, long waitMillis, boolean isFirstAttempt) {
     return switch (kind) {
       case COMMAND -> new Request.Propose(requestId, payload, false);
       case RECLAIMING_COMMAND -> new Request.Propose(requestId, payload, true);
       case QUERY -> new Request.Read(requestId, payload);
       case LONG_QUERY -> new Request.Read(requestId, Request.ReadMode.LINEARIZABLE, payload, waitMillis);
+      case LONG_UNCONFIRMED_QUERY ->
+          new Request.Read(requestId, isFirstAttempt ? Request.ReadMode.STALE : Request.ReadMode.LINEARIZABLE, payload, waitMillis);
       case LEASE_QUERY -> new Request.Read(requestId, Request.ReadMode.LEASE, payload, 0);
       case STALE_QUERY -> new Request.Read(requestId, Request.ReadMode.STALE, payload, 0);
     };

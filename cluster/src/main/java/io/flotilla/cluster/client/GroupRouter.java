@@ -171,7 +171,8 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     long id = nextId++;
     attempts.put(id, new Attempt(request, target, tick));
     request.onSent(id, tick + (request.isStale() ? silenceTicks : attemptTicks));
-    request.group().outboxes().get(target).add(request.request().toReplica(id, longQueryMillis), request.request().payload().length);
+    request.group().outboxes().get(target)
+        .add(request.request().toReplica(id, longQueryMillis, request.attempts() == 1), request.request().payload().length);
   }
 
   private void flushSoon() {
@@ -245,7 +246,11 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
       case Reply.Failed _ -> onRefusal(request, id, new GroupReply.Failed());
       case Reply.NotYet _ -> {
         request.onRefused(id);
-        request.retryAt(tick + 1);
+        if (request.request().needsWindow()) {
+          request.retryAt(tick + 1);
+        } else if (request.isLatest(id)) {
+          dispatch(request); // A long query has waited at the replica. A pause here would delay the change that it waits for.
+        }
       }
       case Reply.Leads _ -> throw new IllegalStateException("answers only questions: " + reply);
     }
