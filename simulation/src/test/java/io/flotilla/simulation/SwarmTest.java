@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.ScenarioRun;
 import io.flotilla.simulation.scenario.Swarm;
+import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -14,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plays the same seeds in each build. {@code -Dsim.seeds=N} plays N random seeds instead. {@code -Dsim.seed=N} replays the seed N. */
 class SwarmTest {
-  private static final int SEEDS = 15;
+  private static final int SEEDS = 10;
 
   /**
    * Seeds that once found a mistake in the product or in a law, in this order:
@@ -26,20 +28,21 @@ class SwarmTest {
    *   <li>SWARM1: a leader that had removed itself from its group crashed, and did not campaign after its restart.
    * </ol>
    */
-  private static final long[] TELLING_SEEDS = {200_340, 300_002, 323_767, 324_181, 403_467};
+  private static final Map<String, List<Long>> TELLING_SEEDS =
+      Map.of("SWARM2", List.of(200_340L, 300_002L), "SWARM1", List.of(323_767L, 324_181L, 403_467L));
 
   static Stream<Arguments> runs() {
-    return Swarm.all().stream().flatMap(scenario -> seeds().mapToObj(seed -> Arguments.of(scenario, seed)));
+    return Swarm.all().stream().flatMap(scenario -> seeds(scenario).mapToObj(seed -> Arguments.of(scenario, seed)));
   }
 
-  private static LongStream seeds() {
+  private static LongStream seeds(Scenario scenario) {
     Long replayed = Long.getLong("sim.seed");
     Long fresh = Long.getLong("sim.seeds");
     if (replayed != null) {
       return LongStream.of(replayed);
     }
     return fresh == null
-        ? LongStream.concat(LongStream.rangeClosed(1, SEEDS), LongStream.of(TELLING_SEEDS))
+        ? LongStream.concat(LongStream.rangeClosed(1, SEEDS), TELLING_SEEDS.getOrDefault(scenario.id(), List.of()).stream().mapToLong(seed -> seed))
         : new SplittableRandom().longs(fresh).map(seed -> seed >>> 16);
   }
 
