@@ -129,7 +129,7 @@ final class JavaClientEngine implements LoadEngine {
         case KvReply.TooLarge _ -> "too-large";
         case KvReply.Failed _ -> "failed";
         case KvReply.Deleted _, KvReply.BatchApplied _, KvReply.Scanned _, KvReply.ConditionFailed _,
-            KvReply.SequenceSuperseded _ -> "unexpected-reply";
+            KvReply.SequenceSuperseded _, KvReply.OfCoordination _ -> "unexpected-reply";
       };
     }
 

@@ -49,6 +49,7 @@ final class Answers {
       case KvReply.Found found -> found(found);
       case KvReply.Scanned scanned -> json(scanned);
       case KvReply.BatchApplied applied -> numbers(batch(applied));
+      case KvReply.OfCoordination coordination -> ofCoordination(coordination);
       case KvReply.NotFound _ -> problem(Problem.of(Kind.NOT_FOUND, "the key does not exist"));
       case KvReply.ConditionFailed failed -> problem(conditionFailed(failed));
       case KvReply.Invalid(var detail) -> problem(Problem.badRequest(detail));
@@ -64,6 +65,31 @@ final class Answers {
           "the request timed out before its outcome was known; it is safe to retry only if it had Flotilla-Session and Flotilla-Sequence, "
               + "and with the same values"));
     };
+  }
+
+  private static HttpResponse ofCoordination(KvReply.OfCoordination reply) {
+    return switch (reply) {
+      case KvReply.Granted(var lease, var ttl) -> json(new CoordinationJson.Granted(lease, Durations.format(ttl)));
+      case KvReply.Ended ended -> json(ended);
+      case KvReply.LeaseState lease -> json(CoordinationJson.of(lease));
+      case KvReply.Held(var lease, var token) -> json(new CoordinationJson.Held(token, lease));
+      case KvReply.Queued(var lease, var ahead, _) -> json(new CoordinationJson.Queued(ahead, lease)).withStatus(202);
+      case KvReply.LockState lock -> json(CoordinationJson.of(lock));
+      case KvReply.LocksScanned(var items, var cursor) -> json(new CoordinationJson.Locks(items.stream().map(CoordinationJson::of).toList(), cursor));
+      case KvReply.CheckFailed(var index) ->
+          problem(Problem.of(Kind.PRECONDITION_FAILED, "the check at /if/%d does not hold".formatted(index)).with(Map.of("failedCheck", index)));
+      case KvReply.NoLease _ -> problem(Problem.of(Kind.NOT_FOUND, "the lease has ended, or never existed"));
+      case KvReply.Taken _ -> problem(Problem.of(Kind.CONFLICT, "the lock has no free permit"));
+      case KvReply.Conflict(var detail) -> problem(Problem.of(Kind.CONFLICT, detail));
+      case KvReply.HistoryLost(var oldest, var latest) -> problem(Problem.of(Kind.GONE,
+          "the id is outside the history, which has the revisions %d to %d; get a new id, and then read the keys again".formatted(oldest, latest))
+          .with(Map.of("oldest", oldest)));
+      case KvReply.Renewed _, KvReply.AtRevision _ -> throw new IllegalStateException("only the node's client uses this reply: " + reply);
+    };
+  }
+
+  static HttpResponse ofGrant(KvReply reply) {
+    return reply instanceof KvReply.Granted granted ? of(reply).withStatus(201).addHeader(Location.create("/v1/leases/" + granted.lease())) : of(reply);
   }
 
   /** The response to an append, which also contains the new length. */
@@ -147,14 +173,15 @@ final class Answers {
     return OK.withEntity(HttpEntities.create(ContentTypes.APPLICATION_JSON, ByteString.fromArrayUnsafe(json)));
   }
 
-  // Replies to writes are frequent and contain only numbers, so they are built as strings, which is faster than a JSON generator.
+  // Replies to writes are frequent and need no escaping, so they are built as strings, which is faster than a JSON generator.
 
   private static HttpResponse numbers(String json) {
     return ofBytes(json.getBytes(StandardCharsets.US_ASCII));
   }
 
   private static String written(KvReply.Written written, String more) {
-    return "{\"version\":" + written.version() + ",\"revision\":" + written.revision() + more + '}';
+    return "{\"version\":" + written.version() + ",\"revision\":" + written.revision() + more
+        + written.newLease().map(lease -> ",\"lease\":\"" + lease + '"').orElse("") + '}';
   }
 
   private static String deleted(KvReply.Deleted deleted) {
@@ -162,12 +189,14 @@ final class Answers {
   }
 
   private static String batch(KvReply.BatchApplied applied) {
-    StringBuilder json = new StringBuilder("{\"results\":[");
+    StringBuilder json = new StringBuilder("{\"branch\":\"" + (applied.checksHeld() ? "then" : "else") + "\",\"results\":[");
     for (KvReply reply : applied.replies()) {
       json.append(json.charAt(json.length() - 1) == '[' ? "" : ",").append(switch (reply) {
         case KvReply.Written written -> written(written, ",\"length\":" + written.lengthBytes());
         case KvReply.Deleted deleted -> deleted(deleted);
-        default -> throw new IllegalStateException("unexpected reply to a write in an applied batch: " + reply);
+        case KvReply.Found found -> new String(Json.write(found), StandardCharsets.US_ASCII);
+        case KvReply.NotFound _ -> "{\"value\":null,\"version\":0,\"revision\":0}";
+        default -> throw new IllegalStateException("unexpected reply in an applied batch: " + reply);
       });
     }
     return json.append("]}").toString();

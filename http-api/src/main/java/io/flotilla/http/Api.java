@@ -13,6 +13,9 @@ final class Api {
   private static final Logger LOG = LoggerFactory.getLogger(Api.class);
 
   private final KvRoutes kv;
+  private final LeaseRoutes leases;
+  private final LockRoutes locks;
+  private final WatchRoutes watches;
   private final ClusterRoutes cluster;
   private final PlacementRoutes placement;
   private final ShardRoutes shards;
@@ -22,9 +25,12 @@ final class Api {
   private final Bodies bodies;
   private final HttpMetrics metrics;
 
-  Api(KvRoutes kv, ClusterRoutes cluster, PlacementRoutes placement, ShardRoutes shards, MoveRoutes moves, JobRoutes jobs,
-      OperationsRoutes operations, Bodies bodies, HttpMetrics metrics) {
+  Api(KvRoutes kv, LeaseRoutes leases, LockRoutes locks, WatchRoutes watches, ClusterRoutes cluster, PlacementRoutes placement, ShardRoutes shards,
+      MoveRoutes moves, JobRoutes jobs, OperationsRoutes operations, Bodies bodies, HttpMetrics metrics) {
     this.kv = kv;
+    this.leases = leases;
+    this.locks = locks;
+    this.watches = watches;
     this.cluster = cluster;
     this.placement = placement;
     this.shards = shards;
@@ -87,6 +93,16 @@ final class Api {
       case APPEND -> kv.append(call);
       case SCAN -> kv.scan(call);
       case BATCH -> kv.batch(call);
+      case LEASES -> leases.grant(call);
+      case LEASE -> call.method().equals("DELETE") ? leases.revoke(call) : leases.show(call);
+      case KEEP_ALIVE -> leases.keepAlive(call);
+      case LOCKS -> locks.list(call);
+      case LOCK -> switch (call.method()) {
+        case "POST" -> locks.join(call);
+        case "DELETE" -> locks.leave(call);
+        default -> locks.show(call);
+      };
+      case WATCH -> watches.watch(call);
       case CLUSTER -> cluster.cluster(call);
       case GROUPS -> call.method().equals("POST") ? cluster.add(call) : cluster.groups(call);
       case GROUP -> call.method().equals("DELETE") ? cluster.remove(call) : cluster.group(call);

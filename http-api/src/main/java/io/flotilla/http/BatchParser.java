@@ -1,79 +1,98 @@
 package io.flotilla.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.cluster.sharding.KeyRange;
+import io.flotilla.kv.Check;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvRequest.Condition;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 
 /** Parses the body of {@code POST /v1/batch}. Error messages begin with the JSON pointer (RFC 6901) of the wrong value. */
 final class BatchParser {
-  private static final List<String> WITH_VALUE = List.of("op", "key", "value", "version", "revision");
-  private static final List<String> WITHOUT_VALUE = List.of("op", "key", "version", "revision");
-
   private BatchParser() {}
 
   static KvRequest.Batch parse(byte[] body, long maxValueBytes) {
     JsonFields document = JsonFields.of("", Json.parse(body));
-    document.checkNames(List.of("ops"));
-    List<JsonNode> ops = document.array("ops");
-    if (ops.isEmpty() || ops.size() > KvLimits.MAX_BATCH_WRITES) {
-      throw document.refused("ops", "%d operations, must be 1 to %d".formatted(ops.size(), KvLimits.MAX_BATCH_WRITES));
+    document.checkNames(List.of("if", "then", "else", "ops"));
+    String then = document.oneOf("then", "ops");
+    List<JsonFields> checks = document.objects("if");
+    List<JsonFields> operations = document.objects(then);
+    List<JsonFields> otherwise = document.objects("else");
+    int steps = checks.size() + operations.size() + otherwise.size();
+    if (steps == 0 || steps > KvLimits.MAX_BATCH_STEPS) {
+      throw document.refused(then, "the batch has %d checks and operations, must be 1 to %d".formatted(steps, KvLimits.MAX_BATCH_STEPS));
     }
-    List<KvRequest.KeyWrite> writes = new ArrayList<>(ops.size());
-    for (int i = 0; i < ops.size(); i++) {
-      writes.add(write(JsonFields.of("/ops/" + i, ops.get(i)), maxValueBytes));
-    }
-    return new KvRequest.Batch(writes);
+    return new KvRequest.Batch(checks.stream().map(check -> check(check, maxValueBytes)).toList(),
+        operations.stream().map(op -> operation(op, maxValueBytes)).toList(),
+        Optional.of(otherwise.stream().map(op -> operation(op, maxValueBytes)).toList()).filter(_ -> document.has("else")));
   }
 
-  private static KvRequest.KeyWrite write(JsonFields op, long maxValueBytes) {
-    String name = op.string("op");
-    return switch (name) {
-      case "put" -> {
-        op.checkNames(WITH_VALUE);
-        yield new KvRequest.Put(key(op), value(op, maxValueBytes), condition(op));
+  private static Check check(JsonFields check, long maxValueBytes) {
+    return switch (check.oneOf("key", "lock", "prefix", "start")) {
+      case "key" -> keyCheck(check, maxValueBytes);
+      case "lock" -> {
+        check.checkNames(List.of("lock", "token"));
+        yield new Check.LockHeld(check.key("lock"), check.number("token"));
       }
-      case "append" -> {
-        op.checkNames(WITH_VALUE);
-        yield new KvRequest.Append(key(op), value(op, maxValueBytes), condition(op));
+      case "prefix" -> {
+        check.checkNames(List.of("prefix", "count", "revision"));
+        yield rangeCheck(check, KeyRange.prefix(border(check, "prefix")));
       }
-      case "delete" -> {
-        op.checkNames(WITHOUT_VALUE);
-        yield new KvRequest.Delete(key(op), condition(op));
+      default -> {
+        check.checkNames(List.of("start", "end", "count", "revision"));
+        KeyRange range = new KeyRange(border(check, "start"), border(check, "end"));
+        yield rangeCheck(check, range.intersect(KeyRange.ALL).orElseThrow(() -> check.refused("end", "must be after start")));
       }
-      default -> throw op.refused("op", "must be one of put, append, delete, not '%s'".formatted(name));
     };
   }
 
-  private static Key key(JsonFields op) {
-    String text = op.string("key");
-    if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-      throw op.refused("key", "contains an unpaired surrogate, which is not valid Unicode");
-    }
-    return Keys.of(op.pointer("key"), text.getBytes(StandardCharsets.UTF_8));
+  private static Check keyCheck(JsonFields check, long maxValueBytes) {
+    check.checkNames(List.of("key", "version", "revision", "value", "absent"));
+    Key key = check.key("key");
+    return switch (check.oneOf("version", "revision", "value", "absent")) {
+      case "value" -> new Check.ValueIs(key, check.base64("value", maxValueBytes));
+      case "absent" -> {
+        if (!check.bool("absent")) {
+          throw check.refused("absent", "must be true; put the operations for an existing key into else");
+        }
+        yield new Check.KeyIs(key, new Condition.Absent());
+      }
+      default -> new Check.KeyIs(key, condition(check));
+    };
   }
 
-  private static byte[] value(JsonFields op, long maxValueBytes) {
-    String text = op.string("value");
-    byte[] value;
-    try {
-      value = Base64.getDecoder().decode(text);
-    } catch (IllegalArgumentException e) {
-      throw op.refused("value", "must be base64 as in RFC 4648 §4 (%s)".formatted(e.getMessage()));
-    }
-    if (!Base64.getEncoder().encodeToString(value).equals(text)) { // the decoder also accepts missing padding
-      throw op.refused("value", "must be base64 as in RFC 4648 §4, with padding");
-    }
-    if (value.length > maxValueBytes) {
-      throw Problem.of(Problem.Kind.TOO_LARGE, "%s: %d bytes, but at most %d are allowed"
-          .formatted(op.pointer("value"), value.length, maxValueBytes)).refused();
-    }
-    return value;
+  private static Check rangeCheck(JsonFields check, KeyRange range) {
+    return new Check.RangeIs(range, (int) check.number("count", 0, KvLimits.MAX_CHECKED_RECORDS), check.number("revision"));
+  }
+
+  private static String border(JsonFields check, String name) {
+    return check.optionalString(name).orElse("").isEmpty() ? "" : check.key(name).toString();
+  }
+
+  private static KvRequest.Operation operation(JsonFields op, long maxValueBytes) {
+    String name = op.string("op");
+    return switch (name) {
+      case "put" -> {
+        op.checkNames(List.of("op", "key", "value", "version", "revision", "ttl", "lease"));
+        Key key = op.key("key");
+        yield new KvRequest.Put(key, op.base64("value", maxValueBytes), condition(op), Lifetimes.of(key, op));
+      }
+      case "append" -> {
+        op.checkNames(List.of("op", "key", "value", "version", "revision"));
+        yield new KvRequest.Append(op.key("key"), op.base64("value", maxValueBytes), condition(op));
+      }
+      case "delete" -> {
+        op.checkNames(List.of("op", "key", "version", "revision"));
+        yield new KvRequest.Delete(op.key("key"), condition(op));
+      }
+      case "get" -> {
+        op.checkNames(List.of("op", "key"));
+        yield new KvRequest.Get(op.key("key"), KvRequest.Consistency.LINEARIZABLE);
+      }
+      default -> throw op.refused("op", "must be one of put, append, delete, get, not '%s'".formatted(name));
+    };
   }
 
   private static Condition condition(JsonFields op) {

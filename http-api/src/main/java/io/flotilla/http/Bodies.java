@@ -27,18 +27,17 @@ final class Bodies {
   }
 
   /**
-   * Reads the body and passes it to {@code use}. Its bytes count against the budget until the response is known.
+   * Reads the body and passes it to {@code use}. Its bytes count against the budget until the result is known.
    *
    * @param what names the body in error messages
    */
-  CompletionStage<HttpResponse> read(HttpRequest request, String what, long maxBytes,
-      Function<byte[], CompletionStage<HttpResponse>> use) {
+  <T> CompletionStage<T> read(HttpRequest request, String what, long maxBytes, Function<byte[], CompletionStage<T>> use) {
     HttpEntity entity = request.entity();
     OptionalLong declaredBytes = entity.getContentLengthOption();
     declaredBytes.ifPresent(bytes -> checkSize(what, bytes, maxBytes));
     ByteBudget.Share share = budget.take(declaredBytes.orElse(0));
     try {
-      CompletionStage<HttpResponse> answer = entity instanceof HttpEntity.Strict strict
+      CompletionStage<T> answer = entity instanceof HttpEntity.Strict strict
           // Copied, because the library's bytes are a slice of the socket's read buffer and would keep the whole buffer in memory.
           ? use.apply(strict.getData().toArray())
           : new BodyCollector(what, declaredBytes, maxBytes, share, settings).collect(entity, materializer).thenCompose(use);
@@ -49,9 +48,14 @@ final class Bodies {
     }
   }
 
-  /** Reads the JSON object of an operator's request, which may have these fields. */
+  /** Reads a small JSON object, which may have these fields. */
   CompletionStage<HttpResponse> readObject(Call call, List<String> names, Function<JsonFields, CompletionStage<HttpResponse>> use) {
     call.query();
+    return readFields(call, names, use);
+  }
+
+  /** The same for a request that may have query parameters. */
+  <T> CompletionStage<T> readFields(Call call, List<String> names, Function<JsonFields, CompletionStage<T>> use) {
     call.checkJson();
     return read(call.request(), "body", MAX_ADMIN_BYTES, body -> {
       JsonFields fields = JsonFields.of("", Json.parse(body));
@@ -64,7 +68,7 @@ final class Bodies {
   CompletionStage<HttpResponse> readOptional(Call call, String name, Function<Optional<String>, CompletionStage<HttpResponse>> use) {
     call.query();
     return call.request().entity().isKnownEmpty() ? use.apply(Optional.empty())
-        : readObject(call, List.of(name), body -> use.apply(body.has(name) ? Optional.of(body.string(name)) : Optional.empty()));
+        : readObject(call, List.of(name), body -> use.apply(body.optionalString(name)));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.flotilla.http;
 
 import io.flotilla.cluster.registry.Registry;
+import io.flotilla.kv.Key;
 import java.util.List;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 
@@ -23,6 +24,11 @@ record Call(Route route, String method, Target target, HttpRequest request) {
       throw Problem.badRequest("%s: must be %s, not '%s'".formatted(name, Registry.ID_RULE, id)).refused();
     }
     return id;
+  }
+
+  /** A key, or the name of a lock: the third segment of the path. */
+  Key key(String name) {
+    return Keys.of(name, PercentEncoding.decodeSegment(name, target.segments().get(2)));
   }
 
   /** Refuses the request unless its Content-Type is JSON. */

@@ -7,18 +7,21 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Counts the open connections, up to a limit, and those that wait for a response. */
 final class Connections {
   private final int max;
+  private final Watchers watchers;
   private final AtomicInteger open = new AtomicInteger();
   private final AtomicInteger busy = new AtomicInteger();
   private final CompletableFuture<Void> quiet = new CompletableFuture<>();
   private volatile boolean stopping;
 
-  Connections(int max) {
+  /** The connections of watchers do not count towards the limit, because they have a limit of their own. */
+  Connections(int max, Watchers watchers) {
     this.max = max;
+    this.watchers = watchers;
   }
 
   /** Counts a new connection. False if it exceeds the limit. In both cases the caller must later call {@link #closed}. */
   boolean opened() {
-    return open.incrementAndGet() <= max;
+    return open.incrementAndGet() - watchers.count() <= max;
   }
 
   void closed() {
@@ -49,6 +52,7 @@ final class Connections {
   /** From now on, connections close after their next response. Completes once no connection waits for a response. */
   CompletionStage<Void> stop() {
     stopping = true;
+    watchers.stop();
     if (busy.get() == 0) {
       quiet.complete(null);
     }

@@ -24,7 +24,10 @@ final class Durations {
             .formatted(what, format(min), format(max), text)).refused());
   }
 
-  private static String format(Duration duration) {
-    return duration.toDays() > 0 ? duration.toDays() + "d" : duration.toSeconds() + "s";
+  /** Uses the largest unit that is exact. */
+  static String format(Duration duration) {
+    long millis = duration.toMillis();
+    return millis == 0 ? "0s" : UNITS.entrySet().stream().filter(unit -> millis % unit.getValue().toMillis(1) == 0).max(Map.Entry.comparingByValue())
+        .map(unit -> unit.getValue().convert(duration) + unit.getKey()).orElseThrow();
   }
 }

@@ -1,5 +1,9 @@
 package io.flotilla.http;
 
+import io.flotilla.kv.KvReply;
+import io.flotilla.kv.watch.WatchReply;
+import io.flotilla.kv.watch.Watches;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -16,14 +20,31 @@ final class HttpMetrics {
       Duration.ofSeconds(2)};
 
   private final Meter.MeterProvider<Timer> requests;
+  private final Timer watchDelay;
+  private final Counter lostWatches;
 
-  HttpMetrics(MeterRegistry registry, ByteBudget budget, Connections connections) {
+  HttpMetrics(MeterRegistry registry, ByteBudget budget, Connections connections, Watchers watchers, Watches watches) {
     requests = Timer.builder("flotilla.http.requests").description("count and latency of answered requests")
         .serviceLevelObjectives(BUCKETS).withRegistry(registry);
     Gauge.builder("flotilla.http.request.bytes.in.flight", budget, ByteBudget::takenBytes)
         .description("bytes of request bodies and large answers in memory").register(registry);
     Gauge.builder("flotilla.http.connections", connections, Connections::open)
         .description("open connections").register(registry);
+    Gauge.builder("flotilla.watchers", watchers, Watchers::count).description("streams, long polls and requests that wait for a lock").register(registry);
+    Gauge.builder("flotilla.parked.queries", watches, Watches::parkedQueries)
+        .description("queries of this node's watchers that wait at leaders").register(registry);
+    watchDelay = Timer.builder("flotilla.watch.delay").description("time from the commit of a change until it is sent, without the network")
+        .serviceLevelObjectives(BUCKETS).register(registry);
+    lostWatches = Counter.builder("flotilla.watch.lost").description("watches that were refused because their id is outside the history").register(registry);
+  }
+
+  /** Records one reply to a watcher. */
+  void sent(WatchReply reply) {
+    if (reply instanceof WatchReply.Page page && !page.events().isEmpty()) {
+      watchDelay.record(System.nanoTime() - page.committedNanos(), TimeUnit.NANOSECONDS);
+    } else if (reply instanceof WatchReply.Refused(KvReply.HistoryLost _)) {
+      lostWatches.increment();
+    }
   }
 
   /**

@@ -3,7 +3,8 @@ package io.flotilla.http;
 import com.typesafe.config.Config;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.PlacementAdmin;
-import io.flotilla.kv.KvClient;
+import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.mapreduce.job.JobClient;
 import io.flotilla.metrics.ProcessMetrics;
@@ -67,16 +68,20 @@ public final class HttpServer {
    *
    * @return fails if the address cannot be bound
    */
-  public static CompletionStage<Binding> start(ActorSystem<?> system, KvClient client, ClusterAdmin admin, PlacementAdmin placement, ShardAdmin shards,
-      JobClient jobs, HttpSettings settings, PrometheusMeterRegistry registry) {
+  public static CompletionStage<Binding> start(ActorSystem<?> system, CoordinationClient client, GroupClient groups, ClusterAdmin admin,
+      PlacementAdmin placement, ShardAdmin shards, JobClient jobs, HttpSettings settings, PrometheusMeterRegistry registry) {
     ProcessMetrics.bindTo(registry, BuildInfo.version());
     Materializer materializer = Materializer.matFromSystem(system);
     ByteBudget budget = new ByteBudget(settings.maxRequestBytesInFlight());
-    Connections connections = new Connections(settings.maxConnections());
+    Watchers watchers = new Watchers(settings.maxWatchers());
+    Connections connections = new Connections(settings.maxConnections(), watchers);
     Bodies bodies = new Bodies(settings, budget, materializer);
-    Api api = new Api(new KvRoutes(client, settings, bodies, new ReadAnswers(budget)), new ClusterRoutes(admin, bodies),
+    ReadAnswers reads = new ReadAnswers(budget);
+    HttpMetrics metrics = new HttpMetrics(registry, budget, connections, watchers, client.watches());
+    Api api = new Api(new KvRoutes(client, settings, bodies, reads), new LeaseRoutes(client, bodies, reads),
+        new LockRoutes(client, bodies, reads, watchers), new WatchRoutes(client.watches(), watchers, reads, metrics), new ClusterRoutes(admin, bodies),
         new PlacementRoutes(placement, bodies), new ShardRoutes(shards, bodies), new MoveRoutes(shards), new JobRoutes(jobs, bodies),
-        new OperationsRoutes(admin, registry), bodies, new HttpMetrics(registry, budget, connections));
+        new OperationsRoutes(admin, groups, registry), bodies, metrics);
     Problem tooMany = Problem.unavailable("overloaded: the limit of %d connections is reached"
         .formatted(settings.maxConnections()), 1);
     ConnectionStage stage = new ConnectionStage(connections, api::handle, request -> api.refuse(request, tooMany)
@@ -93,6 +98,6 @@ public final class HttpServer {
   private static ServerSettings serverSettings(Config root, HttpSettings settings) {
     Config overlay = root.getConfig("flotilla.http").withOnlyPath("pekko");
     return ServerSettings.create(overlay.withFallback(root))
-        .withMaxConnections(settings.maxConnections() + REFUSED_CONNECTIONS);
+        .withMaxConnections(settings.maxConnections() + settings.maxWatchers() + REFUSED_CONNECTIONS);
   }
 }

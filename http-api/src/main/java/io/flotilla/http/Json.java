@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.flotilla.kv.Key;
+import io.flotilla.kv.LeaseId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -34,6 +35,7 @@ final class Json {
       .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
       .addModule(new SimpleModule()
           .addSerializer(Optional.class, new OptionalSerializer())
+          .addSerializer(LeaseId.class, ToStringSerializer.instance)
           .addSerializer(Key.class, ToStringSerializer.instance))
       .build();
   /** Parts of the library's messages that only make sense to a Java programmer. */

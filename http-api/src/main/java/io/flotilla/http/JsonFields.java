@@ -1,10 +1,16 @@
 package io.flotilla.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.kv.Key;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reads one JSON object of a request strictly. Error messages begin with the JSON pointer (RFC 6901) of the wrong value. */
 final class JsonFields {
@@ -44,6 +50,35 @@ final class JsonFields {
     return node.textValue();
   }
 
+  Optional<String> optionalString(String name) {
+    return has(name) ? Optional.of(string(name)) : Optional.empty();
+  }
+
+  Key key(String name) {
+    String text = string(name);
+    if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+      throw refused(name, "contains an unpaired surrogate, which is not valid Unicode");
+    }
+    return Keys.of(pointer(name), text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  byte[] base64(String name, long maxBytes) {
+    String text = string(name);
+    byte[] value;
+    try {
+      value = Base64.getDecoder().decode(text);
+    } catch (IllegalArgumentException e) {
+      throw refused(name, "must be base64 as in RFC 4648 §4 (%s)".formatted(e.getMessage()));
+    }
+    if (!Base64.getEncoder().encodeToString(value).equals(text)) { // the decoder also accepts missing padding
+      throw refused(name, "must be base64 as in RFC 4648 §4, with padding");
+    }
+    if (value.length > maxBytes) {
+      throw Problem.of(Problem.Kind.TOO_LARGE, "%s: %d bytes, but at most %d are allowed".formatted(pointer(name), value.length, maxBytes)).refused();
+    }
+    return value;
+  }
+
   boolean bool(String name) {
     JsonNode node = required(name);
     if (!node.isBoolean()) {
@@ -53,10 +88,13 @@ final class JsonFields {
   }
 
   long number(String name) {
+    return number(name, 0, Long.MAX_VALUE);
+  }
+
+  long number(String name, long min, long max) {
     JsonNode node = required(name);
-    if (!node.isIntegralNumber() || !node.canConvertToLong() || node.longValue() < 0) {
-      throw refused(name, "must be a whole number from 0 to %d, not %s"
-          .formatted(Long.MAX_VALUE, node.isNumber() ? node.asText() : kind(node)));
+    if (!node.isIntegralNumber() || !node.canConvertToLong() || node.longValue() < min || node.longValue() > max) {
+      throw refused(name, "must be a whole number from %d to %d, not %s".formatted(min, max, node.isNumber() ? node.asText() : kind(node)));
     }
     return node.longValue();
   }
@@ -69,6 +107,22 @@ final class JsonFields {
     List<JsonNode> elements = new ArrayList<>(node.size());
     node.forEach(elements::add);
     return elements;
+  }
+
+  /** An array of objects. Empty if the field is missing. */
+  List<JsonFields> objects(String name) {
+    List<JsonNode> elements = has(name) ? array(name) : List.of();
+    return IntStream.range(0, elements.size()).mapToObj(i -> of(pointer + '/' + name + '/' + i, elements.get(i))).toList();
+  }
+
+  /** The only one of these fields that the object has. */
+  String oneOf(String... names) {
+    List<String> given = Stream.of(names).filter(this::has).toList();
+    if (given.size() != 1) {
+      throw Problem.badRequest("body%s: must have exactly one of %s, but has %s"
+          .formatted(at(pointer), String.join(", ", names), given.isEmpty() ? "none" : String.join(" and ", given))).refused();
+    }
+    return given.getFirst();
   }
 
   /** An array of non-blank strings. Empty if the field is missing and not required. */

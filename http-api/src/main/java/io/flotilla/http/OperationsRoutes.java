@@ -1,7 +1,9 @@
 package io.flotilla.http;
 
 import io.flotilla.cluster.admin.ClusterAdmin;
+import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.metrics.ReplicaGauges;
+import io.flotilla.metrics.StoreGauges;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -20,11 +22,13 @@ final class OperationsRoutes {
   private final ClusterAdmin admin;
   private final PrometheusMeterRegistry registry;
   private final ReplicaGauges gauges;
+  private final StoreGauges storeGauges;
 
-  OperationsRoutes(ClusterAdmin admin, PrometheusMeterRegistry registry) {
+  OperationsRoutes(ClusterAdmin admin, GroupClient groups, PrometheusMeterRegistry registry) {
     this.admin = admin;
     this.registry = registry;
     this.gauges = new ReplicaGauges(registry);
+    this.storeGauges = new StoreGauges(registry, groups);
   }
 
   CompletionStage<HttpResponse> livez(Call call) {
@@ -40,10 +44,10 @@ final class OperationsRoutes {
 
   CompletionStage<HttpResponse> metrics(Call call) {
     call.query();
-    return admin.localReplicas().exceptionally(_ -> Collections.emptySortedMap()).thenApply(replicas -> {
+    return admin.localReplicas().exceptionally(_ -> Collections.emptySortedMap()).thenCompose(replicas -> {
       gauges.show(replicas);
-      return HttpResponse.create().withEntity(HttpEntities.create(PROMETHEUS_TEXT, registry.scrape().getBytes(StandardCharsets.UTF_8)));
-    });
+      return storeGauges.refresh(replicas.keySet());
+    }).thenApplyAsync(_ -> HttpResponse.create().withEntity(HttpEntities.create(PROMETHEUS_TEXT, registry.scrape().getBytes(StandardCharsets.UTF_8))));
   }
 
   private static HttpResponse status(String word) {

@@ -1,8 +1,10 @@
 package io.flotilla.http;
 
 import io.flotilla.kv.KvLimits;
+import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvRequest.Consistency;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +17,8 @@ import java.util.stream.Collectors;
 /** The query of a request. Unknown and repeated parameters are refused. */
 final class QueryParameters {
   private static final QueryParameters NONE = new QueryParameters(Map.of());
+  /** Less than the time after which an idle connection is closed. */
+  private static final Duration MAX_WAIT = Duration.ofSeconds(50);
 
   private final Map<String, byte[]> values;
 
@@ -68,6 +72,17 @@ final class QueryParameters {
           .formatted(name, value.length, KvLimits.MAX_KEY_BYTES)).refused();
     }
     return Optional.of(value);
+  }
+
+  KvRequest.Scan scan() {
+    return new KvRequest.Scan(keyBytes("prefix").orElse(new byte[0]), keyBytes("start"), keyBytes("end"),
+        (int) number("limit", 1, KvLimits.MAX_SCAN_ITEMS).orElse(KvLimits.DEFAULT_SCAN_ITEMS),
+        string("cursor").filter(cursor -> !cursor.isEmpty()), consistency());
+  }
+
+  /** How long the request may wait for a change. */
+  Optional<Duration> waitLimit() {
+    return string("wait").map(text -> Durations.parse("query parameter wait", text, Duration.ZERO, MAX_WAIT));
   }
 
   Consistency consistency() {

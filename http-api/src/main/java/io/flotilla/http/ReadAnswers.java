@@ -17,6 +17,8 @@ final class ReadAnswers {
   private static final int SMALL_BYTES = 16 * 1024;
 
   private static final int PIECE_BYTES = 64 * 1024;
+  /** Enough for the results of a batch that reads no values. */
+  private static final int WRITE_RESULTS_BYTES = 128 * 1024;
 
   private final ByteBudget budget;
 
@@ -36,6 +38,22 @@ final class ReadAnswers {
     } catch (RuntimeException e) {
       share.giveBack();
       throw e;
+    }
+  }
+
+  /** The same for a response that is already built. */
+  HttpResponse counted(HttpResponse response) {
+    long bytes = response.entity().getContentLengthOption().orElseThrow();
+    return bytes <= SMALL_BYTES ? response : inPieces(response, budget.take(bytes));
+  }
+
+  /** The same after a write. A refusal must not say that the write was not applied. */
+  HttpResponse countedAfterWrite(HttpResponse response) {
+    try {
+      return response.entity().getContentLengthOption().orElseThrow() <= WRITE_RESULTS_BYTES ? response : counted(response);
+    } catch (RefusedException _) {
+      return Answers.problem(Problem.outcomeUnknown("overloaded: there is no memory for the response; a retry with the same Flotilla-Session and "
+          + "Flotilla-Sequence returns it"));
     }
   }
 

@@ -11,6 +11,12 @@ enum Route {
   APPEND("/v1/kv/{key}/append", "POST"),
   SCAN("/v1/kv", "GET"),
   BATCH("/v1/batch", "POST"),
+  LEASES("/v1/leases", "POST"),
+  LEASE("/v1/leases/{lease}", "GET", "DELETE"),
+  KEEP_ALIVE("/v1/leases/{lease}/keepalive", "POST"),
+  LOCKS("/v1/locks", "GET"),
+  LOCK("/v1/locks/{name}", "GET", "POST", "DELETE"),
+  WATCH("/v1/watch", "GET"),
   CLUSTER("/v1/cluster", "GET"),
   GROUPS("/v1/groups", "GET", "POST"),
   GROUP("/v1/groups/{group}", "GET", "DELETE"),
@@ -70,7 +76,7 @@ enum Route {
 
   /** Whether requests with this method have a body. */
   boolean takesBody(String method) {
-    return method.equals("PUT") || (method.equals("POST") && this != DRAIN && this != RESUME && this != REPAIR);
+    return method.equals("PUT") || (method.equals("POST") && this != DRAIN && this != RESUME && this != REPAIR && this != KEEP_ALIVE);
   }
 
   /** The methods, in the format of the {@code Allow} header. */

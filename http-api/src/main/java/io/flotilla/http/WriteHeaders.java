@@ -1,10 +1,15 @@
 package io.flotilla.http;
 
+import io.flotilla.kv.KvClient;
+import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvRequest.Condition;
 import io.flotilla.kv.SessionStamp;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -56,6 +61,12 @@ final class WriteHeaders {
     }
     return Optional.of(new SessionStamp(UUID.fromString(session),
         Numbers.parse("header Flotilla-Sequence", sequence, 0, Long.MAX_VALUE)));
+  }
+
+  /** Checks the session's headers now, and returns a function that writes with them. */
+  Function<KvRequest.Write, CompletionStage<KvReply>> writer(KvClient client) {
+    Optional<SessionStamp> stamp = stamp();
+    return write -> stamp.isPresent() ? client.execute(write, stamp.get()) : client.execute(write);
   }
 
   /** The condition of the write. The request may have one of {@code ?version}, {@code If-Match} and {@code If-None-Match}. */

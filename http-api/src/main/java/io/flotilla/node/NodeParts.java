@@ -20,8 +20,9 @@ import io.flotilla.cluster.planner.Reporter;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.http.HttpServer;
-import io.flotilla.kv.KvClient;
 import io.flotilla.kv.client.KvClients;
+import io.flotilla.kv.coordination.ClientTime;
+import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.move.KvShardMeter;
 import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.kv.move.ShardMover;
@@ -58,7 +59,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /** Wires up the parts of a node, and specifies how its replicas are built. */
 record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupManager.Command> manager, ClusterAdmin admin,
-    PlacementAdmin placement, ShardAdmin shards, KvClient client, JobClient jobs, PrometheusMeterRegistry metrics) {
+    PlacementAdmin placement, ShardAdmin shards, CoordinationClient client, GroupClient groups, JobClient jobs, PrometheusMeterRegistry metrics) {
   /** A node that cannot carry out a change of the registry yet tries again after this time. */
   private static final Duration REGISTRY_RETRY_INTERVAL = Duration.ofMillis(250);
 
@@ -100,13 +101,14 @@ record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupMan
 
     PlannerClient planner = PlannerClient.of(system, directory, actors);
     ShardAdmin shards = new ShardAdmin(groups, planner, clock);
-    KvClient client = KvClients.inNode(groups, directory, settings.kv(), new SecureRandom());
-    return new NodeParts(system, settings, manager, admin, new PlacementAdmin(groups, planner, clock), shards, client,
+    CoordinationClient client = new CoordinationClient(KvClients.inNode(groups, directory, settings.kv(), new SecureRandom()), groups, directory,
+        new ClientTime(system, clock), new SecureRandom(), context::spawn);
+    return new NodeParts(system, settings, manager, admin, new PlacementAdmin(groups, planner, clock), shards, client, groups,
         JobParts.start(context, settings, directory, actors, groups, shards, metrics), metrics);
   }
 
   CompletionStage<HttpServer.Binding> serveHttp() {
-    return HttpServer.start(system, client, admin, placement, shards, jobs, settings.http(), metrics);
+    return HttpServer.start(system, client, groups, admin, placement, shards, jobs, settings.http(), metrics);
   }
 
   /** When the node stops, it first answers the requests in progress. */

@@ -89,12 +89,14 @@ final class FakeStore implements KvClient {
           ? write(append.key(), joined(entries.get(append.key()), append.suffix())) : failed(append.key());
       case KvRequest.Delete delete -> holds(delete)
           ? new KvReply.Deleted(entries.remove(delete.key()) != null, revisions.incrementAndGet()) : failed(delete.key());
-      case KvRequest.Batch batch -> new KvReply.BatchApplied(batch.writes().stream().map(this::apply).toList());
+      case KvRequest.Batch batch -> new KvReply.BatchApplied(true, batch.operations().stream().map(this::apply).toList());
       case KvRequest.Get get -> {
         Entry entry = entries.get(get.key());
         yield entry == null ? new KvReply.NotFound() : new KvReply.Found(entry.value, entry.version, entry.revision);
       }
       case KvRequest.Scan scan -> scan(scan);
+      case KvRequest.GetRevision get -> new KvReply.AtRevision(get.range(), revisions.get());
+      default -> new KvReply.NoLease();
     };
   }
 
@@ -105,7 +107,7 @@ final class FakeStore implements KvClient {
         items.add(new KvReply.Item(key, entry.value, entry.version, entry.revision));
       }
     });
-    return new KvReply.Scanned(items, items.size() < entries.size() ? Optional.of("more") : Optional.empty());
+    return new KvReply.Scanned(items, items.size() < entries.size() ? Optional.of("more") : Optional.empty(), revisions.get());
   }
 
   private boolean holds(KvRequest.KeyWrite write) {

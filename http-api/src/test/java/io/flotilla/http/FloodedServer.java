@@ -6,8 +6,6 @@ import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.SessionStamp;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -44,8 +42,7 @@ final class FloodedServer {
         flotilla { kv.max-value-size = 1 MiB, http.port = 0 }
         """).withFallback(ConfigFactory.parseResources("flotilla-node.conf")).withFallback(ConfigFactory.load());
     ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "flooded", config);
-    HttpServer.Binding binding = HttpServer.start(system, new SlowStore(), new FakeCluster(), TestServer.PLACEMENT, TestServer.SHARDS, new FakeJobs(), HttpSettings.from(config),
-        new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)).toCompletableFuture().join();
+    HttpServer.Binding binding = TestServer.start(system, new SlowStore(), new FakeCluster(), new FakeJobs());
     System.out.println("port " + binding.address().getPort());
     System.in.readAllBytes();
     system.terminate();

@@ -172,7 +172,7 @@ class KvRoutesTest {
     server.send("PUT", "/v1/kv/b", "2");
 
     assertThat(server.get("/v1/kv?limit=1").body())
-        .isEqualTo("{\"items\":[{\"key\":\"a\",\"value\":\"MQ==\",\"version\":1,\"revision\":1}],\"cursor\":\"more\"}");
+        .isEqualTo("{\"items\":[{\"key\":\"a\",\"value\":\"MQ==\",\"version\":1,\"revision\":1}],\"cursor\":\"more\",\"revision\":2}");
     assertThat(server.get("/v1/kv").body()).contains("\"key\":\"b\"", "\"cursor\":null");
   }
 
@@ -192,7 +192,7 @@ class KvRoutesTest {
 
   @Test
   void aBatchKeepsItsOrder() {
-    server.store.answerWith(new KvReply.BatchApplied(
+    server.store.answerWith(new KvReply.BatchApplied(true,
         List.of(new KvReply.Written(1, 1, 2), new KvReply.Written(2, 2, 3), new KvReply.Deleted(true, 3))));
     HttpResponse<String> response = server.send("POST", "/v1/batch", """
         {"ops":[{"op":"put","key":"a","value":"MTI=","version":0},
@@ -200,10 +200,10 @@ class KvRoutesTest {
                 {"op":"delete","key":"b","revision":4}]}""", "Content-Type", "application/json");
 
     KvRequest.Batch batch = (KvRequest.Batch) server.store.requests().getFirst();
-    assertThat(batch.writes()).map(KvRequest.KeyWrite::condition)
+    assertThat(batch.operations()).map(operation -> ((KvRequest.KeyWrite) operation).condition())
         .containsExactly(new Condition.VersionIs(0), Condition.ALWAYS, new Condition.RevisionIs(4));
     assertThat(response.statusCode()).isEqualTo(200);
-    assertThat(response.body()).isEqualTo("{\"results\":[{\"version\":1,\"revision\":1,\"length\":2},"
+    assertThat(response.body()).isEqualTo("{\"branch\":\"then\",\"results\":[{\"version\":1,\"revision\":1,\"length\":2},"
         + "{\"version\":2,\"revision\":2,\"length\":3},{\"deleted\":true,\"revision\":3}]}");
   }
 
@@ -247,7 +247,7 @@ class KvRoutesTest {
 
   @Test
   void anInternalErrorHasAnUnknownOutcome() {
-    server.store.answerWith(new KvReply.BatchApplied(List.of(new KvReply.NotFound())));
+    server.store.answerWith(new KvReply.BatchApplied(true, List.of(new KvReply.Failed())));
     HttpResponse<String> response = server.send("PUT", "/v1/kv/a", "x");
 
     assertThat(response.statusCode()).isEqualTo(500);

@@ -109,7 +109,7 @@ class OverloadTest {
   void theResponseToAScanCountsAsWell() {
     try (TestServer server = new TestServer("flotilla { kv.max-value-size = 1000 B, http { max-batch-size = 1000 B,"
         + " max-request-bytes-in-flight = 100000 B } }"); RawConnection connection = server.connect()) {
-      server.store.answerWith(new KvReply.Scanned(List.of(new KvReply.Item(Key.of("a"), new byte[50_000], 1, 1)), Optional.empty()));
+      server.store.answerWith(new KvReply.Scanned(List.of(new KvReply.Item(Key.of("a"), new byte[50_000], 1, 1)), Optional.empty(), 1));
       assertThat(connection.send("GET /v1/kv HTTP/1.1\r\nHost: h\r\n\r\n").receive().status()).isEqualTo(503);
     }
   }

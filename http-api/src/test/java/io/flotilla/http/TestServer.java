@@ -2,10 +2,15 @@ package io.flotilla.http;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.planner.PlannerClient;
+import io.flotilla.kv.KvClient;
+import io.flotilla.kv.coordination.ClientTime;
+import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.raft.actor.RaftClock;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -18,9 +23,12 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Props;
 
 /** The REST API on a free port, with a fake store, a fake cluster and fake jobs. */
 final class TestServer implements AutoCloseable {
@@ -33,8 +41,6 @@ final class TestServer implements AutoCloseable {
   /** No group has a leader. */
   private static final GroupClient NO_GROUPS = _ -> CompletableFuture.completedFuture(new GroupReply.NotApplied(GroupReply.Reason.NO_LEADER));
   private static final PlannerClient NO_PLANNER = () -> CompletableFuture.completedFuture(Optional.empty());
-  static final PlacementAdmin PLACEMENT = new PlacementAdmin(NO_GROUPS, NO_PLANNER, RaftClock.system());
-  static final ShardAdmin SHARDS = new ShardAdmin(NO_GROUPS, NO_PLANNER, RaftClock.system());
 
   final FakeStore store = new FakeStore();
   final FakeCluster cluster = new FakeCluster();
@@ -48,7 +54,15 @@ final class TestServer implements AutoCloseable {
     Config root = ConfigFactory.parseString(config)
         .withFallback(ConfigFactory.parseString(TEST_CONFIG)).withFallback(ConfigFactory.load());
     testKit = ActorTestKit.create("http", root);
-    binding = HttpServer.start(testKit.system(), store, cluster, PLACEMENT, SHARDS, jobs, HttpSettings.from(root),
+    binding = start(testKit.system(), store, cluster, jobs);
+  }
+
+  static HttpServer.Binding start(ActorSystem<?> system, KvClient store, FakeCluster cluster, FakeJobs jobs) {
+    RaftClock clock = RaftClock.system();
+    CoordinationClient client = new CoordinationClient(store, NO_GROUPS, new ClusterDirectory(ClusterView.EMPTY), new ClientTime(system, clock),
+        new Random(), (hub, name) -> system.systemActorOf(hub, name, Props.empty()));
+    return HttpServer.start(system, client, NO_GROUPS, cluster, new PlacementAdmin(NO_GROUPS, NO_PLANNER, clock),
+        new ShardAdmin(NO_GROUPS, NO_PLANNER, clock), jobs, HttpSettings.from(system.settings().config()),
         new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)).toCompletableFuture().join();
   }
 

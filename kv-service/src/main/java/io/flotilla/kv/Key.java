@@ -1,5 +1,6 @@
 package io.flotilla.kv;
 
+import io.flotilla.cluster.sharding.ShardMap;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -24,6 +25,16 @@ public record Key(byte[] utf8) implements Comparable<Key> {
    */
   public static Key of(String text) {
     return new Key(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** The lowest key that is not below these bytes. A range may start at empty text, which is no key. */
+  public static Key atLeast(byte[] start) {
+    return new Key(start.length == 0 ? new byte[1] : start);
+  }
+
+  /** The key up to the end of its first <code>{tag}</code>, or the whole key. Keys of the same unit always share a shard. */
+  public Key unit() {
+    return of(ShardMap.unitOf(toString()));
   }
 
   @Override

@@ -1,19 +1,24 @@
 package io.flotilla.kv;
 
+import io.flotilla.cluster.sharding.KeyRange;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** The outcome of a {@link KvRequest}. All expected outcomes are replies. Exceptions are for bugs. */
 public sealed interface KvReply extends KvResult {
-  /** A put or an append was applied. {@code lengthBytes} is the new length of the value. */
-  record Written(long version, long revision, long lengthBytes) implements KvReply {}
+  /** A put or an append was applied. {@code lengthBytes} is the new length of the value. A put with a TTL has a {@code newLease}. */
+  record Written(long version, long revision, long lengthBytes, Optional<LeaseId> newLease) implements KvReply {
+    public Written(long version, long revision, long lengthBytes) {
+      this(version, revision, lengthBytes, Optional.empty());
+    }
+  }
 
   /** A delete was applied. {@code deleted} is false if the key did not exist. */
   record Deleted(boolean deleted, long revision) implements KvReply {}
 
-  /** One reply for each write of the batch, in the same order. */
-  record BatchApplied(List<KvReply> replies) implements KvReply {
+  /** One reply for each operation of the branch that the checks have selected, in the same order. */
+  record BatchApplied(boolean checksHeld, List<KvReply> replies) implements KvReply {
     public BatchApplied {
       replies = List.copyOf(replies);
     }
@@ -23,8 +28,8 @@ public sealed interface KvReply extends KvResult {
 
   record NotFound() implements KvReply {}
 
-  /** One page. If there is a cursor, there may be more items. */
-  record Scanned(List<Item> items, Optional<String> cursor) implements KvReply {
+  /** One page. If there is a cursor, there may be more items. The page reflects all changes of its keys up to {@code revision}. */
+  record Scanned(List<Item> items, Optional<String> cursor, long revision) implements KvReply {
     public Scanned {
       items = List.copyOf(items);
     }
@@ -58,6 +63,50 @@ public sealed interface KvReply extends KvResult {
 
   /** The request timed out. The write may have been applied, or may still be applied later. A retry with the same session and sequence is safe. */
   record OutcomeUnknown() implements KvReply {}
+
+  /** A reply that concerns checks, leases, locks or watches. */
+  sealed interface OfCoordination extends KvReply {}
+
+  /** Not applied: the check with this index, from 0, did not hold. */
+  record CheckFailed(int index) implements OfCoordination {}
+
+  /** The lease lasts at least {@code ttl} from the moment when the request was first sent. */
+  record Granted(LeaseId lease, Duration ttl) implements OfCoordination {}
+
+  /** The TTL of each lease in the request, or empty if it has ended. */
+  record Renewed(List<Optional<Duration>> ttls) implements OfCoordination {}
+
+  /** A lease, or its place in a lock, was ended on request. */
+  record Ended(long revision) implements OfCoordination {}
+
+  /** {@code keys} has fewer than {@code keyCount} elements if they do not fit into one message. */
+  record LeaseState(LeaseId lease, Duration ttl, Duration left, int keyCount, List<Key> keys, List<Key> locks) implements OfCoordination {}
+
+  /** Not applied: the lease has ended, or never existed. */
+  record NoLease() implements OfCoordination {}
+
+  /** The lease holds the lock. Each later holder gets a higher token. */
+  record Held(LeaseId lease, long token) implements OfCoordination {}
+
+  /** At this revision, the lease waits behind {@code ahead} others, including the holders. */
+  record Queued(LeaseId lease, int ahead, long revision) implements OfCoordination {}
+
+  /** Not applied: the lock has no free permit. */
+  record Taken() implements OfCoordination {}
+
+  /** Not applied: the request does not fit the state of the lock or lease. */
+  record Conflict(String detail) implements OfCoordination {}
+
+  /** The holders of a lock, followed by its queue. {@code places} has fewer than {@code count} elements if they do not fit into one message. */
+  record LockState(Key name, int count, List<StoredLease.Place> places) implements OfCoordination {}
+
+  record LocksScanned(List<LockState> items, Optional<String> cursor) implements OfCoordination {}
+
+  /** {@code range} is the first part of the requested range. Other groups serve the rest. */
+  record AtRevision(KeyRange range, long revision) implements OfCoordination {}
+
+  /** A watch cannot continue after its id, because the history has only the revisions from {@code oldest} to {@code latest}. */
+  record HistoryLost(long oldest, long latest) implements OfCoordination, ChangesQuery.Answer {}
 
   /** The reason why a request was not applied. */
   enum Reason {

@@ -1,24 +1,40 @@
 package io.flotilla.kv;
 
+import io.flotilla.cluster.sharding.KeyRange;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A request to the key-value store. Do not change the arrays of keys and values after creating a request. */
 public sealed interface KvRequest {
+  /** The request goes to the group that serves this key. */
+  byte[] firstKey();
+
   /** A change. It goes through the Raft log, and is applied only once even if it is sent several times. */
   sealed interface Write extends KvRequest {
-    /** The keys that it may change. */
+    /** The keys, locks or units of leases that it uses. */
     List<Key> keys();
 
     /** The size of all values in the request. */
-    long valueBytes();
+    default long valueBytes() {
+      return 0;
+    }
+
+    @Override
+    default byte[] firstKey() {
+      return keys().getFirst().utf8();
+    }
+  }
+
+  /** A request that can be a part of a {@link Batch}. */
+  sealed interface Operation extends KvRequest {
+    Key key();
   }
 
   /** A change of one key. */
-  sealed interface KeyWrite extends Write {
-    Key key();
-
+  sealed interface KeyWrite extends Write, Operation {
     @Override
     default List<Key> keys() {
       return List.of(key());
@@ -30,17 +46,40 @@ public sealed interface KvRequest {
 
   /** A request that changes nothing. */
   sealed interface Read extends KvRequest, KvQuery {
-    Consistency consistency();
+    default Consistency consistency() {
+      return Consistency.LINEARIZABLE;
+    }
   }
 
-  record Put(Key key, byte[] value, Condition condition) implements KeyWrite {
+  /** A read of one key or lock. */
+  sealed interface KeyRead extends Read {
+    Key key();
+
+    @Override
+    default byte[] firstKey() {
+      return key().utf8();
+    }
+  }
+
+  record Put(Key key, byte[] value, Condition condition, Lifetime lifetime) implements KeyWrite {
+    public Put {
+      if (lifetime instanceof Lifetime.Leased(var lease)) {
+        lease.checkUnit(key);
+      }
+    }
+
+    /** A put that makes the key permanent. */
+    public Put(Key key, byte[] value, Condition condition) {
+      this(key, value, condition, Lifetime.PERMANENT);
+    }
+
     @Override
     public long valueBytes() {
       return value.length;
     }
   }
 
-  /** Appends to the value. If the key does not exist, the value becomes {@code suffix}. */
+  /** Appends to the value. If the key does not exist, the value becomes {@code suffix}. The key keeps its lease. */
   record Append(Key key, byte[] suffix, Condition condition) implements KeyWrite {
     @Override
     public long valueBytes() {
@@ -48,31 +87,77 @@ public sealed interface KvRequest {
     }
   }
 
-  record Delete(Key key, Condition condition) implements KeyWrite {
-    @Override
-    public long valueBytes() {
-      return 0;
-    }
-  }
+  record Delete(Key key, Condition condition) implements KeyWrite {}
 
-  /** Applies all writes in order, or none of them. Each write sees the effects of the earlier ones. All keys must belong to the same shard. */
-  record Batch(List<KeyWrite> writes) implements Write {
+  /**
+   * If all checks hold, applies {@code operations}, and if not, {@code otherwise}. They are applied in order and at one revision, or not at all.
+   * Each sees the effects of the earlier ones. All keys and locks must belong to the same shard.
+   *
+   * @param otherwise if empty, the reply to a failed check is {@link KvReply.CheckFailed}
+   */
+  record Batch(List<Check> checks, List<Operation> operations, Optional<List<Operation>> otherwise) implements Write {
     public Batch {
-      writes = List.copyOf(writes);
+      checks = List.copyOf(checks);
+      operations = List.copyOf(operations);
+      otherwise = otherwise.map(List::copyOf);
     }
 
+    /** A batch without checks. */
+    public Batch(List<? extends Operation> operations) {
+      this(List.of(), List.copyOf(operations), Optional.empty());
+    }
+
+    public static Batch when(Check... checks) {
+      return new Batch(List.of(checks), List.of(), Optional.empty());
+    }
+
+    public Batch then(Operation... ifAllHold) {
+      return new Batch(checks, List.of(ifAllHold), otherwise);
+    }
+
+    public Batch orElse(Operation... ifOneFails) {
+      return new Batch(checks, operations, Optional.of(List.of(ifOneFails)));
+    }
+
+    private Stream<Operation> bothBranches() {
+      return Stream.concat(operations.stream(), otherwise.orElse(List.of()).stream());
+    }
+
+    /** Returns one key for each operation and check. */
     @Override
     public List<Key> keys() {
-      return writes.stream().map(KeyWrite::key).toList();
+      return Stream.concat(bothBranches().map(Operation::key), checks.stream().map(Check::key)).toList();
+    }
+
+    public List<KeyRange> checkedRanges() {
+      return checks.stream().filter(Check.RangeIs.class::isInstance).map(check -> ((Check.RangeIs) check).range()).toList();
+    }
+
+    public boolean onlyReads() {
+      return bothBranches().allMatch(Get.class::isInstance);
     }
 
     @Override
     public long valueBytes() {
-      return writes.stream().mapToLong(Write::valueBytes).sum();
+      return bothBranches().mapToLong(operation -> operation instanceof Write write ? write.valueBytes() : 0).sum();
     }
   }
 
-  record Get(Key key, Consistency consistency) implements Read {}
+  /** The form in which a client sends a batch that only reads. It adds no entry to the log. */
+  record ReadingBatch(Batch batch, long maxValueBytes) implements Read {
+    public ReadingBatch {
+      if (!batch.onlyReads() || batch.keys().isEmpty()) {
+        throw new IllegalArgumentException("the batch must read, and must not write");
+      }
+    }
+
+    @Override
+    public byte[] firstKey() {
+      return batch.firstKey();
+    }
+  }
+
+  record Get(Key key, Consistency consistency) implements KeyRead, Operation {}
 
   /**
    * Reads a range in key order (unsigned bytes of UTF-8).
@@ -90,7 +175,14 @@ public sealed interface KvRequest {
       return new Scan(prefix, start, end, limit, Optional.of(nextCursor), consistency);
     }
 
+    /** Whether the key, which is not below the start, is in the range. */
+    public boolean reaches(byte[] key) {
+      return key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length)
+          && (end.isEmpty() || Arrays.compareUnsigned(key, end.get()) < 0);
+    }
+
     /** The first possible key of the page. A cursor that cannot be read counts as none. */
+    @Override
     public byte[] firstKey() {
       return cursor.flatMap(ScanCursor::nextKey).orElseGet(this::firstKeyOfAll);
     }
@@ -98,6 +190,95 @@ public sealed interface KvRequest {
     /** The first possible key of the whole range. */
     public byte[] firstKeyOfAll() {
       return start.filter(key -> Arrays.compareUnsigned(key, prefix) > 0).orElse(prefix);
+    }
+  }
+
+  // Leases
+
+  /** Creates a lease for the unit of this key. The reply is {@link KvReply.Granted}. */
+  record Grant(Key key, Lifetime.Ttl ttl) implements Write {
+    @Override
+    public List<Key> keys() {
+      return List.of(key);
+    }
+  }
+
+  /** Starts the TTL of these leases again. They must be in one group. The reply is {@link KvReply.Renewed}. */
+  record KeepAlive(List<LeaseId> leases) implements Write {
+    @Override
+    public List<Key> keys() {
+      return leases.stream().map(LeaseId::unit).toList();
+    }
+  }
+
+  /** A write that needs an existing lease. Without it, the reply is {@link KvReply.NoLease}. */
+  sealed interface LeaseWrite extends Write {
+    LeaseId lease();
+
+    @Override
+    default List<Key> keys() {
+      return List.of(lease().unit());
+    }
+  }
+
+  /** Ends a lease with its keys and its places in locks. The reply is {@link KvReply.Ended}. */
+  record Revoke(LeaseId lease) implements LeaseWrite {}
+
+  /** The reply is {@link KvReply.LeaseState}. It changes nothing, but goes through the log, because only an entry has the group's current time. */
+  record InspectLease(LeaseId lease) implements LeaseWrite {}
+
+  // Locks
+
+  /**
+   * Takes a permit of a lock ({@link KvReply.Held}), or the last place in its queue ({@link KvReply.Queued}). A lease that has a place keeps it.
+   *
+   * @param permits how many leases may hold the lock together. All its places must name the same number
+   * @param value what others see of this holder, such as its address
+   * @param queues false: the reply is {@link KvReply.Taken} if no permit is free
+   */
+  record Join(Key lock, Lifetime.Limited lifetime, int permits, byte[] value, boolean queues) implements Write {
+    public Join {
+      if (permits < 1 || permits > KvLimits.MAX_PERMITS) {
+        throw new IllegalArgumentException("a lock must have 1 to %d permits, not %d".formatted(KvLimits.MAX_PERMITS, permits));
+      }
+      if (value.length > KvLimits.MAX_LOCK_VALUE_BYTES) {
+        throw new IllegalArgumentException("a lock's value must have at most %d bytes, not %d".formatted(KvLimits.MAX_LOCK_VALUE_BYTES, value.length));
+      }
+      if (lifetime instanceof Lifetime.Leased(var lease)) {
+        lease.checkUnit(lock);
+      }
+    }
+
+    @Override
+    public List<Key> keys() {
+      return List.of(lock);
+    }
+  }
+
+  /** Releases a lock, or leaves its queue. The reply is {@link KvReply.Ended}. */
+  record Leave(Key lock, LeaseId lease) implements LeaseWrite {}
+
+  /** Asks whether a lease holds a lock. The replies are those of {@link Join}. */
+  record GetPlace(Key key, LeaseId lease) implements KeyRead {}
+
+  /** The reply is {@link KvReply.LockState}. */
+  record GetLock(Key key) implements KeyRead {}
+
+  /** Lists the locks that are held. The reply is {@link KvReply.LocksScanned}. */
+  record ScanLocks(Scan scan) implements Read {
+    @Override
+    public byte[] firstKey() {
+      return scan.firstKey();
+    }
+  }
+
+  // Watches
+
+  /** Asks for the current revision of a range ({@link KvReply.AtRevision}), and checks that a watch can continue after the id. */
+  record GetRevision(KeyRange range, Optional<WatchId> after) implements Read {
+    @Override
+    public byte[] firstKey() {
+      return range.start().getBytes(StandardCharsets.UTF_8);
     }
   }
 

@@ -16,6 +16,11 @@ public record WriteCommand(SessionStamp stamp, long firstOutstanding, Bounds bou
    * @param maxValueBytes limit of a value, including values that grow by appends
    * @param sessionTimeoutMillis a session without writes expires after this time, measured by the group's clock
    * @param maxSessionBytes limit of all sessions together
+   * @param maxHistoryBytes limit of the changes that the group keeps for watchers
    */
-  public record Bounds(long maxValueBytes, long sessionTimeoutMillis, long maxSessionBytes) {}
+  public record Bounds(long maxValueBytes, long sessionTimeoutMillis, long maxSessionBytes, long maxHistoryBytes) {
+    public Bounds withHistory(long bytes) {
+      return new Bounds(maxValueBytes, sessionTimeoutMillis, maxSessionBytes, bytes);
+    }
+  }
 }

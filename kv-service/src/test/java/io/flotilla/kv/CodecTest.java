@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class CodecTest {
-  private static final WriteCommand.Bounds BOUNDS = new WriteCommand.Bounds(1 << 20, 3_600_000, 10_000);
+  private static final WriteCommand.Bounds BOUNDS = new WriteCommand.Bounds(1 << 20, 3_600_000, 10_000, 0);
   private final RandomRequests requests = new RandomRequests(7);
 
   @Test
@@ -43,9 +43,9 @@ class CodecTest {
   static List<KvReply> replies() {
     KvReply.Item item = new KvReply.Item(Key.of("k"), new byte[] {1, 2}, 3, 4);
     return List.of(new KvReply.Written(1, Long.MAX_VALUE, 0), new KvReply.Deleted(true, 9), new KvReply.Deleted(false, 0),
-        new KvReply.BatchApplied(List.of(new KvReply.Written(1, 2, 3), new KvReply.Deleted(true, 3))),
-        new KvReply.Found(new byte[300], 1, 2), new KvReply.NotFound(), new KvReply.Scanned(List.of(), Optional.empty()),
-        new KvReply.Scanned(List.of(item, item), Optional.of("next")), new KvReply.ConditionFailed(5, 6, 7),
+        new KvReply.BatchApplied(true, List.of(new KvReply.Written(1, 2, 3), new KvReply.Deleted(true, 3))),
+        new KvReply.Found(new byte[300], 1, 2), new KvReply.NotFound(), new KvReply.Scanned(List.of(), Optional.empty(), 1),
+        new KvReply.Scanned(List.of(item, item), Optional.of("next"), 1), new KvReply.ConditionFailed(5, 6, 7),
         new KvReply.Invalid("a limit is 1 or more"), new KvReply.TooLarge(1 << 30, 1 << 20), new KvReply.SequenceSuperseded(11),
         new KvReply.Failed(), new KvReply.Unavailable(KvReply.Reason.OVERLOADED, Duration.ofSeconds(1)));
   }

@@ -20,10 +20,11 @@
  * {@code Scheduler};
  * <li>planning: {@code SlowEffects}, {@code FileJobPlanner};
  * <li>start of a task: {@code Assignment}, {@code MapReduceWorker}, {@code NodeTaskRunner}, then {@code LocalTaskRunner} for built-in jobs, which
- * run in the node, or {@code Child} for users' jobs;
- * <li>map task: {@code TaskExecution}, {@code MapTask};
+ * run in the node, or {@code JobChildren}, {@code Child} and, in the other JVM, {@code ChildMain} for users' jobs;
+ * <li>map task: {@code TaskExecution}, {@code MapTask}, {@code MapOutputCollector};
  * <li>reduce task: {@code TaskExecution}, {@code ReduceTask}, {@code Shuffle}, {@code FilePart};
- * <li>end: {@code Reports}, {@code Scheduler}, {@code SlowEffects} with {@code CommitOutput}, {@code OutputFolder}.
+ * <li>end: {@code Reports}, {@code Scheduler}, {@code SlowEffects} with {@code CommitOutput}, {@code FileJobPlanner.commitOutput}, then {@code
+ * OutputFolder} or {@code OutputKeys}.
  * </ol>
  */
 package io.flotilla.mapreduce;

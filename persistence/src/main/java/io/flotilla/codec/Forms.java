@@ -179,7 +179,7 @@ final class Forms {
   }
 
   private Form ofSealed(Class<?> type) {
-    Map<String, Form> byName = records(type).collect(Collectors.toMap(Class::getSimpleName, this::of));
+    Map<String, Form> byName = records(type).distinct().collect(Collectors.toMap(Class::getSimpleName, this::of));
     return form((out, value) -> {
       String name = value.getClass().getSimpleName();
       writeText(out, name);

@@ -10,6 +10,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The shards of the key-value store, in the order of their keys. Each key belongs to exactly one of them. Immutable. */
@@ -30,6 +32,21 @@ public record ShardMap(List<Shard> shards) {
   /** The shard of a key, which is given in UTF-8. */
   public Shard shardOf(byte[] key) {
     return shards.get(indexOf(key));
+  }
+
+  /** The shards that contain keys of the range, which must not be empty. */
+  public List<Shard> shardsOf(KeyRange range) {
+    int last = range.end().isEmpty() ? shards.size() - 1 : indexOf(KeyRange.utf8(range.end()));
+    boolean isBeyond = last > 0 && shards.get(last).start().equals(range.end());
+    return shards.subList(indexOf(KeyRange.utf8(range.start())), isBeyond ? last : last + 1);
+  }
+
+  /** The parts of the range that each group serves. */
+  public SortedMap<String, List<KeyRange>> byGroup(KeyRange range) {
+    SortedMap<String, List<KeyRange>> parts = new TreeMap<>();
+    shardsOf(range).forEach(shard -> parts.computeIfAbsent(shard.group(), _ -> new ArrayList<>()).add(rangeOf(shard).intersect(range).orElseThrow()));
+    parts.replaceAll((_, ranges) -> KeyRange.united(ranges));
+    return parts;
   }
 
   private int indexOf(byte[] key) {
@@ -126,7 +143,7 @@ public record ShardMap(List<Shard> shards) {
 
   public ShardMap withReplaced(List<String> removedIds, List<Shard> added) {
     return new ShardMap(Stream.concat(shards.stream().filter(shard -> !removedIds.contains(shard.id())), added.stream())
-        .sorted(Comparator.comparing(shard -> KeyRange.utf8(shard.start()), Arrays::compareUnsigned)).toList());
+        .sorted(Comparator.comparing(Shard::start, KeyRange.ORDER)).toList());
   }
 
   private ShardMap with(Shard before, Shard after) {
@@ -138,9 +155,14 @@ public record ShardMap(List<Shard> shards) {
    * not start within such a group of keys.
    */
   public static boolean mayStartAt(String key) {
+    return unitOf(key).equals(key);
+  }
+
+  /** The key up to the end of its first <code>{tag}</code>, or the whole key if it has none. */
+  public static String unitOf(String key) {
     int open = key.indexOf('{');
     int close = open < 0 ? -1 : key.indexOf('}', open);
-    return close < 0 || close == key.length() - 1;
+    return close < 0 ? key : key.substring(0, close + 1);
   }
 
   /**

@@ -9,6 +9,9 @@ import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRouter;
 import io.flotilla.cluster.client.ViewFollower;
 import io.flotilla.kv.KvClient;
+import io.flotilla.kv.coordination.ClientTime;
+import io.flotilla.kv.coordination.CoordinationClient;
+import io.flotilla.raft.actor.RaftClock;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Creates {@link KvClient}s. */
@@ -29,12 +33,12 @@ public final class KvClients {
 
   /** A client inside a node. Its {@code close} does nothing. */
   public static KvClient inNode(GroupClient groups, ClusterDirectory directory, KvSettings settings, RandomGenerator random) {
-    return new RoutedClient(groups, () -> directory.latest().shards(), settings, false, () -> newSession(random));
+    return new RoutedClient(groups, directory, settings, false, () -> newSession(random));
   }
 
   /** A client inside a node, for work that can wait. If the group is overloaded, it retries until the time limit instead of failing at once. */
   public static KvClient patient(GroupClient groups, ClusterDirectory directory, KvSettings settings, Duration limit, RandomGenerator random) {
-    return new RoutedClient(groups, () -> directory.latest().shards(), settings.withRequestTimeout(limit), true, () -> newSession(random));
+    return new RoutedClient(groups, directory, settings.withRequestTimeout(limit), true, () -> newSession(random));
   }
 
   private static UUID newSession(RandomGenerator random) {
@@ -49,7 +53,7 @@ public final class KvClients {
    * @param config overrides the defaults. The client uses {@code flotilla.kv}, and its actor system uses {@code flotilla.kv.client.system}
    * @throws IllegalArgumentException if there is no contact, a contact is not {@code host:port}, or a configured value is invalid
    */
-  public static KvClient connect(List<String> contacts, Config config) {
+  public static CoordinationClient connect(List<String> contacts, Config config) {
     Config withDefaults = config.withFallback(ConfigFactory.defaultOverrides()).withFallback(ConfigFactory.defaultReference())
         .resolve();
     KvSettings settings = KvSettings.from(withDefaults);
@@ -70,7 +74,10 @@ public final class KvClients {
         return Behaviors.same();
       });
     }), CLIENT_SYSTEM, systemConfig);
-    return new ConnectedClient(system, inNode(GroupClient.of(system), directory, settings, new SecureRandom()));
+    GroupClient groups = GroupClient.of(system);
+    KvClient store = new ConnectedClient(system, inNode(groups, directory, settings, new SecureRandom()));
+    return new CoordinationClient(store, groups, directory, new ClientTime(system, RaftClock.system()), new SecureRandom(),
+        (hub, name) -> system.systemActorOf(hub, name, Props.empty()));
   }
 
   private static String checked(String contact) {

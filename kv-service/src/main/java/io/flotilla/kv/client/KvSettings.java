@@ -27,7 +27,8 @@ public record KvSettings(WriteCommand.Bounds bounds, Duration requestTimeout, Du
     WriteCommand.Bounds bounds = new WriteCommand.Bounds(
         reader.size("max-value-size", 1, 64 * MIB),
         reader.duration("session-timeout", Duration.ofMinutes(1), Duration.ofDays(7)).toMillis(),
-        reader.size("max-session-size", MIB, 64 * 1024 * MIB));
+        reader.size("max-session-size", MIB, 64 * 1024 * MIB),
+        reader.size("history-size", 0, 1024 * MIB));
     return new KvSettings(bounds,
         reader.duration("request-timeout", Duration.ofMillis(100), Duration.ofMinutes(1)),
         reader.duration("attempt-timeout", Duration.ofMillis(50), Duration.ofMinutes(1)),

@@ -1,9 +1,12 @@
 package io.flotilla.kv.client;
 
+import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.client.GroupRequest.Kind;
+import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.codec.MalformedException;
@@ -27,6 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,23 +47,33 @@ final class RoutedClient implements KvClient {
   private final GroupClient groups;
   private final KvSettings settings;
   private final boolean waitsForRoom;
-  private final Supplier<ShardMap> shards;
+  private final ClusterDirectory directory;
   private final Supplier<UUID> sessionIds;
 
   /** One session for each group. Otherwise a group without a leader would soon stop the writes to all others, see {@link ClientSession}. */
   private final Map<String, ClientSession> sessions = new HashMap<>();
+  private volatile WriteCommand.Bounds bounds;
   private int pendingRequests;
   private long pendingBytes;
 
   /** A request in progress, until {@link #settle}. */
   private record Taken(byte[] payload, Optional<SessionStamp> stamp, ClientSession session) {}
 
-  RoutedClient(GroupClient groups, Supplier<ShardMap> shards, KvSettings settings, boolean waitsForRoom, Supplier<UUID> sessionIds) {
+  RoutedClient(GroupClient groups, ClusterDirectory directory, KvSettings settings, boolean waitsForRoom, Supplier<UUID> sessionIds) {
     this.groups = groups;
     this.settings = settings;
     this.waitsForRoom = waitsForRoom;
-    this.shards = shards;
+    this.directory = directory;
     this.sessionIds = sessionIds;
+    directory.follow(view -> bounds = boundsIn(view));
+  }
+
+  /** The histories of a node's groups share twice the configured size. Otherwise many groups would fill the node's memory with them. */
+  private WriteCommand.Bounds boundsIn(ClusterView view) {
+    long groupsOfNode = view.members().entrySet().stream().filter(group -> !group.getKey().equals(Registry.META))
+        .flatMap(group -> group.getValue().stream()).collect(Collectors.groupingBy(node -> node, Collectors.counting()))
+        .values().stream().reduce(2L, Math::max);
+    return settings.bounds().withHistory(2 * settings.bounds().maxHistoryBytes() / groupsOfNode);
   }
 
   @Override
@@ -77,25 +91,38 @@ final class RoutedClient implements KvClient {
     if (refusal.isPresent()) {
       return CompletableFuture.completedFuture(refusal.get());
     }
-    ShardMap map = shards.get();
-    Shard shard = map.shardOf(firstKeyOf(request));
+    ShardMap map = directory.latest().shards();
+    Shard shard = map.shardOf(request.firstKey());
     Optional<KvReply.Invalid> divided = request instanceof KvRequest.Batch batch ? refusalIfDivided(batch, shard, map) : Optional.empty();
+    if (request instanceof KvRequest.Batch batch && batch.onlyReads()) {
+      return divided.isPresent() ? CompletableFuture.completedFuture(divided.get()) : execute(new KvRequest.ReadingBatch(batch, bounds.maxValueBytes()));
+    }
     Optional<Taken> taken = take(request, callersStamp, shard.group(), divided);
     if (taken.isEmpty()) {
       return CompletableFuture.completedFuture(unavailable(Reason.OVERLOADED));
     }
     return send(taken.get(), request, shard.group(), 0).thenCompose(reply -> {
       settle(taken.get());
-      // Another group may serve the rest of the range. A page without items would be useless to the caller.
-      return request instanceof KvRequest.Scan scan && reply instanceof KvReply.Scanned(var items, var cursor) && items.isEmpty()
-          && cursor.isPresent() ? execute(scan.from(cursor.get())) : CompletableFuture.completedFuture(reply);
+      return skipEmptyPage(request, reply);
     });
+  }
+
+  /** Another group may serve the rest of a scan's range. A page without items would be useless to the caller. */
+  private CompletionStage<KvReply> skipEmptyPage(KvRequest request, KvReply reply) {
+    if (request instanceof KvRequest.Scan scan && reply instanceof KvReply.Scanned empty && empty.items().isEmpty() && empty.cursor().isPresent()) {
+      // The page stands for the keys of both groups, so only the lower revision is true for all of them.
+      return execute(scan.from(empty.cursor().get())).thenApply(next -> next instanceof KvReply.Scanned(var items, var cursor, var revision)
+          ? new KvReply.Scanned(items, cursor, Math.min(revision, empty.revision())) : next);
+    }
+    return request instanceof KvRequest.ScanLocks(var scan) && reply instanceof KvReply.LocksScanned(var items, var cursor) && items.isEmpty()
+        && cursor.isPresent() ? execute(new KvRequest.ScanLocks(scan.from(cursor.get()))) : CompletableFuture.completedFuture(reply);
   }
 
   private static Optional<KvReply.Invalid> refusalIfDivided(KvRequest.Batch batch, Shard first, ShardMap map) {
     return batch.keys().stream().filter(key -> !map.shardOf(key.utf8()).equals(first)).findFirst()
         .map(key -> new KvReply.Invalid("all keys of a batch must be in one shard, but '%s' is in %s and '%s' in %s; give them the same {tag}"
-            .formatted(batch.keys().getFirst(), first.id(), key, map.shardOf(key.utf8()).id())));
+            .formatted(batch.keys().getFirst(), first.id(), key, map.shardOf(key.utf8()).id())))
+        .or(() -> batch.checkedRanges().stream().filter(range -> map.shardsOf(range).size() > 1).findFirst().map(DividedBatch::refusalOf));
   }
 
   /** Sends the request to a group. If another group serves the key, waits until that group is ready, and sends the same bytes there. */
@@ -110,7 +137,7 @@ final class RoutedClient implements KvClient {
         case KvResult.Elsewhere _ when redirects == MAX_REDIRECTS ->
             CompletableFuture.completedFuture(afterRedirect(taken, unavailable(Reason.TIMED_OUT)));
         case KvResult.Elsewhere(var other) -> {
-          byte[] wait = KvQuery.CODEC.encode(new MoveQuery.AwaitOwner(firstKeyOf(request)));
+          byte[] wait = KvQuery.CODEC.encode(new MoveQuery.AwaitOwner(request.firstKey()));
           // If the other group does not reply, the move may have been cancelled.
           yield groups.send(new GroupRequest(other, Kind.LONG_QUERY, wait, OWNER_LIMIT, true)).thenCompose(ready -> send(taken, request,
               ready instanceof GroupReply.Answered ? other : groupOf(request), redirects + 1));
@@ -120,7 +147,7 @@ final class RoutedClient implements KvClient {
   }
 
   private String groupOf(KvRequest request) {
-    return shards.get().shardOf(firstKeyOf(request)).group();
+    return directory.latest().shards().shardOf(request.firstKey()).group();
   }
 
   /** An earlier copy of the write may have been applied before the move. If the new group does not reply, the outcome is unknown. */
@@ -130,8 +157,9 @@ final class RoutedClient implements KvClient {
 
   /** Refuses a request that every group would refuse, so that it costs the groups nothing. */
   private Optional<KvReply> refusalOf(KvRequest request) {
-    if (request instanceof KvRequest.Batch(var writes) && (writes.isEmpty() || writes.size() > KvLimits.MAX_BATCH_WRITES)) {
-      return Optional.of(new KvReply.Invalid("a batch must have 1 to %d writes, not %d".formatted(KvLimits.MAX_BATCH_WRITES, writes.size())));
+    int steps = request instanceof KvRequest.Write write ? write.keys().size() : 1;
+    if (steps == 0 || steps > KvLimits.MAX_BATCH_STEPS) {
+      return Optional.of(new KvReply.Invalid("a batch must have 1 to %d checks and operations, not %d".formatted(KvLimits.MAX_BATCH_STEPS, steps)));
     }
     long maxBytes = settings.bounds().maxValueBytes();
     return request instanceof KvRequest.Write write && write.valueBytes() > maxBytes
@@ -165,7 +193,7 @@ final class RoutedClient implements KvClient {
 
   /** A caller with its own session has one write in progress at a time. So its new number means that the answers to all earlier ones have arrived. */
   private byte[] encode(KvRequest.Write write, SessionStamp stamp, long firstOutstanding, Optional<KvReply.Invalid> divided) {
-    WriteCommand command = new WriteCommand(stamp, firstOutstanding, settings.bounds(), write);
+    WriteCommand command = new WriteCommand(stamp, firstOutstanding, bounds, write);
     return KvCommand.CODEC.encode(divided.isPresent() ? new DividedBatch(command, divided.get()) : command);
   }
 
@@ -175,17 +203,10 @@ final class RoutedClient implements KvClient {
     taken.stamp().ifPresent(taken.session()::onAnswered);
   }
 
-  private static byte[] firstKeyOf(KvRequest request) {
-    return switch (request) {
-      case KvRequest.Write write -> write.keys().getFirst().utf8();
-      case KvRequest.Get get -> get.key().utf8();
-      case KvRequest.Scan scan -> scan.firstKey();
-    };
-  }
-
   private static Kind kindOf(KvRequest request) {
     return switch (request) {
-      case KvRequest.Delete _ -> Kind.RECLAIMING_COMMAND;
+      // A full store must still renew and end leases. Otherwise live ones would expire, and locks could not be released.
+      case KvRequest.Delete _, KvRequest.KeepAlive _, KvRequest.LeaseWrite _ -> Kind.RECLAIMING_COMMAND;
       case KvRequest.Write _ -> Kind.COMMAND;
       case KvRequest.Read read -> switch (read.consistency()) {
         case LINEARIZABLE -> Kind.QUERY;

@@ -2,6 +2,7 @@ package io.flotilla.kv.store;
 
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.codec.MalformedException;
+import io.flotilla.kv.ChangesQuery;
 import io.flotilla.kv.CopyPage;
 import io.flotilla.kv.DividedBatch;
 import io.flotilla.kv.GroupLoad;
@@ -19,13 +20,16 @@ import io.flotilla.kv.MoveState;
 import io.flotilla.kv.Ownership;
 import io.flotilla.kv.Ownership.Phase;
 import io.flotilla.kv.RangeSize;
+import io.flotilla.kv.StoreStatistics;
 import io.flotilla.kv.WriteCommand;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.machine.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,11 +40,16 @@ import org.slf4j.LoggerFactory;
  */
 public final class KvStateMachine implements StateMachine {
   private static final Logger LOG = LoggerFactory.getLogger(KvStateMachine.class);
+  private static final byte[] EXPIRE_LEASES = KvCommand.CODEC.encode(new KvCommand.ExpireLeases());
+  /** A group with leases writes an entry at least this often. Only entries save the time, so a restart of all nodes loses the time since then. */
+  private static final long SAVE_TIME_MILLIS = 10_000;
 
   private final Supplier<TreeStore> stores;
   private final Ownership initial;
   private final UsedKeys used = new UsedKeys();
-  private Records records;
+  /** The readers of parked queries, by the identity of their bytes. This is only a cache. */
+  private final Map<Object, ChangesReader> parked = new WeakHashMap<>();
+  private Store store;
   private Sessions sessions;
   private Moves moves;
 
@@ -63,9 +72,10 @@ public final class KvStateMachine implements StateMachine {
   }
 
   private void clear() {
-    records = new Records(stores.get(), 0);
+    store = new Store(stores.get(), initial);
     sessions = new Sessions();
-    moves = new Moves(new Ranges(initial));
+    moves = new Moves(store, sessions);
+    parked.clear();
   }
 
   @Override
@@ -76,10 +86,15 @@ public final class KvStateMachine implements StateMachine {
     } catch (MalformedException e) {
       return KvResult.CODEC.encode(new Invalid(e.getMessage()));
     }
+    store.revisions.setTime(timeMillis);
     return switch (decoded) {
       case WriteCommand write -> once(write, timeMillis, () -> KvResult.CODEC.encode(execute(write, index)));
       case DividedBatch(var batch, var refusal) -> once(batch, timeMillis, () -> KvResult.CODEC.encode(refusal));
-      case MoveCommand move -> MoveState.CODEC.encode(moves.apply(move, records, sessions, timeMillis));
+      case KvCommand.ExpireLeases _ -> KvResult.CODEC.encode(store.expireLeases());
+      case MoveCommand move -> {
+        parked.clear();
+        yield MoveState.CODEC.encode(moves.apply(move));
+      }
     };
   }
 
@@ -89,24 +104,16 @@ public final class KvStateMachine implements StateMachine {
     if (keys.isEmpty()) {
       return KvResult.CODEC.encode(new Invalid("a batch must have at least one write"));
     }
-    Ownership ownership = moves.ranges().of(keys.getFirst().utf8());
+    Ownership ownership = store.ranges.of(keys.getFirst().utf8());
     // The session must not store a redirection. Otherwise the group that serves the key would get it with the sessions, and repeat it.
     return ownership.isServed() ? sessions.once(command, timeMillis, decide) : KvResult.CODEC.encode(new KvResult.Elsewhere(ownership.other()));
   }
 
   /** The session stores a failure like any reply. Otherwise a delayed copy of the write could be applied after its client was told that it failed. */
   private KvReply execute(WriteCommand command, long index) {
-    List<Key> keys = command.write().keys();
-    for (Key key : keys) {
-      if (!moves.ranges().of(key.utf8()).isServed()) {
-        return new Invalid("all keys of a batch must be in one shard, but '%s' is not in the shard of '%s'".formatted(key, keys.getFirst()));
-      }
-    }
-    used.add(keys.getFirst().utf8());
+    used.add(command.write().firstKey());
     try {
-      KvReply reply = records.apply(command.write(), command.bounds().maxValueBytes());
-      keys.forEach(key -> moves.onWritten(key.utf8(), records.revision()));
-      return reply;
+      return store.apply(command);
     } catch (RuntimeException | AssertionError | StackOverflowError bug) {
       LOG.error("The write at index {} failed and has no effect", index, bug);
       return new Failed();
@@ -115,6 +122,10 @@ public final class KvStateMachine implements StateMachine {
 
   @Override
   public Optional<byte[]> query(byte[] query) {
+    ChangesReader known = parked.isEmpty() ? null : parked.remove(query);
+    if (known != null) {
+      return changes(query, known);
+    }
     KvQuery decoded;
     try {
       decoded = KvQuery.CODEC.decode(query);
@@ -123,53 +134,64 @@ public final class KvStateMachine implements StateMachine {
     }
     return switch (decoded) {
       case KvRequest.Read read -> Optional.of(KvResult.CODEC.encode(read(read)));
+      case ChangesQuery changes -> changes(query, new ChangesReader(store, changes));
+      case StoreStatistics.Query _ -> Optional.of(StoreStatistics.CODEC.encode(store.statistics()));
       case MoveQuery.GetState(var range) -> Optional.of(MoveState.CODEC.encode(moves.stateOf(range)));
-      case MoveQuery.AwaitOwner(var key) -> Optional.of(moves.ranges().of(key))
+      case MoveQuery.AwaitOwner(var key) -> Optional.of(store.ranges.of(key))
           .filter(ownership -> ownership.phase() != Phase.TAKING_OVER)
           .map(ownership -> MoveState.CODEC.encode(new MoveState(ownership, Optional.empty())));
-      case MoveQuery.ReadPage page -> Optional.of(CopyPage.CODEC.encode(moves.read(page, records, sessions)));
-      case MoveQuery.Measure(var range) -> Optional.of(RangeSize.CODEC.encode(RangeSample.of(records.store(), range).size()));
-      case MoveQuery.MeasureShards shards -> Optional.of(GroupLoad.CODEC.encode(used.loadOf(shards, records.store())));
+      case MoveQuery.ReadPage page -> Optional.of(CopyPage.CODEC.encode(moves.read(page)));
+      case MoveQuery.Measure(var range) -> Optional.of(RangeSize.CODEC.encode(RangeSample.of(store.records.store(), range).size()));
+      case MoveQuery.MeasureShards shards -> Optional.of(GroupLoad.CODEC.encode(used.loadOf(shards, store.records.store())));
     };
   }
 
+  private Optional<byte[]> changes(byte[] query, ChangesReader reader) {
+    Optional<ChangesQuery.Reply> reply = reader.maybeAnswer();
+    if (reply.isEmpty()) {
+      parked.put(query, reader);
+    }
+    return reply.map(ChangesQuery.Reply.CODEC::encode);
+  }
+
   private KvResult read(KvRequest.Read read) {
-    byte[] first = switch (read) {
-      case KvRequest.Get get -> get.key().utf8();
-      case KvRequest.Scan scan -> scan.firstKey();
-    };
-    Ownership ownership = moves.ranges().of(first);
+    byte[] first = read.firstKey();
+    Ownership ownership = store.ranges.of(first);
     if (!ownership.isServed()) {
       return new KvResult.Elsewhere(ownership.other());
     }
     used.add(first);
-    return switch (read) {
-      case KvRequest.Get get -> records.get(get);
-      case KvRequest.Scan scan -> records.scan(scan, moves.ranges().servedUntil(first));
-    };
+    return store.read(read);
+  }
+
+  @Override
+  public Optional<Alarm> alarm() {
+    long latestMillis = store.revisions.timeMillis() + SAVE_TIME_MILLIS;
+    return store.leases.nextToExpire().map(lease -> new Alarm(Math.min(lease.deadlineMillis(), latestMillis), EXPIRE_LEASES));
   }
 
   @Override
   public SnapshotContent snapshot() {
-    return SnapshotFormat.contentOf(new SnapshotFormat.State(records, sessions, moves));
+    return SnapshotFormat.contentOf(store, sessions, moves);
   }
 
-  /** {@inheritDoc} The old state is released first, so that two states are never in memory. If restoring fails, the state is empty. */
+  /** {@inheritDoc} The old state is released first, so that two states are never in memory. */
   @Override
   public void restore(InputStream content) throws IOException {
     clear();
-    SnapshotFormat.State restored = SnapshotFormat.read(content, stores.get());
-    records = restored.records();
-    sessions = restored.sessions();
-    moves = restored.moves();
+    try {
+      SnapshotFormat.read(content, store, sessions, moves);
+    } catch (IllegalArgumentException invalidKey) {
+      throw new IOException("Key-value snapshot is corrupted", invalidKey);
+    }
   }
 
   /**
-   * {@inheritDoc} Counts keys, values, sessions and the objects around them. Does not count old values that a snapshot in progress still needs. If
-   * every value changes during a snapshot, the memory doubles.
+   * {@inheritDoc} Counts keys, values, leases, history, sessions and the objects around them. Does not count old values that a snapshot in progress
+   * still needs. If every value changes during a snapshot, the memory doubles.
    */
   @Override
   public long sizeBytes() {
-    return records.store().sizeBytes() + sessions.sizeBytes() + moves.sizeBytes();
+    return store.sizeBytes() + sessions.sizeBytes();
   }
 }

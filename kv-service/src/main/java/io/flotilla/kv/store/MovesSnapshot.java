@@ -3,29 +3,31 @@ package io.flotilla.kv.store;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.kv.CopyProgress;
 import io.flotilla.kv.Key;
+import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.Ownership;
 import java.util.List;
 import java.util.SortedMap;
 
-/** The content of {@link Moves} in a snapshot. */
-record MovesSnapshot(List<Range> ranges, SortedMap<Long, CopyProgress> copies, List<Change> changed) {
+/** What a snapshot contains about ranges and their moves. */
+record MovesSnapshot(List<Range> ranges, SortedMap<Long, CopyProgress> copies, SortedMap<Long, Long> frozenAtMillis, SortedMap<Key, Long> changedKeys,
+    SortedMap<LeaseId, Long> changedLeases) {
   static final RecordCodec<MovesSnapshot> CODEC = RecordCodec.of(MovesSnapshot.class);
 
   record Range(byte[] start, Ownership ownership) {}
 
-  record Change(Key key, long revision) {}
-
-  static MovesSnapshot of(Moves moves) {
-    return new MovesSnapshot(moves.ranges().byStart().entrySet().stream().map(range -> new Range(range.getKey(), range.getValue())).toList(),
-        moves.copies(), moves.changed().entrySet().stream().map(change -> new Change(new Key(change.getKey()), change.getValue())).toList());
+  static MovesSnapshot of(Store store, Moves moves) {
+    return new MovesSnapshot(store.ranges.byStart().entrySet().stream().map(range -> new Range(range.getKey(), range.getValue())).toList(),
+        moves.copies(), moves.frozenAtMillis(), store.revisions.changedKeys(), store.revisions.changedLeases());
   }
 
-  Moves restore() {
-    Ranges restored = new Ranges(ranges.getFirst().ownership());
-    ranges.forEach(range -> restored.byStart().put(range.start(), range.ownership()));
-    Moves moves = new Moves(restored);
+  /** The store must have its leases already. */
+  void restore(Store store, Moves moves) {
+    ranges.forEach(range -> store.ranges.byStart().put(range.start(), range.ownership()));
+    store.leases.reschedule(Span.ALL, 0);
+    store.revisions.forgetChanged(Span.ALL); // Restoring the leases is no change of them.
+    store.revisions.changedKeys().putAll(changedKeys);
+    store.revisions.changedLeases().putAll(changedLeases);
     moves.copies().putAll(copies);
-    changed.forEach(change -> moves.changed().put(change.key().utf8(), change.revision()));
-    return moves;
+    moves.frozenAtMillis().putAll(frozenAtMillis);
   }
 }

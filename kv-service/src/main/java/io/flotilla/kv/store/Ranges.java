@@ -3,10 +3,13 @@ package io.flotilla.kv.store;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.Ownership;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -56,6 +59,18 @@ final class Ranges {
       previous[0] = ownership;
       return same;
     });
+  }
+
+  /** The parts of the range that this group serves. */
+  List<KeyRange> served(KeyRange range) {
+    List<KeyRange> parts = new ArrayList<>();
+    within(byStart.floorKey(utf8(range.start())), range).forEach((start, ownership) -> {
+      if (ownership.isServed()) {
+        byte[] end = Objects.requireNonNullElse(byStart.higherKey(start), FIRST);
+        range.intersect(new KeyRange(new String(start, StandardCharsets.UTF_8), new String(end, StandardCharsets.UTF_8))).ifPresent(parts::add);
+      }
+    });
+    return KeyRange.united(parts);
   }
 
   /** The first key from {@code from} on that this group does not serve. Empty if it serves all of them. */

@@ -1,6 +1,6 @@
 package io.flotilla.kv.store;
 
-import io.flotilla.kv.CopyPage.CopiedSession;
+import io.flotilla.kv.CopyPage;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -74,13 +74,10 @@ final class Session {
     repliesBytes += sizeOf(reply);
   }
 
-  void unite(CopiedSession other) {
-    other.replies().forEach((sequence, reply) -> {
-      if (!replies.containsKey(sequence)) {
-        keep(sequence, reply);
-      }
-    });
-    latestSequence = Math.max(latestSequence, other.latestSequence());
+  void unite(CopyPage.CopiedReply other) {
+    if (!replies.containsKey(other.stamp().sequence())) {
+      keep(other.stamp().sequence(), other.reply());
+    }
     forgetBefore(other.firstOutstanding());
   }
 

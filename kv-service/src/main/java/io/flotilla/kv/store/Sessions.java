@@ -1,14 +1,14 @@
 package io.flotilla.kv.store;
 
-import io.flotilla.kv.CopyPage.CopiedSession;
+import io.flotilla.kv.CopyPage;
 import io.flotilla.kv.KvReply.SequenceSuperseded;
 import io.flotilla.kv.KvResult;
 import io.flotilla.kv.WriteCommand;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -60,47 +60,17 @@ final class Sessions {
     return session;
   }
 
-  /**
-   * Sessions for another group.
-   *
-   * @param sessions the least recently used first
-   * @param untilMillis where the copy continues
-   * @param isAll whether no session was used later
-   */
-  record Used(List<CopiedSession> sessions, long untilMillis, long sizeBytes, boolean isAll) {}
-
-  /**
-   * The sessions that were used at this time or later, until they exceed the limit. Sessions with the same time are never separated. So a copy that
-   * continues at {@code untilMillis} misses none.
-   */
-  Used usedSince(long fromMillis, long limitBytes) {
-    List<Session> found = new ArrayList<>();
-    for (Session session : byLastUse.sequencedValues().reversed()) {
-      if (session.lastUsedMillis() < fromMillis) {
-        break;
-      }
-      found.add(session);
-    }
-    List<CopiedSession> copied = new ArrayList<>();
-    long untilMillis = fromMillis;
-    long bytes = 0;
-    for (Session session : found.reversed()) {
-      if (bytes > limitBytes && session.lastUsedMillis() > untilMillis) {
-        // Continues after the copied sessions. Otherwise a page full of sessions with the same time would be repeated forever.
-        return new Used(copied, session.lastUsedMillis(), bytes, false);
-      }
-      copied.add(new CopiedSession(session.id(), session.firstOutstanding(), session.latestSequence(), new TreeMap<>(session.replies())));
-      untilMillis = session.lastUsedMillis();
-      bytes += session.sizeBytes();
-    }
-    return new Used(copied, untilMillis, bytes, true);
+  /** The sessions that were used at this time or later, in the order of their ids from {@code first} on. */
+  List<Session> usedSince(long fromMillis, UUID first) {
+    return byLastUse.sequencedValues().reversed().stream().takeWhile(session -> session.lastUsedMillis() >= fromMillis)
+        .filter(session -> session.id().compareTo(first) >= 0).sorted(Comparator.comparing(Session::id)).toList();
   }
 
-  /** Adds the replies of another group to the session. */
-  void unite(CopiedSession other, long timeMillis) {
-    Session session = byLastUse.get(other.id());
+  /** Adds a reply of another group to its session. */
+  void unite(CopyPage.CopiedReply other, long timeMillis) {
+    Session session = byLastUse.get(other.stamp().sessionId());
     if (session == null) {
-      session = add(new Session(other.id()));
+      session = add(new Session(other.stamp().sessionId()));
     }
     sizeBytes -= session.sizeBytes();
     session.unite(other);

@@ -1,5 +1,8 @@
 package io.flotilla.kv.store;
 
+import io.flotilla.codec.RecordCodec;
+import io.flotilla.kv.HistoryEntry;
+import io.flotilla.kv.StoredLease;
 import io.flotilla.kv.store.CopyOnWriteTree.View;
 import io.flotilla.persistence.SnapshotContent;
 import java.io.BufferedInputStream;
@@ -10,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -18,46 +22,49 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * The snapshot format: magic number, format version, records (revision, count, records in key order), sessions (least recently used first), moves and
- * ranges, and a CRC-32C of everything before it. Numbers are big-endian. Equal states give equal bytes.
+ * The snapshot format: magic number, format version, revision, time, records (in key order), sessions (least recently used first), leases, history,
+ * moves and ranges, and a CRC-32C of everything before it. Numbers are big-endian. Equal states give equal bytes.
  */
 final class SnapshotFormat {
   private static final int MAGIC = 0x464B5631; // "FKV1"
   private static final int FORMAT_VERSION = 1;
   private static final int BUFFER_BYTES = 64 * 1024;
+  private static final RecordCodec<StoredLease> LEASE = RecordCodec.of(StoredLease.class);
+  private static final RecordCodec<HistoryEntry> CHANGE = RecordCodec.of(HistoryEntry.class);
 
   private SnapshotFormat() {}
 
   /** The content of a snapshot. */
-  record State(Records records, Sessions sessions, Moves moves) {}
+  private record State(long revision, long timeMillis, View<Versioned> records, List<Session> sessions, List<StoredLease> leases,
+      List<History.Saved> history, byte[] moves) {}
 
   /** A view of the current state, which can be written later from any thread. */
-  static SnapshotContent contentOf(State state) {
-    long revision = state.records().revision();
-    View<Versioned> records = state.records().store().view();
-    List<Session> sessions = state.sessions().view();
-    byte[] moves = MovesSnapshot.CODEC.encode(MovesSnapshot.of(state.moves()));
-    return out -> write(out, revision, records, sessions, moves);
+  static SnapshotContent contentOf(Store store, Sessions sessions, Moves moves) {
+    State state = new State(store.revisions.latest(), store.revisions.timeMillis(), store.records.store().view(), sessions.view(),
+        List.copyOf(store.leases.byId().values()), store.history.view(), MovesSnapshot.CODEC.encode(MovesSnapshot.of(store, moves)));
+    return out -> write(out, state);
   }
 
-  private static void write(OutputStream out, long revision, View<Versioned> records, List<Session> sessions, byte[] moves)
-      throws IOException {
+  private static void write(OutputStream out, State state) throws IOException {
     BufferedOutputStream buffered = new BufferedOutputStream(out, BUFFER_BYTES);
     CRC32C crc = new CRC32C();
     // The checksum is between two buffers, so that it processes large blocks and not the single bytes that DataOutputStream writes.
     DataOutputStream data = new DataOutputStream(new BufferedOutputStream(new CheckedOutputStream(buffered, crc), BUFFER_BYTES));
     data.writeInt(MAGIC);
     data.writeInt(FORMAT_VERSION);
-    writeRecords(data, revision, records);
-    writeSessions(data, sessions);
-    writeBytes(data, moves);
+    data.writeLong(state.revision);
+    data.writeLong(state.timeMillis);
+    writeRecords(data, state.records);
+    writeSessions(data, state.sessions);
+    writeAll(data, LEASE, state.leases);
+    writeHistory(data, state.history);
+    writeBytes(data, state.moves);
     data.flush();
     new DataOutputStream(buffered).writeLong(crc.getValue());
     buffered.flush();
   }
 
-  private static void writeRecords(DataOutputStream out, long revision, View<Versioned> records) throws IOException {
-    out.writeLong(revision);
+  private static void writeRecords(DataOutputStream out, View<Versioned> records) throws IOException {
     out.writeLong(records.count());
     try {
       CopyOnWriteTree.scan(records, (key, record) -> {
@@ -75,6 +82,7 @@ final class SnapshotFormat {
       writeBytes(out, record.value());
       out.writeLong(record.version());
       out.writeLong(record.revision());
+      out.writeLong(record.lease());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -96,43 +104,59 @@ final class SnapshotFormat {
     }
   }
 
+  private static void writeHistory(DataOutputStream out, List<History.Saved> segments) throws IOException {
+    out.writeInt(segments.size());
+    for (History.Saved segment : segments) {
+      writeBytes(out, segment.start());
+      out.writeLong(segment.droppedRevision());
+      writeAll(out, CHANGE, segment.entries());
+    }
+  }
+
+  private static <T> void writeAll(DataOutputStream out, RecordCodec<T> codec, List<T> values) throws IOException {
+    out.writeInt(values.size());
+    for (T value : values) {
+      writeBytes(out, codec.encode(value));
+    }
+  }
+
   private static void writeBytes(DataOutputStream out, byte[] bytes) throws IOException {
     out.writeInt(bytes.length);
     out.write(bytes);
   }
 
   /**
-   * Reads a snapshot into an empty store.
+   * Reads a snapshot into an empty state.
    *
    * @throws IOException if the snapshot cannot be read, has another format, or has a wrong checksum
    */
-  static State read(InputStream in, TreeStore empty) throws IOException {
+  static void read(InputStream in, Store store, Sessions sessions, Moves moves) throws IOException {
     BufferedInputStream buffered = new BufferedInputStream(in, BUFFER_BYTES);
     CRC32C crc = new CRC32C();
     DataInputStream data = new DataInputStream(new CheckedInputStream(buffered, crc));
     expect("magic number", MAGIC, data.readInt());
     expect("format version", FORMAT_VERSION, data.readInt());
-    Records records = readRecords(data, empty);
-    Sessions sessions = readSessions(data);
-    Moves moves = MovesSnapshot.CODEC.decode(readBytes(data)).restore();
+    store.revisions.raise(data.readLong());
+    store.revisions.setTime(data.readLong());
+    readRecords(data, store.records.store());
+    readSessions(data, sessions);
+    readAll(data, LEASE).forEach(store.leases::put);
+    readHistory(data, store.history);
+    MovesSnapshot.CODEC.decode(readBytes(data)).restore(store, moves);
     long computed = crc.getValue();
     expect("checksum", computed, new DataInputStream(buffered).readLong());
-    return new State(records, sessions, moves);
   }
 
-  private static Records readRecords(DataInputStream in, TreeStore store) throws IOException {
-    long revision = in.readLong();
+  private static void readRecords(DataInputStream in, TreeStore store) throws IOException {
     long count = in.readLong();
     for (long i = 0; i < count; i++) {
       byte[] key = readBytes(in);
       byte[] value = readBytes(in);
-      store.put(key, new Versioned(value, in.readLong(), in.readLong()));
+      store.put(key, new Versioned(value, in.readLong(), in.readLong(), in.readLong()));
     }
-    return new Records(store, revision);
   }
 
-  private static Sessions readSessions(DataInputStream in) throws IOException {
-    Sessions sessions = new Sessions();
+  private static void readSessions(DataInputStream in, Sessions sessions) throws IOException {
     int count = in.readInt();
     for (int i = 0; i < count; i++) {
       Session session = new Session(new UUID(in.readLong(), in.readLong()));
@@ -146,7 +170,21 @@ final class SnapshotFormat {
       session.restore(lastUsedMillis, firstOutstanding, latestSequence);
       sessions.add(session);
     }
-    return sessions;
+  }
+
+  private static void readHistory(DataInputStream in, History history) throws IOException {
+    for (int left = in.readInt(); left > 0; left--) {
+      history.beginSegment(readBytes(in), in.readLong());
+      readAll(in, CHANGE).forEach(history::add);
+    }
+  }
+
+  private static <T> List<T> readAll(DataInputStream in, RecordCodec<T> codec) throws IOException {
+    List<T> values = new ArrayList<>();
+    for (int left = in.readInt(); left > 0; left--) {
+      values.add(codec.decode(readBytes(in)));
+    }
+    return values;
   }
 
   private static byte[] readBytes(DataInputStream in) throws IOException {

@@ -1,5 +1,12 @@
 package io.flotilla.kv.store;
 
+import io.flotilla.kv.Key;
+import io.flotilla.kv.LeaseId;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /**
@@ -12,8 +19,11 @@ class TreeStore {
    * two thirds full (12), and a share of the branches and node objects (4).
    */
   static final long RECORD_OVERHEAD_BYTES = 80;
+  /** Memory of a key in the index of its lease, if it is the only one. */
+  private static final long LEASED_BYTES = 200;
 
   private final CopyOnWriteTree<Versioned> tree = new CopyOnWriteTree<>();
+  private final Map<LeaseId, SortedSet<Key>> byLease = new HashMap<>();
   private long sizeBytes;
 
   /** The record of the key, or null. Not an Optional, because every operation calls this method and an allocation would cost time. */
@@ -24,15 +34,37 @@ class TreeStore {
   /** Sets the record of the key. The caller must not change either of them afterwards. */
   void put(byte[] key, Versioned record) {
     Versioned former = tree.put(key, record);
-    sizeBytes += former == null ? sizeOf(key, record) : padded(record.value().length) - padded(former.value().length);
+    if (former != null) {
+      onRemoved(key, former);
+    }
+    sizeBytes += sizeOf(key, record);
+    if (record.lease() != 0) {
+      byLease.computeIfAbsent(leaseOf(key, record), _ -> new TreeSet<>()).add(new Key(key));
+    }
   }
 
   /** Removes the key, if it exists. */
   void remove(byte[] key) {
     Versioned former = tree.remove(key);
     if (former != null) {
-      sizeBytes -= sizeOf(key, former);
+      onRemoved(key, former);
     }
+  }
+
+  private void onRemoved(byte[] key, Versioned former) {
+    sizeBytes -= sizeOf(key, former);
+    if (former.lease() != 0) {
+      byLease.computeIfPresent(leaseOf(key, former), (_, keys) -> keys.remove(new Key(key)) && keys.isEmpty() ? null : keys);
+    }
+  }
+
+  private static LeaseId leaseOf(byte[] key, Versioned record) {
+    return new LeaseId(new Key(key).unit(), record.lease());
+  }
+
+  /** The keys that end with this lease. Do not change the set. */
+  SortedSet<Key> keysOf(LeaseId lease) {
+    return byLease.getOrDefault(lease, Collections.emptySortedSet());
   }
 
   /**
@@ -60,7 +92,7 @@ class TreeStore {
   }
 
   private static long sizeOf(byte[] key, Versioned record) {
-    return RECORD_OVERHEAD_BYTES + padded(key.length) + padded(record.value().length);
+    return RECORD_OVERHEAD_BYTES + padded(key.length) + padded(record.value().length) + (record.lease() == 0 ? 0 : LEASED_BYTES + key.length);
   }
 
   /** The JVM pads objects to multiples of 8 bytes. */

@@ -35,8 +35,8 @@ class MovePlanTest {
       "CANCELLED,   SERVING 7,      ABSENT 7,       none,     End[]"})
   void theNextActionFollowsFromWhatTheGroupsSay(Stage stage, String from, String to, String copy, String action) {
     CopyProgress progress = switch (copy) {
-      case "short" -> new CopyProgress(2, 1, Optional.empty(), 0, 0, false, 0, 100, 0, 100, false);
-      case "complete" -> new CopyProgress(3, 2, Optional.empty(), 0, 0, false, 0, 100, 0, 0, true);
+      case "short" -> CopyProgress.NOTHING.withPage(Optional.empty(), 100);
+      case "complete" -> CopyProgress.NOTHING.beginPass(new CopyProgress.Moment(1, 1, true)).withPage(Optional.empty(), 100);
       default -> CopyProgress.NOTHING;
     };
     Move move = new Move(MOVE, "g1", "g2", false, stage, "");

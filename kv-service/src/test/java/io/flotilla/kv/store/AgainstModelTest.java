@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvReply.Item;
 import io.flotilla.kv.KvReply.Scanned;
+import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvRequest.Get;
 import io.flotilla.kv.KvRequest.Scan;
 import io.flotilla.kv.KvRequest.Write;
@@ -29,6 +30,7 @@ class AgainstModelTest {
       switch (requests.read()) {
         case Get get -> assertThat(KvReply.CODEC.encode(machine.query(get))).isEqualTo(KvReply.CODEC.encode(model.get(get)));
         case Scan scan -> assertThat(bytesOf(scanAll(machine, scan))).isEqualTo(bytesOf(model.scanAll(scan)));
+        case KvRequest.Read other -> throw new AssertionError("the model cannot answer " + other);
       }
       if (i % 1_000 == 999) {
         long sizeBytes = machine.machine.sizeBytes();
@@ -52,6 +54,6 @@ class AgainstModelTest {
 
   /** Compares encoded replies, because records compare their arrays by identity. */
   private static byte[] bytesOf(List<Item> items) {
-    return KvReply.CODEC.encode(new Scanned(items, Optional.empty()));
+    return KvReply.CODEC.encode(new Scanned(items, Optional.empty(), 1));
   }
 }

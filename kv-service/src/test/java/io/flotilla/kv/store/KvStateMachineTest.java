@@ -82,7 +82,7 @@ class KvStateMachineTest {
     assertThat(machine.append("a", "yyy")).isEqualTo(new TooLarge(33, 32));
     assertThat(machine.append("a", "yy")).isEqualTo(new Written(2, 2, 32));
     assertThat(machine.put("a", "x".repeat(33))).isEqualTo(new TooLarge(33, 32));
-    WriteCommand roomier = new WriteCommand(new SessionStamp(new UUID(9, 9), 0), 0, new WriteCommand.Bounds(40, 60_000, 1_000_000),
+    WriteCommand roomier = new WriteCommand(new SessionStamp(new UUID(9, 9), 0), 0, new WriteCommand.Bounds(40, 60_000, 1_000_000, 0),
         new Append(Key.of("a"), Machine.bytes("z"), Condition.ALWAYS));
     assertThat(machine.apply(roomier)).isEqualTo(new Written(3, 3, 33));
   }
@@ -92,7 +92,7 @@ class KvStateMachineTest {
     machine.put("gone", "1");
     assertThat(machine.apply(new Batch(List.of(putOf("a", "1", new Condition.Absent()), putOf("a", "2", new Condition.VersionIs(1)),
         new Delete(Key.of("gone"), Condition.ALWAYS)))))
-        .isEqualTo(new BatchApplied(List.of(new Written(1, 2, 1), new Written(2, 2, 1), new Deleted(true, 2))));
+        .isEqualTo(new BatchApplied(true, List.of(new Written(1, 2, 1), new Written(2, 2, 1), new Deleted(true, 2))));
   }
 
   @Test
@@ -137,7 +137,7 @@ class KvStateMachineTest {
   void thePageSizeIsLimitedButAPageIsNeverEmpty() {
     Machine big = new Machine();
     byte[] value = new byte[KvLimits.MAX_PAGE_BYTES / 2];
-    WriteCommand.Bounds bounds = new WriteCommand.Bounds(KvLimits.MAX_PAGE_BYTES * 2L, 60_000, 1_000_000);
+    WriteCommand.Bounds bounds = new WriteCommand.Bounds(KvLimits.MAX_PAGE_BYTES * 2L, 60_000, 1_000_000, 0);
     for (int i = 0; i < 4; i++) {
       byte[] each = i == 3 ? new byte[KvLimits.MAX_PAGE_BYTES * 2] : value;
       big.apply(new WriteCommand(new SessionStamp(new UUID(1, 2), i), i, bounds, new Put(Key.of("k" + i), each, Condition.ALWAYS)));

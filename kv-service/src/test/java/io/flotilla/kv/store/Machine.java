@@ -26,7 +26,7 @@ import java.util.UUID;
 
 /** A state machine that takes requests and returns replies instead of bytes. */
 final class Machine {
-  static final WriteCommand.Bounds BOUNDS = new WriteCommand.Bounds(32, 60_000, 1_000_000);
+  static final WriteCommand.Bounds BOUNDS = new WriteCommand.Bounds(32, 60_000, 1_000_000, 0);
   private static final UUID SESSION = new UUID(1, 1);
 
   final KvStateMachine machine;

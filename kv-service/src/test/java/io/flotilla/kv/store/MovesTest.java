@@ -7,12 +7,15 @@ import io.flotilla.codec.MalformedException;
 import io.flotilla.kv.CopyPage;
 import io.flotilla.kv.CopyProgress;
 import io.flotilla.kv.DividedBatch;
+import io.flotilla.kv.Key;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvQuery;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvRequest.Condition;
 import io.flotilla.kv.KvResult;
+import io.flotilla.kv.LeaseId;
+import io.flotilla.kv.Lifetime;
 import io.flotilla.kv.MoveCommand;
 import io.flotilla.kv.MoveCommand.Step;
 import io.flotilla.kv.MoveQuery;
@@ -21,6 +24,7 @@ import io.flotilla.kv.Ownership.Phase;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.WriteCommand;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -75,7 +79,7 @@ class MovesTest {
 
   @Test
   void aPassEndsEvenIfSessionsWithTheSameTimeFillAPage() {
-    for (int session = 0; session < 2_000; session++) {
+    for (int session = 0; session < 8_000; session++) {
       g1.apply(new UUID(5, session), 0, 0, Machine.putOf("b", "", Condition.ALWAYS));
     }
     g1.timeMillis++;
@@ -99,6 +103,19 @@ class MovesTest {
     assertThat(g1.apply(first)).isEqualTo(applied);
     assertThat(Machine.decoded(g1.applyRaw(KvCommand.CODEC.encode(new DividedBatch(first, new KvReply.Invalid("divided")))))).isEqualTo(applied);
     assertThat(g1.apply(batch)).isEqualTo(new KvReply.Invalid("all keys of a batch must be in one shard, but 'b' is not in the shard of 'a'"));
+  }
+
+  @Test
+  void theTimeOfALeaseStandsStillWhileItIsFrozen() throws IOException {
+    LeaseId lease = ((KvReply.Granted) g1.apply(new KvRequest.Grant(Key.of("b"), new Lifetime.Ttl(Duration.ofSeconds(3))))).lease();
+    advance(g1, 5, Step.HAND_OVER);
+    g1.timeMillis += 1_000;
+    advance(g1, 5, Step.FREEZE);
+    g1.restore(g1.snapshot());
+    assertThat(g1.machine.alarm()).isEmpty();
+    g1.timeMillis += 20_000;
+    advance(g1, 5, Step.RESUME);
+    assertThat(((KvReply.LeaseState) g1.apply(new KvRequest.InspectLease(lease))).left()).hasSeconds(2);
   }
 
   /** Copies pages until the pass has ended. */

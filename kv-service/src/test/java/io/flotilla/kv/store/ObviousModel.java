@@ -33,17 +33,14 @@ final class ObviousModel {
 
   KvReply apply(Write write, long maxValueBytes) {
     nextRevision = revision + 1;
-    return switch (write) {
-      case KeyWrite single -> applyOne(single, maxValueBytes);
-      case Batch batch -> applyBatch(batch, maxValueBytes);
-    };
+    return write instanceof Batch batch ? applyBatch(batch, maxValueBytes) : applyOne((KeyWrite) write, maxValueBytes);
   }
 
   private KvReply applyBatch(Batch batch, long maxValueBytes) {
     TreeMap<Key, Versioned> before = new TreeMap<>(records);
     long revisionBefore = revision;
     List<KvReply> replies = new ArrayList<>();
-    for (KeyWrite write : batch.writes()) {
+    for (KeyWrite write : batch.operations().stream().map(KeyWrite.class::cast).toList()) {
       KvReply reply = applyOne(write, maxValueBytes);
       if (!(reply instanceof Written || reply instanceof Deleted)) {
         records = before;
@@ -52,7 +49,13 @@ final class ObviousModel {
       }
       replies.add(reply);
     }
-    return new BatchApplied(replies);
+    long bytes = batch.keys().stream().distinct().filter(records::containsKey).mapToLong(key -> records.get(key).value().length).sum();
+    if (bytes > maxValueBytes) {
+      records = before;
+      revision = revisionBefore;
+      return new TooLarge(bytes, maxValueBytes);
+    }
+    return new BatchApplied(true, replies);
   }
 
   private KvReply applyOne(KeyWrite write, long maxValueBytes) {
@@ -81,7 +84,7 @@ final class ObviousModel {
       return new TooLarge(value.size(), maxValueBytes);
     }
     revision = nextRevision;
-    records.put(write.key(), new Versioned(value.toByteArray(), version + 1, revision));
+    records.put(write.key(), new Versioned(value.toByteArray(), version + 1, revision, 0));
     return new Written(version + 1, revision, value.size());
   }
 

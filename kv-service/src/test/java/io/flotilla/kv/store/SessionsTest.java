@@ -78,7 +78,7 @@ class SessionsTest {
 
   @Test
   void aSessionStaysForAMinuteEvenWithoutRoom() {
-    WriteCommand.Bounds roomForOne = new WriteCommand.Bounds(32, 3_600_000, 1);
+    WriteCommand.Bounds roomForOne = new WriteCommand.Bounds(32, 3_600_000, 1, 0);
     append(SESSION, roomForOne);
     machine.timeMillis += 59_000;
     KvReply first = append(OTHER, roomForOne);

@@ -1,6 +1,7 @@
 package io.flotilla.mapreduce.engine;
 
 import com.typesafe.config.Config;
+import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.KvClient;
 import io.flotilla.mapreduce.io.Folders;
 import io.flotilla.mapreduce.job.JobRefusedException;
@@ -112,7 +113,7 @@ final class JobChildren {
 
   /** The class path contains only the classes that a child needs, and then the job's jar. The other classes of the node are not on it. */
   private List<String> command() {
-    String classPath = Stream.of(ChildMain.class, KvClient.class, SettingsReader.class, Config.class, Logger.class)
+    String classPath = Stream.of(ChildMain.class, KvClient.class, KeyRange.class, SettingsReader.class, Config.class, Logger.class)
         .map(JobChildren::location).distinct().collect(Collectors.joining(File.pathSeparator)) + File.pathSeparator + folder.resolve(JAR);
     return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xmx" + environment.settings().childHeapBytes(), "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Djava.awt.headless=true",

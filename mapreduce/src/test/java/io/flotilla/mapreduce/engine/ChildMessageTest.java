@@ -64,7 +64,7 @@ class ChildMessageTest {
         new ChildMessage.StoreSays(Long.MAX_VALUE, new KvReply.Written(1, 2, 3)),
         new ChildMessage.StoreSays(2, new KvReply.Deleted(true, 9)),
         new ChildMessage.StoreSays(2, new KvReply.NotFound()),
-        new ChildMessage.StoreSays(2, new KvReply.Scanned(List.of(), Optional.of("c"))),
+        new ChildMessage.StoreSays(2, new KvReply.Scanned(List.of(), Optional.of("c"), 1)),
         new ChildMessage.StoreSays(2, new KvReply.ConditionFailed(1, 2, 0)),
         new ChildMessage.StoreSays(2, new KvReply.Invalid("no")),
         new ChildMessage.StoreSays(2, new KvReply.TooLarge(2, 1)),
@@ -103,7 +103,7 @@ class ChildMessageTest {
     KvRequest scan = new KvRequest.Scan(value, Optional.of(value), Optional.empty(), 9, Optional.of("c"), KvRequest.Consistency.STALE);
     assertThat(reader(bytes(new ChildMessage.AskStore(1, scan))).read())
         .isInstanceOfSatisfying(ChildMessage.AskStore.class, ask -> assertThat(ask.request()).usingRecursiveComparison().isEqualTo(scan));
-    KvReply page = new KvReply.Scanned(List.of(new KvReply.Item(KEY, value, 1, 2)), Optional.empty());
+    KvReply page = new KvReply.Scanned(List.of(new KvReply.Item(KEY, value, 1, 2)), Optional.empty(), 1);
     assertThat(reader(bytes(new ChildMessage.StoreSays(1, page))).read())
         .isInstanceOfSatisfying(ChildMessage.StoreSays.class, says -> assertThat(says.reply()).usingRecursiveComparison().isEqualTo(page));
     assertThat(reader(bytes(new ChildMessage.StoreSays(1, new KvReply.Found(value, 1, 2)))).read())

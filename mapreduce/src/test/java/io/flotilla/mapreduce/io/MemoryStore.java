@@ -75,11 +75,11 @@ public final class MemoryStore implements KvClient, KeySizes {
         break;
       }
       if (page.size() == Math.min(PAGE_ITEMS, scan.limit())) {
-        return new KvReply.Scanned(page, Optional.of(key.toString()));
+        return new KvReply.Scanned(page, Optional.of(key.toString()), 1);
       }
       page.add(new KvReply.Item(key, records.get(key), 1, 1));
     }
-    return new KvReply.Scanned(page, Optional.empty());
+    return new KvReply.Scanned(page, Optional.empty(), 1);
   }
 
   @Override

@@ -21,10 +21,11 @@ import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.planner.Reporter;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Registry;
-import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.kv.client.KvSettings;
+import io.flotilla.kv.coordination.ClientTime;
+import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.move.KvShardMeter;
 import io.flotilla.kv.move.MoveEvents;
 import io.flotilla.kv.move.ShardAdmin;
@@ -61,6 +62,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -76,11 +78,13 @@ public final class ClusterSimulation {
   private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
   /** The actors and clients of a node since its latest start. */
-  private record Running(ActorRef<GroupManager.Command> manager, GroupClient groups, KvClient store, Services services, ClusterDirectory directory) {}
+  private record Running(ActorRef<GroupManager.Command> manager, GroupClient groups, CoordinationClient store, Services services,
+      ClusterDirectory directory) {}
 
   private final World world;
   private final RegistryWatch registry;
   private final MoveWatch moves;
+  private final LeaseWatch leases = new LeaseWatch();
   private Config config;
   private RaftGroupSettings settings;
   private List<String> zones = List.of("");
@@ -162,7 +166,10 @@ public final class ClusterSimulation {
         () -> node.disk().hasRoom() ? budget.freeStateBytes() : 0, node.clock()).serve(), Reporter.NAME));
     node.offer(Planner.NAME, node.spawn(Planner.create(
         new Planner.Setup(self, placement, directory, services, groups, node.clock(), _ -> { })), Planner.NAME));
-    running.put(node.id(), new Running(manager, groups, KvClients.inNode(groups, directory, kv, world.newRandom()), services, directory));
+    RandomGenerator random = world.newRandom();
+    CoordinationClient store = new CoordinationClient(KvClients.inNode(groups, directory, kv, random), groups, directory,
+        new ClientTime(Adapter.toTyped(world.kernel().system()), node.clock()), random, node::spawn);
+    running.put(node.id(), new Running(manager, groups, store, services, directory));
   }
 
   private ReplicaFactory replicas(Node node, ClusterDirectory directory, NodeBudget budget) {
@@ -187,7 +194,7 @@ public final class ClusterSimulation {
   }
 
   private StateMachine machine(String groupId, long generation) {
-    return groupId.equals(Registry.META) ? registry.newMachine() : moves.newMachine(groupId, generation);
+    return groupId.equals(Registry.META) ? registry.newMachine() : leases.around(moves.newMachine(groupId, generation), groupId + "/" + generation);
   }
 
   /** Creates the groups' actors for one start of a node, like the product's guardian. */
@@ -220,6 +227,10 @@ public final class ClusterSimulation {
   /** The latest registry that any replica has reached. A scenario can look at it without sending a message. */
   public Registry registry() {
     return registry.latest();
+  }
+
+  public LeaseWatch leases() {
+    return leases;
   }
 
   public MoveWatch moves() {
@@ -279,7 +290,7 @@ public final class ClusterSimulation {
   }
 
   /** The node's own client of the store. */
-  public KvClient client(String node) {
+  public CoordinationClient client(String node) {
     return running.get(node).store();
   }
 

@@ -70,7 +70,7 @@ public final class MoveWatch {
         switch (decoded) {
           case MoveCommand move -> onMove(groupId, move, before.orElseThrow(), decode(MoveState.CODEC, result));
           case WriteCommand write -> onWrite(write, phaseOf(write.write().keys().getFirst()), decode(KvResult.CODEC, result));
-          case DividedBatch _ -> { }
+          case DividedBatch _, KvCommand.ExpireLeases _ -> { }
         }
         return result;
       }

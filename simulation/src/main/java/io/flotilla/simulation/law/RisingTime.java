@@ -1,7 +1,9 @@
 package io.flotilla.simulation.law;
 
+import io.flotilla.raft.Input;
 import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.PeerId;
+import io.flotilla.raft.RaftMessage;
 import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Role;
 import java.util.HashMap;
@@ -25,6 +27,11 @@ public final class RisingTime implements Law {
   public void stepped(Stepped stepped) {
     if (stepped.after().role() instanceof Role.Leader) {
       checkPace(stepped);
+    }
+    if (stepped.input() instanceof Input.Received(RaftMessage.AppendEntries append) && !stepped.after().leaderId().equals(stepped.before().leaderId())
+        && stepped.after().leaderId().isPresent()) {
+      Law.require(stepped.after().time().millis() <= append.timeMillis(), "Rising time: %s keeps the time %d of an earlier leader, but its leader has %d",
+          stepped.peer(), stepped.after().time().millis(), append.timeMillis());
     }
     checkCommitted(stepped);
   }

@@ -105,6 +105,7 @@ final class ExactlyOnceScenarios {
   private static void memAppend(KvSimulation store) {
     Outcome _ = store.newClient().insist("k", new Call.Append("x".repeat(BIG_BYTES)));
     Outcome _ = store.newClient().insist("k", new Call.Append("x".repeat(BIG_BYTES)));
+    Outcome _ = store.newClient().insist("other", new Call.Put("")); // The history always keeps the latest change.
     checkState(store, 3 * BIG_BYTES);
   }
 

@@ -44,7 +44,7 @@ final class ManyClients {
     this.store = store;
     KvSettings usual = KvSettings.from(store.group().world().kernel().system().settings().config());
     client = store.newClient(new KvSettings(
-        new WriteCommand.Bounds(usual.bounds().maxValueBytes(), usual.bounds().sessionTimeoutMillis(), MAX_SESSION_BYTES),
+        new WriteCommand.Bounds(usual.bounds().maxValueBytes(), usual.bounds().sessionTimeoutMillis(), MAX_SESSION_BYTES, 0),
         usual.requestTimeout(), usual.attemptTimeout(), usual.silenceTimeout(), usual.maxPendingOperations(),
         usual.maxPendingBytes(), usual.maxPendingAnswerBytes()));
   }

@@ -90,7 +90,7 @@ final class Revisions {
     return switch (reply) {
       case KvReply.Written written -> List.of(written.revision());
       case KvReply.Deleted(boolean deleted, long revision) when deleted -> List.of(revision);
-      case KvReply.BatchApplied(List<KvReply> replies) -> replies.stream().flatMap(each -> revisionsIn(each).stream()).distinct().toList();
+      case KvReply.BatchApplied(_, List<KvReply> replies) -> replies.stream().flatMap(each -> revisionsIn(each).stream()).distinct().toList();
       default -> List.of();
     };
   }

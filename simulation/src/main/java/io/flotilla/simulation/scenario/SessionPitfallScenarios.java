@@ -27,12 +27,12 @@ final class SessionPitfallScenarios {
   private static final int MOST_WRITES = 50;
   private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(2);
   private static final int FEW = 5;
-  private static final WriteCommand.Bounds SHORT_LIVED = new WriteCommand.Bounds(1024, SESSION_TIMEOUT.toMillis(), 1_000_000);
+  private static final WriteCommand.Bounds SHORT_LIVED = new WriteCommand.Bounds(1024, SESSION_TIMEOUT.toMillis(), 1_000_000, 0);
   private static final int MANY = 20;
   /** Room for about half of the sessions. */
-  private static final WriteCommand.Bounds LITTLE_ROOM = new WriteCommand.Bounds(1024, Duration.ofHours(1).toMillis(), 3_000);
+  private static final WriteCommand.Bounds LITTLE_ROOM = new WriteCommand.Bounds(1024, Duration.ofHours(1).toMillis(), 3_000, 0);
   private static final Duration OVER_A_MINUTE = Duration.ofSeconds(61);
-  private static final WriteCommand.Bounds A_MINUTE = new WriteCommand.Bounds(1024, Duration.ofMinutes(1).toMillis(), 1_000_000);
+  private static final WriteCommand.Bounds A_MINUTE = new WriteCommand.Bounds(1024, Duration.ofMinutes(1).toMillis(), 1_000_000, 0);
   private static final Duration HOURS = Duration.ofHours(3);
   private static final double DRIFT = 0.1;
   /** The time in which two drifting clocks come to differ by twice the session timeout. */

@@ -15,6 +15,7 @@ import java.util.random.RandomGenerator;
 
 /** Random moves, splits and merges of shards, while clients use the keys and nodes fail. Afterwards, all moves must end. */
 final class ShardSwarm {
+  static final Duration LONGEST_FAULT = Duration.ofSeconds(4);
   private static final Duration CHAOS = Duration.ofSeconds(8);
   private static final int NODES = 3;
   private static final int MAX_SHARDS = 4;
@@ -25,19 +26,25 @@ final class ShardSwarm {
   private final int groups;
   private final ShardStory story;
 
-  private ShardSwarm(World world) {
-    this.world = world;
-    random = world.newRandom();
-    groups = 2 + random.nextInt(3);
-    story = ShardStory.onSharedNodes(world, groups, 1 + random.nextInt(MAX_SHARDS));
+  ShardSwarm(ShardStory story, RandomGenerator random, int groups) {
+    this.world = story.world();
+    this.random = random;
+    this.groups = groups;
+    this.story = story;
   }
 
   static void play(World world) {
-    new ShardSwarm(world).play();
+    RandomGenerator random = world.newRandom();
+    int groups = 2 + random.nextInt(3);
+    ShardStory story = ShardStory.onSharedNodes(world, groups, 1 + random.nextInt(MAX_SHARDS));
+    story.useKeysUntilEnd(1 + random.nextInt(MAX_CLIENTS), 60);
+    new ShardSwarm(story, random, groups).disturb();
+    story.readAll();
+    story.end();
   }
 
-  private void play() {
-    story.useKeysUntilEnd(1 + random.nextInt(MAX_CLIENTS), 60);
+  /** Changes shards and stops nodes for a while. The last fault may last for {@link #LONGEST_FAULT} after this method returns. */
+  void disturb() {
     world.network().setConditions(Faults.swarm(random.nextLong()).links());
     int faultsIn10 = random.nextInt(6);
     long untilNanos = world.nowNanos() + CHAOS.toNanos();
@@ -51,14 +58,12 @@ final class ShardSwarm {
       story.advance(random.nextInt(400));
     }
     world.network().setConditions(LinkConditions.RELIABLE);
-    story.readAll();
-    story.end();
   }
 
   /** Stops a node for a while, in one of three ways. */
   static void fail(Node node, RandomGenerator random) {
     World world = node.world();
-    Duration pause = Duration.ofMillis(10 + random.nextInt(random.nextInt(4) > 0 ? 500 : 4000));
+    Duration pause = Duration.ofMillis(10 + random.nextInt(random.nextInt(4) > 0 ? 500 : (int) LONGEST_FAULT.toMillis()));
     switch (random.nextInt(3)) {
       case 0 -> {
         if (node.isUp()) {

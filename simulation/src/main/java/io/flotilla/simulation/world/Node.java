@@ -77,6 +77,11 @@ public final class Node {
     return clock;
   }
 
+  /** Sets the time of day forward or back. The monotonic clock does not change. */
+  public void jumpWallClock(Duration by) {
+    clock.jumpWall(by);
+  }
+
   public boolean isUp() {
     return up;
   }

@@ -1,6 +1,7 @@
 package io.flotilla.simulation.world;
 
 import io.flotilla.raft.actor.RaftClock;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /** A node's own clock. It starts at a random time, and runs too fast or too slow by a constant factor. */
@@ -13,6 +14,7 @@ final class NodeClock implements RaftClock {
   private double rate = 1;
   private long rateSinceNanos;
   private long localAtThatTime;
+  private long wallOffsetMillis;
 
   NodeClock(World world, long offsetNanos) {
     this.world = world;
@@ -24,6 +26,10 @@ final class NodeClock implements RaftClock {
     localAtThatTime = localNanos();
     rateSinceNanos = world.nowNanos();
     rate = newRate;
+  }
+
+  void jumpWall(Duration by) {
+    wallOffsetMillis += by.toMillis();
   }
 
   /** The true time in which this clock advances by {@code localNanos}. */
@@ -42,6 +48,6 @@ final class NodeClock implements RaftClock {
 
   @Override
   public long millis() {
-    return EPOCH_MILLIS + TimeUnit.NANOSECONDS.toMillis(localNanos());
+    return EPOCH_MILLIS + wallOffsetMillis + TimeUnit.NANOSECONDS.toMillis(localNanos());
   }
 }

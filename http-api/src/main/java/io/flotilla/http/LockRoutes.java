@@ -1,0 +1,71 @@
+package io.flotilla.http;
+
+import io.flotilla.kv.Key;
+import io.flotilla.kv.KvLimits;
+import io.flotilla.kv.KvRequest;
+import io.flotilla.kv.LeaseId;
+import io.flotilla.kv.Lifetime;
+import io.flotilla.kv.coordination.CoordinationClient;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** {@code /v1/locks}: locks, semaphores and elections. */
+final class LockRoutes {
+  private static final List<String> FIELDS = List.of("lease", "ttl", "permits", "value", "queue");
+
+  private final CoordinationClient client;
+  private final Bodies bodies;
+  private final ReadAnswers reads;
+  private final Watchers watchers;
+
+  LockRoutes(CoordinationClient client, Bodies bodies, ReadAnswers reads, Watchers watchers) {
+    this.client = client;
+    this.bodies = bodies;
+    this.reads = reads;
+    this.watchers = watchers;
+  }
+
+  CompletionStage<HttpResponse> join(Call call) {
+    Key lock = call.key("name");
+    Duration wait = call.query("wait").waitLimit().orElse(Duration.ZERO);
+    var writer = WriteHeaders.of(call.request()).writer(client);
+    if (wait.isPositive()) {
+      watchers.checkRoom(); // Once the lease has its place, the response must not say that nothing was applied.
+    }
+    return bodies.readFields(call, FIELDS, body -> CompletableFuture.completedFuture(parse(lock, body))).thenCompose(join -> {
+      // The client cannot renew a new lease before it knows the id.
+      Duration limit = join.lifetime() instanceof Lifetime.Ttl(var ttl) ? Collections.min(List.of(wait, ttl.dividedBy(3))) : wait;
+      return writer.apply(join).thenCompose(joined -> watchers.await(() -> client.awaitTurn(lock, joined, limit), joined)).thenApply(Answers::of);
+    });
+  }
+
+  private static KvRequest.Join parse(Key lock, JsonFields body) {
+    Lifetime.Limited lifetime = body.oneOf("lease", "ttl").equals("ttl")
+        ? Lifetimes.ttl(body.pointer("ttl"), body.string("ttl")) : Lifetimes.leased(body.pointer("lease"), body.string("lease"), lock);
+    return new KvRequest.Join(lock, lifetime, body.has("permits") ? (int) body.number("permits", 1, KvLimits.MAX_PERMITS) : 1,
+        body.has("value") ? body.base64("value", KvLimits.MAX_LOCK_VALUE_BYTES) : new byte[0], !body.has("queue") || body.bool("queue"));
+  }
+
+  CompletionStage<HttpResponse> leave(Call call) {
+    Key lock = call.key("name");
+    LeaseId lease = Lifetimes.leased("query parameter lease", call.query("lease").string("lease").orElse(""), lock).lease();
+    return WriteHeaders.of(call.request()).writer(client).apply(new KvRequest.Leave(lock, lease)).thenApply(Answers::of);
+  }
+
+  CompletionStage<HttpResponse> show(Call call) {
+    call.query();
+    return read(new KvRequest.GetLock(call.key("name")));
+  }
+
+  CompletionStage<HttpResponse> list(Call call) {
+    return read(new KvRequest.ScanLocks(call.query("prefix", "limit", "cursor").scan()));
+  }
+
+  private CompletionStage<HttpResponse> read(KvRequest.Read read) {
+    return client.execute(read).thenApply(Answers::of).thenApply(reads::counted);
+  }
+}

@@ -1,0 +1,98 @@
+package io.flotilla.http;
+
+import io.flotilla.kv.Topic;
+import io.flotilla.kv.WatchId;
+import io.flotilla.kv.watch.WatchReply;
+import io.flotilla.kv.watch.Watches;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.http.javadsl.model.ContentType;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.MediaTypes;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+
+/** {@code /v1/watch}: server-sent events, or a long poll if the request has {@code wait}. */
+final class WatchRoutes {
+  private static final ContentType EVENT_STREAM = MediaTypes.TEXT_EVENT_STREAM.toContentType();
+  /** Even with {@code wait=0s}, a watcher that is behind gets this time to fetch the events that exist already. */
+  private static final Duration FETCH_TIME = Duration.ofMillis(250);
+
+  private final Watches watches;
+  private final Watchers watchers;
+  private final ReadAnswers reads;
+  private final HttpMetrics metrics;
+  private final EventPages pages = new EventPages();
+
+  WatchRoutes(Watches watches, Watchers watchers, ReadAnswers reads, HttpMetrics metrics) {
+    this.watches = watches;
+    this.watchers = watchers;
+    this.reads = reads;
+    this.metrics = metrics;
+  }
+
+  CompletionStage<HttpResponse> watch(Call call) {
+    QueryParameters query = call.query("prefix", "key", "lock", "after", "wait");
+    Topic topic = topic(query);
+    Optional<Duration> wait = query.waitLimit();
+    // The header comes first, because a browser adds it to its original URL when it connects again.
+    Optional<WatchId> after = call.request().getHeader("Last-Event-ID").map(header -> id("header Last-Event-ID", topic, header.value()))
+        .or(() -> query.string("after").map(text -> id("query parameter after", topic, text)));
+    return watches.current(topic, after).thenCompose(reply -> {
+      if (!(reply instanceof WatchReply.Page now)) {
+        return CompletableFuture.completedFuture(answer(reply));
+      }
+      watchers.checkRoom();
+      WatchId start = after.orElse(now.next());
+      boolean isHead = call.request().method().value().equals("HEAD");
+      if (wait.isEmpty()) {
+        return CompletableFuture.completedFuture(stream(isHead ? Source.empty() : new EventStream(watches, pages, metrics, topic, start).source()));
+      }
+      Duration limit = start.equals(now.next()) ? wait.get() : Collections.max(List.of(wait.get(), FETCH_TIME));
+      WatchReply nothing = WatchReply.Page.empty(start);
+      return isHead || limit.isZero() ? CompletableFuture.completedFuture(answer(nothing))
+          : watchers.await(() -> watches.next(topic, start, limit), nothing).thenApplyAsync(this::answer); // Encoding would delay the hub.
+    });
+  }
+
+  private HttpResponse stream(Source<ByteString, NotUsed> events) {
+    return HttpResponse.create().addHeader(RawHeader.create("Cache-Control", "no-store"))
+        .withEntity(HttpEntities.createChunked(EVENT_STREAM, watchers.stream(events)));
+  }
+
+  private HttpResponse answer(WatchReply reply) {
+    metrics.sent(reply);
+    return switch (reply) {
+      case WatchReply.Page page -> reads.counted(Answers.json(CoordinationJson.of(page)));
+      case WatchReply.Refused(var reason) -> Answers.of(reason);
+    };
+  }
+
+  private static Topic topic(QueryParameters query) {
+    List<String> given = Stream.of("prefix", "key", "lock").filter(name -> query.string(name).isPresent()).toList();
+    if (given.size() != 1) {
+      throw Problem.badRequest("query: must have exactly one of the parameters prefix, key and lock, not %d".formatted(given.size())).refused();
+    }
+    String name = given.getFirst();
+    byte[] utf8 = query.keyBytes(name).orElse(new byte[0]);
+    if (name.equals("prefix")) {
+      return Topic.prefix(new String(utf8, StandardCharsets.UTF_8));
+    }
+    String key = Keys.of("query parameter " + name, utf8).toString();
+    return name.equals("key") ? Topic.key(key) : Topic.lock(key);
+  }
+
+  private static WatchId id(String place, Topic topic, String text) {
+    return WatchId.parse(topic, text).orElseThrow(() -> Problem.badRequest("%s: must be an id from a watch of the same prefix, key or lock, not '%s'"
+        .formatted(place, text)).refused());
+  }
+}

@@ -1,0 +1,67 @@
+package io.flotilla.http;
+
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.KillSwitches;
+import org.apache.pekko.stream.SharedKillSwitch;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+
+/** Limits the requests that wait for changes: streams, long polls and waits for locks. Ends them when the node stops. Thread-safe. */
+final class Watchers {
+  private final int max;
+  private final Semaphore free;
+  private final SharedKillSwitch streams = KillSwitches.shared("watchers");
+  private final Set<Runnable> enders = ConcurrentHashMap.newKeySet();
+  private volatile boolean isStopping;
+
+  Watchers(int max) {
+    this.max = max;
+    this.free = new Semaphore(max);
+  }
+
+  int count() {
+    return max - free.availablePermits();
+  }
+
+  /** Refuses the request (503) if the limit is reached. */
+  void checkRoom() {
+    if (free.availablePermits() == 0) {
+      throw Problem.unavailable("overloaded: the limit of %d watchers is reached".formatted(max), 1).refused();
+    }
+  }
+
+  /** Waits for a result. Returns {@code otherwise} at once if the limit is reached, or when the node stops. */
+  <T> CompletionStage<T> await(Supplier<CompletionStage<T>> wait, T otherwise) {
+    if (isStopping || !free.tryAcquire()) {
+      return CompletableFuture.completedFuture(otherwise);
+    }
+    CompletableFuture<T> result = wait.get().toCompletableFuture().copy();
+    Runnable ender = () -> result.complete(otherwise);
+    enders.add(ender);
+    return result.whenComplete((_, _) -> {
+      enders.remove(ender);
+      free.release();
+    });
+  }
+
+  /** Counts a stream while it runs. It is empty if the limit was reached after {@link #checkRoom}. */
+  Source<ByteString, ?> stream(Source<ByteString, NotUsed> events) {
+    return Source.fromMaterializer((_, _) -> !free.tryAcquire() ? Source.<ByteString>empty() : events.via(streams.<ByteString>flow())
+        .watchTermination((notUsed, end) -> {
+          end.whenComplete((_, _) -> free.release());
+          return notUsed;
+        }));
+  }
+
+  void stop() {
+    isStopping = true;
+    streams.shutdown();
+    enders.forEach(Runnable::run);
+  }
+}

@@ -1,0 +1,193 @@
+package io.flotilla.kv.coordination;
+
+import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.kv.Key;
+import io.flotilla.kv.KvClient;
+import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvRequest;
+import io.flotilla.kv.LeaseId;
+import io.flotilla.kv.Lifetime;
+import io.flotilla.kv.SessionStamp;
+import io.flotilla.kv.Topic;
+import io.flotilla.kv.WatchId;
+import io.flotilla.kv.watch.WatchEvent;
+import io.flotilla.kv.watch.Watches;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+
+/**
+ * A client of the store with leases, locks and watches. Where a method returns a lease, lock or watch, a refusal fails the result with a
+ * {@link CoordinationException}. Results complete on the client's own threads, so callbacks must not block. Thread-safe.
+ */
+public final class CoordinationClient implements KvClient {
+  /** A waiting lease reads its place after this time, in case another process has removed it from the queue. */
+  private static final Duration WAIT_LIMIT = Duration.ofSeconds(15);
+  private static final byte[] NO_VALUE = new byte[0];
+
+  private final KvClient store;
+  private final Watches watches;
+  private final KeepAlives keepAlives;
+  private final ClientTime time;
+  private final RandomGenerator random;
+  /** Each ends a lease or watch that is still open. */
+  private final Set<Runnable> closers = ConcurrentHashMap.newKeySet();
+
+  /** Programs get their client from {@code KvClients.connect}. */
+  public CoordinationClient(KvClient store, GroupClient groups, ClusterDirectory directory, ClientTime time, RandomGenerator random,
+      Watches.Spawner spawner) {
+    this.store = store;
+    this.watches = new Watches(store, groups, directory, time.clock(), spawner);
+    this.keepAlives = new KeepAlives(store, directory, time);
+    this.time = time;
+    this.random = random;
+  }
+
+  @Override
+  public CompletionStage<KvReply> execute(KvRequest request) {
+    return store.execute(request);
+  }
+
+  @Override
+  public CompletionStage<KvReply> execute(KvRequest.Write write, SessionStamp stamp) {
+    return store.execute(write, stamp);
+  }
+
+  // Leases
+
+  /** Takes a lease that renews itself. It can bind this key, or all keys and locks that are equal to it up to the end of a <code>{tag}</code>. */
+  public CompletableFuture<Lease> lease(String key, Duration ttl) {
+    long sentNanos = time.nanos();
+    CompletableFuture<Lease> result = new CompletableFuture<>();
+    execute(new KvRequest.Grant(Key.of(key), new Lifetime.Ttl(ttl))).whenComplete((reply, failure) -> {
+      if (!(reply instanceof KvReply.Granted granted)) {
+        result.completeExceptionally(failure != null ? failure : new CoordinationException("no lease for '%s'".formatted(key), reply));
+        return;
+      }
+      Lease lease = new Lease(this, time, granted, new UUID(random.nextLong(), random.nextLong()));
+      closeWithClient(lease::giveUp, lease.lost());
+      lease.start(sentNanos);
+      if (!result.complete(lease)) {
+        lease.giveUp();
+      }
+    });
+    return result;
+  }
+
+  /** Renews a lease once, together with others. The reply is {@link KvReply.Granted}, or {@link KvReply.NoLease} if it has ended. */
+  public CompletionStage<KvReply> keepAlive(LeaseId lease) {
+    return keepAlives.renew(lease);
+  }
+
+  // Locks
+
+  /**
+   * Waits for a lock. Fails if the lease is lost. If the caller cancels the result or lets it time out, the lease leaves the queue. The holder is
+   * the lease and not the thread, so threads that must exclude each other need a lease each.
+   */
+  public CompletableFuture<HeldLock> lock(String name, Lease lease) {
+    return semaphore(name, 1, lease);
+  }
+
+  /** Waits for one of the permits, like {@link #lock}. All users of the semaphore must name the same number. */
+  public CompletableFuture<HeldLock> semaphore(String name, int permits, Lease lease) {
+    return acquire(new KvRequest.Join(Key.of(name), lease.lifetime(), permits, NO_VALUE, true), lease, Optional::orElseThrow);
+  }
+
+  /** Waits until the lease is the leader, like {@link #lock}. Others see the value with {@link KvRequest.GetLock}, or by watching the lock. */
+  public CompletableFuture<HeldLock> elect(String name, byte[] value, Lease lease) {
+    return acquire(new KvRequest.Join(Key.of(name), lease.lifetime(), 1, value, true), lease, Optional::orElseThrow);
+  }
+
+  /** Takes the lock if it is free. */
+  public CompletableFuture<Optional<HeldLock>> tryLock(String name, Lease lease) {
+    return acquire(new KvRequest.Join(Key.of(name), lease.lifetime(), 1, NO_VALUE, false), lease, Function.identity());
+  }
+
+  private <T> CompletableFuture<T> acquire(KvRequest.Join join, Lease lease, Function<Optional<HeldLock>, T> resultOf) {
+    CompletableFuture<T> result = lease.newDependent();
+    lease.write(join).thenAccept(joined -> onPlace(join, lease, joined, result, resultOf));
+    var _ = result.whenComplete((_, failure) -> {
+      if (failure != null && !(failure instanceof CoordinationException)) {
+        lease.write(new KvRequest.Leave(join.lock(), lease.id()));
+      }
+    });
+    return result;
+  }
+
+  private <T> void onPlace(KvRequest.Join join, Lease lease, KvReply place, CompletableFuture<T> result, Function<Optional<HeldLock>, T> resultOf) {
+    if (!lease.isValid() || place instanceof KvReply.NoLease) {
+      lease.giveUp();
+    }
+    if (result.isDone()) {
+      return;
+    }
+    switch (place) {
+      case KvReply.Held held -> result.complete(resultOf.apply(Optional.of(new HeldLock(join.lock(), lease, held.token()))));
+      case KvReply.Queued _ when join.queues() ->
+          awaitTurn(join.lock(), place, WAIT_LIMIT).thenAccept(next -> onPlace(join, lease, next, result, resultOf));
+      case KvReply.Queued _, KvReply.Taken _ -> result.complete(resultOf.apply(Optional.empty()));
+      case KvReply refusal -> result.completeExceptionally(new CoordinationException("cannot take the lock '%s'".formatted(join.lock()), refusal));
+    }
+  }
+
+  /** If the reply to a {@link KvRequest.Join} is {@link KvReply.Queued}, waits until the lease holds the lock. Returns its latest place. */
+  public CompletionStage<KvReply> awaitTurn(Key lock, KvReply joined, Duration limit) {
+    return new LockWait(this, time, lock, limit).start(joined);
+  }
+
+  // Watches
+
+  /** Starts a watch. The listener receives every change that is made after the result has completed. It may block. */
+  public CompletableFuture<Watch> watch(Topic topic, Consumer<WatchEvent> listener) {
+    return watch(topic, Optional.empty(), listener);
+  }
+
+  /** Continues a watch after the id, if there is one. */
+  public CompletableFuture<Watch> watch(Topic topic, Optional<WatchId> after, Consumer<WatchEvent> listener) {
+    return watches.current(topic, after).thenApply(Watch::pageOf).thenApply(now -> startWatch(topic, after.orElse(now.next()), listener))
+        .toCompletableFuture();
+  }
+
+  Watch startWatch(Topic topic, WatchId after, Consumer<WatchEvent> listener) {
+    Watch watch = new Watch(watches, topic, after, listener, time.system().dispatchers().lookup(DispatcherSelector.blocking()));
+    closeWithClient(watch::close, watch.ended());
+    watch.poll();
+    return watch;
+  }
+
+  /** Reads the keys with this prefix, and keeps the copy up to date until it is closed. */
+  public CompletableFuture<Followed> follow(String prefix) {
+    Followed followed = new Followed(this, time, prefix);
+    return followed.load().thenApply(_ -> followed).toCompletableFuture();
+  }
+
+  /** For callers that pull events at their own pace. */
+  public Watches watches() {
+    return watches;
+  }
+
+  private void closeWithClient(Runnable closer, CompletionStage<Void> ended) {
+    closers.add(closer);
+    ended.whenComplete((_, _) -> closers.remove(closer));
+  }
+
+  /**
+   * {@inheritDoc} Watches end. Leases that are still open count as lost, and expire by themselves. Open results of {@link #keepAlive},
+   * {@link #awaitTurn} and {@link #watches} may never complete.
+   */
+  @Override
+  public void close() {
+    closers.forEach(Runnable::run);
+    store.close();
+  }
+}

@@ -1,0 +1,76 @@
+package io.flotilla.kv.coordination;
+
+import io.flotilla.kv.Topic;
+import io.flotilla.kv.WatchId;
+import io.flotilla.kv.watch.WatchEvent;
+import io.flotilla.kv.watch.WatchReply;
+import io.flotilla.kv.watch.Watches;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** Passes the events of a topic to a listener, one at a time, until it is closed. It continues by itself after failures of nodes. Thread-safe. */
+public final class Watch implements AutoCloseable {
+  private static final Duration POLL_LIMIT = Duration.ofSeconds(15);
+
+  private final Watches watches;
+  private final Topic topic;
+  private final Consumer<WatchEvent> listener;
+  private final Executor executor;
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private volatile WatchId position;
+
+  Watch(Watches watches, Topic topic, WatchId after, Consumer<WatchEvent> listener, Executor executor) {
+    this.watches = watches;
+    this.topic = topic;
+    this.position = after;
+    this.listener = listener;
+    this.executor = executor;
+  }
+
+  /** The listener has handled all events up to this id. */
+  public WatchId position() {
+    return position;
+  }
+
+  /** Completes when the watch is closed. Fails if the listener throws, or with a {@link CoordinationException} if the history is lost. */
+  public CompletionStage<Void> ended() {
+    return ended.minimalCompletionStage();
+  }
+
+  @Override
+  public void close() {
+    ended.complete(null);
+  }
+
+  void poll() {
+    watches.next(topic, position, POLL_LIMIT).thenAcceptAsync(this::onReply, executor).whenComplete((_, failure) -> {
+      if (failure != null) {
+        ended.completeExceptionally(failure);
+      } else if (!ended.isDone()) {
+        poll();
+      }
+    });
+  }
+
+  private void onReply(WatchReply reply) {
+    WatchReply.Page page = pageOf(reply);
+    for (WatchEvent event : page.events()) {
+      if (ended.isDone()) {
+        return;
+      }
+      listener.accept(event);
+      position = event.id();
+    }
+    position = page.next();
+  }
+
+  static WatchReply.Page pageOf(WatchReply reply) {
+    return switch (reply) {
+      case WatchReply.Page page -> page;
+      case WatchReply.Refused(var reason) -> throw new CoordinationException("cannot watch", reason);
+    };
+  }
+}
