@@ -2,9 +2,11 @@ package io.flotilla.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.flotilla.terminal.Pause;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PrintWriter;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -29,6 +31,7 @@ final class Endpoints {
   private static final int SERVICE_UNAVAILABLE = 503;
   private static final int FIRST_ERROR = 400;
   private static final int ROUNDS = 2;
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
   private static final int MAX_CONNECT_MILLIS = 2_000;
   private static final byte[] NO_BODY = new byte[0];
 
@@ -132,6 +135,31 @@ final class Endpoints {
     this.nodes = List.copyOf(nodes);
     this.timeout = timeout;
     this.trusted = trusted;
+  }
+
+  /** The same nodes with another time limit. */
+  Endpoints withTimeout(Duration limit) {
+    return new Endpoints(nodes, limit, trusted);
+  }
+
+  /** Repeats a request until it is answered, for commands that run for long. Reports the first failure. */
+  Answer untilAnswered(Request request, PrintWriter err) throws InterruptedException {
+    for (boolean isFirst = true;; isFirst = false) {
+      String problem;
+      try {
+        Answer answer = send(request);
+        if (answer.status() < HttpURLConnection.HTTP_INTERNAL_ERROR) {
+          return answer;
+        }
+        problem = answer.problem();
+      } catch (IOException e) {
+        problem = e.getMessage();
+      }
+      if (isFirst) {
+        err.println("trying again: " + problem);
+      }
+      Pause.of(RETRY_PAUSE);
+    }
   }
 
   /** Writes keys. The write is applied at most once, however often it is sent. */

@@ -13,9 +13,9 @@ import picocli.CommandLine.ScopeType;
 /** {@code flotilla}: lists the commands and prints their failures. Exit status: 0 success, 1 failed, 2 wrong usage. */
 @Command(name = "flotilla", mixinStandardHelpOptions = true, versionProvider = FlotillaCommand.Version.class, scope = ScopeType.INHERIT,
     description = "A strongly consistent, replicated data platform.",
-    subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class, KvCommand.class, GroupsCommand.class,
-      NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class, MapReduceCommand.class, BenchCommand.class,
-      SimulateCommand.class},
+    subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class, KvCommand.class, WatchCommand.class,
+      LeaseCommand.class, LockCommand.class, GroupsCommand.class, NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class,
+      MapReduceCommand.class, BenchCommand.class, SimulateCommand.class},
     footer = {"", "Exit status: 0 success, 1 failed, 2 wrong usage."})
 final class FlotillaCommand {
   static final class Version implements IVersionProvider {
@@ -30,6 +30,7 @@ final class FlotillaCommand {
     CommandLine commandLine = new CommandLine(new FlotillaCommand());
     commandLine.setExecutionExceptionHandler(FlotillaCommand::onFailure);
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
+    commandLine.setExpandAtFiles(false); // Values, and the arguments of other programs, may begin with @.
     commandLine.setExecutionStrategy(FlotillaCommand::execute);
     return commandLine;
   }

@@ -10,10 +10,13 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -112,8 +115,23 @@ final class KvCommand {
 
   @Command(name = "put", mixinStandardHelpOptions = true, description = "Sets a key's value.")
   int put(@Mixin Common common, @Parameters(paramLabel = "KEY", converter = KeyText.class) String key,
-      @Parameters(paramLabel = "VALUE") String value) throws IOException {
-    return write(common, new Request("PUT", keyPath(key), Map.of(), bytes(value)));
+      @Parameters(paramLabel = "VALUE") String value,
+      @Option(names = "--ttl", paramLabel = "TIME", description = "delete the key after this time, such as 30s or 2h") String ttl,
+      @Option(names = "--lease", paramLabel = "ID", description = "delete the key when this lease ends; 'keep': the key keeps its lease") String lease)
+      throws IOException {
+    StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+    Optional.ofNullable(ttl).ifPresent(given -> query.add("ttl=" + Endpoints.encode(given)));
+    Optional.ofNullable(lease).ifPresent(given -> query.add("lease=" + Endpoints.encode(given)));
+    return write(common, new Request("PUT", keyPath(key) + query, Map.of(), bytes(value)));
+  }
+
+  @Command(name = "batch", mixinStandardHelpOptions = true, description = "Applies several operations, all or none, and prints the results as JSON.",
+      footer = {"", "Example: {\"if\":[{\"key\":\"a\",\"absent\":true}],", "  \"then\":[{\"op\":\"put\",\"key\":\"a\",\"value\":\"MQ==\"}]}"})
+  int batch(@Mixin Common common, @Parameters(paramLabel = "FILE", description = "the batch as JSON; '-': standard input") String file)
+      throws IOException {
+    byte[] body = file.equals(STANDARD_INPUT) ? System.in.readAllBytes() : Files.readAllBytes(Path.of(file));
+    out().println(Endpoints.ok(common.endpoints.open().write(new Request("POST", "/v1/batch", Map.of("Content-Type", "application/json"), body))));
+    return 0;
   }
 
   @Command(name = "cas", mixinStandardHelpOptions = true, description = "Sets a key's value if a condition holds (compare and set).")

@@ -1,0 +1,124 @@
+package io.flotilla.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.cli.Endpoints.Request;
+import io.flotilla.terminal.Interruption;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code flotilla lock}: runs a program while it holds a lock. */
+@Command(name = "lock", mixinStandardHelpOptions = true, description = "Waits for a lock, and runs a command while it holds the lock.",
+    footer = {"", "Example: flotilla lock backup -- tar czf data.tgz data", "The command gets FLOTILLA_TOKEN and FLOTILLA_LEASE in its environment.",
+      "If the lock is lost, the command gets SIGTERM, and SIGKILL after a tenth of the TTL.",
+      "Exit status: that of the command, or 1 if the lock is lost."})
+final class LockCommand implements Callable<Integer> {
+  private static final Duration REVOKE_LIMIT = Duration.ofSeconds(2);
+  private static final Duration WAIT = Duration.ofSeconds(5);
+
+  @Spec
+  private CommandSpec spec;
+  @Mixin
+  private EndpointOptions options;
+  @Parameters(index = "0", paramLabel = "NAME", converter = KvCommand.KeyText.class)
+  private String name;
+  @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "put -- before it")
+  private List<String> command;
+  @Option(names = "--ttl", defaultValue = "10s", paramLabel = "TIME",
+      description = "if this process dies, the lock is free after this time (default: ${DEFAULT-VALUE})")
+  private String ttl;
+  @Option(names = "--permits", defaultValue = "1", paramLabel = "N", description = "how many may hold the lock together (default: ${DEFAULT-VALUE})")
+  private int permits;
+  @Option(names = "--value", defaultValue = "", paramLabel = "TEXT", description = "what others see of this holder, such as its address")
+  private String value;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Endpoints endpoints = options.open(WAIT.multipliedBy(2));
+    return Interruption.reaching(() -> {
+      String id = RenewedLease.grant(endpoints, name, ttl);
+      try (RenewedLease lease = RenewedLease.start(endpoints, id, err())) {
+        CompletableFuture<String> token = new CompletableFuture<>();
+        Thread.startVirtualThread(() -> awaitToken(endpoints, id, token)); // The main thread must stay free for Ctrl-C.
+        return run(lease, Map.of("FLOTILLA_TOKEN", unlessLost(lease, token), "FLOTILLA_LEASE", id));
+      } finally {
+        revoke(endpoints, id);
+      }
+    });
+  }
+
+  /** Needs no session: a late copy of the request cannot take the lock again, because the lease is revoked at the end. */
+  private void awaitToken(Endpoints endpoints, String id, CompletableFuture<String> token) {
+    String path = "/v1/locks/" + Endpoints.encode(name);
+    Map<String, Object> body = Map.of("lease", id, "permits", permits, "value", value.getBytes(StandardCharsets.UTF_8));
+    try {
+      JsonNode place = Endpoints.ok(endpoints.untilAnswered(Request.json("POST", path, body), err()));
+      if (!place.has("token")) {
+        err().println("waiting for '%s': %s ahead".formatted(name, place.path("ahead")));
+      }
+      while (!place.has("token")) {
+        place = Endpoints.ok(endpoints.untilAnswered(Request.json("POST", path + "?wait=" + WAIT.toSeconds() + "s", body), err()));
+      }
+      token.complete(place.path("token").asText());
+    } catch (IOException | InterruptedException | CommandFailedException e) {
+      token.completeExceptionally(e);
+    }
+  }
+
+  private int run(RenewedLease lease, Map<String, String> environment) throws IOException, InterruptedException {
+    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+    builder.environment().putAll(environment);
+    Process process = builder.start();
+    try {
+      return unlessLost(lease, process.onExit()).exitValue();
+    } finally {
+      stop(process, lease.grace());
+    }
+  }
+
+  private <T> T unlessLost(RenewedLease lease, CompletableFuture<T> work) throws InterruptedException {
+    try {
+      CompletableFuture.anyOf(work, lease.lost()).get();
+    } catch (ExecutionException e) {
+      throw new CommandFailedException(e.getCause().getMessage(), e);
+    }
+    if (lease.lost().isDone()) {
+      throw new CommandFailedException("the lock '%s' is lost: %s".formatted(name, lease.lost().join()));
+    }
+    return work.join();
+  }
+
+  private static void stop(Process process, Duration grace) {
+    List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+    all.forEach(ProcessHandle::destroy);
+    CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
+        .completeOnTimeout(null, grace.toMillis(), TimeUnit.MILLISECONDS).join();
+    Stream.concat(all.stream(), process.descendants()).forEach(ProcessHandle::destroyForcibly);
+  }
+
+  private void revoke(Endpoints endpoints, String id) {
+    try {
+      endpoints.withTimeout(REVOKE_LIMIT).send(Request.of("DELETE", RenewedLease.pathOf(id)));
+    } catch (IOException e) {
+      err().println("the lock is free only after its TTL: " + e.getMessage());
+    }
+  }
+
+  private PrintWriter err() {
+    return spec.commandLine().getErr();
+  }
+}

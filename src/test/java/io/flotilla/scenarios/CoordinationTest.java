@@ -1,0 +1,121 @@
+package io.flotilla.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.typesafe.config.ConfigFactory;
+import io.flotilla.kv.Topic;
+import io.flotilla.kv.WatchId;
+import io.flotilla.kv.client.KvClients;
+import io.flotilla.kv.coordination.CoordinationClient;
+import io.flotilla.kv.coordination.HeldLock;
+import io.flotilla.kv.coordination.Lease;
+import io.flotilla.scenarios.cluster.Await;
+import io.flotilla.scenarios.cluster.Cli;
+import io.flotilla.scenarios.cluster.LocalCluster;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Leases, locks and watches on real nodes, through HTTP, the command line and the Java client. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(180)
+class CoordinationTest {
+  private LocalCluster cluster;
+
+  @BeforeAll
+  void start(@TempDir Path folder) {
+    cluster = LocalCluster.start(folder.resolve("cluster"), 3, "flotilla.kv.history-size=64KiB");
+  }
+
+  @AfterAll
+  void stop() {
+    cluster.close();
+  }
+
+  @Test
+  void aLockGoesToTheNextLeaseAndRefusesTheOldToken() throws IOException {
+    JsonNode first = call(200, "POST", "/v1/locks/queue", "{'ttl':'1h'}");
+    String second = call(201, "POST", "/v1/leases", "{'key':'queue','ttl':'1h'}").path("lease").asText();
+    call(409, "DELETE", "/v1/locks/queue?lease=" + second, "");
+    call(409, "POST", "/v1/locks/queue", "{'lease':'%s','queue':false}".formatted(second));
+    call(409, "POST", "/v1/locks/queue", "{'lease':'%s','permits':2}".formatted(second));
+    call(202, "POST", "/v1/locks/queue?wait=100ms", "{'lease':'%s'}".formatted(second));
+    assertThat(call(200, "GET", "/v1/locks?prefix=que", "").at("/items/0/queue/0/lease").asText()).isEqualTo(second);
+    String guarded = "{'if':[{'lock':'queue','token':%s}],'then':[{'op':'delete','key':'a'}]}".formatted(first.path("token"));
+    call(200, "POST", "/v1/batch", guarded);
+    call(200, "DELETE", "/v1/leases/" + first.path("lease").asText(), "");
+    call(404, "POST", "/v1/leases/" + first.path("lease").asText() + "/keepalive", "");
+    call(412, "POST", "/v1/batch", guarded);
+    assertThat(call(200, "GET", "/v1/locks/queue", "").at("/holders/0/token").asLong()).isGreaterThan(first.path("token").asLong());
+  }
+
+  @Test
+  void anIdOutsideTheHistoryIsRefused() throws IOException {
+    String watch = "/v1/watch?key=large&wait=0s";
+    String id = call(200, "GET", watch, "").path("next").asText();
+    call(200, "PUT", "/v1/kv/large", "x".repeat(100_000));
+    call(200, "DELETE", "/v1/kv/large", "");
+    assertThat(call(410, "GET", watch + "&after=" + id, "").path("oldest").asLong()).isPositive();
+    call(410, "GET", watch + "&after=" + WatchId.of(Topic.key("large"), Long.MAX_VALUE).text(), "");
+    call(200, "HEAD", "/v1/watch?key=large", "");
+  }
+
+  @Test
+  void aStreamResumesAtAnotherNodeAfterTheLeaderIsKilled() throws IOException {
+    String leader = cluster.leader("g1");
+    String follower = cluster.follower("g1");
+    String id;
+    try (BufferedReader stream = stream(leader, "")) {
+      call(200, "PUT", "/v1/kv/short?ttl=2s", "1");
+      id = stream.lines().filter(line -> line.startsWith("id: ")).skip(1).findFirst().orElseThrow().substring("id: ".length());
+      cluster.kill(leader);
+    }
+    try (BufferedReader stream = stream(follower, "&after=" + id)) {
+      assertThat(stream.lines().filter(line -> line.contains("changes")).findFirst().orElseThrow())
+          .endsWith("[{\"op\":\"delete\",\"key\":\"short\",\"reason\":\"expired\"}]}");
+    }
+    cluster.restart(leader);
+    cluster.awaitReady(cluster.ids());
+  }
+
+  @Test
+  void aCommandWaitsForTheJavaClientAndIsStoppedWhenItsLeaseEnds(@TempDir Path folder) throws IOException, InterruptedException {
+    Path output = folder.resolve("output");
+    try (CoordinationClient client = KvClients.connect(cluster.contacts(), ConfigFactory.load());
+        Lease lease = client.lease("job", Duration.ofMinutes(1)).join()) {
+      HeldLock lock = client.lock("job", lease).join();
+      Process command = Cli.start(folder, output, "lock", "job", "--endpoint", cluster.url("n1").toString(), "--",
+          "sh", "-c", "echo token $FLOTILLA_TOKEN; sleep 100");
+      Await.until("the command waits", () -> Files.readString(output).contains("1 ahead"));
+      lock.close();
+      JsonNode holder = call(200, "GET", "/v1/locks/job", "").at("/holders/0");
+      Await.until("the command runs", () -> Files.readString(output).contains("token " + holder.path("token")));
+      call(200, "DELETE", "/v1/leases/" + holder.path("lease").asText(), "");
+      assertThat(command.waitFor()).isEqualTo(1);
+      assertThat(output).content().contains("the lock 'job' is lost");
+    }
+  }
+
+  private BufferedReader stream(String node, String more) throws IOException {
+    return new BufferedReader(new InputStreamReader(cluster.url(node).resolve("/v1/watch?key=short" + more).toURL().openStream(), StandardCharsets.UTF_8));
+  }
+
+  private JsonNode call(int status, String method, String path, String body) throws IOException {
+    HttpResponse<String> response = cluster.sendJson("n1", method, path, body.replace('\'', '"'));
+    assertThat(response.statusCode()).as("%s %s: %s", method, path, response.body()).isEqualTo(status);
+    return new ObjectMapper().readTree(response.body());
+  }
+}
