@@ -34,7 +34,52 @@ make_work_folder() {
 # A script can define its own function with this name.
 cleanup() {
   [ ! -f "$DATA/nodes.json" ] || flotilla down --data "$DATA" > /dev/null 2>&1 || true
+  stop_peers
   rm -rf "$WORK"
+}
+
+# The servers of other systems that the script has started.
+PEER_PIDS=""
+
+stop_peers() {
+  local pid
+  for pid in $PEER_PIDS; do kill "$pid" 2> /dev/null && wait "$pid" || true; done
+  PEER_PIDS=""
+}
+
+start_etcd() {
+  local i members=""
+  for i in 1 2 3; do members="$members,e$i=http://127.0.0.1:2748$i"; done
+  for i in 1 2 3; do
+    mkdir -m 700 "$WORK/etcd$i"
+    etcd --name "e$i" --data-dir "$WORK/etcd$i" --log-level error --initial-cluster "${members#,}" --initial-cluster-state new \
+      --listen-client-urls "http://127.0.0.1:2747$i" --advertise-client-urls "http://127.0.0.1:2747$i" \
+      --listen-peer-urls "http://127.0.0.1:2748$i" --initial-advertise-peer-urls "http://127.0.0.1:2748$i" \
+      > "$WORK/etcd$i.log" 2>&1 &
+    PEER_PIDS="$PEER_PIDS $!"
+  done
+  for _ in $(seq 100); do
+    etcd_endpoints > /dev/null && return
+    sleep 0.2
+  done
+  say "etcd did not become ready; its logs are $WORK/etcd*.log"
+  exit 1
+}
+
+etcd_endpoints() { # the leader's gateway, or all three
+  local i answer
+  if [ "${TARGET:-}" = any ]; then
+    echo http://127.0.0.1:27471,http://127.0.0.1:27472,http://127.0.0.1:27473
+    return
+  fi
+  for i in 1 2 3; do
+    answer=$(curl -sf --max-time 2 -X POST "http://127.0.0.1:2747$i/v3/maintenance/status" -d '{}') || continue
+    if [ "$(echo "$answer" | json_field member_id)" = "$(echo "$answer" | json_field leader)" ]; then
+      echo "http://127.0.0.1:2747$i"
+      return
+    fi
+  done
+  return 1
 }
 
 # nodes.json has one entry for each node: {"id":"n1","pid":123,"http":"http://…", …}. The fields are in this order.
