@@ -42,7 +42,7 @@ class AdministrationTest {
 
   @BeforeAll
   void start(@TempDir Path folder) {
-    cluster = LocalCluster.start(folder.resolve("cluster"), 3, "flotilla.raft.snapshot-after-entries=" + SNAPSHOT_AFTER_ENTRIES,
+    cluster = LocalCluster.start(folder.resolve("cluster"), 3, "flotilla.raft.snapshot-after-entries=" + SNAPSHOT_AFTER_ENTRIES, "flotilla.kv.history-size=0",
         "flotilla.cluster.balance=off");
   }
 
