@@ -28,7 +28,7 @@ void main(String[] arguments) throws Exception {
     Pairs.compare("lock handovers/s, %d clients with %s, beside Curator".formatted(clients, connections == 1 ? "one connection" : "a connection each"),
         connections == 1 ? 12 : 3, () -> perSecond(flotilla), () -> perSecond(curator));
   }
-  System.exit(0);
+  System.exit(0); // The threads of the open clients would keep the JVM running.
 }
 
 double perSecond(List<Callable<AutoCloseable>> locks) throws Exception {

@@ -39,7 +39,7 @@ public final class CoordinationClient implements KvClient {
   private final KeepAlives keepAlives;
   private final ClientTime time;
   private final RandomGenerator random;
-  /** Each ends a lease or watch that is still open. */
+  /** Each ends an open lease or watch. */
   private final Set<Runnable> closers = ConcurrentHashMap.newKeySet();
 
   /** Programs get their client from {@code KvClients.connect}. */

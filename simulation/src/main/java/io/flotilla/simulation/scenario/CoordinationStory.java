@@ -134,7 +134,7 @@ final class CoordinationStory {
         arrived.forEach(law::onEvent);
         reply = poll(nodes.get(), WatchId.parse(KEYS, (breaks ? arrived.getLast().id() : page.next()).text()).orElseThrow());
       }
-      require(mayLoseHistory, EveryRevisionOnce.NAME, "the history has room for everything, but a watcher gets %s", reply);
+      require(mayLoseHistory, EveryRevisionOnce.NAME, "the history is large enough for all changes, but a watcher gets %s", reply);
       watchers.remove(law);
     });
   }
