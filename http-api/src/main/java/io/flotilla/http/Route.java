@@ -1,9 +1,7 @@
 package io.flotilla.http;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** Every path of the REST API, with its methods. */
 enum Route {
@@ -57,12 +55,20 @@ enum Route {
 
   /** The route of a path, or empty if no route matches. */
   static Optional<Route> of(Target target) {
-    return Arrays.stream(values()).filter(route -> route.matches(target.segments())).findFirst();
+    for (Route route : values()) {
+      if (route.matches(target.segments())) {
+        return Optional.of(route);
+      }
+    }
+    return Optional.empty();
   }
 
   private boolean matches(List<String> path) {
-    return path.size() == segments.size()
-        && IntStream.range(0, path.size()).allMatch(i -> segments.get(i).startsWith("{") || segments.get(i).equals(path.get(i)));
+    boolean matches = path.size() == segments.size();
+    for (int i = 0; matches && i < path.size(); i++) {
+      matches = segments.get(i).startsWith("{") || segments.get(i).equals(path.get(i));
+    }
+    return matches;
   }
 
   String template() {

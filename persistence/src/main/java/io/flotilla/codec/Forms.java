@@ -127,8 +127,8 @@ final class Forms {
     List<Form> arguments = Arrays.stream(type.getActualTypeArguments()).map(this::of).toList();
     Form first = arguments.getFirst();
     return switch (((Class<?>) type.getRawType()).getSimpleName()) {
-      case "Optional" -> form((ByteWriter out, Optional<?> value) -> writeAll(out, value.stream().toList(), first),
-          in -> readAll(in, first).stream().findFirst());
+      case "Optional" -> form((ByteWriter out, Optional<?> value) -> writeAll(out, value.isEmpty() ? List.of() : List.of(value.get()), first),
+          in -> in.readByte() == 0 ? Optional.empty() : Optional.of(first.read(in)));
       case "List" -> form((ByteWriter out, List<?> value) -> writeAll(out, value, first), in -> List.copyOf(readAll(in, first)));
       case "SortedSet" -> form((ByteWriter out, SortedSet<?> value) -> writeAll(out, value, first), in -> new TreeSet<>(readAll(in, first)));
       case "SortedMap" -> ofMap(first, arguments.getLast());

@@ -11,7 +11,7 @@ import java.util.List;
  * order of components is part of the format, and so are the names of enum constants and of the records of a sealed interface. Thread-safe.
  */
 public final class RecordCodec<T> {
-  private static final int EXPECTED_BYTES = 64;
+  private static final int EXPECTED_BYTES = 256;
 
   private final Class<T> type;
   private final Form form;
@@ -48,5 +48,4 @@ public final class RecordCodec<T> {
     in.expectEnd();
     return value;
   }
-
 }

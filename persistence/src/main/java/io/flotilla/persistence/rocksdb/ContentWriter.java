@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.rocksdb.CompressionType;
 import org.rocksdb.EnvOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDBException;
@@ -29,7 +30,8 @@ final class ContentWriter extends OutputStream {
   private final byte[] chunk = new byte[CHUNK_BYTES];
   private final List<Path> files = new ArrayList<>();
   private final EnvOptions environment = new EnvOptions();
-  private final Options options = new Options();
+  /** The default, Snappy, takes several times as long. */
+  private final Options options = new Options().setCompressionType(CompressionType.LZ4_COMPRESSION);
   private Optional<SstFileWriter> file = Optional.empty();
   private int chunkLength;
   private int chunks;
