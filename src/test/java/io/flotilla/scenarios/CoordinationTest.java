@@ -3,7 +3,6 @@ package io.flotilla.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.kv.Topic;
 import io.flotilla.kv.WatchId;
@@ -17,7 +16,6 @@ import io.flotilla.scenarios.cluster.LocalCluster;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,8 +112,6 @@ class CoordinationTest {
   }
 
   private JsonNode call(int status, String method, String path, String body) throws IOException {
-    HttpResponse<String> response = cluster.sendJson("n1", method, path, body.replace('\'', '"'));
-    assertThat(response.statusCode()).as("%s %s: %s", method, path, response.body()).isEqualTo(status);
-    return new ObjectMapper().readTree(response.body());
+    return cluster.expect(status, method, path, body);
   }
 }

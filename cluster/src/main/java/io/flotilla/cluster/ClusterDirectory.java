@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 public final class ClusterDirectory {
   private final List<Consumer<ClusterView>> followers = new ArrayList<>();
   private volatile ClusterView latest;
+  private volatile Runnable refresher = () -> { };
 
   public ClusterDirectory(ClusterView first) {
     latest = first;
@@ -21,6 +22,15 @@ public final class ClusterDirectory {
   public synchronized void follow(Consumer<ClusterView> follower) {
     followers.add(follower);
     follower.accept(latest);
+  }
+
+  /** Asks for a newer view soon, because a group has contradicted this one. */
+  public void refresh() {
+    refresher.run();
+  }
+
+  public void refreshWith(Runnable askForView) {
+    refresher = askForView;
   }
 
   /** Replaces the latest view, unless that one is newer. */

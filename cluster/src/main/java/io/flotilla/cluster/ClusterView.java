@@ -27,6 +27,11 @@ public record ClusterView(long version, SortedMap<String, SortedSet<String>> mem
     addresses = Collections.unmodifiableSortedMap(new TreeMap<>(addresses));
   }
 
+  /** Whether the group is gone. False if this view is older than the group, or from before the cluster was founded. */
+  public boolean hasRemoved(String group, long generation) {
+    return version > generation && members.containsKey(shards.shards().getFirst().group()) && !members.containsKey(group);
+  }
+
   public Optional<String> addressOf(String node) {
     return Optional.ofNullable(addresses.get(node));
   }

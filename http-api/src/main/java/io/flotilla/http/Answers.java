@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -45,7 +46,7 @@ final class Answers {
   static HttpResponse of(KvReply reply) {
     return switch (reply) {
       case KvReply.Written written -> tagged(written.revision(), written(written, ""));
-      case KvReply.Deleted deleted -> numbers(deleted(deleted));
+      case KvReply.Deleted deleted -> json(deleted);
       case KvReply.Found found -> found(found);
       case KvReply.Scanned scanned -> json(scanned);
       case KvReply.BatchApplied applied -> numbers(batch(applied));
@@ -76,8 +77,9 @@ final class Answers {
       case KvReply.Queued(var lease, var ahead, _) -> json(new CoordinationJson.Queued(ahead, lease)).withStatus(202);
       case KvReply.LockState lock -> json(CoordinationJson.of(lock));
       case KvReply.LocksScanned(var items, var cursor) -> json(new CoordinationJson.Locks(items.stream().map(CoordinationJson::of).toList(), cursor));
-      case KvReply.CheckFailed(var index) ->
-          problem(Problem.of(Kind.PRECONDITION_FAILED, "the check at /if/%d does not hold".formatted(index)).with(Map.of("failedCheck", index)));
+      case KvReply.CheckFailed(var index, var version, var revision) -> problem(
+          Problem.of(Kind.PRECONDITION_FAILED, "the check at /if/%d does not hold".formatted(index))
+              .with(version == 0 ? Map.of("failedCheck", index) : new TreeMap<>(Map.of("failedCheck", index, "version", version, "revision", revision))));
       case KvReply.NoLease _ -> problem(Problem.of(Kind.NOT_FOUND, "the lease has ended, or never existed"));
       case KvReply.Taken _ -> problem(Problem.of(Kind.CONFLICT, "the lock has no free permit"));
       case KvReply.Conflict(var detail) -> problem(Problem.of(Kind.CONFLICT, detail));
@@ -180,12 +182,17 @@ final class Answers {
   }
 
   private static String written(KvReply.Written written, String more) {
-    return "{\"version\":" + written.version() + ",\"revision\":" + written.revision() + more
+    return "{\"version\":" + written.version() + revision(written.revision()) + more
         + written.newLease().map(lease -> ",\"lease\":\"" + lease + '"').orElse("") + '}';
   }
 
   private static String deleted(KvReply.Deleted deleted) {
-    return "{\"deleted\":" + deleted.deleted() + ",\"revision\":" + deleted.revision() + '}';
+    return "{\"deleted\":" + deleted.deleted() + revision(deleted.revision()) + '}';
+  }
+
+  /** A write over several groups has no revision yet. */
+  private static String revision(long revision) {
+    return revision == 0 ? "" : ",\"revision\":" + revision;
   }
 
   private static String batch(KvReply.BatchApplied applied) {
@@ -231,6 +238,7 @@ final class Answers {
       case OVERLOADED -> "overloaded: too many requests in progress";
       case STORE_FULL -> "the store has reached its size limit";
       case DISKS_FULL -> "the disks of a majority of the key's nodes are full: only deletions are accepted until there is space";
+      case LOCKED -> "a key was not free in time, because of a transaction or a move; see /v1/transactions and /v1/moves";
       case TIMED_OUT -> "the request could not be served in time";
     };
   }

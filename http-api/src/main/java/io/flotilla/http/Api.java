@@ -93,6 +93,7 @@ final class Api {
       case APPEND -> kv.append(call);
       case SCAN -> kv.scan(call);
       case BATCH -> kv.batch(call);
+      case TRANSACTIONS -> kv.transactions(call);
       case LEASES -> leases.grant(call);
       case LEASE -> call.method().equals("DELETE") ? leases.revoke(call) : leases.show(call);
       case KEEP_ALIVE -> leases.keepAlive(call);

@@ -11,6 +11,7 @@ import io.flotilla.kv.watch.WatchReply;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 
 /** The JSON of leases, locks and events. */
 final class CoordinationJson {
@@ -31,7 +32,8 @@ final class CoordinationJson {
   record Locks(List<Lock> items, Optional<String> cursor) {}
 
   /** In a stream, the id is not a part of the JSON. */
-  record Event(long revision, List<Object> changes, @JsonInclude(JsonInclude.Include.NON_EMPTY) String id) {}
+  record Event(long revision, List<Object> changes, @JsonInclude(JsonInclude.Include.NON_EMPTY) String transaction,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String id) {}
 
   record Events(List<Event> events, String next) {}
 
@@ -58,11 +60,15 @@ final class CoordinationJson {
   }
 
   static Events of(WatchReply.Page page) {
-    return new Events(page.events().stream().map(event -> new Event(event.revision(), changesOf(event), event.id().text())).toList(), page.next().text());
+    return new Events(page.events().stream().map(event -> of(event, event.id().text())).toList(), page.next().text());
   }
 
   static Event of(WatchEvent event) {
-    return new Event(event.revision(), changesOf(event), "");
+    return of(event, "");
+  }
+
+  private static Event of(WatchEvent event, String id) {
+    return new Event(event.revision(), changesOf(event), event.transaction().map(UUID::toString).orElse(""), id);
   }
 
   private static List<Object> changesOf(WatchEvent event) {

@@ -1,21 +1,21 @@
 package io.flotilla.http;
 
 import io.flotilla.kv.Key;
-import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvRequest.Condition;
 import io.flotilla.kv.Lifetime;
+import io.flotilla.kv.coordination.CoordinationClient;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/** {@code /v1/kv} and {@code /v1/batch}: translates HTTP requests into {@link KvRequest}s. Invalid ones throw a {@link RefusedException}. */
+/** {@code /v1/kv}, {@code /v1/batch} and {@code /v1/transactions}. Invalid requests throw a {@link RefusedException}. */
 final class KvRoutes {
-  private final KvClient client;
+  private final CoordinationClient client;
   private final HttpSettings settings;
   private final Bodies bodies;
   private final ReadAnswers reads;
 
-  KvRoutes(KvClient client, HttpSettings settings, Bodies bodies, ReadAnswers reads) {
+  KvRoutes(CoordinationClient client, HttpSettings settings, Bodies bodies, ReadAnswers reads) {
     this.client = client;
     this.settings = settings;
     this.bodies = bodies;
@@ -67,6 +67,11 @@ final class KvRoutes {
       KvRequest.Batch batch = BatchParser.parse(body, settings.maxValueBytes());
       return writer.apply(batch).thenApply(Answers::ofBatch).thenApply(batch.onlyReads() ? reads::counted : reads::countedAfterWrite);
     });
+  }
+
+  CompletionStage<HttpResponse> transactions(Call call) {
+    call.query();
+    return client.resolver().undecided().thenApply(Answers::json);
   }
 
   private static Condition condition(QueryParameters query, WriteHeaders headers) {

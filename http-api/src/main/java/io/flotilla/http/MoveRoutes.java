@@ -73,7 +73,12 @@ final class MoveRoutes {
     };
     return new MoveJson(move.number(), view.shard(), move.from(), move.to(), phase, copy.map(CopyProgress::pass),
         copy.map(CopyProgress::copiedBytes).orElse(0L), view.size().map(RangeSize::sizeBytes), Optional.empty(),
-        silent.map("%s has no leader that replies"::formatted), unlessEmpty(move.problem()));
+        silent.map("%s has no leader that replies"::formatted).or(() -> waitIn(phase, move, copy)), unlessEmpty(move.problem()));
+  }
+
+  private static Optional<String> waitIn(String phase, Shard.Move move, Optional<CopyProgress> copy) {
+    return phase.equals("finishing") ? Optional.of("%s deletes its records and finishes its transactions".formatted(move.from()))
+        : copy.filter(progress -> phase.equals("copying") && progress.isNearlyComplete()).map(_ -> "the shard's transactions must end");
   }
 
   private static Optional<String> unlessEmpty(String text) {

@@ -9,6 +9,7 @@ enum Route {
   APPEND("/v1/kv/{key}/append", "POST"),
   SCAN("/v1/kv", "GET"),
   BATCH("/v1/batch", "POST"),
+  TRANSACTIONS("/v1/transactions", "GET"),
   LEASES("/v1/leases", "POST"),
   LEASE("/v1/leases/{lease}", "GET", "DELETE"),
   KEEP_ALIVE("/v1/leases/{lease}/keepalive", "POST"),

@@ -5,14 +5,12 @@ import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.registry.Registry;
-import io.flotilla.codec.MalformedException;
 import io.flotilla.kv.KvQuery;
 import io.flotilla.kv.StoreStatistics;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -46,11 +44,7 @@ public final class StoreGauges {
 
   private synchronized void onReply(String groupId, GroupReply reply) {
     if (reply instanceof GroupReply.Answered(var result)) {
-      try {
-        latest.put(groupId, StoreStatistics.CODEC.decode(result));
-      } catch (MalformedException e) {
-        throw new UncheckedIOException(e);
-      }
+      latest.put(groupId, StoreStatistics.CODEC.decodeTrusted(result));
       meters.computeIfAbsent(groupId, this::register);
     }
   }
@@ -59,6 +53,7 @@ public final class StoreGauges {
     return List.of(
         gauge(id, "leases", "leases that have not ended", StoreStatistics::leases),
         gauge(id, "locks.waiting", "leases in the queues of locks", StoreStatistics::waitingForLocks),
+        gauge(id, "transactions.undecided", "transactions that have locked keys in the group", StoreStatistics::undecidedVotes),
         gauge(id, "history.bytes", "size of the changes that are kept for watchers", StoreStatistics::historyBytes),
         gauge(id, "history.seconds", "the group's time from the oldest kept change to the latest write", figures -> figures.historyMillis() / 1000.0),
         FunctionCounter.builder("flotilla.leases.expired", latest, all -> all.get(id).expiredLeases())

@@ -2,6 +2,7 @@ package io.flotilla.node;
 
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.kv.KeySizes;
@@ -55,7 +56,8 @@ final class JobParts {
       KeySizes sizes, MeterRegistry metrics) {
     ActorSystem<?> system = context.getSystem();
     MapReduceSettings mapReduce = settings.mapReduce();
-    KvClient client = KvClients.patient(groups, directory, settings.kv(), STORE_LIMIT, new SecureRandom());
+    KvClient client = KvClients.patient(groups, directory, settings.kv(), STORE_LIMIT, new ClientTime(context.getSystem(), RaftClock.system()),
+        new SecureRandom());
     Optional<RecordStore> store = Optional.of(new RecordStore(client));
     NodeTaskRunner runner = runner(settings, client, store);
     stopWithSystem(system, runner);

@@ -6,6 +6,7 @@ import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.admin.RegistryAdmin;
+import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRouter;
 import io.flotilla.cluster.client.ViewFollower;
@@ -21,12 +22,12 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.http.HttpServer;
 import io.flotilla.kv.client.KvClients;
-import io.flotilla.kv.coordination.ClientTime;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.move.KvShardMeter;
 import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.kv.move.ShardMover;
 import io.flotilla.kv.store.KvStateMachine;
+import io.flotilla.kv.transaction.Resolver;
 import io.flotilla.mapreduce.actor.JobsStateMachine;
 import io.flotilla.mapreduce.job.JobClient;
 import io.flotilla.metrics.PlacementGauges;
@@ -78,13 +79,16 @@ record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupMan
         directory, ViewFollower.REFRESH), "view-follower");
     GroupClient groups = GroupClient.of(router);
     RaftClock clock = RaftClock.system();
+    ClientTime time = new ClientTime(system, clock);
+    CoordinationClient client = new CoordinationClient(KvClients.inNode(groups, directory, settings.kv(), time, new SecureRandom()), groups, directory,
+        time, new SecureRandom(), context::spawn);
     NodeBudget budget = new NodeBudget(settings.raft());
     Pulses pulses = new Pulses(settings.self().id(),
         (node, message) -> directory.latest().addressOf(node).ifPresent(address -> actors.service(address, Pulses.NAME).tell(message)));
     context.spawn(pulses.exchange(settings.raft()), Pulses.NAME);
     ActorRef<GroupManager.Command> manager = context.spawn(GroupManager.create(
         new GroupManager.Settings(settings.self(), Optional.of(settings.httpUrl()), settings.zone(), settings.founding(), REGISTRY_RETRY_INTERVAL),
-        directory, actors, groups, persistence.nodeRecord(), replicas(system, settings, directory, persistence, budget, pulses), host),
+        directory, actors, groups, persistence.nodeRecord(), replicas(system, settings, directory, persistence, budget, pulses, client.resolver()), host),
         GroupManager.NAME, DispatcherSelector.blocking());
     ClusterAdmin admin = new RegistryAdmin(system, directory, actors, groups, settings.self().id(), manager, clock);
     CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "hand-over-leaderships",
@@ -101,8 +105,6 @@ record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupMan
 
     PlannerClient planner = PlannerClient.of(system, directory, actors);
     ShardAdmin shards = new ShardAdmin(groups, planner, clock);
-    CoordinationClient client = new CoordinationClient(KvClients.inNode(groups, directory, settings.kv(), new SecureRandom()), groups, directory,
-        new ClientTime(system, clock), new SecureRandom(), context::spawn);
     return new NodeParts(system, settings, manager, admin, new PlacementAdmin(groups, planner, clock), shards, client, groups,
         JobParts.start(context, settings, directory, actors, groups, shards, metrics), metrics);
   }
@@ -117,18 +119,18 @@ record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupMan
   }
 
   private static ReplicaFactory replicas(ActorSystem<?> system, NodeSettings settings, ClusterDirectory directory,
-      RocksPersistence persistence, NodeBudget budget, Pulses pulses) {
+      RocksPersistence persistence, NodeBudget budget, Pulses pulses, Resolver resolver) {
     return (groupId, generation, self, bootstrap) -> new ReplicaSpec(groupId, self, bootstrap, settings.raft(),
-        machines(groupId, generation), new ArteryNetwork(system, groupId,
+        machines(groupId, generation, resolver), new ArteryNetwork(system, groupId,
             peer -> directory.latest().addressOf(peer.node()).map(address -> "pekko://%s@%s".formatted(NodeSettings.SYSTEM, address))),
         persistence.journalArchive(), persistence.snapshotArchive(),
         new FileSnapshotSpool(settings.folder().resolve("spool").resolve(groupId)), persistence::hasRoom, budget, Optional.of(pulses),
         RaftClock.system(), new SplittableRandom(), RaftAlgorithm.CORE);
   }
 
-  private static Supplier<StateMachine> machines(String groupId, long generation) {
+  private static Supplier<StateMachine> machines(String groupId, long generation, Resolver resolver) {
     return groupId.equals(Registry.META)
         ? () -> new SectionedStateMachine(new RegistryStateMachine(), Map.of(JobsStateMachine.TAG, new JobsStateMachine()))
-        : () -> new KvStateMachine(groupId, generation);
+        : () -> new KvStateMachine(groupId, generation, () -> resolver.wake(groupId));
   }
 }

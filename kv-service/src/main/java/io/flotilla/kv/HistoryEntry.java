@@ -1,11 +1,15 @@
 package io.flotilla.kv;
 
+import java.util.Optional;
+import java.util.UUID;
+
 /**
  * A change in the history of a group.
  *
  * @param timeMillis the group's time when the entry was added
+ * @param transaction present if the change belongs to a transaction over several groups
  */
-public record HistoryEntry(long revision, long timeMillis, Change change) {
+public record HistoryEntry(long revision, long timeMillis, Change change, Optional<UUID> transaction) {
   private static final long OVERHEAD_BYTES = 104;
 
   /** The approximate size in memory. It is smaller in a message. */

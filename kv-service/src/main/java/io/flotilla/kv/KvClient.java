@@ -17,6 +17,11 @@ public interface KvClient extends AutoCloseable {
    */
   CompletionStage<KvReply> execute(KvRequest.Write write, SessionStamp stamp);
 
+  /** Executes a batch with the priority of an earlier request. {@code transact} uses this when it runs a transaction again. */
+  default CompletionStage<KvReply> execute(KvRequest.Batch batch, Claim claim) {
+    return execute(batch);
+  }
+
   default CompletionStage<KvReply> get(String key) {
     return execute(new KvRequest.Get(Key.of(key), KvRequest.Consistency.LINEARIZABLE));
   }

@@ -3,9 +3,22 @@ package io.flotilla.kv;
 import io.flotilla.codec.RecordCodec;
 
 /** A command in the log of a group that serves keys. */
-public sealed interface KvCommand permits WriteCommand, DividedBatch, MoveCommand, KvCommand.ExpireLeases {
+public sealed interface KvCommand
+    permits WriteCommand, MoveCommand, VoteCommand, KvCommand.ClaimedWrite, KvCommand.ClaimedRead, KvCommand.Refuse, KvCommand.CheckDeadlines {
   RecordCodec<KvCommand> CODEC = RecordCodec.of(KvCommand.class);
 
-  /** Ends leases whose deadline has passed at the time of the entry. The leader proposes it as the state machine's alarm. */
-  record ExpireLeases() implements KvCommand {}
+  /** A write that reserves its keys if transactions have locked them. */
+  record ClaimedWrite(WriteCommand write, Claim claim) implements KvCommand {}
+
+  /** The same for a read. A query could not reserve anything, so it might find a new lock each time. */
+  record ClaimedRead(KvRequest.Read read, Claim claim) implements KvCommand {}
+
+  /**
+   * Stores a refusal as the reply to a write, unless the write has a reply already. If the client refused it by itself, it could report "not
+   * applied" about a write of which another copy is applied.
+   */
+  record Refuse(WriteCommand write, KvReply refusal) implements KvCommand {}
+
+  /** Ends leases and reports votes that are overdue at the time of the entry. The leader proposes it as the state machine's alarm. */
+  record CheckDeadlines() implements KvCommand {}
 }

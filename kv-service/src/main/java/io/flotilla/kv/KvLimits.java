@@ -10,6 +10,7 @@ public final class KvLimits {
   public static final int DEFAULT_SCAN_ITEMS = 100;
   /** Checks and operations of a batch together. */
   public static final int MAX_BATCH_STEPS = 1_000;
+  public static final int MAX_BATCH_GROUPS = 64;
   public static final int MAX_CHECKED_RECORDS = 10_000;
   public static final Duration MIN_TTL = Duration.ofSeconds(1);
   public static final Duration MAX_TTL = Duration.ofDays(1);

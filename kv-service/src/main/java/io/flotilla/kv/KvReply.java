@@ -17,10 +17,23 @@ public sealed interface KvReply extends KvResult {
   /** A delete was applied. {@code deleted} is false if the key did not exist. */
   record Deleted(boolean deleted, long revision) implements KvReply {}
 
-  /** One reply for each operation of the branch that the checks have selected, in the same order. */
+  /**
+   * One reply for each operation of the branch that the checks have selected, in the same order. If the keys are in several groups, the revisions
+   * of the writes are 0, because the groups assign them after the reply.
+   */
   record BatchApplied(boolean checksHeld, List<KvReply> replies) implements KvReply {
     public BatchApplied {
       replies = List.copyOf(replies);
+    }
+
+    /** The size of the values that were read, and of the ids of new leases, which can be as long as a key. */
+    public long readBytes() {
+      long bytes = 0;
+      for (KvReply reply : replies) {
+        bytes += reply instanceof Found found ? found.value.length : 0;
+        bytes += reply instanceof Written written && written.newLease.isPresent() ? written.newLease.get().unit().utf8().length : 0;
+      }
+      return bytes;
     }
   }
 
@@ -59,7 +72,11 @@ public sealed interface KvReply extends KvResult {
   record SequenceSuperseded(long latestSequence) implements KvReply {}
 
   /** Not applied. A retry may succeed, preferably after {@code retryAfter}. */
-  record Unavailable(Reason reason, Duration retryAfter) implements KvReply {}
+  record Unavailable(Reason reason, Duration retryAfter) implements KvReply {
+    public Unavailable(Reason reason) {
+      this(reason, Duration.ofSeconds(1));
+    }
+  }
 
   /** The request timed out. The write may have been applied, or may still be applied later. A retry with the same session and sequence is safe. */
   record OutcomeUnknown() implements KvReply {}
@@ -67,8 +84,8 @@ public sealed interface KvReply extends KvResult {
   /** A reply that concerns checks, leases, locks or watches. */
   sealed interface OfCoordination extends KvReply {}
 
-  /** Not applied: the check with this index, from 0, did not hold. */
-  record CheckFailed(int index) implements OfCoordination {}
+  /** Not applied: the check with this index, from 0, did not hold. If it checks an existing key, version and revision are the key's, and else 0. */
+  record CheckFailed(int index, long version, long revision) implements OfCoordination {}
 
   /** The lease lasts at least {@code ttl} from the moment when the request was first sent. */
   record Granted(LeaseId lease, Duration ttl) implements OfCoordination {}
@@ -110,6 +127,6 @@ public sealed interface KvReply extends KvResult {
 
   /** The reason why a request was not applied. */
   enum Reason {
-    NO_LEADER, OVERLOADED, STORE_FULL, DISKS_FULL, TIMED_OUT
+    NO_LEADER, OVERLOADED, STORE_FULL, DISKS_FULL, TIMED_OUT, LOCKED
   }
 }

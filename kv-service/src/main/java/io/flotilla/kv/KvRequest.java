@@ -2,6 +2,7 @@ package io.flotilla.kv;
 
 import io.flotilla.cluster.sharding.KeyRange;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -91,7 +92,7 @@ public sealed interface KvRequest {
 
   /**
    * If all checks hold, applies {@code operations}, and if not, {@code otherwise}. They are applied in order and at one revision, or not at all.
-   * Each sees the effects of the earlier ones. All keys and locks must belong to the same shard.
+   * Each sees the effects of the earlier ones. Keys in several groups make it a transaction with two-phase commit.
    *
    * @param otherwise if empty, the reply to a failed check is {@link KvReply.CheckFailed}
    */
@@ -119,27 +120,36 @@ public sealed interface KvRequest {
       return new Batch(checks, operations, Optional.of(List.of(ifOneFails)));
     }
 
-    private Stream<Operation> bothBranches() {
-      return Stream.concat(operations.stream(), otherwise.orElse(List.of()).stream());
+    public List<Operation> bothBranches() {
+      return otherwise.isEmpty() ? operations : Stream.concat(operations.stream(), otherwise.get().stream()).toList();
     }
 
     /** Returns one key for each operation and check. */
     @Override
     public List<Key> keys() {
-      return Stream.concat(bothBranches().map(Operation::key), checks.stream().map(Check::key)).toList();
+      List<Key> keys = new ArrayList<>();
+      bothBranches().forEach(operation -> keys.add(operation.key()));
+      checks.forEach(check -> keys.add(check.key()));
+      return keys;
     }
 
     public List<KeyRange> checkedRanges() {
-      return checks.stream().filter(Check.RangeIs.class::isInstance).map(check -> ((Check.RangeIs) check).range()).toList();
+      List<KeyRange> ranges = new ArrayList<>();
+      for (Check check : checks) {
+        if (check instanceof Check.RangeIs checked) {
+          ranges.add(checked.range());
+        }
+      }
+      return ranges;
     }
 
     public boolean onlyReads() {
-      return bothBranches().allMatch(Get.class::isInstance);
+      return bothBranches().stream().allMatch(Get.class::isInstance);
     }
 
     @Override
     public long valueBytes() {
-      return bothBranches().mapToLong(operation -> operation instanceof Write write ? write.valueBytes() : 0).sum();
+      return bothBranches().stream().mapToLong(operation -> operation instanceof Write write ? write.valueBytes() : 0).sum();
     }
   }
 

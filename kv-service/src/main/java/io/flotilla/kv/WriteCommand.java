@@ -10,6 +10,11 @@ package io.flotilla.kv;
  * @param bounds the limits configured at the client that sent the write
  */
 public record WriteCommand(SessionStamp stamp, long firstOutstanding, Bounds bounds, KvRequest.Write write) implements KvCommand {
+  /** The same stamp and limits, for a part of the write. */
+  public WriteCommand with(KvRequest.Write part) {
+    return new WriteCommand(stamp, firstOutstanding, bounds, part);
+  }
+
   /**
    * The limits that the state machine uses when it applies the command.
    *

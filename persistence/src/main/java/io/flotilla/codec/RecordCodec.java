@@ -1,5 +1,6 @@
 package io.flotilla.codec;
 
+import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
@@ -47,5 +48,14 @@ public final class RecordCodec<T> {
     T value = type.cast(form.read(in));
     in.expectEnd();
     return value;
+  }
+
+  /** Like {@link #decode}, for bytes that can be malformed only by a bug. */
+  public T decodeTrusted(byte[] bytes) {
+    try {
+      return decode(bytes);
+    } catch (MalformedException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

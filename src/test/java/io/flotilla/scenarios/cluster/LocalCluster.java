@@ -1,5 +1,7 @@
 package io.flotilla.scenarios.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -279,6 +281,13 @@ public final class LocalCluster implements AutoCloseable {
   public HttpResponse<String> sendJson(String id, String method, String path, String body) throws IOException {
     return send(HttpRequest.newBuilder(url(id).resolve(path)).timeout(Await.LIMIT.multipliedBy(2)).header("Content-Type", "application/json")
         .method(method, HttpRequest.BodyPublishers.ofString(body)).build());
+  }
+
+  /** Sends JSON with single quotes to a running node, and checks the status. */
+  public JsonNode expect(int status, String method, String path, String body) throws IOException {
+    HttpResponse<String> response = sendJson(aliveIds().getFirst(), method, path, body.replace('\'', '"'));
+    assertThat(response.statusCode()).as("%s %s: %s", method, path, response.body()).isEqualTo(status);
+    return JSON.readTree(response.body());
   }
 
   private HttpResponse<String> send(HttpRequest request) throws IOException {

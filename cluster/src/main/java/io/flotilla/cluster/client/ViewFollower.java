@@ -29,8 +29,11 @@ public final class ViewFollower {
 
   private enum Ask implements Command { INSTANCE }
 
+  private enum AskSoon implements Command { INSTANCE }
+
   /** The usual interval between two questions. */
   public static final Duration REFRESH = Duration.ofSeconds(2);
+  private static final Duration SOON = Duration.ofMillis(20);
   private static final Duration FIRST_ANSWER_PAUSE = Duration.ofMillis(200);
 
   private final NodeActors actors;
@@ -48,6 +51,8 @@ public final class ViewFollower {
     this.directory = directory;
     this.refresh = refresh;
     this.replyTo = context.messageAdapter(ClusterView.class, Heard::new);
+    ActorRef<Command> self = context.getSelf();
+    directory.refreshWith(() -> self.tell(AskSoon.INSTANCE));
   }
 
   /**
@@ -69,6 +74,7 @@ public final class ViewFollower {
         contacts.forEach(this::ask);
         yield Behaviors.same();
       }
+      case AskSoon _ -> Behaviors.same();
       case Heard(ClusterView view) -> {
         timers.startTimerWithFixedDelay(Ask.INSTANCE, refresh);
         yield onHeard(view, 0);
@@ -81,6 +87,12 @@ public final class ViewFollower {
       case Ask _ -> {
         ask(nodes.get(next % nodes.size()));
         yield following(nodes, (next + 1) % nodes.size());
+      }
+      case AskSoon soon -> {
+        if (!timers.isTimerActive(soon)) {
+          timers.startSingleTimer(soon, Ask.INSTANCE, SOON);
+        }
+        yield Behaviors.same();
       }
       case Heard(ClusterView view) -> onHeard(view, next);
     });

@@ -1,6 +1,7 @@
 package io.flotilla.kv.client;
 
 import io.flotilla.cluster.client.GroupRouter;
+import io.flotilla.kv.Claim;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
@@ -35,6 +36,11 @@ final class ConnectedClient implements KvClient {
     return unlessClosed(() -> router.execute(write, stamp));
   }
 
+  @Override
+  public CompletionStage<KvReply> execute(KvRequest.Batch batch, Claim claim) {
+    return unlessClosed(() -> router.execute(batch, claim));
+  }
+
   /** Checks {@code closed} again after sending. If the actor system has stopped meanwhile, the request would never get a reply. */
   private CompletionStage<KvReply> unlessClosed(Supplier<CompletionStage<KvReply>> request) {
     CompletionStage<KvReply> reply = closed ? new CompletableFuture<>() : request.get();
@@ -47,6 +53,7 @@ final class ConnectedClient implements KvClient {
       return;
     }
     closed = true;
+    router.close();
     CompletableFuture<Void> givenUp = new CompletableFuture<>();
     system.tell(new GroupRouter.Close(givenUp));
     CompletionStage<?> ended = system.getWhenTerminated();

@@ -5,11 +5,11 @@ import com.typesafe.config.ConfigFactory;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRouter;
 import io.flotilla.cluster.client.ViewFollower;
 import io.flotilla.kv.KvClient;
-import io.flotilla.kv.coordination.ClientTime;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.raft.actor.RaftClock;
 import java.security.SecureRandom;
@@ -31,17 +31,18 @@ public final class KvClients {
 
   private KvClients() {}
 
-  /** A client inside a node. Its {@code close} does nothing. */
-  public static KvClient inNode(GroupClient groups, ClusterDirectory directory, KvSettings settings, RandomGenerator random) {
-    return new RoutedClient(groups, directory, settings, false, () -> newSession(random));
+  /** A client inside a node. Its {@code close} does not stop the node's router. */
+  public static KvClient inNode(GroupClient groups, ClusterDirectory directory, KvSettings settings, ClientTime time, RandomGenerator random) {
+    return new RoutedClient(groups, directory, settings, false, time, () -> newId(random));
   }
 
   /** A client inside a node, for work that can wait. If the group is overloaded, it retries until the time limit instead of failing at once. */
-  public static KvClient patient(GroupClient groups, ClusterDirectory directory, KvSettings settings, Duration limit, RandomGenerator random) {
-    return new RoutedClient(groups, directory, settings.withRequestTimeout(limit), true, () -> newSession(random));
+  public static KvClient patient(GroupClient groups, ClusterDirectory directory, KvSettings settings, Duration limit, ClientTime time,
+      RandomGenerator random) {
+    return new RoutedClient(groups, directory, settings.withRequestTimeout(limit), true, time, () -> newId(random));
   }
 
-  private static UUID newSession(RandomGenerator random) {
+  private static UUID newId(RandomGenerator random) {
     return new UUID(random.nextLong(), random.nextLong());
   }
 
@@ -75,8 +76,9 @@ public final class KvClients {
       });
     }), CLIENT_SYSTEM, systemConfig);
     GroupClient groups = GroupClient.of(system);
-    KvClient store = new ConnectedClient(system, inNode(groups, directory, settings, new SecureRandom()));
-    return new CoordinationClient(store, groups, directory, new ClientTime(system, RaftClock.system()), new SecureRandom(),
+    ClientTime time = new ClientTime(system, RaftClock.system());
+    KvClient store = new ConnectedClient(system, inNode(groups, directory, settings, time, new SecureRandom()));
+    return new CoordinationClient(store, groups, directory, time, new SecureRandom(),
         (hub, name) -> system.systemActorOf(hub, name, Props.empty()));
   }
 

@@ -1,7 +1,9 @@
 package io.flotilla.kv.coordination;
 
 import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.kv.Claim;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
@@ -11,6 +13,10 @@ import io.flotilla.kv.Lifetime;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.Topic;
 import io.flotilla.kv.WatchId;
+import io.flotilla.kv.transaction.Outcome;
+import io.flotilla.kv.transaction.Resolver;
+import io.flotilla.kv.transaction.Transaction;
+import io.flotilla.kv.transaction.Transactions;
 import io.flotilla.kv.watch.WatchEvent;
 import io.flotilla.kv.watch.Watches;
 import java.time.Duration;
@@ -26,7 +32,7 @@ import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /**
- * A client of the store with leases, locks and watches. Where a method returns a lease, lock or watch, a refusal fails the result with a
+ * A client of the store with transactions, leases, locks and watches. Where a method returns a lease, lock or watch, a refusal fails the result with a
  * {@link CoordinationException}. Results complete on the client's own threads, so callbacks must not block. Thread-safe.
  */
 public final class CoordinationClient implements KvClient {
@@ -37,6 +43,8 @@ public final class CoordinationClient implements KvClient {
   private final KvClient store;
   private final Watches watches;
   private final KeepAlives keepAlives;
+  private final Transactions transactions;
+  private final Resolver resolver;
   private final ClientTime time;
   private final RandomGenerator random;
   /** Each ends an open lease or watch. */
@@ -48,6 +56,8 @@ public final class CoordinationClient implements KvClient {
     this.store = store;
     this.watches = new Watches(store, groups, directory, time.clock(), spawner);
     this.keepAlives = new KeepAlives(store, directory, time);
+    this.transactions = new Transactions(store, directory, time.clock(), random, reply -> reply.toCompletableFuture().join());
+    this.resolver = new Resolver(groups, directory, time);
     this.time = time;
     this.random = random;
   }
@@ -60,6 +70,43 @@ public final class CoordinationClient implements KvClient {
   @Override
   public CompletionStage<KvReply> execute(KvRequest.Write write, SessionStamp stamp) {
     return store.execute(write, stamp);
+  }
+
+  @Override
+  public CompletionStage<KvReply> execute(KvRequest.Batch batch, Claim claim) {
+    return store.execute(batch, claim);
+  }
+
+  // Transactions
+
+  /**
+   * Runs the function as a strictly serializable transaction over any keys, and blocks until it has ended. The function runs again after a conflict,
+   * so it must have no side effects. If it throws, nothing is written, and this method throws the same exception.
+   *
+   * @throws IllegalStateException if it is called in a callback of this client, where it would block the replies that it waits for
+   */
+  public <T> Outcome<T> transact(Function<Transaction, T> function) {
+    if (Thread.currentThread().getName().startsWith(time.system().name() + "-pekko.actor.default-dispatcher")) {
+      throw new IllegalStateException("transact blocks, so it must not run in a callback of the client; call it from a virtual thread");
+    }
+    return transactions.run(function);
+  }
+
+  /**
+   * Like {@link #transact}, and stores the result under the key in the same transaction. If the key exists, returns its value without running the
+   * function. So a program can repeat the call after a crash or an unknown outcome. The key stays until the program deletes it.
+   */
+  public Outcome<byte[]> transactOnce(String key, Function<Transaction, byte[]> function) {
+    return transact(transaction -> transaction.get(key).orElseGet(() -> {
+      byte[] result = function.apply(transaction);
+      transaction.put(key, result);
+      return result;
+    }));
+  }
+
+  /** Lists and finishes transactions that other clients have left. */
+  public Resolver resolver() {
+    return resolver;
   }
 
   // Leases

@@ -1,5 +1,6 @@
 package io.flotilla.kv.coordination;
 
+import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.kv.Change;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvLimits;

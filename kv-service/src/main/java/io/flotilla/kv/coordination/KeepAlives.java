@@ -1,6 +1,7 @@
 package io.flotilla.kv.coordination;
 
 import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;

@@ -1,5 +1,6 @@
 package io.flotilla.kv.coordination;
 
+import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.LeaseId;

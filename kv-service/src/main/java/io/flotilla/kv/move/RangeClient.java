@@ -5,14 +5,12 @@ import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupReply.Reason;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.client.GroupRequest.Kind;
-import io.flotilla.codec.MalformedException;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvQuery;
 import io.flotilla.kv.MoveCommand;
 import io.flotilla.kv.MoveQuery;
 import io.flotilla.kv.MoveState;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -38,7 +36,7 @@ final class RangeClient {
     // A full group must still accept each step of a move, because moves free space. It only refuses more records.
     Kind kind = command instanceof MoveCommand.Import ? Kind.COMMAND : Kind.RECLAIMING_COMMAND;
     return groups.send(new GroupRequest(group, kind, KvCommand.CODEC.encode(command), limit, false)).thenApply(reply -> switch (reply) {
-      case GroupReply.Answered(var result) -> new Told.State(decode(MoveState.CODEC, result));
+      case GroupReply.Answered(var result) -> new Told.State(MoveState.CODEC.decodeTrusted(result));
       case GroupReply.NotApplied(var reason) when reason == Reason.STATE_FULL || reason == Reason.DISKS_FULL -> new Told.NoRoom();
       case GroupReply.NotApplied _, GroupReply.OutcomeUnknown _, GroupReply.TooLarge _, GroupReply.Failed _ -> new Told.NoReply();
     });
@@ -52,14 +50,6 @@ final class RangeClient {
 
   <T> CompletionStage<Optional<T>> ask(String group, Kind kind, MoveQuery query, RecordCodec<T> replies, Duration limit) {
     return groups.send(new GroupRequest(group, kind, KvQuery.CODEC.encode(query), limit, true))
-        .thenApply(reply -> reply instanceof GroupReply.Answered(var result) ? Optional.of(decode(replies, result)) : Optional.empty());
-  }
-
-  private static <T> T decode(RecordCodec<T> codec, byte[] result) {
-    try {
-      return codec.decode(result);
-    } catch (MalformedException e) {
-      throw new UncheckedIOException(e);
-    }
+        .thenApply(reply -> reply instanceof GroupReply.Answered(var result) ? Optional.of(replies.decodeTrusted(result)) : Optional.empty());
   }
 }

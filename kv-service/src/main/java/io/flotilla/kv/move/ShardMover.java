@@ -105,6 +105,8 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
   }
 
   private static final Duration TICK = Duration.ofMillis(100);
+  /** For a step that takes long, because the group deletes many records or waits for a transaction. */
+  private static final Duration REPEAT_PAUSE = Duration.ofMillis(20);
   private static final Duration ASK_LIMIT = Duration.ofMillis(500);
   private static final Duration ACTION_LIMIT = Duration.ofSeconds(2);
 
@@ -264,6 +266,8 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
     }
     if (current.isInFirstPass() && copiedBefore > 0 && current.copiedBytes > copiedBefore) {
       context.scheduleOnce(pauseAfter(current.copiedBytes - copiedBefore), context.getSelf(), new Retry(current));
+    } else if (result.get() instanceof Result.Told && clock.nanos() - current.progressNanos > TICK.toNanos()) {
+      context.scheduleOnce(REPEAT_PAUSE, context.getSelf(), new Retry(current));
     } else {
       act(current);
     }

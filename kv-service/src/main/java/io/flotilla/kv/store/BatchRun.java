@@ -2,6 +2,8 @@ package io.flotilla.kv.store;
 
 import io.flotilla.kv.Change;
 import io.flotilla.kv.Check;
+import io.flotilla.kv.Findings;
+import io.flotilla.kv.Key;
 import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
@@ -11,16 +13,25 @@ import io.flotilla.kv.SessionStamp;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
-/** Executes one batch, or one write of a key: completely or not at all, even if it throws. */
+/** Executes one batch, or one write of a key: completely or not at all, even if it throws. It can also try a batch without applying it. */
 final class BatchRun {
+  /** What a part of a transaction would do. */
+  record Trial(Optional<KvReply.CheckFailed> failedCheck, Branch then, Optional<Branch> otherwise, long maxBytes) {
+    Findings findings(Findings.Positions positions) {
+      return new Findings(positions, failedCheck, then.reply(), otherwise.map(Branch::reply), maxBytes);
+    }
+  }
+
   private final Records records;
   private final Leases leases;
   private final Locks locks;
@@ -28,6 +39,8 @@ final class BatchRun {
   private final Optional<SessionStamp> stamp;
   /** The leases of puts with a TTL. They are created only once the batch has succeeded. */
   private final Map<LeaseId, Duration> newLeases = new TreeMap<>();
+  /** Of both branches of a trial, because their replies must fit into one message. */
+  private long readBytes;
 
   /** Only a batch without writes has no stamp. */
   BatchRun(Records records, Leases leases, Locks locks, long maxValueBytes, Optional<SessionStamp> stamp) {
@@ -43,11 +56,47 @@ final class BatchRun {
   }
 
   KvReply execute(KvRequest.Batch batch) {
-    OptionalInt failed = IntStream.range(0, batch.checks().size()).filter(i -> !holds(batch.checks().get(i))).findFirst();
+    Optional<KvReply.CheckFailed> failed = failedCheckOf(batch);
     if (failed.isPresent() && batch.otherwise().isEmpty()) {
-      return new KvReply.CheckFailed(failed.getAsInt());
+      return failed.get();
     }
     return allOrNothing(() -> applyAll(failed.isEmpty(), failed.isEmpty() ? batch.operations() : batch.otherwise().get()));
+  }
+
+  Trial tryOut(KvRequest.Batch batch) {
+    Optional<KvReply.CheckFailed> failed = failedCheckOf(batch);
+    return new Trial(failed, tryOut(failed.isEmpty() ? batch.operations() : List.of()), batch.otherwise().map(this::tryOut), maxValueBytes);
+  }
+
+  private Branch tryOut(List<KvRequest.Operation> operations) {
+    try {
+      KvReply reply = applyAll(true, operations);
+      return isApplied(reply) ? new Branch(records.withoutNewRevision(reply), records.unpublished(), new TreeMap<>(newLeases))
+          : new Branch(reply, new TreeMap<>(), new TreeMap<>());
+    } finally {
+      records.undo();
+      newLeases.clear();
+    }
+  }
+
+  /** The leases whose end would change what the batch finds or does. */
+  Set<LeaseId> leasesOf(KvRequest.Batch batch) {
+    Set<LeaseId> found = new TreeSet<>();
+    List<Key> keys = new ArrayList<>(batch.keys());
+    for (Check check : batch.checks()) {
+      switch (check) {
+        case Check.RangeIs range -> keys.addAll(recordsOf(range).keySet());
+        case Check.LockHeld(var lock, var token) -> locks.holderOf(lock, token).ifPresent(found::add);
+        case Check.KeyIs _, Check.ValueIs _ -> { }
+      }
+    }
+    for (KvRequest.Operation operation : batch.bothBranches()) {
+      if (operation instanceof KvRequest.Put(_, _, _, Lifetime.Leased(var lease))) {
+        found.add(lease);
+      }
+    }
+    keys.stream().filter(key -> records.of(key).lease() != 0).forEach(key -> found.add(new LeaseId(key.unit(), records.of(key).lease())));
+    return found;
   }
 
   private KvReply allOrNothing(Supplier<KvReply> work) {
@@ -67,23 +116,40 @@ final class BatchRun {
     return reply instanceof KvReply.Written || reply instanceof KvReply.Deleted || reply instanceof KvReply.BatchApplied;
   }
 
+  private Optional<KvReply.CheckFailed> failedCheckOf(KvRequest.Batch batch) {
+    for (int i = 0; i < batch.checks().size(); i++) {
+      Check check = batch.checks().get(i);
+      if (!holds(check)) {
+        Versioned found = check instanceof Check.KeyIs || check instanceof Check.ValueIs ? records.of(check.key()) : Versioned.ABSENT;
+        return Optional.of(new KvReply.CheckFailed(i, found.version(), found.revision()));
+      }
+    }
+    return Optional.empty();
+  }
+
   private boolean holds(Check check) {
     return switch (check) {
       case Check.KeyIs(var key, var condition) -> Records.holds(condition, records.of(key));
       case Check.ValueIs(var key, var value) -> records.of(key).version() > 0 && Arrays.equals(records.of(key).value(), value);
-      case Check.LockHeld(var lock, var token) -> locks.isHeldBy(lock, token);
-      case Check.RangeIs(var range, var count, var revision) -> {
-        Span span = Span.of(range);
-        List<Versioned> found = new ArrayList<>();
-        records.store().scan(span.start(), (key, record) -> span.contains(key) && found.add(record) && found.size() <= count);
-        yield found.size() == count && found.stream().allMatch(record -> record.revision() <= revision);
+      case Check.LockHeld(var lock, var token) -> locks.holderOf(lock, token).isPresent();
+      case Check.RangeIs range -> {
+        Collection<Versioned> found = recordsOf(range).values();
+        yield found.size() == range.count() && found.stream().allMatch(record -> record.revision() <= range.revision());
       }
     };
   }
 
+  /** At most one more than the check expects. */
+  private Map<Key, Versioned> recordsOf(Check.RangeIs check) {
+    Span span = Span.of(check.range());
+    Map<Key, Versioned> found = new LinkedHashMap<>();
+    records.store().scan(span.start(), (key, record) -> span.contains(key) && found.put(new Key(key), record) == null && found.size() <= check.count());
+    return found;
+  }
+
   private KvReply applyAll(boolean checksHeld, List<KvRequest.Operation> operations) {
     List<KvReply> replies = new ArrayList<>(operations.size());
-    long readBytes = 0;
+    long foundBytes = 0;
     for (KvRequest.Operation operation : operations) {
       KvReply reply = apply(operation);
       if (reply instanceof KvReply.ConditionFailed) {
@@ -93,17 +159,21 @@ final class BatchRun {
       if (operation instanceof KvRequest.Write && !isApplied(reply)) {
         return reply;
       }
-      readBytes += reply instanceof KvReply.Found found ? found.value().length : 0;
-      // The reply must fit into a message, and the id of a new lease can be as long as its key.
-      readBytes += reply instanceof KvReply.Written written && written.newLease().isPresent() ? operation.key().utf8().length : 0;
-      if (readBytes > maxValueBytes) {
-        return new KvReply.TooLarge(readBytes, maxValueBytes);
+      // Stops early, because each get after an append keeps its own copy of the value.
+      foundBytes += reply instanceof KvReply.Found found ? found.value().length : 0;
+      if (foundBytes > maxValueBytes) {
+        return new KvReply.TooLarge(foundBytes, maxValueBytes);
       }
       replies.add(reply);
     }
-    // Watchers get whole values. So a batch of small appends to large values would be a huge event.
-    long writtenBytes = records.unpublishedBytes();
-    return writtenBytes > maxValueBytes ? new KvReply.TooLarge(writtenBytes, maxValueBytes) : new KvReply.BatchApplied(checksHeld, replies);
+    KvReply.BatchApplied applied = new KvReply.BatchApplied(checksHeld, replies);
+    // The reply must fit into a message. So must the event for watchers, which has the whole values even after small appends.
+    long bytes = Math.max(readBytes + applied.readBytes(), records.unpublishedBytes());
+    if (bytes > maxValueBytes) {
+      return new KvReply.TooLarge(bytes, maxValueBytes);
+    }
+    readBytes += applied.readBytes();
+    return applied;
   }
 
   private KvReply apply(KvRequest.Operation operation) {

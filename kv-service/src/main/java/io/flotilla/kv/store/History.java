@@ -158,6 +158,12 @@ final class History {
     return found;
   }
 
+  /** Whether a key in these spans has changed after the revision, or the history no longer tells. */
+  boolean mayHaveChanged(List<Span> spans, long revision) {
+    return spans.stream().anyMatch(span -> droppedRevision(span) > revision)
+        || !between(revision, Long.MAX_VALUE, key -> spans.stream().anyMatch(span -> span.contains(key))).isEmpty();
+  }
+
   /** The index of the first entry after the revision, in a list that is ordered by revision. */
   static int firstAfter(List<HistoryEntry> entries, long revision) {
     int low = 0;

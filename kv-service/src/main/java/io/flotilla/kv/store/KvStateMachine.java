@@ -3,8 +3,8 @@ package io.flotilla.kv.store;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.kv.ChangesQuery;
+import io.flotilla.kv.Claim;
 import io.flotilla.kv.CopyPage;
-import io.flotilla.kv.DividedBatch;
 import io.flotilla.kv.GroupLoad;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvCommand;
@@ -21,6 +21,9 @@ import io.flotilla.kv.Ownership;
 import io.flotilla.kv.Ownership.Phase;
 import io.flotilla.kv.RangeSize;
 import io.flotilla.kv.StoreStatistics;
+import io.flotilla.kv.Vote;
+import io.flotilla.kv.VoteCommand;
+import io.flotilla.kv.VoteQuery;
 import io.flotilla.kv.WriteCommand;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.machine.StateMachine;
@@ -40,31 +43,44 @@ import org.slf4j.LoggerFactory;
  */
 public final class KvStateMachine implements StateMachine {
   private static final Logger LOG = LoggerFactory.getLogger(KvStateMachine.class);
-  private static final byte[] EXPIRE_LEASES = KvCommand.CODEC.encode(new KvCommand.ExpireLeases());
+  private static final byte[] CHECK_DEADLINES = KvCommand.CODEC.encode(new KvCommand.CheckDeadlines());
+  /** Overdue votes are reported again after this time. */
+  private static final long REPORT_MILLIS = 250;
   /** A group with leases writes an entry at least this often. Only entries save the time, so a restart of all nodes loses the time since then. */
   private static final long SAVE_TIME_MILLIS = 10_000;
 
   private final Supplier<TreeStore> stores;
   private final Ownership initial;
+  private final Runnable onOverdueVotes;
   private final UsedKeys used = new UsedKeys();
   /** The readers of parked queries, by the identity of their bytes. This is only a cache. */
   private final Map<Object, ChangesReader> parked = new WeakHashMap<>();
   private Store store;
   private Sessions sessions;
   private Moves moves;
+  private Votes votes;
+  /** Not a part of the replicated state. */
+  private long reportedMillis;
 
   /**
    * Creates the state machine of a group. In a new cluster, {@link ShardMap#FIRST_GROUP} serves all keys.
    *
    * @param generation 0 for the first groups of a cluster, otherwise the registry's number when the group was added. Moves with lower numbers
    *     were meant for an earlier group with the same id
+   * @param onOverdueVotes wakes the node's resolver. It must not block
    */
+  public KvStateMachine(String groupId, long generation, Runnable onOverdueVotes) {
+    this(groupId, generation, onOverdueVotes, TreeStore::new);
+  }
+
+  /** Creates a state machine without a resolver, for a group that stands alone. */
   public KvStateMachine(String groupId, long generation) {
-    this(groupId, generation, TreeStore::new);
+    this(groupId, generation, () -> { });
   }
 
   /** Creates a state machine whose records are in a store from {@code stores}. */
-  KvStateMachine(String groupId, long generation, Supplier<TreeStore> stores) {
+  KvStateMachine(String groupId, long generation, Runnable onOverdueVotes, Supplier<TreeStore> stores) {
+    this.onOverdueVotes = onOverdueVotes;
     this.stores = stores;
     boolean isFirst = groupId.equals(ShardMap.FIRST_GROUP) && generation == 0;
     initial = new Ownership(isFirst ? Phase.SERVING : Phase.ABSENT, generation, ShardMap.FIRST_GROUP);
@@ -74,7 +90,8 @@ public final class KvStateMachine implements StateMachine {
   private void clear() {
     store = new Store(stores.get(), initial);
     sessions = new Sessions();
-    moves = new Moves(store, sessions);
+    votes = new Votes(store, sessions, initial.number());
+    moves = new Moves(store, sessions, votes);
     parked.clear();
   }
 
@@ -87,10 +104,26 @@ public final class KvStateMachine implements StateMachine {
       return KvResult.CODEC.encode(new Invalid(e.getMessage()));
     }
     store.revisions.setTime(timeMillis);
+    store.keyLocks.expire();
+    votes.expire();
     return switch (decoded) {
-      case WriteCommand write -> once(write, timeMillis, () -> KvResult.CODEC.encode(execute(write, index)));
-      case DividedBatch(var batch, var refusal) -> once(batch, timeMillis, () -> KvResult.CODEC.encode(refusal));
-      case KvCommand.ExpireLeases _ -> KvResult.CODEC.encode(store.expireLeases());
+      case WriteCommand write -> once(write, timeMillis, () -> execute(write, Optional.empty(), index));
+      case KvCommand.ClaimedWrite(var write, var claim) -> once(write, timeMillis, () -> execute(write, Optional.of(claim), index));
+      case KvCommand.ClaimedRead(var read, var claim) -> KvResult.CODEC.encode(read(read, Optional.of(claim)));
+      case KvCommand.Refuse(var write, var refusal) -> once(write, timeMillis, () -> votes.isPrepared(write.stamp()) ? new KvResult.TryLater() : refusal);
+      case VoteCommand vote -> {
+        if (vote instanceof VoteCommand.Prepare prepare) {
+          used.add(prepare.batch().firstKey());
+        }
+        yield Vote.Reply.CODEC.encode(votes.apply(vote));
+      }
+      case KvCommand.CheckDeadlines _ -> {
+        if (nextReportMillis() < timeMillis) {
+          reportedMillis = timeMillis;
+          onOverdueVotes.run();
+        }
+        yield KvResult.CODEC.encode(store.expireLeases());
+      }
       case MoveCommand move -> {
         parked.clear();
         yield MoveState.CODEC.encode(moves.apply(move));
@@ -99,21 +132,20 @@ public final class KvStateMachine implements StateMachine {
   }
 
   /** Only the group that serves the first key decides about a write. That group has the sessions of all groups that served the key before. */
-  private byte[] once(WriteCommand command, long timeMillis, Supplier<byte[]> decide) {
+  private byte[] once(WriteCommand command, long timeMillis, Supplier<KvResult> decide) {
     List<Key> keys = command.write().keys();
     if (keys.isEmpty()) {
       return KvResult.CODEC.encode(new Invalid("a batch must have at least one write"));
     }
     Ownership ownership = store.ranges.of(keys.getFirst().utf8());
-    // The session must not store a redirection. Otherwise the group that serves the key would get it with the sessions, and repeat it.
     return ownership.isServed() ? sessions.once(command, timeMillis, decide) : KvResult.CODEC.encode(new KvResult.Elsewhere(ownership.other()));
   }
 
   /** The session stores a failure like any reply. Otherwise a delayed copy of the write could be applied after its client was told that it failed. */
-  private KvReply execute(WriteCommand command, long index) {
+  private KvResult execute(WriteCommand command, Optional<Claim> claim, long index) {
     used.add(command.write().firstKey());
     try {
-      return store.apply(command);
+      return store.apply(command, claim);
     } catch (RuntimeException | AssertionError | StackOverflowError bug) {
       LOG.error("The write at index {} failed and has no effect", index, bug);
       return new Failed();
@@ -133,7 +165,10 @@ public final class KvStateMachine implements StateMachine {
       return Optional.of(KvResult.CODEC.encode(new Invalid(e.getMessage())));
     }
     return switch (decoded) {
-      case KvRequest.Read read -> Optional.of(KvResult.CODEC.encode(read(read)));
+      case KvRequest.Read read -> Optional.of(KvResult.CODEC.encode(read(read, Optional.empty())));
+      case VoteQuery.ReadPart part -> Optional.of(Vote.Reply.CODEC.encode(votes.read(part)));
+      case VoteQuery.AwaitTurn(var owner) -> store.keyLocks.isTurnOf(owner) ? Optional.of(new byte[0]) : Optional.empty();
+      case VoteQuery.ListOverdue _ -> Optional.of(VoteQuery.Overdue.CODEC.encode(votes.overdue()));
       case ChangesQuery changes -> changes(query, new ChangesReader(store, changes));
       case StoreStatistics.Query _ -> Optional.of(StoreStatistics.CODEC.encode(store.statistics()));
       case MoveQuery.GetState(var range) -> Optional.of(MoveState.CODEC.encode(moves.stateOf(range)));
@@ -154,25 +189,30 @@ public final class KvStateMachine implements StateMachine {
     return reply.map(ChangesQuery.Reply.CODEC::encode);
   }
 
-  private KvResult read(KvRequest.Read read) {
+  private KvResult read(KvRequest.Read read, Optional<Claim> claim) {
     byte[] first = read.firstKey();
     Ownership ownership = store.ranges.of(first);
     if (!ownership.isServed()) {
       return new KvResult.Elsewhere(ownership.other());
     }
     used.add(first);
-    return store.read(read);
+    return store.read(read, claim);
   }
 
   @Override
   public Optional<Alarm> alarm() {
     long latestMillis = store.revisions.timeMillis() + SAVE_TIME_MILLIS;
-    return store.leases.nextToExpire().map(lease -> new Alarm(Math.min(lease.deadlineMillis(), latestMillis), EXPIRE_LEASES));
+    long dueMillis = Math.min(nextReportMillis(), store.nextToExpire().map(lease -> Math.min(lease.deadlineMillis(), latestMillis)).orElse(Long.MAX_VALUE));
+    return dueMillis == Long.MAX_VALUE ? Optional.empty() : Optional.of(new Alarm(dueMillis, CHECK_DEADLINES));
+  }
+
+  private long nextReportMillis() {
+    return Math.max(votes.dueMillis().orElse(Long.MAX_VALUE), reportedMillis + REPORT_MILLIS);
   }
 
   @Override
   public SnapshotContent snapshot() {
-    return SnapshotFormat.contentOf(store, sessions, moves);
+    return SnapshotFormat.contentOf(store, sessions, moves, votes);
   }
 
   /** {@inheritDoc} The old state is released first, so that two states are never in memory. */
@@ -180,7 +220,7 @@ public final class KvStateMachine implements StateMachine {
   public void restore(InputStream content) throws IOException {
     clear();
     try {
-      SnapshotFormat.read(content, store, sessions, moves);
+      SnapshotFormat.read(content, store, sessions, moves, votes);
     } catch (IllegalArgumentException invalidKey) {
       throw new IOException("Key-value snapshot is corrupted", invalidKey);
     }
@@ -192,6 +232,6 @@ public final class KvStateMachine implements StateMachine {
    */
   @Override
   public long sizeBytes() {
-    return store.sizeBytes() + sessions.sizeBytes();
+    return store.sizeBytes() + sessions.sizeBytes() + votes.sizeBytes();
   }
 }

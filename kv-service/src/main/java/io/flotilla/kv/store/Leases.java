@@ -14,6 +14,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** The leases of a group, with indexes by deadline and by lock. Snapshots and moves carry only the leases, and {@link #put} rebuilds the indexes. */
 final class Leases {
@@ -81,8 +82,8 @@ final class Leases {
     }
   }
 
-  Optional<StoredLease> nextToExpire() {
-    return byDeadline.isEmpty() ? Optional.empty() : Optional.of(byDeadline.first());
+  Optional<StoredLease> nextToExpire(Predicate<StoredLease> mayEnd) {
+    return byDeadline.isEmpty() ? Optional.empty() : byDeadline.stream().filter(mayEnd).findFirst();
   }
 
   /** Updates which leases can expire, after the group has begun or stopped serving the span. Also delays their deadlines by {@code millis}. */

@@ -5,6 +5,7 @@ import io.flotilla.kv.Key;
 import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
+import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.Lifetime;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.StoredLease;
@@ -77,8 +78,8 @@ final class Locks {
     });
   }
 
-  boolean isHeldBy(Key lock, long token) {
-    return placesOf(lock).stream().takeWhile(Place::holds).anyMatch(holder -> holder.token() == token);
+  Optional<LeaseId> holderOf(Key lock, long token) {
+    return placesOf(lock).stream().takeWhile(Place::holds).filter(holder -> holder.token() == token).findFirst().map(Place::lease);
   }
 
   KvReply placeOf(StoredLease lease, Key lock) {

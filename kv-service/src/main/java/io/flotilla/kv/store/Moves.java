@@ -28,11 +28,13 @@ final class Moves {
 
   private final Store store;
   private final Sessions sessions;
+  private final Votes votes;
   private final Ranges ranges;
   private final NavigableMap<Long, CopyProgress> copies = new TreeMap<>();
   private final NavigableMap<Long, Long> frozenAtMillis = new TreeMap<>();
 
-  Moves(Store store, Sessions sessions) {
+  Moves(Store store, Sessions sessions, Votes votes) {
+    this.votes = votes;
     this.store = store;
     this.sessions = sessions;
     this.ranges = store.ranges;
@@ -72,12 +74,14 @@ final class Moves {
       case ACTIVATE -> copies.getOrDefault(advance.number(), CopyProgress.NOTHING).isComplete();
       case RELEASE, DISCARD -> {
         store.records.deleteSome(range, DELETIONS);
-        yield store.records.isEmpty(range); // Otherwise the mover repeats the step.
+        // A group without keys can be removed, so no resolver may still need its votes.
+        yield store.records.isEmpty(range) && (votes.dueMillis().isEmpty() || !ranges.served(KeyRange.ALL).isEmpty());
       }
-      case TAKE_OVER, HAND_OVER, FREEZE, RESUME -> true;
+      case FREEZE -> votes.drain(Span.of(range), advance.number()); // So votes and locks never move.
+      case TAKE_OVER, HAND_OVER, RESUME -> true;
     };
     if (!isReady) {
-      return;
+      return; // The mover repeats the step.
     }
     ranges.set(range, after);
     onStepTaken(advance.step(), advance.number(), Span.of(range));
@@ -130,7 +134,7 @@ final class Moves {
       case CopiedRecord(var key, var value, var version, var revision, var lease) ->
           store.records.restore(key, new Versioned(value, version, revision, lease));
       case CopyPage.CopiedLease(var id, var lease) -> lease.ifPresentOrElse(store.leases::put, () -> store.leases.remove(id));
-      case CopyPage.CopiedChange(var entry) -> store.history.add(new HistoryEntry(entry.revision(), nowMillis, entry.change()));
+      case CopyPage.CopiedChange(var entry) -> store.history.add(new HistoryEntry(entry.revision(), nowMillis, entry.change(), entry.transaction()));
       case CopyPage.CopiedReply reply -> sessions.unite(reply, nowMillis);
     }
   }

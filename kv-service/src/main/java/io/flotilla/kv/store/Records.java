@@ -110,6 +110,30 @@ final class Records {
     return formers.keySet().stream().mapToLong(key -> of(key).value().length).sum();
   }
 
+  /** The records that the unpublished writes have left. */
+  SortedMap<Key, Versioned> unpublished() {
+    SortedMap<Key, Versioned> left = new TreeMap<>(formers);
+    left.replaceAll((key, _) -> of(key));
+    return left;
+  }
+
+  /** Replaces the revision of unpublished writes in a reply by 0. */
+  KvReply withoutNewRevision(KvReply reply) {
+    return switch (reply) {
+      case KvReply.BatchApplied(var held, var replies) -> new KvReply.BatchApplied(held, replies.stream().map(this::withoutNewRevision).toList());
+      case Written(var version, _, var length, var lease) -> new Written(version, 0, length, lease);
+      case Deleted deleted -> new Deleted(deleted.deleted(), 0);
+      case Found(var value, var version, var revision) when revision == revisions.next() -> new Found(value, version, 0);
+      case KvReply other -> other;
+    };
+  }
+
+  /** Writes a record of {@link #unpublished} again, at the next revision. */
+  void redo(Key key, Versioned record) {
+    formers.putIfAbsent(key, of(key));
+    restore(key, new Versioned(record.value(), record.version(), revisions.next(), record.lease()));
+  }
+
   /** Makes the writes final, and adds the last change of each key to the history. */
   void publish(Change.Reason ofDeletions) {
     formers.forEach((key, former) -> {

@@ -6,7 +6,9 @@ import io.flotilla.kv.Key;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.Ownership;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * The group's revision and time. All changes between two calls of {@link #commit} share one revision. Otherwise a watcher could see half a batch.
@@ -22,6 +24,7 @@ final class Revisions {
   private long revision;
   private long timeMillis;
   private boolean hasChanges;
+  private Optional<UUID> transaction = Optional.empty();
 
   Revisions(Ranges ranges, History history) {
     this.ranges = ranges;
@@ -39,7 +42,7 @@ final class Revisions {
   }
 
   void add(Change change) {
-    history.add(new HistoryEntry(next(), timeMillis, change));
+    history.add(new HistoryEntry(next(), timeMillis, change, transaction));
     useNext();
     if (isHandedOver(change.key())) {
       changedKeys.put(change.key(), next());
@@ -50,7 +53,13 @@ final class Revisions {
     hasChanges = true;
   }
 
+  /** The changes until the next {@link #commit} belong to this transaction. */
+  void begin(UUID id) {
+    transaction = Optional.of(id);
+  }
+
   void commit() {
+    transaction = Optional.empty();
     revision = latest();
     hasChanges = false;
   }

@@ -1,14 +1,17 @@
 package io.flotilla.kv.store;
 
 import io.flotilla.kv.CopyPage;
+import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvReply.SequenceSuperseded;
 import io.flotilla.kv.KvResult;
+import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.WriteCommand;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -23,15 +26,15 @@ import java.util.function.Supplier;
 final class Sessions {
   private static final long SHORTEST_TIMEOUT_MILLIS = 60_000;
 
-  private final LinkedHashMap<UUID, Session> byLastUse = new LinkedHashMap<>(16, 0.75f, true);
+  private final LinkedHashMap<UUID, Session> byLastUse = new LinkedHashMap<>();
   private long sizeBytes;
 
   /**
    * Returns the stored reply if the command was applied before. Otherwise applies it.
    *
-   * @param apply applies the command and returns its reply
+   * @param apply applies the command and returns its result. Only a reply is stored, because the client repeats the command after any other result
    */
-  byte[] once(WriteCommand command, long timeMillis, Supplier<byte[]> apply) {
+  byte[] once(WriteCommand command, long timeMillis, Supplier<KvResult> apply) {
     forget(timeMillis - command.bounds().sessionTimeoutMillis(), 0);
     long sequence = command.stamp().sequence();
     Session session = byLastUse.get(command.stamp().sessionId());
@@ -40,17 +43,35 @@ final class Sessions {
       session = add(new Session(command.stamp().sessionId()));
     }
     sizeBytes -= session.sizeBytes();
-    session.use(timeMillis);
+    use(session, timeMillis);
     session.forgetBefore(command.firstOutstanding());
     byte[] answer = session.replies().get(sequence);
     if (answer == null && sequence < session.firstOutstanding()) {
       answer = KvResult.CODEC.encode(new SequenceSuperseded(session.latestSequence()));
     } else if (answer == null) {
-      answer = apply.get();
-      session.keep(sequence, answer);
+      KvResult result = apply.get();
+      answer = KvResult.CODEC.encode(result);
+      if (result instanceof KvReply) {
+        session.keep(sequence, answer);
+      }
     }
     sizeBytes += session.sizeBytes();
     return answer;
+  }
+
+  private void use(Session session, long timeMillis) {
+    session.use(timeMillis);
+    byLastUse.putLast(session.id(), session);
+  }
+
+  /** What {@link #once} would answer without applying the command. */
+  Optional<KvResult> replyTo(SessionStamp stamp) {
+    Session session = byLastUse.getOrDefault(stamp.sessionId(), new Session(stamp.sessionId()));
+    byte[] stored = session.replies().get(stamp.sequence());
+    if (stored == null) {
+      return stamp.sequence() < session.firstOutstanding() ? Optional.of(new SequenceSuperseded(session.latestSequence())) : Optional.empty();
+    }
+    return Optional.of(KvResult.CODEC.decodeTrusted(stored));
   }
 
   /** Adds a session as the most recently used one. */
@@ -74,7 +95,7 @@ final class Sessions {
     }
     sizeBytes -= session.sizeBytes();
     session.unite(other);
-    session.use(timeMillis);
+    use(session, timeMillis);
     sizeBytes += session.sizeBytes();
   }
 

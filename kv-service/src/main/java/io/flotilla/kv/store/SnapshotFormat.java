@@ -23,7 +23,7 @@ import java.util.zip.CheckedOutputStream;
 
 /**
  * The snapshot format: magic number, format version, revision, time, records (in key order), sessions (least recently used first), leases, history,
- * moves and ranges, and a CRC-32C of everything before it. Numbers are big-endian. Equal states give equal bytes.
+ * moves and ranges, votes, reservations, and a CRC-32C of everything before it. Numbers are big-endian. Equal states give equal bytes.
  */
 final class SnapshotFormat {
   private static final int MAGIC = 0x464B5631; // "FKV1"
@@ -31,17 +31,20 @@ final class SnapshotFormat {
   private static final int BUFFER_BYTES = 64 * 1024;
   private static final RecordCodec<StoredLease> LEASE = RecordCodec.of(StoredLease.class);
   private static final RecordCodec<HistoryEntry> CHANGE = RecordCodec.of(HistoryEntry.class);
+  private static final RecordCodec<Votes.Stored> VOTE = RecordCodec.of(Votes.Stored.class);
+  private static final RecordCodec<KeyLocks.Reservation> RESERVATION = RecordCodec.of(KeyLocks.Reservation.class);
 
   private SnapshotFormat() {}
 
   /** The content of a snapshot. */
   private record State(long revision, long timeMillis, View<Versioned> records, List<Session> sessions, List<StoredLease> leases,
-      List<History.Saved> history, byte[] moves) {}
+      List<History.Saved> history, byte[] moves, List<Votes.Stored> votes, List<KeyLocks.Reservation> reservations) {}
 
   /** A view of the current state, which can be written later from any thread. */
-  static SnapshotContent contentOf(Store store, Sessions sessions, Moves moves) {
+  static SnapshotContent contentOf(Store store, Sessions sessions, Moves moves, Votes votes) {
     State state = new State(store.revisions.latest(), store.revisions.timeMillis(), store.records.store().view(), sessions.view(),
-        List.copyOf(store.leases.byId().values()), store.history.view(), MovesSnapshot.CODEC.encode(MovesSnapshot.of(store, moves)));
+        List.copyOf(store.leases.byId().values()), store.history.view(), MovesSnapshot.CODEC.encode(MovesSnapshot.of(store, moves)), votes.view(),
+        store.keyLocks.reservations());
     return out -> write(out, state);
   }
 
@@ -59,6 +62,8 @@ final class SnapshotFormat {
     writeAll(data, LEASE, state.leases);
     writeHistory(data, state.history);
     writeBytes(data, state.moves);
+    writeAll(data, VOTE, state.votes);
+    writeAll(data, RESERVATION, state.reservations);
     data.flush();
     new DataOutputStream(buffered).writeLong(crc.getValue());
     buffered.flush();
@@ -130,7 +135,7 @@ final class SnapshotFormat {
    *
    * @throws IOException if the snapshot cannot be read, has another format, or has a wrong checksum
    */
-  static void read(InputStream in, Store store, Sessions sessions, Moves moves) throws IOException {
+  static void read(InputStream in, Store store, Sessions sessions, Moves moves, Votes votes) throws IOException {
     BufferedInputStream buffered = new BufferedInputStream(in, BUFFER_BYTES);
     CRC32C crc = new CRC32C();
     DataInputStream data = new DataInputStream(new CheckedInputStream(buffered, crc));
@@ -143,6 +148,8 @@ final class SnapshotFormat {
     readAll(data, LEASE).forEach(store.leases::put);
     readHistory(data, store.history);
     MovesSnapshot.CODEC.decode(readBytes(data)).restore(store, moves);
+    readAll(data, VOTE).forEach(votes::add);
+    readAll(data, RESERVATION).forEach(store.keyLocks::restore);
     long computed = crc.getValue();
     expect("checksum", computed, new DataInputStream(buffered).readLong());
   }

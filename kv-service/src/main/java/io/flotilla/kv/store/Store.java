@@ -2,10 +2,11 @@ package io.flotilla.kv.store;
 
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.Change;
-import io.flotilla.kv.DividedBatch;
+import io.flotilla.kv.Claim;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
+import io.flotilla.kv.KvResult;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.Lifetime;
 import io.flotilla.kv.Ownership;
@@ -17,7 +18,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The keys, leases, locks and history of a group. Passes each request to the part that executes it. */
 final class Store {
@@ -29,6 +32,7 @@ final class Store {
   final Revisions revisions;
   final Records records;
   final Leases leases;
+  final KeyLocks keyLocks;
   private final Locks locks;
   /** Only a statistic, and not a part of the replicated state. */
   private long expiredLeases;
@@ -39,27 +43,58 @@ final class Store {
     records = new Records(empty, revisions);
     leases = new Leases(ranges, revisions);
     locks = new Locks(leases, revisions);
+    keyLocks = new KeyLocks(revisions);
   }
 
   /** Applies a write whose first key this group serves. */
-  KvReply apply(WriteCommand command) {
-    KvReply reply = refusalIfDivided(command.write()).orElseGet(() -> execute(command.write(), command.stamp(), command.bounds().maxValueBytes()));
-    revisions.commit();
-    history.trim(command.bounds().maxHistoryBytes(), revisions.latest());
-    return reply;
+  KvResult apply(WriteCommand command, Optional<Claim> claim) {
+    KvResult result = ifFree(command.write(), claim, () -> execute(command.write(), command.stamp(), command.bounds().maxValueBytes()));
+    commit(command.bounds());
+    return result;
   }
 
-  private Optional<KvReply> refusalIfDivided(KvRequest.Write write) {
-    List<Key> keys = write.keys();
-    for (Key key : keys) {
+  /** Applies this group's part of a transaction. */
+  void apply(Branch branch, UUID transaction, WriteCommand.Bounds bounds) {
+    revisions.begin(transaction);
+    branch.newLeases().forEach(leases::grant);
+    branch.records().forEach(records::redo);
+    records.publish(Change.Reason.REQUESTED);
+    commit(bounds);
+  }
+
+  private void commit(WriteCommand.Bounds bounds) {
+    revisions.commit();
+    history.trim(bounds.maxHistoryBytes(), revisions.latest());
+  }
+
+  /** Answers a read whose first key this group serves. Only a read in the log may have a claim. */
+  KvResult read(KvRequest.Read read, Optional<Claim> claim) {
+    return ifFree(read, claim, () -> answer(read));
+  }
+
+  /** Executes a request if the group serves all its keys, and no transaction is in its way. */
+  private KvResult ifFree(KvRequest request, Optional<Claim> claim, Supplier<KvReply> execute) {
+    if ((request instanceof KvRequest.ReadingBatch reading ? reading.batch() : request) instanceof KvRequest.Write write && !serves(write)) {
+      return write instanceof KvRequest.Batch ? new KvResult.TryLater() : new KvReply.Invalid("the leases of a request must be in one group");
+    }
+    if (claim.isEmpty()) {
+      return keyLocks.allows(request) ? execute.get() : new KvResult.Busy();
+    }
+    Footprint footprint = Footprint.of(request);
+    return keyLocks.refusalOf(claim.get(), footprint, false).orElseGet(() -> {
+      KvReply reply = execute.get();
+      keyLocks.onAnswered(claim.get(), footprint, reply);
+      return reply;
+    });
+  }
+
+  boolean serves(KvRequest.Write write) {
+    for (Key key : write.keys()) {
       if (!ranges.of(key.utf8()).isServed()) {
-        return Optional.of(new KvReply.Invalid("all keys of a batch must be in one shard, but '%s' is not in the shard of '%s'"
-            .formatted(key, keys.getFirst())));
+        return false;
       }
     }
-    return write instanceof KvRequest.Batch batch
-        ? batch.checkedRanges().stream().filter(range -> !ranges.served(range).contains(range)).findFirst().map(DividedBatch::refusalOf)
-        : Optional.empty();
+    return !(write instanceof KvRequest.Batch batch) || batch.checkedRanges().stream().allMatch(range -> ranges.served(range).contains(range));
   }
 
   private KvReply execute(KvRequest.Write write, SessionStamp stamp, long maxValueBytes) {
@@ -75,12 +110,11 @@ final class Store {
     };
   }
 
-  /** Answers a read whose first key this group serves. */
-  KvReply read(KvRequest.Read read) {
+  private KvReply answer(KvRequest.Read read) {
     return switch (read) {
       case KvRequest.Get get -> records.get(get);
       case KvRequest.Scan scan -> ScanPage.refusalOf(scan).orElseGet(() -> records.scan(scan, ranges));
-      case KvRequest.ReadingBatch(var batch, var maxBytes) -> refusalIfDivided(batch).orElseGet(() -> newRun(maxBytes, Optional.empty()).execute(batch));
+      case KvRequest.ReadingBatch(var batch, var maxBytes) -> newRun(maxBytes, Optional.empty()).execute(batch);
       case KvRequest.GetPlace(var lock, var id) -> withLease(id, lease -> locks.placeOf(lease, lock));
       case KvRequest.GetLock(var lock) -> locks.stateOf(lock);
       case KvRequest.ScanLocks(var scan) -> ScanPage.refusalOf(scan).orElseGet(() -> locks.scan(scan, ranges));
@@ -92,7 +126,7 @@ final class Store {
     };
   }
 
-  private BatchRun newRun(long maxValueBytes, Optional<SessionStamp> stamp) {
+  BatchRun newRun(long maxValueBytes, Optional<SessionStamp> stamp) {
     return new BatchRun(records, leases, locks, maxValueBytes, stamp);
   }
 
@@ -109,14 +143,19 @@ final class Store {
   /** Ends leases whose deadline has passed. Each gets its own revision. Otherwise two holders of a semaphore could get the same token. */
   KvReply expireLeases() {
     int work = 0;
-    while (work < MAX_EXPIRED && leases.nextToExpire().filter(lease -> lease.deadlineMillis() < revisions.timeMillis()).isPresent()) {
-      StoredLease lease = leases.nextToExpire().orElseThrow();
+    while (work < MAX_EXPIRED && nextToExpire().filter(lease -> lease.deadlineMillis() < revisions.timeMillis()).isPresent()) {
+      StoredLease lease = nextToExpire().orElseThrow();
       work += 1 + records.store().keysOf(lease.id()).size();
       end(lease, Change.Reason.EXPIRED);
       revisions.commit();
       expiredLeases++;
     }
     return new KvReply.Ended(revisions.latest());
+  }
+
+  /** A lease on which a transaction depends expires only after it. Otherwise a key could be bound to a lease that no longer exists. */
+  Optional<StoredLease> nextToExpire() {
+    return leases.nextToExpire(lease -> !keyLocks.isLocked(Footprint.writing(Span.ofLease(lease.id().number()))));
   }
 
   private KvReply end(StoredLease lease, Change.Reason reason) {
@@ -129,7 +168,7 @@ final class Store {
   StoreStatistics statistics() {
     long nowMillis = revisions.timeMillis();
     return new StoreStatistics(leases.byId().size(), expiredLeases, locks.waiting(), history.sizeBytes(),
-        nowMillis - history.oldestMillis().orElse(nowMillis));
+        nowMillis - history.oldestMillis().orElse(nowMillis), keyLocks.transactions());
   }
 
   long sizeBytes() {

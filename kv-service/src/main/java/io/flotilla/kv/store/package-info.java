@@ -1,14 +1,14 @@
 /**
- * The key-value state machine. Start at {@link io.flotilla.kv.store.KvStateMachine}. Its state has three parts. {@code Store} executes requests.
+ * The key-value state machine. Start at {@link io.flotilla.kv.store.KvStateMachine}. Its state has four parts. {@code Store} executes requests.
  * {@code Sessions} ensures that each write is applied only once. {@code Moves} takes keys into and out of the group, with {@code CopyReader}.
- * {@code SnapshotFormat} writes and reads all three.
+ * {@code Votes} holds the group's parts of transactions, which lock their keys in {@code KeyLocks}. {@code SnapshotFormat} writes and reads all four.
  *
  * <p>In the store, a write goes through {@code BatchRun} to {@code Records} and its {@code TreeStore}, an in-memory tree with cheap consistent
  * views. {@code Leases} and {@code Locks} stand beside the records. All of them report their changes to {@code Revisions}, which adds them to the
  * {@code History}. {@code ChangesReader} reads the history for watchers.
  *
  * <p>A lease expires in three steps. {@code KvStateMachine.alarm} names the next deadline. {@code RaftPeer.onTimerFired} then proposes
- * {@code ExpireLeases}. {@code Store.expireLeases} ends the lease.
+ * {@code CheckDeadlines}. {@code Store.expireLeases} ends the lease.
  *
  * <p>Rules: this package uses no Pekko, clock or random source. Equal commands in the same order give equal states, replies and snapshot bytes. This
  * does not depend on a replica's configuration, because each command contains the limits that it needs.

@@ -6,7 +6,6 @@ import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.codec.MalformedException;
-import io.flotilla.kv.Change;
 import io.flotilla.kv.ChangesQuery;
 import io.flotilla.kv.HistoryEntry;
 import io.flotilla.kv.KvQuery;
@@ -233,14 +232,18 @@ public final class WatchHub extends AbstractMatchingBehavior<WatchHub.Command> {
     return switch (answer) {
       case KvReply.HistoryLost lost -> new WatchReply.Refused(lost);
       case ChangesQuery.Changes(var entries, var ranges, var upTo, _, var ageMillis) -> {
-        Map<Long, List<Change>> byRevision = entries.stream().collect(Collectors.groupingBy(HistoryEntry::revision, LinkedHashMap::new,
-            Collectors.mapping(HistoryEntry::change, Collectors.toUnmodifiableList())));
+        Map<Long, List<HistoryEntry>> byRevision =
+            entries.stream().collect(Collectors.groupingBy(HistoryEntry::revision, LinkedHashMap::new, Collectors.toList()));
         List<WatchEvent> events = byRevision.keySet().stream().limit(1 + PAGE_ID_BYTES / position.sizeBytes())
-            .map(revision -> new WatchEvent(revision, byRevision.get(revision), position.advance(ranges, revision))).toList();
+            .map(revision -> eventOf(byRevision.get(revision), position.advance(ranges, revision))).toList();
         WatchId next = events.size() < byRevision.size() ? events.getLast().id() : position.advance(ranges, upTo);
         yield new WatchReply.Page(events, next, clock.nanos() - TimeUnit.MILLISECONDS.toNanos(ageMillis));
       }
     };
+  }
+
+  private static WatchEvent eventOf(List<HistoryEntry> entries, WatchId id) {
+    return new WatchEvent(entries.getFirst().revision(), entries.stream().map(HistoryEntry::change).toList(), id, entries.getFirst().transaction());
   }
 
   /** A page without events only moves the waiter forward. */

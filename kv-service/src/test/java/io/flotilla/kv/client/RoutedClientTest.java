@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterView;
+import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupReply.Answered;
 import io.flotilla.cluster.client.GroupRequest;
@@ -22,19 +23,25 @@ import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvResult;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.WriteCommand;
+import io.flotilla.raft.actor.RaftClock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks which requests a client sends to groups, and how it translates their replies. */
 class RoutedClientTest {
+  private static final ActorTestKit KIT = ActorTestKit.create();
   private static final byte[] WRITTEN = KvResult.CODEC.encode(new KvReply.Written(1, 1, 1));
 
   private final List<GroupRequest> sent = new ArrayList<>();
@@ -47,7 +54,33 @@ class RoutedClientTest {
       sent.add(request);
       answers.add(new CompletableFuture<>());
       return answers.getLast();
-    }, directory, KvSettings.from(ConfigFactory.parseString(config).withFallback(ConfigFactory.load())), new SplittableRandom(1));
+    }, directory, KvSettings.from(ConfigFactory.parseString(config).withFallback(ConfigFactory.load())),
+        new ClientTime(KIT.system(), RaftClock.system()), new SplittableRandom(1));
+  }
+
+  @AfterAll
+  static void stop() {
+    KIT.shutdownTestKit();
+  }
+
+  @Test
+  void closingEndsAWriteThatWaitsForALock() {
+    CompletionStage<KvReply> reply = client.put("a", new byte[1]);
+    answers.getFirst().complete(new Answered(KvResult.CODEC.encode(new KvResult.Busy())));
+
+    client.close();
+
+    assertThat(reply).isCompletedWithValue(new KvReply.OutcomeUnknown());
+  }
+
+  @Test
+  void aBatchOverTooManyGroupsIsRefused() {
+    List<Shard> shards = IntStream.range(10, 75).mapToObj(i -> new Shard("s" + i, i == 10 ? "" : "k" + i, "g" + i, false, Optional.empty())).toList();
+    directory.publish(new ClusterView(1, new TreeMap<>(), new TreeMap<>(), new ShardMap(shards)));
+
+    assertThat(client.execute(new KvRequest.Batch(
+        shards.stream().map(shard -> new KvRequest.Get(Key.of(shard.start() + "a"), KvRequest.Consistency.LINEARIZABLE)).toList())))
+        .isCompletedWithValue(new KvReply.Invalid("the keys of a batch must be in at most 64 groups, not 65"));
   }
 
   @Test

@@ -6,7 +6,6 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.kv.CopyPage;
 import io.flotilla.kv.CopyProgress;
-import io.flotilla.kv.DividedBatch;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvQuery;
@@ -93,7 +92,7 @@ class MovesTest {
   }
 
   @Test
-  void aBatchWhoseKeysWereDividedIsRefusedUnlessItWasAppliedBefore() {
+  void aBatchWhoseKeysWereDividedMustBeSentAgainUnlessItWasAppliedBefore() {
     KvRequest.Batch batch = new KvRequest.Batch(List.of(Machine.putOf("a", "", Condition.ALWAYS), Machine.putOf("b", "", Condition.ALWAYS)));
     WriteCommand first = new WriteCommand(new SessionStamp(SESSION, 0), 0, Machine.BOUNDS, batch);
     KvReply applied = g1.apply(first);
@@ -101,8 +100,9 @@ class MovesTest {
     advance(g1, 5, Step.FREEZE);
 
     assertThat(g1.apply(first)).isEqualTo(applied);
-    assertThat(Machine.decoded(g1.applyRaw(KvCommand.CODEC.encode(new DividedBatch(first, new KvReply.Invalid("divided")))))).isEqualTo(applied);
-    assertThat(g1.apply(batch)).isEqualTo(new KvReply.Invalid("all keys of a batch must be in one shard, but 'b' is not in the shard of 'a'"));
+    assertThat(Machine.decoded(g1.applyRaw(KvCommand.CODEC.encode(new KvCommand.Refuse(first, new KvReply.Invalid("divided")))))).isEqualTo(applied);
+    assertThat(g1.applyRaw(KvCommand.CODEC.encode(new WriteCommand(new SessionStamp(SESSION, 1), 1, Machine.BOUNDS, batch))))
+        .isEqualTo(KvResult.CODEC.encode(new KvResult.TryLater()));
   }
 
   @Test

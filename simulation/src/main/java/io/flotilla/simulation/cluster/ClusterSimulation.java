@@ -21,15 +21,16 @@ import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.planner.Reporter;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Registry;
+import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.kv.client.KvSettings;
-import io.flotilla.kv.coordination.ClientTime;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.move.KvShardMeter;
 import io.flotilla.kv.move.MoveEvents;
 import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.kv.move.ShardMover;
+import io.flotilla.kv.transaction.Transactions;
 import io.flotilla.raft.RaftAlgorithm;
 import io.flotilla.raft.actor.NodeBudget;
 import io.flotilla.raft.actor.Pulses;
@@ -84,6 +85,7 @@ public final class ClusterSimulation {
   private final World world;
   private final RegistryWatch registry;
   private final MoveWatch moves;
+  private final VoteWatch votes;
   private final LeaseWatch leases = new LeaseWatch();
   private Config config;
   private RaftGroupSettings settings;
@@ -98,7 +100,8 @@ public final class ClusterSimulation {
   private ClusterSimulation(World world) {
     this.world = world;
     registry = new RegistryWatch(world);
-    moves = new MoveWatch(world, registry);
+    votes = new VoteWatch(world);
+    moves = new MoveWatch(world, registry, votes);
     config = world.kernel().system().settings().config();
     settings = RaftGroupSettings.from(config);
   }
@@ -167,8 +170,8 @@ public final class ClusterSimulation {
     node.offer(Planner.NAME, node.spawn(Planner.create(
         new Planner.Setup(self, placement, directory, services, groups, node.clock(), _ -> { })), Planner.NAME));
     RandomGenerator random = world.newRandom();
-    CoordinationClient store = new CoordinationClient(KvClients.inNode(groups, directory, kv, random), groups, directory,
-        new ClientTime(Adapter.toTyped(world.kernel().system()), node.clock()), random, node::spawn);
+    CoordinationClient store =
+        new CoordinationClient(KvClients.inNode(groups, directory, kv, node.time(), random), groups, directory, node.time(), random, node::spawn);
     running.put(node.id(), new Running(manager, groups, store, services, directory));
   }
 
@@ -180,7 +183,7 @@ public final class ClusterSimulation {
       GroupWatch watch = watches.computeIfAbsent(groupId + "/" + generation, _ -> new GroupWatch(world, Law.all()));
       String persistenceId = ReplicaSpec.persistenceId(groupId, self);
       SimulatedStorage.get(world.kernel().system()).keep(persistenceId, node);
-      return new ReplicaSpec(groupId, self, bootstrap, settings, () -> new WatchedMachine(machine(groupId, generation), self, watch), message -> {
+      return new ReplicaSpec(groupId, self, bootstrap, settings, () -> new WatchedMachine(machine(node, groupId, generation), self, watch), message -> {
         if (node.incarnation() == incarnation) {
           send(node, directory, message.to().node(), Simulation.service(groupId), message);
         }
@@ -193,8 +196,9 @@ public final class ClusterSimulation {
     directory.latest().addressOf(to).ifPresent(address -> world.network().send(from, byAddress.get(address), service, message));
   }
 
-  private StateMachine machine(String groupId, long generation) {
-    return groupId.equals(Registry.META) ? registry.newMachine() : leases.around(moves.newMachine(groupId, generation), groupId + "/" + generation);
+  private StateMachine machine(Node node, String groupId, long generation) {
+    return groupId.equals(Registry.META) ? registry.newMachine()
+        : leases.around(moves.newMachine(groupId, generation, () -> client(node.id()).resolver().wake(groupId)), groupId + "/" + generation);
   }
 
   /** Creates the groups' actors for one start of a node, like the product's guardian. */
@@ -231,6 +235,10 @@ public final class ClusterSimulation {
 
   public LeaseWatch leases() {
     return leases;
+  }
+
+  public VoteWatch votes() {
+    return votes;
   }
 
   public MoveWatch moves() {
@@ -292,6 +300,16 @@ public final class ClusterSimulation {
   /** The node's own client of the store. */
   public CoordinationClient client(String node) {
     return running.get(node).store();
+  }
+
+  /** A further client on the node, which sends its requests through {@code groups}. */
+  public KvClient newClient(String node, GroupClient groups) {
+    return KvClients.inNode(groups, running.get(node).directory(), KvSettings.from(config), world.node(node).time(), world.newRandom());
+  }
+
+  /** Runs transactions through a client on the node, and waits in virtual time. */
+  public Transactions transactions(String node, KvClient client) {
+    return new Transactions(client, running.get(node).directory(), world.node(node).clock(), world.newRandom(), world.kernel()::await);
   }
 
   /** The administration interface of this node. */

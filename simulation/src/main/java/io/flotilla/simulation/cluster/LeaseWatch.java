@@ -29,7 +29,7 @@ public final class LeaseWatch {
         byte[] result = super.apply(index, timeMillis, command);
         if (index > latestIndexes.getOrDefault(log, 0L)) {
           latestIndexes.put(log, index);
-          if (!tracked.isEmpty() && !(decode(KvCommand.CODEC, command) instanceof WriteCommand)) {
+          if (!tracked.isEmpty() && !(KvCommand.CODEC.decodeTrusted(command) instanceof WriteCommand)) {
             tracked.keySet().stream().filter(this::hasEnded).toList().forEach(lease -> tracked.remove(lease).run());
           }
         }
@@ -38,7 +38,7 @@ public final class LeaseWatch {
 
       private boolean hasEnded(LeaseId lease) {
         byte[] reply = super.query(KvQuery.CODEC.encode(new KvRequest.GetPlace(lease.unit(), lease))).orElseThrow();
-        return decode(KvResult.CODEC, reply) instanceof KvReply.NoLease;
+        return KvResult.CODEC.decodeTrusted(reply) instanceof KvReply.NoLease;
       }
     };
   }

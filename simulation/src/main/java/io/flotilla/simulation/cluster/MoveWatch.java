@@ -2,7 +2,6 @@ package io.flotilla.simulation.cluster;
 
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.Shard;
-import io.flotilla.kv.DividedBatch;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvQuery;
@@ -16,6 +15,8 @@ import io.flotilla.kv.MoveQuery;
 import io.flotilla.kv.MoveState;
 import io.flotilla.kv.Ownership.Phase;
 import io.flotilla.kv.SessionStamp;
+import io.flotilla.kv.Vote;
+import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.WriteCommand;
 import io.flotilla.kv.store.KvStateMachine;
 import io.flotilla.raft.machine.StateMachine;
@@ -38,6 +39,7 @@ public final class MoveWatch {
 
   private final World world;
   private final RegistryWatch registry;
+  private final VoteWatch votes;
   private final Map<String, Long> latestIndexes = new HashMap<>();
   private final List<Applied> applied = new ArrayList<>();
   private final Map<Part, Phase> phases = new HashMap<>();
@@ -45,7 +47,8 @@ public final class MoveWatch {
   private final Map<Key, Long> revisions = new HashMap<>();
   private final Set<SessionStamp> written = new HashSet<>();
 
-  MoveWatch(World world, RegistryWatch registry) {
+  MoveWatch(World world, RegistryWatch registry, VoteWatch votes) {
+    this.votes = votes;
     this.world = world;
     this.registry = registry;
   }
@@ -55,22 +58,23 @@ public final class MoveWatch {
     return Collections.unmodifiableList(applied);
   }
 
-  StateMachine newMachine(String groupId, long generation) {
+  StateMachine newMachine(String groupId, long generation, Runnable onOverdueVotes) {
     String log = groupId + "/" + generation;
-    return new ObservedMachine(new KvStateMachine(groupId, generation)) {
+    return new ObservedMachine(new KvStateMachine(groupId, generation, onOverdueVotes)) {
       @Override
       public byte[] apply(long index, long timeMillis, byte[] command) {
         if (index <= latestIndexes.getOrDefault(log, 0L)) {
           return super.apply(index, timeMillis, command);
         }
         latestIndexes.put(log, index);
-        KvCommand decoded = decode(KvCommand.CODEC, command);
+        KvCommand decoded = KvCommand.CODEC.decodeTrusted(command);
         Optional<MoveState> before = decoded instanceof MoveCommand move ? Optional.of(stateOf(move.range())) : Optional.empty();
         byte[] result = super.apply(index, timeMillis, command);
         switch (decoded) {
-          case MoveCommand move -> onMove(groupId, move, before.orElseThrow(), decode(MoveState.CODEC, result));
-          case WriteCommand write -> onWrite(write, phaseOf(write.write().keys().getFirst()), decode(KvResult.CODEC, result));
-          case DividedBatch _, KvCommand.ExpireLeases _ -> { }
+          case MoveCommand move -> onMove(groupId, move, before.orElseThrow(), MoveState.CODEC.decodeTrusted(result));
+          case WriteCommand write -> onWrite(write, phaseOf(write.write().keys().getFirst()), KvResult.CODEC.decodeTrusted(result));
+          case VoteCommand vote -> votes.onApplied(vote, Vote.Reply.CODEC.decodeTrusted(result).vote());
+          case KvCommand.ClaimedWrite _, KvCommand.ClaimedRead _, KvCommand.Refuse _, KvCommand.CheckDeadlines _ -> { }
         }
         return result;
       }
@@ -78,8 +82,8 @@ public final class MoveWatch {
       @Override
       public Optional<byte[]> query(byte[] query) {
         Optional<byte[]> result = super.query(query);
-        if (decode(KvQuery.CODEC, query) instanceof KvRequest.Get(var key, _)) {
-          checkAnswer(key, phaseOf(key), decode(KvResult.CODEC, result.orElseThrow()));
+        if (KvQuery.CODEC.decodeTrusted(query) instanceof KvRequest.Get(var key, _)) {
+          checkAnswer(key, phaseOf(key), KvResult.CODEC.decodeTrusted(result.orElseThrow()));
         }
         return result;
       }
@@ -89,7 +93,7 @@ public final class MoveWatch {
       }
 
       private MoveState stateOf(KeyRange range) {
-        return decode(MoveState.CODEC, super.query(KvQuery.CODEC.encode(new MoveQuery.GetState(range))).orElseThrow());
+        return MoveState.CODEC.decodeTrusted(super.query(KvQuery.CODEC.encode(new MoveQuery.GetState(range))).orElseThrow());
       }
     };
   }
@@ -132,7 +136,7 @@ public final class MoveWatch {
   /** A group redirects a request exactly if it does not serve the key. */
   private void checkAnswer(Key key, Phase phase, KvResult result) {
     boolean isServed = phase == Phase.SERVING || phase == Phase.HANDING_OVER;
-    world.check(isServed == (result instanceof KvReply), "One owner", "a group in which %s is %s answers %s", key, phase, result);
+    world.check(isServed != (result instanceof KvResult.Elsewhere), "One owner", "a group in which %s is %s answers %s", key, phase, result);
   }
 
   private void onWrite(WriteCommand command, Phase phase, KvResult result) {

@@ -1,12 +1,9 @@
 package io.flotilla.simulation.cluster;
 
-import io.flotilla.codec.MalformedException;
-import io.flotilla.codec.RecordCodec;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.machine.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /** A state machine that lets laws see its commands and queries. A subclass overrides the methods that it observes. */
@@ -15,14 +12,6 @@ abstract class ObservedMachine implements StateMachine {
 
   ObservedMachine(StateMachine machine) {
     this.machine = machine;
-  }
-
-  static <T> T decode(RecordCodec<T> codec, byte[] bytes) {
-    try {
-      return codec.decode(bytes);
-    } catch (MalformedException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   @Override

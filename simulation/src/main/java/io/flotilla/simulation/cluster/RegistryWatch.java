@@ -29,7 +29,7 @@ final class RegistryWatch {
       public byte[] apply(long index, long timeMillis, byte[] command) {
         if (index > latestIndex) {
           latestIndex = index;
-          onCommand(decode(RegistryCommand.CODEC, command));
+          onCommand(RegistryCommand.CODEC.decodeTrusted(command));
         }
         return super.apply(index, timeMillis, command);
       }

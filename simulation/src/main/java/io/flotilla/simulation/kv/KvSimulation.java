@@ -147,7 +147,7 @@ public final class KvSimulation {
       simulation.peers().stream().map(PeerId::node).forEach(id -> addresses.put(id, id));
       ClusterView view = new ClusterView(1, new TreeMap<>(Map.of(GROUP, new TreeSet<>(addresses.keySet()))), addresses, ShardMap.FIRST);
       router.tell(new GroupRouter.UseView(view));
-      store = KvClients.inNode(GroupClient.of(router), new ClusterDirectory(view), settings, world.newRandom());
+      store = KvClients.inNode(GroupClient.of(router), new ClusterDirectory(view), settings, here.time(), world.newRandom());
     }
 
     public Node node() {

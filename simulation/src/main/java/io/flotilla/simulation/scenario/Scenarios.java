@@ -14,7 +14,7 @@ public final class Scenarios {
       ReadPitfallScenarios.all(),
       StorePitfallScenarios.all(), SessionPitfallScenarios.all(), RouterPitfallScenarios.all(), ClusterScenarios.all(), RestScenarios.all(),
       ShardScenarios.all(), MoverScenarios.all(), MovePitfallScenarios.all(), ControllerScenarios.all(), PlacementScenarios.all(),
-      CoordinationScenarios.all(), MapReduceScenarios.all())
+      CoordinationScenarios.all(), TransactionFailures.all(), TransactionScenarios.all(), MapReduceScenarios.all())
       .flatMap(List::stream).toList();
 
   private Scenarios() {}

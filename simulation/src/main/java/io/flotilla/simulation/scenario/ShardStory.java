@@ -12,13 +12,11 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.ShardMap;
-import io.flotilla.codec.MalformedException;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvQuery;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvResult;
-import io.flotilla.kv.MoveCommand;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.simulation.cluster.ClusterSimulation;
@@ -116,7 +114,8 @@ final class ShardStory {
   static Scenario of(String id, String title, Stage stage, Consumer<ShardStory> play) {
     return new Scenario(id, title, world -> {
       ClusterSimulation cluster = ClusterSimulation.of(world, REPLICAS, REPLICAS * stage.stoppable + 1)
-          .config("flotilla { cluster.balance = off, kv.shards = 1, raft.snapshot-after-entries = %d }".formatted(stage.snapshotAfter));
+          .config("flotilla { cluster.balance = off, kv.shards = 1, raft { snapshot-after-entries = %d, log-cache-size = 4 KiB } }"
+              .formatted(stage.snapshotAfter));
       world.nodes().forEach(Node::start);
       ShardStory story = new ShardStory(world, cluster, "n" + world.nodes().size(), stage.shards, stage.keysPerShard);
       story.placeGroups(stage.groups);
@@ -276,15 +275,11 @@ final class ShardStory {
   /** Sends a read to this group, whether it serves the key or not. */
   KvResult ask(String group, KvRequest.Read read) {
     GroupReply reply = world.kernel().await(send(group, GroupRequest.Kind.QUERY, KvQuery.CODEC.encode(read)));
-    try {
-      return KvResult.CODEC.decode(((GroupReply.Answered) reply).result());
-    } catch (MalformedException e) {
-      throw new AssertionError(e);
-    }
+    return KvResult.CODEC.decodeTrusted(((GroupReply.Answered) reply).result());
   }
 
-  /** Delivers a command of a move as if it had been delayed, or sent by a mover that was deposed long ago. */
-  void sendLate(String group, MoveCommand command) {
+  /** Delivers a command as if it had been delayed, or sent by a mover that was deposed long ago. */
+  void sendLate(String group, KvCommand command) {
     var _ = send(group, GroupRequest.Kind.RECLAIMING_COMMAND, KvCommand.CODEC.encode(command));
   }
 

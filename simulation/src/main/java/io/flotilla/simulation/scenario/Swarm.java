@@ -23,7 +23,7 @@ public final class Swarm {
   private Swarm() {}
 
   public static List<Scenario> all() {
-    return List.of(raft(), store(), shards(), PlacementSwarm.scenario(), CoordinationScenarios.swarm());
+    return List.of(raft(), store(), shards(), PlacementSwarm.scenario(), CoordinationScenarios.swarm(), TransactionSwarm.scenario());
   }
 
   /** A Raft group with clients that propose and read. */

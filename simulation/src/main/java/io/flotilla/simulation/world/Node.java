@@ -1,5 +1,6 @@
 package io.flotilla.simulation.world;
 
+import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.raft.actor.RaftClock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,6 +81,10 @@ public final class Node {
   /** Sets the time of day forward or back. The monotonic clock does not change. */
   public void jumpWallClock(Duration by) {
     clock.jumpWall(by);
+  }
+
+  public ClientTime time() {
+    return new ClientTime(Adapter.toTyped(world.kernel().system()), clock());
   }
 
   public boolean isUp() {

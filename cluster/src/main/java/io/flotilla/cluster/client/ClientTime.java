@@ -1,4 +1,4 @@
-package io.flotilla.kv.coordination;
+package io.flotilla.cluster.client;
 
 import io.flotilla.raft.actor.RaftClock;
 import java.time.Duration;
@@ -9,17 +9,17 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** The clock and the timers of a client. A simulation provides its own. */
 public record ClientTime(ActorSystem<?> system, RaftClock clock) {
   /** The pause before a request is repeated. */
-  static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+  public static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
-  long nanos() {
+  public long nanos() {
     return clock.nanos();
   }
 
-  Duration until(long nanos) {
+  public Duration until(long nanos) {
     return Duration.ofNanos(Math.max(0, nanos - nanos()));
   }
 
-  CompletionStage<Void> after(Duration delay) {
+  public CompletionStage<Void> after(Duration delay) {
     CompletableFuture<Void> passed = new CompletableFuture<>();
     system.scheduler().scheduleOnce(delay, () -> passed.complete(null), system.executionContext());
     return passed;

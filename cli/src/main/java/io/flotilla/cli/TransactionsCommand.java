@@ -1,0 +1,31 @@
+package io.flotilla.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code flotilla transactions}: the transactions that keep keys locked. */
+@Command(name = "transactions", description = "Shows the transactions that have been undecided for over a second, and the groups that they wait for.")
+final class TransactionsCommand implements Callable<Integer> {
+  @Mixin
+  private AdminRequests cluster;
+
+  @Override
+  public Integer call() throws IOException {
+    JsonNode report = cluster.send(Endpoints.Request.get(AdminRequests.path("transactions")));
+    Tables table = new Tables("TRANSACTION", "AGE", "GROUPS", "WAITING FOR", "KEYS");
+    report.path("transactions").forEach(open -> table.row(open.path("id").asText(), Duration.ofMillis(open.path("ageMillis").asLong()).toSeconds() + " s",
+        list(open.path("groups")), list(open.path("waitingFor")), list(open.path("keys"))));
+    cluster.print(report, (report.path("transactions").isEmpty() ? "No undecided transaction was found." : table.text())
+        + (report.path("silentGroups").isEmpty() ? "" : "%nThese groups do not answer: %s.".formatted(list(report.path("silentGroups")))));
+    return 0;
+  }
+
+  private static String list(JsonNode texts) {
+    return texts.isEmpty() ? "-" : texts.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,43 @@
+package io.flotilla.kv;
+
+import io.flotilla.cluster.client.GroupReply;
+import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.codec.MalformedException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Translates the router's replies into those of the store. */
+public final class GroupReplies {
+  private static final Logger LOG = LoggerFactory.getLogger(GroupReplies.class);
+
+  private GroupReplies() {}
+
+  public static KvResult resultOf(GroupRequest request, GroupReply reply) {
+    return switch (reply) {
+      case GroupReply.Answered(var result) -> decode(result);
+      case GroupReply.NotApplied(var reason) -> new KvReply.Unavailable(reasonOf(reason));
+      case GroupReply.TooLarge(var maxBytes) -> new KvReply.TooLarge(request.payload().length, maxBytes);
+      case GroupReply.Failed _ -> new KvReply.Failed();
+      case GroupReply.OutcomeUnknown _ -> new KvReply.OutcomeUnknown();
+    };
+  }
+
+  private static KvResult decode(byte[] result) {
+    try {
+      return KvResult.CODEC.decode(result);
+    } catch (MalformedException e) {
+      LOG.error("Cannot read a replica's reply. The replica may run another version: {}", e.getMessage());
+      return new KvReply.OutcomeUnknown();
+    }
+  }
+
+  private static KvReply.Reason reasonOf(GroupReply.Reason reason) {
+    return switch (reason) {
+      case NO_LEADER -> KvReply.Reason.NO_LEADER;
+      case OVERLOADED -> KvReply.Reason.OVERLOADED;
+      case STATE_FULL -> KvReply.Reason.STORE_FULL;
+      case DISKS_FULL -> KvReply.Reason.DISKS_FULL;
+      case TIMED_OUT -> KvReply.Reason.TIMED_OUT;
+    };
+  }
+}

@@ -1,0 +1,76 @@
+package io.flotilla.kv.store;
+
+import io.flotilla.kv.Check;
+import io.flotilla.kv.KvRequest;
+import io.flotilla.kv.LeaseId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What a request may change, and what else it depends on. Both lists are ordered by their starts. */
+record Footprint(List<Span> written, List<Span> read) {
+  static final Footprint NONE = new Footprint(List.of(), List.of());
+
+  private static final Comparator<Span> BY_START = Comparator.comparing(Span::start, Arrays::compareUnsigned);
+  private static final long SPAN_BYTES = 56;
+
+  static Footprint writing(Span span) {
+    return new Footprint(List.of(span), List.of());
+  }
+
+  private static Footprint reading(Span span) {
+    return new Footprint(List.of(), List.of(span));
+  }
+
+  static Footprint of(KvRequest request) {
+    return switch (request) {
+      case KvRequest.Read read when read.consistency() == KvRequest.Consistency.STALE -> NONE;
+      case KvRequest.Get get -> reading(Span.only(get.key().utf8()));
+      case KvRequest.Scan scan -> reading(Span.of(scan));
+      case KvRequest.KeyWrite write -> writing(Span.only(write.key().utf8()));
+      case KvRequest.Batch batch -> of(batch, List.of());
+      case KvRequest.ReadingBatch reading -> of(reading.batch(), List.of());
+      case KvRequest.LeaseWrite write -> writing(Span.ofLease(write.lease().number()));
+      case KvRequest.Grant _, KvRequest.KeepAlive _, KvRequest.Join _, KvRequest.GetPlace _, KvRequest.GetLock _, KvRequest.ScanLocks _,
+          KvRequest.GetRevision _ -> NONE;
+    };
+  }
+
+  /** The footprint of both branches of a batch that also depends on these leases. */
+  static Footprint of(KvRequest.Batch batch, Collection<LeaseId> leases) {
+    List<Span> written = new ArrayList<>();
+    List<Span> read = new ArrayList<>();
+    batch.bothBranches().forEach(operation -> (operation instanceof KvRequest.Write ? written : read).add(Span.only(operation.key().utf8())));
+    batch.checks().forEach(check -> read.add(check instanceof Check.RangeIs checked ? Span.of(checked.range()) : Span.only(check.key().utf8())));
+    leases.forEach(lease -> read.add(Span.ofLease(lease.number())));
+    written.sort(BY_START);
+    read.sort(BY_START);
+    return new Footprint(written, read);
+  }
+
+  boolean conflictsWith(Footprint other) {
+    return overlap(written, other.written) || overlap(written, other.read) || overlap(read, other.written);
+  }
+
+  private static boolean overlap(List<Span> left, List<Span> right) {
+    int i = 0;
+    int j = 0;
+    while (i < left.size() && j < right.size()) {
+      if (left.get(i).isBefore(right.get(j))) {
+        i++;
+      } else if (right.get(j).isBefore(left.get(i))) {
+        j++;
+      } else {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  long sizeBytes() {
+    return Stream.concat(written.stream(), read.stream()).mapToLong(span -> SPAN_BYTES + span.start().length + span.end().length).sum();
+  }
+}

@@ -1,0 +1,115 @@
+package io.flotilla.kv.store;
+
+import io.flotilla.kv.Claim;
+import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvRequest;
+import io.flotilla.kv.KvResult;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The keys that transactions have locked, and those that refused requests have reserved. No request waits while it holds locks, so there are no
+ * deadlocks. A reservation stops only younger requests, so the oldest one succeeds. Losing a reservation costs fairness, never correctness.
+ */
+final class KeyLocks {
+  private static final long RESERVED_MILLIS = 500;
+  /** Each request is compared with all reservations. */
+  private static final int MAX_RESERVATIONS = 256;
+
+  /** {@code locks} says whether the owner's next attempt will lock the keys, or uses them in one step. */
+  record Reservation(Claim claim, Footprint footprint, boolean locks, long untilMillis) {}
+
+  private final Revisions revisions;
+  private final Map<UUID, Footprint> locked = new LinkedHashMap<>();
+  /** By owner, in the order in which they end. */
+  private final LinkedHashMap<UUID, Reservation> reserved = new LinkedHashMap<>();
+
+  KeyLocks(Revisions revisions) {
+    this.revisions = revisions;
+  }
+
+  void lock(UUID transaction, Footprint footprint) {
+    locked.put(transaction, footprint);
+  }
+
+  void unlock(UUID transaction) {
+    locked.remove(transaction);
+  }
+
+  int transactions() {
+    return locked.size();
+  }
+
+  /** Whether a request without a claim may run now. Without transactions, this costs next to nothing. */
+  boolean allows(KvRequest request) {
+    return (locked.isEmpty() && reserved.isEmpty()) || !isBlocked(Optional.empty(), Footprint.of(request), false);
+  }
+
+  /** Returns the refusal if the request must wait, and then reserves its keys. Otherwise ends its reservation. */
+  Optional<KvResult> refusalOf(Claim claim, Footprint footprint, boolean locks) {
+    reserved.remove(claim.owner());
+    if (!isBlocked(Optional.of(claim), footprint, locks)) {
+      return Optional.empty();
+    }
+    reserve(claim, footprint, locks);
+    return Optional.of(reserved.containsKey(claim.owner()) ? new KvResult.Busy() : new KvResult.TryLater());
+  }
+
+  /** After a failed check, the client needs time to read the keys again. Otherwise faster writers could fail its checks forever. */
+  void onAnswered(Claim claim, Footprint footprint, KvReply reply) {
+    if (claim.reruns() && reply instanceof KvReply.CheckFailed) {
+      reserve(claim, footprint, true);
+    }
+  }
+
+  void reserve(Claim claim, Footprint footprint, boolean locks) {
+    restore(new Reservation(claim, footprint, locks, revisions.timeMillis() + RESERVED_MILLIS));
+    if (reserved.size() > MAX_RESERVATIONS) {
+      reserved.remove(Collections.min(reserved.values(), Comparator.comparingLong(reservation -> reservation.claim.ageMillis())).claim.owner());
+    }
+  }
+
+  boolean isTurnOf(UUID owner) {
+    Reservation own = reserved.get(owner);
+    return own == null || !isBlocked(Optional.of(own.claim), own.footprint, own.locks);
+  }
+
+  boolean isLocked(Footprint footprint) {
+    for (Footprint other : locked.values()) {
+      if (footprint.conflictsWith(other)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean isBlocked(Optional<Claim> claim, Footprint footprint, boolean locks) {
+    for (Reservation other : reserved.values()) {
+      // A request of one step can only harm an owner that has read the keys. If it waited for all owners, plain writes would form a lasting queue.
+      boolean harms = locks || (other.claim.reruns() && !footprint.written().isEmpty());
+      if (harms && (claim.isEmpty() || other.claim.isOlderThan(claim.get())) && footprint.conflictsWith(other.footprint)) {
+        return true;
+      }
+    }
+    return isLocked(footprint);
+  }
+
+  void expire() {
+    while (!reserved.isEmpty() && reserved.firstEntry().getValue().untilMillis < revisions.timeMillis()) {
+      reserved.pollFirstEntry();
+    }
+  }
+
+  List<Reservation> reservations() {
+    return List.copyOf(reserved.values());
+  }
+
+  void restore(Reservation reservation) {
+    reserved.putLast(reservation.claim.owner(), reservation);
+  }
+}
