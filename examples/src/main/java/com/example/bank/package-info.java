@@ -1,0 +1,2 @@
+/** Transfers between accounts, as an example of transactions. */
+package com.example.bank;
