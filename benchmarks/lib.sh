@@ -47,6 +47,21 @@ stop_peers() {
   PEER_PIDS=""
 }
 
+# Starts a cluster for the programs in store-peers, sets JAVA and CONTACT, and prints the head of their table.
+start_for_programs() { # further options of "up"
+  mvn -q -f "$ROOT/benchmarks/store-peers/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath \
+    -Dmdep.outputFile="$WORK/classpath" >&2
+  flotilla up --detach --nodes 3 --data "$DATA" --http-port "$FLOTILLA_PORT" "$@" > /dev/null
+  JAVA=("$(readlink "/proc/$(node_field "$DATA" n1 pid)/exe")" -Dflotilla.log.level=ERROR -cp "$ROOT/cli/target/lib/*:$(cat "$WORK/classpath")")
+  CONTACT=$(ask "$DATA" /v1/cluster | json_field address)
+  describe_machine
+  printf '\n| figure, median of %s | measured | beside | ratio |\n| --- | ---: | ---: | ---: |\n' "$NUMBER"
+}
+
+run_program() { # program in store-peers, its arguments
+  "${JAVA[@]}" "@$ROOT/cli/jvm/bench.options" -Drounds="$NUMBER" "$ROOT/benchmarks/store-peers/$1.java" "${@:2}"
+}
+
 start_etcd() {
   local i members=""
   for i in 1 2 3; do members="$members,e$i=http://127.0.0.1:2748$i"; done

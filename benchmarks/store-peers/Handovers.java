@@ -32,18 +32,5 @@ void main(String[] arguments) throws Exception {
 }
 
 double perSecond(List<Callable<AutoCloseable>> locks) throws Exception {
-  int seconds = 4;
-  long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-  AtomicLong handovers = new AtomicLong();
-  try (ExecutorService threads = Executors.newCachedThreadPool()) {
-    for (Future<Object> done : locks.stream().map(lock -> threads.submit(() -> {
-      for (; System.nanoTime() < endNanos; handovers.incrementAndGet()) {
-        lock.call().close();
-      }
-      return null;
-    })).toList()) {
-      done.get();
-    }
-  }
-  return handovers.doubleValue() / seconds;
+  return Clients.perSecond(locks.size(), client -> locks.get(client).call().close());
 }

@@ -1,13 +1,14 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
-  <!-- Only fetches libraries for benchmarks/coordination, which runs the sources in this folder directly. Not part of the build. -->
+  <!-- Only fetches libraries for benchmarks/coordination and benchmarks/transactions, which run the sources in this folder directly. Not part of the build. -->
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.flotilla</groupId>
-  <artifactId>flotilla-benchmarks-coordination-peers</artifactId>
+  <artifactId>flotilla-benchmarks-store-peers</artifactId>
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
 
   <dependencies>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.15</version></dependency>
     <dependency><groupId>org.apache.curator</groupId><artifactId>curator-recipes</artifactId><version>5.9.0</version></dependency>
     <!-- ZooKeeper's server needs these two. -->
     <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.2.30</version></dependency>
