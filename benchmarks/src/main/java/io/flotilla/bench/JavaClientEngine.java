@@ -128,7 +128,7 @@ final class JavaClientEngine implements LoadEngine {
         case KvReply.Invalid _ -> "invalid";
         case KvReply.TooLarge _ -> "too-large";
         case KvReply.Failed _ -> "failed";
-        case KvReply.Deleted _, KvReply.BatchApplied _, KvReply.Scanned _, KvReply.ConditionFailed _,
+        case KvReply.Deleted _, KvReply.BatchApplied _, KvReply.Scanned _, KvReply.Listed _, KvReply.ConditionFailed _,
             KvReply.SequenceSuperseded _, KvReply.OfCoordination _ -> "unexpected-reply";
       };
     }

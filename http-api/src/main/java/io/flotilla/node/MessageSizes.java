@@ -22,11 +22,15 @@ final class MessageSizes {
   /** The headers of a message and of its envelope. */
   private static final long AROUND_MESSAGE_BYTES = 16 * 1024;
 
+  /** The reply to a transaction: what it has read, and the numbers of each operation. */
+  private static final long REPLY_BYTES = KvLimits.MAX_PAGE_BYTES + 128 * KvLimits.MAX_BATCH_STEPS;
+
   private MessageSizes() {}
 
   /** Throws an {@link IllegalArgumentException} if one size does not fit into another. The message names both keys. */
   static void check(SettingsReader reader, KvSettings kv, RaftGroupSettings raft) {
-    long frame = reader.size(FRAME, 1, Integer.MAX_VALUE);
+    long frame = reader.size(FRAME, REPLY_BYTES, Integer.MAX_VALUE);
+    reader.size(COMMAND, REPLY_BYTES, Integer.MAX_VALUE);
     long largeFrame = reader.size(LARGE_FRAME, 1, Integer.MAX_VALUE);
     long value = kv.bounds().maxValueBytes();
     require(VALUE, value, AROUND_VALUE_BYTES, COMMAND, raft.maxCommandBytes());

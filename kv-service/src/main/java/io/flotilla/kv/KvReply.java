@@ -50,6 +50,15 @@ public sealed interface KvReply extends KvResult {
 
   record Item(Key key, byte[] value, long version, long revision) {}
 
+  /** Like {@link Scanned}. A folder whose keys are in two groups is on two pages. */
+  record Listed(List<Listing> items, Optional<String> cursor) implements KvReply {}
+
+  sealed interface Listing {}
+
+  record ListedKey(Key key, Optional<byte[]> value, int length, long version, long revision, Optional<LeaseId> lease) implements Listing {}
+
+  record Folder(String prefix) implements Listing {}
+
   /**
    * Not applied: the condition did not hold.
    *

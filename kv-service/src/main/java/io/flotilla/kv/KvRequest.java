@@ -143,6 +143,17 @@ public sealed interface KvRequest {
       return ranges;
     }
 
+    /** The existing leases to which the batch may bind keys. */
+    public List<LeaseId> boundLeases() {
+      List<LeaseId> leases = new ArrayList<>();
+      for (Operation operation : bothBranches()) {
+        if (operation instanceof Put(_, _, _, Lifetime.Leased(var lease))) {
+          leases.add(lease);
+        }
+      }
+      return leases;
+    }
+
     public boolean onlyReads() {
       return bothBranches().stream().allMatch(Get.class::isInstance);
     }
@@ -200,6 +211,23 @@ public sealed interface KvRequest {
     /** The first possible key of the whole range. */
     public byte[] firstKeyOfAll() {
       return start.filter(key -> Arrays.compareUnsigned(key, prefix) > 0).orElse(prefix);
+    }
+  }
+
+  /**
+   * A scan for browsing. The reply is {@link KvReply.Listed}.
+   *
+   * @param delimiter keys that have this text after the scan's prefix are listed as one folder. Empty: no folders
+   */
+  record ListKeys(Scan scan, String delimiter, boolean withValues) implements Read {
+    @Override
+    public byte[] firstKey() {
+      return scan.firstKey();
+    }
+
+    @Override
+    public Consistency consistency() {
+      return scan.consistency();
     }
   }
 

@@ -13,7 +13,7 @@ public sealed interface VoteQuery extends KvQuery {
   /** Waits until nothing blocks the keys that are reserved for this owner. The reply is empty. */
   record AwaitTurn(UUID owner) implements VoteQuery {}
 
-  /** Asks for the oldest votes that their coordinators should have finished by now. The reply is {@link Overdue}. */
+  /** Asks for the votes that their coordinators should have finished by now. The reply is {@link Overdue}. */
   record ListOverdue() implements VoteQuery {}
 
   record Overdue(List<OverdueVote> votes) {

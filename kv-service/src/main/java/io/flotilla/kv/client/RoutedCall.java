@@ -9,6 +9,7 @@ import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.kv.Claim;
 import io.flotilla.kv.GroupReplies;
+import io.flotilla.kv.Key;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvQuery;
 import io.flotilla.kv.KvReply;
@@ -135,14 +136,18 @@ final class RoutedCall {
   }
 
   private CompletionStage<KvResult> refuse(KvReply refusal) {
-    return read.isPresent() ? CompletableFuture.completedFuture(refusal)
-        : send(owner(), GroupRequest.Kind.COMMAND, KvCommand.CODEC.encode(new KvCommand.Refuse(command.orElseThrow(), refusal)));
+    if (read.isPresent()) {
+      return CompletableFuture.completedFuture(refusal);
+    }
+    // The group needs only the stamp and the first key. The whole batch might be too large for one group.
+    KvRequest.Write firstKey = new KvRequest.Batch(List.of(new KvRequest.Get(new Key(request.firstKey()), KvRequest.Consistency.LINEARIZABLE)));
+    return send(owner(), GroupRequest.Kind.COMMAND, KvCommand.CODEC.encode(new KvCommand.Refuse(command.orElseThrow().with(firstKey), refusal)));
   }
 
   private CompletionStage<KvResult> send(String group, GroupRequest.Kind kind, byte[] bytes) {
     groups = List.of(group);
     GroupRequest sent = new GroupRequest(group, kind, bytes, shared.limit, shared.waitsForRoom);
-    return shared.groups.send(sent).thenApply(reply -> GroupReplies.resultOf(sent, reply));
+    return shared.groups.send(sent).thenApply(reply -> hasOtherCopies && reply instanceof GroupReply.TooLarge ? UNKNOWN : GroupReplies.resultOf(sent, reply));
   }
 
   private void onResult(KvResult result) {

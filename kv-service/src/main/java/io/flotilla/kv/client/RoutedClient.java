@@ -84,10 +84,8 @@ final class RoutedClient implements KvClient {
     if (taken.isEmpty()) {
       return CompletableFuture.completedFuture(new KvReply.Unavailable(Reason.OVERLOADED));
     }
-    return new RoutedCall(shared, request, taken.get().command(), taken.get().payload(), callersStamp.isPresent(), claim).start().thenCompose(reply -> {
-      settle(taken.get());
-      return skipEmptyPage(request, reply);
-    });
+    return new RoutedCall(shared, request, taken.get().command(), taken.get().payload(), callersStamp.isPresent(), claim).start()
+        .whenComplete((_, _) -> settle(taken.get())).thenCompose(reply -> skipEmptyPage(request, reply));
   }
 
   /** Another group may serve the rest of a scan's range. A page without items would be useless to the caller. */
@@ -96,6 +94,9 @@ final class RoutedClient implements KvClient {
       // The page stands for the keys of both groups, so only the lower revision is true for all of them.
       return execute(scan.from(empty.cursor().get())).thenApply(next -> next instanceof KvReply.Scanned(var items, var cursor, var revision)
           ? new KvReply.Scanned(items, cursor, Math.min(revision, empty.revision())) : next);
+    }
+    if (request instanceof KvRequest.ListKeys list && reply instanceof KvReply.Listed empty && empty.items().isEmpty() && empty.cursor().isPresent()) {
+      return execute(new KvRequest.ListKeys(list.scan().from(empty.cursor().get()), list.delimiter(), list.withValues()));
     }
     return request instanceof KvRequest.ScanLocks(var scan) && reply instanceof KvReply.LocksScanned(var items, var cursor) && items.isEmpty()
         && cursor.isPresent() ? execute(new KvRequest.ScanLocks(scan.from(cursor.get()))) : CompletableFuture.completedFuture(reply);

@@ -22,7 +22,9 @@ import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaStatus;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -105,8 +107,9 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
   }
 
   private static final Duration TICK = Duration.ofMillis(100);
-  /** For a step that takes long, because the group deletes many records or waits for a transaction. */
-  private static final Duration REPEAT_PAUSE = Duration.ofMillis(20);
+  private static final Duration QUICK_STEP = Duration.ofMillis(50);
+  /** A slower step is repeated after this fraction (1/50) of the time that it has taken so far. */
+  private static final int BACKOFF_SHARE = 50;
   private static final Duration ASK_LIMIT = Duration.ofMillis(500);
   private static final Duration ACTION_LIMIT = Duration.ofSeconds(2);
 
@@ -266,8 +269,10 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
     }
     if (current.isInFirstPass() && copiedBefore > 0 && current.copiedBytes > copiedBefore) {
       context.scheduleOnce(pauseAfter(current.copiedBytes - copiedBefore), context.getSelf(), new Retry(current));
-    } else if (result.get() instanceof Result.Told && clock.nanos() - current.progressNanos > TICK.toNanos()) {
-      context.scheduleOnce(REPEAT_PAUSE, context.getSelf(), new Retry(current));
+    } else if (result.get() instanceof Result.Told && clock.nanos() - current.progressNanos > QUICK_STEP.toNanos()) {
+      // The step takes long, because the group deletes many records or waits for a transaction.
+      Duration pause = Duration.ofNanos(clock.nanos() - current.progressNanos).dividedBy(BACKOFF_SHARE);
+      context.scheduleOnce(Collections.min(List.of(pause, ASK_LIMIT)), context.getSelf(), new Retry(current));
     } else {
       act(current);
     }

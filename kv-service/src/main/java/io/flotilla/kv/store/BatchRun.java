@@ -65,12 +65,17 @@ final class BatchRun {
 
   Trial tryOut(KvRequest.Batch batch) {
     Optional<KvReply.CheckFailed> failed = failedCheckOf(batch);
-    return new Trial(failed, tryOut(failed.isEmpty() ? batch.operations() : List.of()), batch.otherwise().map(this::tryOut), maxValueBytes);
+    return new Trial(failed, tryOut(failed.isEmpty() ? batch.operations() : List.of()), batch.otherwise().map(this::tryOut),
+        Math.min(maxValueBytes, KvLimits.MAX_PAGE_BYTES));
   }
 
   private Branch tryOut(List<KvRequest.Operation> operations) {
     try {
       KvReply reply = applyAll(true, operations);
+      // Whatever the client's own limit is, the vote and the commit must fit into messages. Otherwise the keys would stay locked forever.
+      if (readBytes > KvLimits.MAX_PAGE_BYTES) {
+        reply = new KvReply.TooLarge(readBytes, KvLimits.MAX_PAGE_BYTES);
+      }
       return isApplied(reply) ? new Branch(records.withoutNewRevision(reply), records.unpublished(), new TreeMap<>(newLeases))
           : new Branch(reply, new TreeMap<>(), new TreeMap<>());
     } finally {
@@ -81,18 +86,13 @@ final class BatchRun {
 
   /** The leases whose end would change what the batch finds or does. */
   Set<LeaseId> leasesOf(KvRequest.Batch batch) {
-    Set<LeaseId> found = new TreeSet<>();
+    Set<LeaseId> found = new TreeSet<>(batch.boundLeases());
     List<Key> keys = new ArrayList<>(batch.keys());
     for (Check check : batch.checks()) {
       switch (check) {
         case Check.RangeIs range -> keys.addAll(recordsOf(range).keySet());
         case Check.LockHeld(var lock, var token) -> locks.holderOf(lock, token).ifPresent(found::add);
         case Check.KeyIs _, Check.ValueIs _ -> { }
-      }
-    }
-    for (KvRequest.Operation operation : batch.bothBranches()) {
-      if (operation instanceof KvRequest.Put(_, _, _, Lifetime.Leased(var lease))) {
-        found.add(lease);
       }
     }
     keys.stream().filter(key -> records.of(key).lease() != 0).forEach(key -> found.add(new LeaseId(key.unit(), records.of(key).lease())));

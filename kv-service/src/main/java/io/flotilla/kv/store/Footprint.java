@@ -3,6 +3,7 @@ package io.flotilla.kv.store;
 import io.flotilla.kv.Check;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.LeaseId;
+import io.flotilla.kv.Lifetime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -30,12 +31,16 @@ record Footprint(List<Span> written, List<Span> read) {
       case KvRequest.Read read when read.consistency() == KvRequest.Consistency.STALE -> NONE;
       case KvRequest.Get get -> reading(Span.only(get.key().utf8()));
       case KvRequest.Scan scan -> reading(Span.of(scan));
+      case KvRequest.ListKeys list -> of(list.scan());
+      case KvRequest.Put put when put.lifetime() instanceof Lifetime.Leased -> of(new KvRequest.Batch(List.of(put)));
       case KvRequest.KeyWrite write -> writing(Span.only(write.key().utf8()));
       case KvRequest.Batch batch -> of(batch, List.of());
       case KvRequest.ReadingBatch reading -> of(reading.batch(), List.of());
       case KvRequest.LeaseWrite write -> writing(Span.ofLease(write.lease().number()));
-      case KvRequest.Grant _, KvRequest.KeepAlive _, KvRequest.Join _, KvRequest.GetPlace _, KvRequest.GetLock _, KvRequest.ScanLocks _,
-          KvRequest.GetRevision _ -> NONE;
+      case KvRequest.KeepAlive(var leases) -> new Footprint(List.of(), spansOf(leases.stream()).sorted(BY_START).toList());
+      case KvRequest.Join(_, Lifetime.Leased(var lease), _, _, _) -> reading(Span.ofLease(lease.number()));
+      case KvRequest.GetPlace place -> reading(Span.ofLease(place.lease().number()));
+      case KvRequest.Grant _, KvRequest.Join _, KvRequest.GetLock _, KvRequest.ScanLocks _, KvRequest.GetRevision _ -> NONE;
     };
   }
 
@@ -45,10 +50,20 @@ record Footprint(List<Span> written, List<Span> read) {
     List<Span> read = new ArrayList<>();
     batch.bothBranches().forEach(operation -> (operation instanceof KvRequest.Write ? written : read).add(Span.only(operation.key().utf8())));
     batch.checks().forEach(check -> read.add(check instanceof Check.RangeIs checked ? Span.of(checked.range()) : Span.only(check.key().utf8())));
-    leases.forEach(lease -> read.add(Span.ofLease(lease.number())));
+    spansOf(Stream.concat(leases.stream(), batch.boundLeases().stream())).forEach(read::add);
     written.sort(BY_START);
     read.sort(BY_START);
     return new Footprint(written, read);
+  }
+
+  private static Stream<Span> spansOf(Stream<LeaseId> leases) {
+    return leases.map(lease -> Span.ofLease(lease.number()));
+  }
+
+  /** Also locks the leases that the trial creates. The client learns their ids before they exist. */
+  Footprint withLeasesOf(BatchRun.Trial trial) {
+    Stream<LeaseId> created = Stream.concat(Stream.of(trial.then()), trial.otherwise().stream()).flatMap(branch -> branch.newLeases().keySet().stream());
+    return new Footprint(Stream.concat(written.stream(), spansOf(created).sorted(BY_START)).toList(), read);
   }
 
   boolean conflictsWith(Footprint other) {

@@ -51,7 +51,7 @@ final class KeyLocks {
   }
 
   /** Returns the refusal if the request must wait, and then reserves its keys. Otherwise ends its reservation. */
-  Optional<KvResult> refusalOf(Claim claim, Footprint footprint, boolean locks) {
+  Optional<KvResult> admitOrReserve(Claim claim, Footprint footprint, boolean locks) {
     reserved.remove(claim.owner());
     if (!isBlocked(Optional.of(claim), footprint, locks)) {
       return Optional.empty();
@@ -90,7 +90,8 @@ final class KeyLocks {
 
   private boolean isBlocked(Optional<Claim> claim, Footprint footprint, boolean locks) {
     for (Reservation other : reserved.values()) {
-      // A request of one step can only harm an owner that has read the keys. If it waited for all owners, plain writes would form a lasting queue.
+      // A request that takes no locks cannot block the owner. It waits only if it could change what the owner has read. If it always waited,
+      // plain writes would form a lasting queue.
       boolean harms = locks || (other.claim.reruns() && !footprint.written().isEmpty());
       if (harms && (claim.isEmpty() || other.claim.isOlderThan(claim.get())) && footprint.conflictsWith(other.footprint)) {
         return true;

@@ -17,7 +17,6 @@ final class ScanPage<T> {
   private final Optional<byte[]> servedUntil;
   private final List<T> items = new ArrayList<>();
   private long bytes;
-  private byte[] last;
   private Optional<byte[]> next;
 
   ScanPage(KvRequest.Scan scan, Ranges ranges) {
@@ -44,10 +43,9 @@ final class ScanPage<T> {
     }
     bytes += key.length + valueBytes;
     if (items.size() == scan.limit() || (bytes > KvLimits.MAX_PAGE_BYTES && !items.isEmpty())) {
-      next = Optional.of(Arrays.copyOf(last, last.length + 1)); // With a zero byte appended, it is the next possible key.
+      next = Optional.of(key);
       return false;
     }
-    last = key;
     return items.add(item);
   }
 

@@ -81,7 +81,7 @@ final class Store {
       return keyLocks.allows(request) ? execute.get() : new KvResult.Busy();
     }
     Footprint footprint = Footprint.of(request);
-    return keyLocks.refusalOf(claim.get(), footprint, false).orElseGet(() -> {
+    return keyLocks.admitOrReserve(claim.get(), footprint, false).orElseGet(() -> {
       KvReply reply = execute.get();
       keyLocks.onAnswered(claim.get(), footprint, reply);
       return reply;
@@ -114,6 +114,7 @@ final class Store {
     return switch (read) {
       case KvRequest.Get get -> records.get(get);
       case KvRequest.Scan scan -> ScanPage.refusalOf(scan).orElseGet(() -> records.scan(scan, ranges));
+      case KvRequest.ListKeys list -> ScanPage.refusalOf(list.scan()).orElseGet(() -> new KeyListing(this, list).read());
       case KvRequest.ReadingBatch(var batch, var maxBytes) -> newRun(maxBytes, Optional.empty()).execute(batch);
       case KvRequest.GetPlace(var lock, var id) -> withLease(id, lease -> locks.placeOf(lease, lock));
       case KvRequest.GetLock(var lock) -> locks.stateOf(lock);

@@ -1,5 +1,6 @@
 package io.flotilla.kv.store;
 
+import io.flotilla.kv.Check;
 import io.flotilla.kv.Claim;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
@@ -11,6 +12,7 @@ import io.flotilla.kv.Vote;
 import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.VoteQuery;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.NavigableSet;
@@ -19,6 +21,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +44,8 @@ final class Votes {
 
   record Prepared(VoteCommand.Prepare request, Footprint footprint, BatchRun.Trial trial, long sinceMillis) implements Stored {
     long sizeBytes() {
-      return PART_BYTES * request.parts().size() + footprint.sizeBytes() + trial.then().sizeBytes() + trial.otherwise().map(Branch::sizeBytes).orElse(0L);
+      return PART_BYTES * request.parts().size() + footprint.sizeBytes() + trial.then().sizeBytes() + trial.otherwise().map(Branch::sizeBytes).orElse(0L)
+          + request.batch().checks().stream().mapToLong(check -> check instanceof Check.ValueIs checked ? checked.value().length : 0).sum();
     }
   }
 
@@ -108,12 +112,13 @@ final class Votes {
     Set<LeaseId> leases = run.leasesOf(request.batch());
     Footprint footprint = Footprint.of(request.batch(), leases);
     Optional<KvResult> refusal = sessions.replyTo(request.write().stamp()).or(() -> refusalOf(request.batch(), leases))
-        .or(() -> store.keyLocks.refusalOf(request.claim(), footprint, true));
+        .or(() -> store.keyLocks.admitOrReserve(request.claim(), footprint, true));
     if (refusal.isPresent()) {
       closed.add(request.part());
       return new Vote.No(refusal.get());
     }
-    add(new Prepared(request, footprint, run.tryOut(request.batch()), nowMillis()));
+    BatchRun.Trial trial = run.tryOut(request.batch());
+    add(new Prepared(request, footprint.withLeasesOf(trial), trial, nowMillis()));
     return voteOf(request.part()).orElseThrow();
   }
 
@@ -203,7 +208,7 @@ final class Votes {
   boolean drain(Span span, long move) {
     Footprint all = Footprint.writing(span);
     return overduePrepared().noneMatch(vote -> vote.footprint.conflictsWith(all))
-        && store.keyLocks.refusalOf(new Claim(new UUID(0, move), Long.MAX_VALUE, false), all, false).isEmpty();
+        && store.keyLocks.admitOrReserve(new Claim(new UUID(0, move), Long.MAX_VALUE, false), all, false).isEmpty();
   }
 
   /** When the first vote is overdue. Empty if all parts are closed. */
@@ -218,7 +223,9 @@ final class Votes {
         overduePrepared().map(vote -> new VoteQuery.OverdueVote(vote.request.parts(), nowMillis() - vote.sinceMillis,
             vote.request.batch().keys().stream().distinct().limit(LISTED_KEYS).toList())),
         committed.values().stream().takeWhile(vote -> vote.sinceMillis + COMMITTED_MILLIS < nowMillis())
-            .map(vote -> new VoteQuery.OverdueVote(vote.parts, nowMillis() - vote.sinceMillis, List.of()))).toList();
+            .map(vote -> new VoteQuery.OverdueVote(vote.parts, nowMillis() - vote.sinceMillis, List.of()))).collect(Collectors.toCollection(ArrayList::new));
+    // The list may not fit into a message. If it always began with the same votes, those that wait for a dead group would hide the others.
+    Collections.rotate(all, (int) nowMillis());
     return new VoteQuery.Overdue(ScanPage.firstOf(all,
         vote -> PART_BYTES * vote.parts().size() + vote.lockedKeys().stream().mapToLong(key -> key.utf8().length).sum()));
   }

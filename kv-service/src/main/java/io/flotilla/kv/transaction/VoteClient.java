@@ -55,7 +55,7 @@ final class VoteClient {
 
   /**
    * Creates a part, with a deadline by the estimated time of the group. A wrong estimate costs an attempt or a little memory. The result is empty if
-   * the group has never answered.
+   * the group does not answer.
    */
   CompletionStage<Optional<Part>> newPart(UUID transaction, String group) {
     // Only a command has the group's current time. This one changes nothing.
@@ -67,9 +67,13 @@ final class VoteClient {
   /** A {@code Prepare} that was certainly not applied counts as a no, because it is never sent again. */
   CompletionStage<Optional<Vote>> prepare(VoteCommand.Prepare prepare) {
     Part part = prepare.part();
-    GroupRequest request = new GroupRequest(part.group(), GroupRequest.Kind.COMMAND, KvCommand.CODEC.encode(prepare), limit, false);
-    return groups.send(request).thenApply(reply -> reply instanceof GroupReply.Answered || reply instanceof GroupReply.OutcomeUnknown || isRemoved(part)
-        ? voteOf(part, onReply(part.group(), reply)) : Optional.of(new Vote.No(GroupReplies.resultOf(request, reply))));
+    GroupRequest.Kind kind = prepare.batch().onlyReads() ? GroupRequest.Kind.RECLAIMING_COMMAND : GroupRequest.Kind.COMMAND;
+    GroupRequest request = new GroupRequest(part.group(), kind, KvCommand.CODEC.encode(prepare), limit, false);
+    return groups.send(request).thenApply(reply -> {
+      Optional<Vote> vote = voteOf(part, onReply(part.group(), reply));
+      boolean mayBeApplied = reply instanceof GroupReply.Answered || reply instanceof GroupReply.OutcomeUnknown;
+      return vote.isPresent() || mayBeApplied ? vote : Optional.of(new Vote.No(GroupReplies.resultOf(request, reply)));
+    });
   }
 
   CompletionStage<List<Optional<Vote>>> recover(List<Part> parts) {
@@ -115,7 +119,8 @@ final class VoteClient {
 
   private Optional<Vote.Reply> onReply(String group, GroupReply reply) {
     Optional<Vote.Reply> answer = answerOf(reply, Vote.Reply.CODEC);
-    answer.ifPresent(known -> clocks.put(group, new GroupClock(known.generation(), known.timeMillis(), time.nanos())));
+    // Without a clock, the next transaction asks the group first. Otherwise it would lock keys elsewhere while it waits for a dead group.
+    answer.ifPresentOrElse(known -> clocks.put(group, new GroupClock(known.generation(), known.timeMillis(), time.nanos())), () -> clocks.remove(group));
     return answer;
   }
 

@@ -47,7 +47,7 @@ public final class KvCalls {
       case KvReply.Unavailable _ -> new Outcome.NotApplied();
       case KvReply.OutcomeUnknown _ -> new Outcome.Unknown();
       case KvReply.Invalid _, KvReply.TooLarge _, KvReply.Failed _, KvReply.SequenceSuperseded _, KvReply.BatchApplied _,
-          KvReply.Scanned _, KvReply.OfCoordination _ ->
+          KvReply.Scanned _, KvReply.Listed _, KvReply.OfCoordination _ ->
           throw new IllegalArgumentException("not a reply to this call:  " + reply);
     };
   }

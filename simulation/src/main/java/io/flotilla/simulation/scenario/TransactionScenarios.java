@@ -8,6 +8,7 @@ import static io.flotilla.simulation.scenario.TransactionStory.PREPARES;
 import static io.flotilla.simulation.scenario.TransactionStory.TO_G2;
 import static io.flotilla.simulation.scenario.TransactionStory.get;
 
+import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.sharding.KeyRange;
@@ -63,7 +64,9 @@ final class TransactionScenarios {
         TransactionStory.of("TX10", "SlowTransactionIsNotStarved", 3, TransactionScenarios::starvation),
         TransactionStory.of("TX11", "BranchesRefusalsAndEvents", 3, TransactionScenarios::branches),
         TransactionStory.of("TX12", "TransactionTakesOneRound", 4, TransactionScenarios::oneRound),
-        TransactionStory.of("TX13", "LateAbortChangesNothing", 3, TransactionScenarios::lateAbort));
+        TransactionStory.of("TX13", "LateAbortChangesNothing", 3, TransactionScenarios::lateAbort),
+        TransactionStory.of("TX14", "NewLeaseExistsWithTheAnswer", 3, TransactionScenarios::newLease),
+        TransactionStory.of("TX15", "DeadGroupLocksNoFurtherKeys", 5, TransactionScenarios::deadGroup));
   }
 
   private static KvRequest.Put put(String key, Lifetime lifetime) {
@@ -252,6 +255,28 @@ final class TransactionScenarios {
       story.expectApplied(story.record(story.gated, new Batch(Stream.of(keys).map(story.history::append).toList())));
       return story.world.nowNanos() - startedNanos;
     }).sorted().toArray()[runs / 2];
+  }
+
+  private static void newLease(TransactionStory story) {
+    story.gate.hold(COMMITS);
+    KvReply reply = story.await(story.gated.execute(new Batch(List.of(put(A + "new", new Lifetime.Ttl(Duration.ofMinutes(1))), get(B)))));
+    Lifetime.Leased leased = new Lifetime.Leased(((KvReply.Written) ((KvReply.BatchApplied) reply).replies().getFirst()).newLease().orElseThrow());
+    List<KvReply> replies = story.await(Asks.gather(Stream.concat(Stream.of(story.other().keepAlive(leased.lease())),
+        Stream.<KvRequest>of(put(A + "1", leased), new Batch(List.of(put(A + "2", leased))), new KvRequest.InspectLease(leased.lease()),
+            new KvRequest.Join(Key.of(A), leased, 1, VALUE, false), new KvRequest.GetPlace(Key.of(A), leased.lease())).map(story.other()::execute))));
+    require(!replies.contains(new KvReply.NoLease()), "Contract", "the lease of an answered transaction does not exist: %s", replies);
+  }
+
+  private static void deadGroup(TransactionStory story) {
+    story.withoutMajorityOfG2(() -> {
+      story.shards.advance(2_000);
+      story.expectReply(story.gated.get(B), KvReply.Unavailable.class);
+      story.expectReply(story.record(story.gated, story.appendToBoth()), KvReply.Unavailable.class);
+      CompletionStage<KvReply> second = story.record(story.gated, story.appendToBoth());
+      story.shards.advance(100);
+      require(!story.cluster.votes().hasLocks(), "Locks end", "a client locks keys although it knows that the other group is dead");
+      story.expectReply(second, KvReply.Unavailable.class);
+    });
   }
 
   private static void lateAbort(TransactionStory story) {
