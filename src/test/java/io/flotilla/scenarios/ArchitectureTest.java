@@ -17,6 +17,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule MODULES_DEPEND_ONLY_ON_LOWER_ONES = layeredArchitecture().consideringOnlyDependenciesInLayers()
       .layer("cli").definedBy("io.flotilla.cli..")
+      .layer("tls").definedBy("io.flotilla.tls..")
       .layer("http-api").definedBy("io.flotilla.http..", "io.flotilla.metrics..", "io.flotilla.node..")
       .layer("benchmarks").definedBy("io.flotilla.bench..", "io.flotilla.terminal..")
       .layer("simulation").definedBy("io.flotilla.simulation..")

@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
     description = "Sends load to a cluster and measures throughput and latency.",
     footer = {"", "Without --rate, each connection starts its next operation when the last one ends (closed loop). With --rate, operations",
       "start at fixed times (open loop), and latency counts from the time at which an operation should have started.",
+      "With access control, set FLOTILLA_ACCESS_TOKEN to a token that may write the prefix bench-.",
       "Exit status: 0 success, 1 no operation succeeded in a measurement, 2 wrong usage."})
 public final class BenchCommand implements Callable<Integer> {
   /** The client that sends the operations. */

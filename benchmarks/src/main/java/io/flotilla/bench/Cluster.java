@@ -12,9 +12,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds the nodes to which the load is sent, once before it begins. */
 final class Cluster {
+  /** The header's value for a cluster with access control. */
+  static final Optional<String> AUTHORIZATION =
+      Optional.ofNullable(System.getenv("FLOTILLA_ACCESS_TOKEN")).filter(token -> !token.isBlank()).map(token -> "Bearer " + token.strip());
+
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration PATIENCE = Duration.ofSeconds(5);
   private static final Duration PATIENCE_WITH_CHANGES = Duration.ofMinutes(1);
@@ -55,15 +60,21 @@ final class Cluster {
     return addresses;
   }
 
+  static HttpRequest.Builder newRequest() {
+    HttpRequest.Builder request = HttpRequest.newBuilder();
+    AUTHORIZATION.ifPresent(value -> request.header("Authorization", value));
+    return request;
+  }
+
   /** Sends the request to each endpoint until one answers. */
   static JsonNode get(List<URI> endpoints, String path) throws IOException, InterruptedException {
-    return send(endpoints, path, PATIENCE, HttpRequest.newBuilder());
+    return send(endpoints, path, PATIENCE, newRequest());
   }
 
   /** Sends JSON to one endpoint after the other until one accepts it. */
   static JsonNode post(List<URI> endpoints, String path, String body) throws IOException, InterruptedException {
     return send(endpoints, path, PATIENCE_WITH_CHANGES,
-        HttpRequest.newBuilder().header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(body)));
+        newRequest().header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(body)));
   }
 
   private static JsonNode send(List<URI> endpoints, String path, Duration limit, HttpRequest.Builder request)

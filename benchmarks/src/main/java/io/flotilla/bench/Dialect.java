@@ -30,9 +30,9 @@ interface Dialect {
     private final ByteBuffer[] bodies;
 
     Flotilla(Values values, int valueSizeBytes) {
-      getTail = ascii(" HTTP/1.1\r\nHost: flotilla\r\n\r\n");
-      putTail = ascii(" HTTP/1.1\r\nHost: flotilla\r\nContent-Type: application/octet-stream\r\nContent-Length: %d\r\n\r\n"
-          .formatted(valueSizeBytes));
+      String common = " HTTP/1.1\r\nHost: localhost\r\n" + Cluster.AUTHORIZATION.map(value -> "Authorization: " + value + "\r\n").orElse("");
+      getTail = ascii(common + "\r\n");
+      putTail = ascii(common + "Content-Type: application/octet-stream\r\nContent-Length: %d\r\n\r\n".formatted(valueSizeBytes));
       bodies = new ByteBuffer[values.count()];
       for (int i = 0; i < bodies.length; i++) {
         bodies[i] = direct(values.get(i));

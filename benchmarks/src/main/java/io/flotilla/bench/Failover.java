@@ -51,7 +51,7 @@ final class Failover {
   }
 
   private boolean write(HttpClient http, URI endpoint, int n, Values values) throws InterruptedException {
-    HttpRequest request = HttpRequest.newBuilder(endpoint.resolve("/v1/kv/failover-" + n % 100))
+    HttpRequest request = Cluster.newRequest().uri(endpoint.resolve("/v1/kv/failover-" + n % 100))
         .PUT(HttpRequest.BodyPublishers.ofByteArray(values.get(n))).build();
     CompletableFuture<Boolean> written = http.sendAsync(request, HttpResponse.BodyHandlers.discarding())
         .thenApply(response -> response.statusCode() == 200 && gaps.success());

@@ -90,7 +90,7 @@ final class MoveLoad {
     for (int n = 0; !isEnding; n++) {
       URI url = endpoints.get(client % endpoints.size()).resolve("/v1/kv/%s-%d-%d".formatted(prefix(shard), client, n % KEYS_PER_CLIENT));
       try {
-        int status = http.send(HttpRequest.newBuilder(url).timeout(LIMIT).PUT(HttpRequest.BodyPublishers.ofByteArray(values.get(n))).build(),
+        int status = http.send(Cluster.newRequest().uri(url).timeout(LIMIT).PUT(HttpRequest.BodyPublishers.ofByteArray(values.get(n))).build(),
             HttpResponse.BodyHandlers.discarding()).statusCode();
         timeline.written(shard, System.nanoTime(), status == 200);
       } catch (IOException _) {

@@ -1,6 +1,8 @@
 package io.flotilla.cli;
 
 import io.flotilla.bench.NodeUrl;
+import io.flotilla.tls.TlsFiles;
+import io.flotilla.tls.TlsSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -9,7 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLSocketFactory;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** The options that select a cluster. */
@@ -32,12 +37,24 @@ final class EndpointOptions {
   private List<URI> endpoints;
 
   @Option(names = "--data", defaultValue = ".flotilla", paramLabel = "DIR",
-      description = "data folder of a local cluster (default: ${DEFAULT-VALUE})")
+      description = "data folder of a local cluster; with --endpoint, of the node whose local token is used (default: ${DEFAULT-VALUE})")
   private Path data;
 
-  @Option(names = "--cacert", converter = TrustedCertificates.class, paramLabel = "FILE",
+  @Option(names = "--cacert", paramLabel = "FILE",
       description = "PEM file of the certificates to trust for HTTPS (default: those that the JDK trusts)")
-  private SSLSocketFactory trusted;
+  private String authorities = "";
+
+  @Option(names = "--token-file", paramLabel = "FILE", description = "file with a token (default: $" + Tokens.VARIABLE + ", or the local token in --data)")
+  private Path tokenFile;
+
+  @Option(names = "--cert", paramLabel = "FILE", description = "PEM file of a client certificate, instead of a token")
+  private String certificate = "";
+
+  @Option(names = "--key", paramLabel = "FILE", description = "PEM file of the key of --cert")
+  private String key = "";
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
 
   @Option(names = "--timeout", converter = Seconds.class, defaultValue = "10", paramLabel = "SECONDS",
       description = "time limit for a node's response, after which the next node is tried (default: ${DEFAULT-VALUE})")
@@ -50,6 +67,18 @@ final class EndpointOptions {
   /** For requests that a node may take this long to answer. Raises a shorter {@code --timeout}. */
   Endpoints open(Duration atLeast) throws IOException {
     return new Endpoints(endpoints == null ? NodesFile.endpoints(data) : endpoints, timeout.compareTo(atLeast) < 0 ? atLeast : timeout,
-        Optional.ofNullable(trusted));
+        sockets(), new Tokens(Optional.ofNullable(tokenFile), certificate.isEmpty(), Optional.of(data).filter(_ -> certificate.isEmpty())));
+  }
+
+  private Optional<SSLSocketFactory> sockets() {
+    if (certificate.isEmpty() != key.isEmpty()) {
+      throw new ParameterException(spec.commandLine(), "--cert and --key must be given together");
+    }
+    try {
+      return authorities.isEmpty() && key.isEmpty() ? Optional.empty()
+          : Optional.of(new TlsFiles(new TlsSettings(certificate, key, authorities, false)).context().getSocketFactory());
+    } catch (IllegalArgumentException unusable) {
+      throw new ParameterException(spec.commandLine(), unusable.getMessage());
+    }
   }
 }

@@ -87,6 +87,9 @@ final class Endpoints {
 
     /** The detail of a problem document, or else the status. */
     String problem() {
+      if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
+        return "the node needs a valid credential: set %s, or use --token-file, --cert or the node's --data".formatted(Tokens.VARIABLE);
+      }
       return Problem.text(body).orElse("status " + status);
     }
   }
@@ -122,6 +125,7 @@ final class Endpoints {
   private final List<URI> nodes;
   private final Duration timeout;
   private final Optional<SSLSocketFactory> trusted;
+  private final Tokens tokens;
   /** Index of the node that answered last. It is tried first, because an unreachable node can cost a whole timeout. */
   private volatile int first;
 
@@ -131,7 +135,8 @@ final class Endpoints {
    * @param timeout time limit for each response. After this time in total, no node is tried again
    * @param trusted creates the sockets for HTTPS, instead of the JVM's default factory
    */
-  Endpoints(List<URI> nodes, Duration timeout, Optional<SSLSocketFactory> trusted) {
+  Endpoints(List<URI> nodes, Duration timeout, Optional<SSLSocketFactory> trusted, Tokens tokens) {
+    this.tokens = tokens;
     this.nodes = List.copyOf(nodes);
     this.timeout = timeout;
     this.trusted = trusted;
@@ -139,7 +144,7 @@ final class Endpoints {
 
   /** The same nodes with another time limit. */
   Endpoints withTimeout(Duration limit) {
-    return new Endpoints(nodes, limit, trusted);
+    return new Endpoints(nodes, limit, trusted, tokens);
   }
 
   /** Repeats a request until it is answered, for commands that run for long. Reports the first failure. */
@@ -223,6 +228,7 @@ final class Endpoints {
     }
     connection.setConnectTimeout((int) Math.min(timeout.toMillis(), MAX_CONNECT_MILLIS));
     connection.setReadTimeout((int) timeout.toMillis());
+    tokens.tokenFor(node).ifPresent(token -> connection.setRequestProperty("Authorization", "Bearer " + token));
     connection.setRequestMethod(request.method());
     request.headers().forEach(connection::setRequestProperty);
     if (request.isChange()) {

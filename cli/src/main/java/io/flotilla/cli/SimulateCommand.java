@@ -8,16 +8,19 @@ import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.ScenarioRun;
 import io.flotilla.simulation.scenario.Scenarios;
 import io.flotilla.simulation.scenario.Swarm;
+import io.flotilla.simulation.theatre.Recording;
 import io.flotilla.terminal.Terminal;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import me.tongfei.progressbar.ProgressBar;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -50,8 +53,14 @@ final class SimulateCommand implements Callable<Integer> {
   @Option(names = "--threads", paramLabel = "N", description = "number of runs in parallel (default: the number of processors)")
   private int threads = Runtime.getRuntime().availableProcessors();
 
-  @Option(names = "--trace", description = "print every event; needs a single scenario and a single seed")
+  @Option(names = "--trace", description = "print every event; needs a single scenario and a single seed. With --json: a file for the theatre")
   private boolean trace;
+
+  @Option(names = "--watch", description = "serve the theatre, which shows runs step by step in a browser, until Ctrl-C")
+  private boolean watch;
+
+  @Option(names = "--port", defaultValue = "8079", description = "port of --watch; 0: any free one (default: ${DEFAULT-VALUE})")
+  private int port;
 
   @Option(names = "--list", description = "list the scenarios")
   private boolean list;
@@ -62,15 +71,31 @@ final class SimulateCommand implements Callable<Integer> {
   private final AtomicBoolean told = new AtomicBoolean();
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws IOException, InterruptedException {
     if (threads < 1 || threads > 1024) {
       throw usage("--threads = %d: must be from 1 to 1024".formatted(threads));
     }
     if (list) {
       return list();
     }
+    if (watch) {
+      return watch();
+    }
     List<Scenario> chosen = chosen();
     return trace ? trace(chosen) : play(new SimulationRuns(chosen, seeds));
+  }
+
+  private int watch() throws InterruptedException {
+    String scenario = find(names.isEmpty() ? "PLAY" : names.getFirst()).id();
+    PrintWriter out = spec.commandLine().getOut();
+    try {
+      out.printf("Open %s#theatre?scenario=%s&seed=%d in a browser. Ctrl-C stops the theatre.%n", TheatreServer.start(port), scenario, seeds.from());
+    } catch (IOException | IllegalArgumentException e) {
+      throw new CommandFailedException("--port = %d: must be a free port (%s)".formatted(port, e.getMessage()));
+    }
+    out.flush();
+    new CountDownLatch(1).await();
+    return 0;
   }
 
   private List<Scenario> chosen() {
@@ -92,9 +117,7 @@ final class SimulateCommand implements Callable<Integer> {
   }
 
   private Scenario find(String name) {
-    return Scenarios.find(name)
-        .or(() -> Swarm.all().stream().filter(scenario -> scenario.id().equalsIgnoreCase(name)).findFirst())
-        .orElseThrow(() -> usage("There is no scenario '%s'; --list shows all scenarios.".formatted(name)));
+    return Scenarios.find(name).orElseThrow(() -> usage("There is no scenario '%s'; --list shows all scenarios.".formatted(name)));
   }
 
   private ParameterException usage(String message) {
@@ -103,7 +126,7 @@ final class SimulateCommand implements Callable<Integer> {
 
   private int list() {
     PrintWriter out = spec.commandLine().getOut();
-    List<Scenario> all = Stream.concat(Scenarios.all().stream(), Swarm.all().stream()).toList();
+    List<Scenario> all = Scenarios.withSwarms();
     if (json) {
       ArrayNode array = JSON.createArrayNode();
       all.forEach(scenario -> array.addObject().put("id", scenario.id()).put("title", scenario.title()));
@@ -116,11 +139,17 @@ final class SimulateCommand implements Callable<Integer> {
     return 0;
   }
 
-  private int trace(List<Scenario> chosen) {
+  private int trace(List<Scenario> chosen) throws IOException {
     if (chosen.size() != 1 || seeds.count() != 1) {
       throw usage("--trace needs exactly one scenario and one seed, not %d scenarios and %d seeds".formatted(chosen.size(), seeds.count()));
     }
     PrintWriter out = spec.commandLine().getOut();
+    if (json) {
+      List<Map<String, Object>> records = Recording.of(chosen.getFirst(), seeds.from(), List.of());
+      out.print(TheatreServer.lines(records));
+      out.flush();
+      return records.getLast().get("outcome").equals("held") ? 0 : 1;
+    }
     ScenarioRun run = ScenarioRun.replay(chosen.getFirst(), seeds.from(), out::println);
     out.println(run);
     out.flush();

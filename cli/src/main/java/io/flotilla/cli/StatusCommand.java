@@ -48,10 +48,11 @@ final class StatusCommand implements Callable<Integer> {
     return running.size() == plan.nodes().size() ? 0 : 1;
   }
 
-  private static Optional<JsonNode> groups(List<LocalNode> running) {
+  private Optional<JsonNode> groups(List<LocalNode> running) {
     try {
       List<URI> urls = running.stream().map(node -> URI.create(node.entry().http())).toList();
-      return Optional.of(Endpoints.ok(new Endpoints(urls, ANSWER, Optional.empty()).send(Endpoints.Request.get("/v1/groups"))));
+      return Optional.of(Endpoints.ok(new Endpoints(urls, ANSWER, Optional.empty(), new Tokens(Optional.empty(), false, Optional.of(data)))
+          .send(Endpoints.Request.get("/v1/cluster"))));
     } catch (IOException | CommandFailedException _) {
       return Optional.empty();
     }
@@ -72,6 +73,13 @@ final class StatusCommand implements Callable<Integer> {
     nodes.print(out);
     out.println();
     groups.ifPresentOrElse(found -> Tables.groups(found).print(out), () -> out.println("No node answers, so the groups are unknown."));
+    groups.filter(found -> !found.path("groups").isEmpty()).ifPresent(found -> out.printf("%n%s%n", tolerance(found.path("nodes"))));
+  }
+
+  private static String tolerance(JsonNode nodes) {
+    List<String> needed = nodes.valueStream().filter(node -> !node.path("neededBy").isEmpty())
+        .map(node -> "%s is needed for the majority of %s.".formatted(node.path("id").asText(), Tables.list(node.path("neededBy")))).toList();
+    return needed.isEmpty() ? "You can lose any one node." : String.join(System.lineSeparator(), needed);
   }
 
   private static ObjectNode toJson(ClusterPlan plan, List<LocalNode> running, Optional<JsonNode> groups) {

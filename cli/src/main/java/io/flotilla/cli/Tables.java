@@ -42,6 +42,11 @@ final class Tables {
     return rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0);
   }
 
+  /** An array of texts as one cell. */
+  static String list(JsonNode texts) {
+    return texts.isEmpty() ? "-" : texts.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
+  }
+
   /** A table of the replicas in a response to {@code GET /v1/groups}. */
   static Tables groups(JsonNode groups) {
     Tables table = new Tables("GROUP", "LEADER", "NODE", "ROLE", "TERM", "COMMIT", "APPLIED", "LAST", "SNAPSHOT", "PINNED");

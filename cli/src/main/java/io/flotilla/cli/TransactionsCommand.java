@@ -1,10 +1,11 @@
 package io.flotilla.cli;
 
+import static io.flotilla.cli.Tables.list;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -23,9 +24,5 @@ final class TransactionsCommand implements Callable<Integer> {
     cluster.print(report, (report.path("transactions").isEmpty() ? "No undecided transaction was found." : table.text())
         + (report.path("silentGroups").isEmpty() ? "" : "%nThese groups do not answer: %s.".formatted(list(report.path("silentGroups")))));
     return 0;
-  }
-
-  private static String list(JsonNode texts) {
-    return texts.isEmpty() ? "-" : texts.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
   }
 }

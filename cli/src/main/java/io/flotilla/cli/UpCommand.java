@@ -196,6 +196,7 @@ final class UpCommand implements Callable<Integer> {
     all.stream().sorted(Comparator.comparing(LocalNode::id))
         .forEach(node -> table.row(node.id(), node.entry().pid(), node.entry().http()));
     table.print(out);
+    say("Open %s in a browser to see the cluster. Each node serves this console.".formatted(all.getFirst().entry().http()));
   }
 
   /** Reports each node that ends, until the last one has ended. */

@@ -74,14 +74,14 @@ class HttpsEndpointTest {
   void aFileWithoutCertificatesIsReported() throws IOException {
     Path empty = Files.createFile(folder.resolve("empty.pem"));
     assertThat(put("--cacert", empty.toString())).isEqualTo(2);
-    assertThat(flotilla.err()).contains("--cacert", empty.toString(), "it has none");
+    assertThat(flotilla.err()).contains(empty.toString(), "it has none");
   }
 
   @Test
   void aMissingCertificateFileIsReported() {
     Path missing = folder.resolve("missing.pem");
     assertThat(put("--cacert", missing.toString())).isEqualTo(2);
-    assertThat(flotilla.err()).contains("--cacert", missing.toString(), "NoSuchFile");
+    assertThat(flotilla.err()).contains(missing.toString(), "NoSuchFile");
   }
 
   @Test
@@ -92,8 +92,8 @@ class HttpsEndpointTest {
 
   @Test
   void upRefusesTlsSettings() {
-    assertThat(flotilla.run("up", "--data", folder.resolve("data").toString(), "-Dflotilla.http.tls.key-store=node.p12")).isEqualTo(2);
-    assertThat(flotilla.err()).contains("flotilla.http.tls.key-store", "plain HTTP");
+    assertThat(flotilla.run("up", "--data", folder.resolve("data").toString(), "-Dflotilla.http.tls.certificate=node.pem")).isEqualTo(2);
+    assertThat(flotilla.err()).contains("flotilla.http.tls.certificate", "plain HTTP");
   }
 
   private int put(String... more) {

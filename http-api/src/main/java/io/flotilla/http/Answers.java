@@ -34,6 +34,8 @@ final class Answers {
   private static final ContentType PROBLEM_JSON = ContentTypes.create(
       MediaTypes.customWithFixedCharset("application", "problem+json", HttpCharsets.UTF_8, Map.of(), false));
   private static final HttpResponse OK = HttpResponse.create();
+  /** Otherwise a browser could run a stored page or script with the user's rights. */
+  private static final HttpHeader NO_SNIFF = RawHeader.create("X-Content-Type-Options", "nosniff");
 
   /** The body of RFC 9457. {@code members} follow the other fields, at the same level. */
   private record ProblemJson(String type, String title, int status, String detail, String outcome, @JsonAnyGetter Map<String, Object> members) {}
@@ -49,6 +51,7 @@ final class Answers {
       case KvReply.Deleted deleted -> json(deleted);
       case KvReply.Found found -> found(found);
       case KvReply.Scanned scanned -> json(scanned);
+      case KvReply.Listed listed -> json(listed);
       case KvReply.BatchApplied applied -> numbers(batch(applied));
       case KvReply.OfCoordination coordination -> ofCoordination(coordination);
       case KvReply.NotFound _ -> problem(Problem.of(Kind.NOT_FOUND, "the key does not exist"));
@@ -159,11 +162,20 @@ final class Answers {
       headers.add(RawHeader.create("Allow", problem.allow()));
     }
     Kind kind = problem.kind();
+    if (kind == Kind.UNAUTHORIZED) {
+      headers.add(RawHeader.create("WWW-Authenticate", "Bearer"));
+    }
     byte[] body = Json.write(new ProblemJson(kind.type, kind.title, kind.status, problem.detail(), problem.outcome().text, problem.members()));
     return HttpResponse.create()
         .withStatus(kind.status)
         .withHeaders(headers)
         .withEntity(HttpEntities.create(PROBLEM_JSON, ByteString.fromArrayUnsafe(body)));
+  }
+
+  static HttpResponse of(Optional<ConsoleFile> found) {
+    return found.map(file -> OK.withEntity(ContentTypes.parse(file.contentType()), file.content())
+        .withHeaders(ConsoleFile.HEADERS.entrySet().stream().<HttpHeader>map(header -> RawHeader.create(header.getKey(), header.getValue())).toList()))
+        .orElseGet(() -> problem(Problem.of(Kind.NOT_FOUND, "path: the console has no such file")));
   }
 
   /** A successful response. See {@link Json#write}. */
@@ -215,7 +227,7 @@ final class Answers {
 
   private static HttpResponse found(KvReply.Found found) {
     HttpHeader version = RawHeader.create("Flotilla-Version", Long.toString(found.version()));
-    return OK.withHeaders(List.of(entityTag(found.revision()), version))
+    return OK.withHeaders(List.of(entityTag(found.revision()), version, NO_SNIFF))
         .withEntity(HttpEntities.create(ContentTypes.APPLICATION_OCTET_STREAM, ByteString.fromArrayUnsafe(found.value())));
   }
 

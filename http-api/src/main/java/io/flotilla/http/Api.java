@@ -1,5 +1,6 @@
 package io.flotilla.http;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -22,21 +23,29 @@ final class Api {
   private final MoveRoutes moves;
   private final JobRoutes jobs;
   private final OperationsRoutes operations;
+  private final AccessRoutes access;
+  private final Logins logins;
+  private final Origins origins;
+  private final Credentials credentials;
+  private final AuditLog audit = new AuditLog();
   private final Bodies bodies;
   private final HttpMetrics metrics;
 
-  Api(KvRoutes kv, LeaseRoutes leases, LockRoutes locks, WatchRoutes watches, ClusterRoutes cluster, PlacementRoutes placement, ShardRoutes shards,
-      MoveRoutes moves, JobRoutes jobs, OperationsRoutes operations, Bodies bodies, HttpMetrics metrics) {
-    this.kv = kv;
-    this.leases = leases;
-    this.locks = locks;
-    this.watches = watches;
-    this.cluster = cluster;
-    this.placement = placement;
-    this.shards = shards;
-    this.moves = moves;
-    this.jobs = jobs;
-    this.operations = operations;
+  Api(HttpServer.Services services, HttpSettings settings, Bodies bodies, ReadAnswers reads, Watchers watchers, HttpMetrics metrics) {
+    logins = new Logins(settings);
+    credentials = new Credentials(settings, services.access(), services.localToken(), logins);
+    origins = new Origins(settings);
+    kv = new KvRoutes(services.store(), settings, bodies, reads);
+    leases = new LeaseRoutes(services.store(), bodies, reads);
+    locks = new LockRoutes(services.store(), bodies, reads, watchers);
+    watches = new WatchRoutes(services.store().watches(), watchers, reads, metrics);
+    cluster = new ClusterRoutes(services.admin(), bodies);
+    placement = new PlacementRoutes(services.placement(), services.admin(), services.samples(), bodies);
+    shards = new ShardRoutes(services.shards(), bodies);
+    moves = new MoveRoutes(services.shards());
+    jobs = new JobRoutes(services.jobs(), settings.jobFolders(), bodies);
+    access = new AccessRoutes(services.access(), settings, bodies);
+    operations = new OperationsRoutes(services.admin(), services.groups(), credentials, services.metrics());
     this.bodies = bodies;
     this.metrics = metrics;
   }
@@ -44,19 +53,21 @@ final class Api {
   /** Answers a request. The result never completes exceptionally. */
   CompletionStage<HttpResponse> handle(HttpRequest request) {
     long startedNanos = System.nanoTime();
-    String method = method(request);
     Target target = Target.parse(rawTarget(request));
-    Route route = Route.of(target).orElse(null);
+    Call call = new Call(Route.of(target).orElse(null), method(request), target, request, Caller.STRANGER);
     CompletionStage<HttpResponse> answer;
     try {
-      answer = dispatch(request, method, target, route).exceptionallyCompose(failure -> failed(request, failure));
+      call = identify(call);
+      answer = dispatch(call).exceptionallyCompose(failure -> failed(request, failure));
     } catch (RefusedException refused) {
       answer = refuse(request, refused.problem());
     } catch (RuntimeException bug) {
       answer = failed(request, bug);
     }
+    Call answered = call;
     return answer.thenApply(response -> {
-      metrics.answered(route, method, response.status().intValue(), startedNanos);
+      metrics.answered(answered.route(), answered.method(), response.status().intValue(), startedNanos);
+      audit.onAnswered(answered, response.status().intValue());
       return response;
     });
   }
@@ -67,7 +78,10 @@ final class Api {
     return bodies.discard(request).thenApply(_ -> response);
   }
 
-  private CompletionStage<HttpResponse> dispatch(HttpRequest request, String method, Target target, Route route) {
+  /** Checks the route, the origin and the credential. The body comes last. Otherwise strangers could fill the memory for bodies. */
+  private Call identify(Call call) {
+    Route route = call.route();
+    String method = call.method();
     if (route == null) {
       throw Problem.of(Problem.Kind.NOT_FOUND,
           "path: not found; a key is a single path segment, in which / must be written as %2F").refused();
@@ -76,11 +90,19 @@ final class Api {
       throw Problem.methodNotAllowed("method %s: %s allows %s".formatted(method, route.template(), route.allow()), route.allow())
           .refused();
     }
-    Call call = new Call(route, method, target, request);
-    if (route.takesBody(method) || request.entity().isStrict()) {
+    if (Need.of(route, method) == Need.NOTHING) {
+      return call;
+    }
+    origins.check(call.request());
+    return call.from(credentials.callerOf(call.request()));
+  }
+
+  private CompletionStage<HttpResponse> dispatch(Call call) {
+    call.caller().check(call.route().template(), Need.of(call.route(), call.method()));
+    if (call.route().takesBody(call.method()) || call.request().entity().isStrict()) {
       return carryOut(call);
     }
-    return bodies.discard(request).thenCompose(_ -> carryOut(call));
+    return bodies.discard(call.request()).thenCompose(_ -> carryOut(call));
   }
 
   private CompletionStage<HttpResponse> carryOut(Call call) {
@@ -126,6 +148,13 @@ final class Api {
       case MOVE -> call.method().equals("DELETE") ? moves.cancel(call) : moves.move(call);
       case JOBS -> call.method().equals("POST") ? jobs.submit(call) : jobs.list(call);
       case JOB -> call.method().equals("DELETE") ? jobs.cancel(call) : jobs.status(call);
+      case SAMPLES -> placement.samples(call);
+      case ACCESS -> access.list(call);
+      case ACCESS_NAME -> call.method().equals("PUT") ? access.put(call) : access.remove(call);
+      case TOKENS -> access.addToken(call);
+      case TOKEN -> access.revoke(call);
+      case SESSION -> logins.session(call);
+      case PAGE, PAGE_FILE -> CompletableFuture.supplyAsync(() -> Answers.of(ConsoleFile.at("/" + String.join("/", call.target().segments()))));
       case LIVEZ -> operations.livez(call);
       case READYZ -> operations.readyz(call);
       case METRICS -> operations.metrics(call);

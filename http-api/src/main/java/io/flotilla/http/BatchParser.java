@@ -13,7 +13,7 @@ import java.util.Optional;
 final class BatchParser {
   private BatchParser() {}
 
-  static KvRequest.Batch parse(byte[] body, long maxValueBytes) {
+  static KvRequest.Batch parse(byte[] body, long maxValueBytes, Caller caller) {
     JsonFields document = JsonFields.of("", Json.parse(body));
     document.checkNames(List.of("if", "then", "else", "ops"));
     String then = document.oneOf("then", "ops");
@@ -24,9 +24,11 @@ final class BatchParser {
     if (steps == 0 || steps > KvLimits.MAX_BATCH_STEPS) {
       throw document.refused(then, "the batch has %d checks and operations, must be 1 to %d".formatted(steps, KvLimits.MAX_BATCH_STEPS));
     }
-    return new KvRequest.Batch(checks.stream().map(check -> check(check, maxValueBytes)).toList(),
+    KvRequest.Batch batch = new KvRequest.Batch(checks.stream().map(check -> check(check, maxValueBytes)).toList(),
         operations.stream().map(op -> operation(op, maxValueBytes)).toList(),
         Optional.of(otherwise.stream().map(op -> operation(op, maxValueBytes)).toList()).filter(_ -> document.has("else")));
+    caller.checkBatch(batch, then);
+    return batch;
   }
 
   private static Check check(JsonFields check, long maxValueBytes) {

@@ -9,9 +9,14 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
  * A parsed request, for the handler of its route.
  *
  * @param method the method's name; HEAD is replaced by GET
+ * @param route null if the path has none; no handler sees such a call
  */
-record Call(Route route, String method, Target target, HttpRequest request) {
+record Call(Route route, String method, Target target, HttpRequest request, Caller caller) {
   private static final String MEDIA_TYPE = "application/json";
+
+  Call from(Caller known) {
+    return new Call(route, method, target, request, known);
+  }
 
   QueryParameters query(String... allowed) {
     return QueryParameters.parse(target.query(), List.of(allowed));
@@ -26,9 +31,15 @@ record Call(Route route, String method, Target target, HttpRequest request) {
     return id;
   }
 
-  /** A key, or the name of a lock: the third segment of the path. */
+  /** A key, or the name of a lock: the third segment of the path. The caller must be allowed to use it. */
   Key key(String name) {
-    return Keys.of(name, PercentEncoding.decodeSegment(name, target.segments().get(2)));
+    return permitted(name, Keys.of(name, PercentEncoding.decodeSegment(name, target.segments().get(2))));
+  }
+
+  /** Refuses the request unless the caller may read the key, or write it if the method is not GET. */
+  Key permitted(String place, Key key) {
+    caller.checkKey(place, key.toString(), !method.equals("GET"));
+    return key;
   }
 
   /** Refuses the request unless its Content-Type is JSON. */

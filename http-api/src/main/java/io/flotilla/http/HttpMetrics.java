@@ -3,6 +3,7 @@ package io.flotilla.http;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.watch.WatchReply;
 import io.flotilla.kv.watch.Watches;
+import io.flotilla.metrics.LoadMeter;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -20,10 +21,12 @@ final class HttpMetrics {
       Duration.ofSeconds(2)};
 
   private final Meter.MeterProvider<Timer> requests;
+  private final LoadMeter load;
   private final Timer watchDelay;
   private final Counter lostWatches;
 
-  HttpMetrics(MeterRegistry registry, ByteBudget budget, Connections connections, Watchers watchers, Watches watches) {
+  HttpMetrics(MeterRegistry registry, LoadMeter load, ByteBudget budget, Connections connections, Watchers watchers, Watches watches) {
+    this.load = load;
     requests = Timer.builder("flotilla.http.requests").description("count and latency of answered requests")
         .serviceLevelObjectives(BUCKETS).withRegistry(registry);
     Gauge.builder("flotilla.http.request.bytes.in.flight", budget, ByteBudget::takenBytes)
@@ -53,7 +56,11 @@ final class HttpMetrics {
    * @param route {@code null} if the path matches no route
    */
   void answered(Route route, String method, int status, long startedNanos) {
+    long nanos = System.nanoTime() - startedNanos;
+    if (route == Route.KEY || route == Route.APPEND || route == Route.SCAN || route == Route.BATCH) {
+      load.onRequest(nanos);
+    }
     requests.withTags("route", route == null ? "other" : route.template(), "method", METHODS.contains(method) ? method : "other",
-        "status", Integer.toString(status)).record(System.nanoTime() - startedNanos, TimeUnit.NANOSECONDS);
+        "status", Integer.toString(status)).record(nanos, TimeUnit.NANOSECONDS);
   }
 }

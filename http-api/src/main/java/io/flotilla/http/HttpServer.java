@@ -1,22 +1,32 @@
 package io.flotilla.http;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.PlacementAdmin;
+import io.flotilla.cluster.admin.Samples;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.mapreduce.job.JobClient;
+import io.flotilla.metrics.LoadMeter;
 import io.flotilla.metrics.ProcessMetrics;
+import io.flotilla.tls.TlsFiles;
+import io.flotilla.tls.TlsSettings;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLEngine;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.ConnectionContext;
 import org.apache.pekko.http.javadsl.Http;
+import org.apache.pekko.http.javadsl.HttpsConnectionContext;
 import org.apache.pekko.http.javadsl.ServerBinding;
 import org.apache.pekko.http.javadsl.ServerBuilder;
 import org.apache.pekko.http.javadsl.model.headers.Connection;
@@ -31,6 +41,15 @@ public final class HttpServer {
 
   private static final long STOP_SECONDS = 10;
   private static final Duration TERMINATION = Duration.ofSeconds(1);
+
+  /** What the routes use. Only this node accepts the {@code localToken}, as that of an administrator. */
+  public record Services(CoordinationClient store, GroupClient groups, ClusterAdmin admin, PlacementAdmin placement, ShardAdmin shards, JobClient jobs,
+      AccessClient access, String localToken, Samples samples, LoadMeter load, PrometheusMeterRegistry metrics) {
+    @Override
+    public String toString() {
+      return "the services of a node"; // without the token
+    }
+  }
 
   /** A server that accepts connections. */
   public interface Binding {
@@ -68,20 +87,16 @@ public final class HttpServer {
    *
    * @return fails if the address cannot be bound
    */
-  public static CompletionStage<Binding> start(ActorSystem<?> system, CoordinationClient client, GroupClient groups, ClusterAdmin admin,
-      PlacementAdmin placement, ShardAdmin shards, JobClient jobs, HttpSettings settings, PrometheusMeterRegistry registry) {
-    ProcessMetrics.bindTo(registry, BuildInfo.version());
+  public static CompletionStage<Binding> start(ActorSystem<?> system, Services services, HttpSettings settings) {
+    ProcessMetrics.bindTo(services.metrics(), BuildInfo.version());
     Materializer materializer = Materializer.matFromSystem(system);
     ByteBudget budget = new ByteBudget(settings.maxRequestBytesInFlight());
     Watchers watchers = new Watchers(settings.maxWatchers());
     Connections connections = new Connections(settings.maxConnections(), watchers);
     Bodies bodies = new Bodies(settings, budget, materializer);
     ReadAnswers reads = new ReadAnswers(budget);
-    HttpMetrics metrics = new HttpMetrics(registry, budget, connections, watchers, client.watches());
-    Api api = new Api(new KvRoutes(client, settings, bodies, reads), new LeaseRoutes(client, bodies, reads),
-        new LockRoutes(client, bodies, reads, watchers), new WatchRoutes(client.watches(), watchers, reads, metrics), new ClusterRoutes(admin, bodies),
-        new PlacementRoutes(placement, bodies), new ShardRoutes(shards, bodies), new MoveRoutes(shards), new JobRoutes(jobs, bodies),
-        new OperationsRoutes(admin, groups, registry), bodies, metrics);
+    HttpMetrics metrics = new HttpMetrics(services.metrics(), services.load(), budget, connections, watchers, services.store().watches());
+    Api api = new Api(services, settings, bodies, reads, watchers, metrics);
     Problem tooMany = Problem.unavailable("overloaded: the limit of %d connections is reached"
         .formatted(settings.maxConnections()), 1);
     ConnectionStage stage = new ConnectionStage(connections, api::handle, request -> api.refuse(request, tooMany)
@@ -89,14 +104,26 @@ public final class HttpServer {
     ServerBuilder server = Http.get(system).newServerAt(settings.host(), settings.port())
         .withSettings(serverSettings(system.settings().config(), settings))
         .withMaterializer(materializer);
-    return settings.tls().map(Tls::context).map(server::enableHttps).orElse(server)
+    return settings.tls().map(HttpServer::https).map(server::enableHttps).orElse(server)
         .bindFlow(Flow.fromGraph(stage))
         .thenApply(binding -> new Bound(binding, connections));
   }
 
+  private static HttpsConnectionContext https(TlsSettings tls) {
+    TlsFiles files = new TlsFiles(tls);
+    return ConnectionContext.httpsServer(() -> {
+      SSLEngine engine = files.context().createSSLEngine();
+      engine.setUseClientMode(false);
+      engine.setWantClientAuth(!tls.authorities().isEmpty());
+      return engine;
+    });
+  }
+
   /** The library's settings, overridden by {@code flotilla.http.pekko} for this server only. */
   private static ServerSettings serverSettings(Config root, HttpSettings settings) {
-    Config overlay = root.getConfig("flotilla.http").withOnlyPath("pekko");
+    Config overlay = root.getConfig("flotilla.http").withOnlyPath("pekko").withFallback(ConfigFactory.parseMap(Map.of(
+        "pekko.http.server.remote-address-attribute", settings.controlsAccess(),
+        "pekko.http.server.parsing.tls-session-info-header", settings.tls().filter(tls -> !tls.authorities().isEmpty()).isPresent())));
     return ServerSettings.create(overlay.withFallback(root))
         .withMaxConnections(settings.maxConnections() + settings.maxWatchers() + REFUSED_CONNECTIONS);
   }

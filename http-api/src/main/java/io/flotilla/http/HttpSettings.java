@@ -2,9 +2,15 @@ package io.flotilla.http;
 
 import com.typesafe.config.Config;
 import io.flotilla.settings.SettingsReader;
+import io.flotilla.tls.TlsSettings;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The block {@code flotilla.http}. The comments in {@code application.conf} explain the trade-off of each key.
@@ -18,9 +24,11 @@ import java.util.Optional;
  * @param maxBatchBytes largest body of a batch
  * @param bodyTimeout for receiving a whole body
  * @param tls how to serve HTTPS; empty: plain HTTP
+ * @param controlsAccess whether requests need a name, {@code flotilla.access}
+ * @param jobFolders where the jobs of names other than administrators may read and write, {@code flotilla.mapreduce.folders}
  */
 public record HttpSettings(String host, int port, int maxConnections, int maxWatchers, long maxRequestBytesInFlight, long maxValueBytes,
-    long maxBatchBytes, Duration bodyTimeout, Optional<Tls> tls) {
+    long maxBatchBytes, Duration bodyTimeout, Optional<TlsSettings> tls, boolean controlsAccess, List<Path> jobFolders) {
   private static final long MIN_VALUE_LIMIT_BYTES = 1;
   private static final long MAX_BODY_BYTES = 1L << 30;
 
@@ -30,14 +38,6 @@ public record HttpSettings(String host, int port, int maxConnections, int maxWat
 
   /** By default, request bodies may use this fraction of the heap (1/16). The rest leaves room for the copies that a body passes through. */
   private static final int HEAP_SHARE = 16;
-
-  /** The PKCS #12 file with the server's key and certificate. */
-  public record Tls(Path keyStore, String password) {
-    @Override
-    public String toString() {
-      return "Tls[keyStore=%s]".formatted(keyStore);
-    }
-  }
 
   /**
    * Reads and checks {@code flotilla.http} and {@code flotilla.kv.max-value-size}.
@@ -60,16 +60,26 @@ public record HttpSettings(String host, int port, int maxConnections, int maxWat
         maxValueBytes,
         maxBatchBytes,
         reader.duration("flotilla.http.body-timeout", Duration.ofMillis(1), Duration.ofHours(1)),
-        tls(reader));
+        TlsSettings.ofHttp(root),
+        reader.isAuto("flotilla.access") ? !reader.isOn("flotilla.insecure") && !isLocal(reader) : reader.isOn("flotilla.access"),
+        reader.absolutePaths("flotilla.mapreduce.folders"));
   }
 
   private static int connections(SettingsReader reader, String key, int heapBytesEach) {
     return reader.isAuto(key) ? Math.clamp(Runtime.getRuntime().maxMemory() / heapBytesEach, 1, MAX_CONNECTIONS) : reader.integer(key, 1, MAX_CONNECTIONS);
   }
 
-  private static Optional<Tls> tls(SettingsReader reader) {
-    String keyStore = reader.anyText("flotilla.http.tls.key-store");
-    return keyStore.isEmpty() ? Optional.empty()
-        : Optional.of(new Tls(Path.of(keyStore), reader.anyText("flotilla.http.tls.password")));
+  /** Remoting counts too. Otherwise a node with HTTP on loopback would give its machine's users tokens for the other nodes. */
+  private static boolean isLocal(SettingsReader reader) {
+    return Stream.of("flotilla.http.host", "flotilla.remoting.host").allMatch(key -> hasAddress(reader.text(key), InetAddress::isLoopbackAddress));
+  }
+
+  /** False if the host is unknown. */
+  public static boolean hasAddress(String host, Predicate<InetAddress> property) {
+    try {
+      return property.test(InetAddress.getByName(host));
+    } catch (UnknownHostException _) {
+      return false;
+    }
   }
 }

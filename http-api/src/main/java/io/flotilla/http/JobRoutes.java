@@ -2,7 +2,10 @@ package io.flotilla.http;
 
 import io.flotilla.mapreduce.job.JobClient;
 import io.flotilla.mapreduce.job.JobSpec;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -12,9 +15,11 @@ final class JobRoutes {
   private static final long MAX_BODY_BYTES = 1024 * 1024;
 
   private final JobClient jobs;
+  private final List<Path> folders;
   private final Bodies bodies;
 
-  JobRoutes(JobClient jobs, Bodies bodies) {
+  JobRoutes(JobClient jobs, List<Path> folders, Bodies bodies) {
+    this.folders = folders;
     this.jobs = jobs;
     this.bodies = bodies;
   }
@@ -22,26 +27,48 @@ final class JobRoutes {
   CompletionStage<HttpResponse> submit(Call call) {
     call.query();
     call.checkJson();
-    String requestId = requestId(WriteHeaders.of(call.request()));
+    String requestId = requestId(WriteHeaders.of(call));
     return bodies.read(call.request(), "body", MAX_BODY_BYTES, body -> {
       JobSpec spec = JobParser.parse(body);
+      call.caller().checkJob(spec, folders);
       return jobs.submit(spec, requestId).thenApply(Answers::of);
     });
   }
 
   CompletionStage<HttpResponse> list(Call call) {
     call.query();
-    return jobs.list().thenApply(Answers::of);
+    return jobs.list().thenApply(reply -> Answers.of(reply instanceof JobClient.JobReply.Listed(var all) && !call.caller().permissions().admin()
+        ? new JobClient.JobReply.Listed(all.stream().filter(job -> job.spec().jar().isEmpty()).toList()) : reply));
   }
 
   CompletionStage<HttpResponse> status(Call call) {
     call.query();
-    return jobs.status(jobId(call)).thenApply(Answers::of);
+    return find(call).thenApply(Answers::of);
   }
 
   CompletionStage<HttpResponse> cancel(Call call) {
     call.query();
-    return jobs.cancel(jobId(call)).thenApply(Answers::of);
+    return (call.caller().permissions().admin() ? jobs.cancel(jobId(call))
+        : find(call).thenCompose(found -> cancelIfPermitted(call, found))).thenApply(Answers::of);
+  }
+
+  /** Cancelling deletes the output, so the caller must be allowed to write there. */
+  private CompletionStage<JobClient.JobReply> cancelIfPermitted(Call call, JobClient.JobReply found) {
+    if (!(found instanceof JobClient.JobReply.Found(var job))) {
+      return CompletableFuture.completedFuture(found);
+    }
+    call.caller().checkJobData("output", job.spec().output(), true, folders);
+    return jobs.cancel(job.id());
+  }
+
+  /** Only administrators see and cancel jobs from a jar. */
+  private CompletionStage<JobClient.JobReply> find(Call call) {
+    return jobs.status(jobId(call)).thenApply(reply -> {
+      if (reply instanceof JobClient.JobReply.Found(var job) && job.spec().jar().isPresent()) {
+        call.caller().check("jar", Need.ADMIN);
+      }
+      return reply;
+    });
   }
 
   /** Identifies the submission, so that a retry with the same session and sequence does not start the job twice. Without them each request is new. */

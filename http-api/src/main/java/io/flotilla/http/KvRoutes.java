@@ -30,23 +30,24 @@ final class KvRoutes {
   CompletionStage<HttpResponse> put(Call call) {
     Key key = call.key("key");
     QueryParameters query = call.query("version", "ttl", "lease");
-    WriteHeaders headers = WriteHeaders.of(call.request());
+    WriteHeaders headers = WriteHeaders.of(call);
     Condition condition = condition(query, headers);
     Lifetime lifetime = Lifetimes.of(key, query);
+    call.caller().checkLifetime("lease", key, lifetime);
     var writer = headers.writer(client);
     return bodies.read(call.request(), "value", settings.maxValueBytes(), value ->
         writer.apply(new KvRequest.Put(key, value, condition, lifetime)).thenApply(Answers::of));
   }
 
   CompletionStage<HttpResponse> delete(Call call) {
-    WriteHeaders headers = WriteHeaders.of(call.request());
+    WriteHeaders headers = WriteHeaders.of(call);
     KvRequest.Delete delete = new KvRequest.Delete(call.key("key"), condition(call.query("version"), headers));
     return headers.writer(client).apply(delete).thenApply(Answers::of);
   }
 
   CompletionStage<HttpResponse> append(Call call) {
     Key key = call.key("key");
-    WriteHeaders headers = WriteHeaders.of(call.request());
+    WriteHeaders headers = WriteHeaders.of(call);
     Condition condition = condition(call.query("version"), headers);
     var writer = headers.writer(client);
     return bodies.read(call.request(), "suffix", settings.maxValueBytes(), suffix ->
@@ -54,17 +55,26 @@ final class KvRoutes {
   }
 
   CompletionStage<HttpResponse> scan(Call call) {
-    return client.execute(call.query("prefix", "start", "end", "limit", "cursor", "consistency").scan()).thenApply(reads::of);
+    QueryParameters query = call.query("prefix", "start", "end", "limit", "cursor", "consistency", "delimiter", "values");
+    KvRequest.Scan scan = query.scan();
+    call.caller().checkScan(scan);
+    String delimiter = query.string("delimiter").orElse("");
+    String values = query.string("values").orElse("all");
+    if (!values.equals("all") && !values.equals("none")) {
+      throw Problem.badRequest("query parameter values: must be all or none, not '%s'".formatted(values)).refused();
+    }
+    return delimiter.isEmpty() && values.equals("all") ? client.execute(scan).thenApply(reads::of)
+        : client.execute(new KvRequest.ListKeys(scan, delimiter, values.equals("all"))).thenApply(Answers::of).thenApply(reads::counted);
   }
 
   CompletionStage<HttpResponse> batch(Call call) {
     call.query();
     call.checkJson();
-    WriteHeaders headers = WriteHeaders.of(call.request());
+    WriteHeaders headers = WriteHeaders.of(call);
     headers.checkUnconditional();
     var writer = headers.writer(client);
     return bodies.read(call.request(), "body", settings.maxBatchBytes(), body -> {
-      KvRequest.Batch batch = BatchParser.parse(body, settings.maxValueBytes());
+      KvRequest.Batch batch = BatchParser.parse(body, settings.maxValueBytes(), call.caller());
       return writer.apply(batch).thenApply(Answers::ofBatch).thenApply(batch.onlyReads() ? reads::counted : reads::countedAfterWrite);
     });
   }

@@ -20,9 +20,12 @@ final class LeaseRoutes {
   }
 
   CompletionStage<HttpResponse> grant(Call call) {
-    var writer = WriteHeaders.of(call.request()).writer(client);
-    return bodies.readObject(call, List.of("key", "ttl"), body ->
-        writer.apply(new KvRequest.Grant(body.key("key"), Lifetimes.ttl(body.pointer("ttl"), body.string("ttl")))).thenApply(Answers::ofGrant));
+    var writer = WriteHeaders.of(call).writer(client);
+    return bodies.readObject(call, List.of("key", "ttl"), body -> {
+      KvRequest.Grant grant = new KvRequest.Grant(body.key("key"), Lifetimes.ttl(body.pointer("ttl"), body.string("ttl")));
+      call.caller().checkLifetime(body.pointer("key"), grant.key(), grant.ttl());
+      return writer.apply(grant).thenApply(Answers::ofGrant);
+    });
   }
 
   CompletionStage<HttpResponse> keepAlive(Call call) {
@@ -34,11 +37,13 @@ final class LeaseRoutes {
   }
 
   CompletionStage<HttpResponse> revoke(Call call) {
-    return WriteHeaders.of(call.request()).writer(client).apply(new KvRequest.Revoke(lease(call))).thenApply(Answers::of);
+    return WriteHeaders.of(call).writer(client).apply(new KvRequest.Revoke(lease(call))).thenApply(Answers::of);
   }
 
   private static LeaseId lease(Call call) {
     call.query();
-    return Lifetimes.id("lease", call.target().text(2, "lease"));
+    LeaseId lease = Lifetimes.id("lease", call.target().text(2, "lease"));
+    call.permitted("lease", lease.unit());
+    return lease;
   }
 }

@@ -31,8 +31,9 @@ final class LockRoutes {
 
   CompletionStage<HttpResponse> join(Call call) {
     Key lock = call.key("name");
+    call.permitted("lease", lock.unit());
     Duration wait = call.query("wait").waitLimit().orElse(Duration.ZERO);
-    var writer = WriteHeaders.of(call.request()).writer(client);
+    var writer = WriteHeaders.of(call).writer(client);
     if (wait.isPositive()) {
       watchers.checkRoom(); // Once the lease has its place, the response must not say that nothing was applied.
     }
@@ -53,7 +54,7 @@ final class LockRoutes {
   CompletionStage<HttpResponse> leave(Call call) {
     Key lock = call.key("name");
     LeaseId lease = Lifetimes.leased("query parameter lease", call.query("lease").string("lease").orElse(""), lock).lease();
-    return WriteHeaders.of(call.request()).writer(client).apply(new KvRequest.Leave(lock, lease)).thenApply(Answers::of);
+    return WriteHeaders.of(call).writer(client).apply(new KvRequest.Leave(lock, lease)).thenApply(Answers::of);
   }
 
   CompletionStage<HttpResponse> show(Call call) {
@@ -62,7 +63,9 @@ final class LockRoutes {
   }
 
   CompletionStage<HttpResponse> list(Call call) {
-    return read(new KvRequest.ScanLocks(call.query("prefix", "limit", "cursor").scan()));
+    KvRequest.Scan scan = call.query("prefix", "limit", "cursor").scan();
+    call.caller().checkScan(scan);
+    return read(new KvRequest.ScanLocks(scan));
   }
 
   private CompletionStage<HttpResponse> read(KvRequest.Read read) {

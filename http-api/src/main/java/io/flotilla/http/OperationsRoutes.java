@@ -7,6 +7,7 @@ import io.flotilla.metrics.StoreGauges;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,11 +21,13 @@ final class OperationsRoutes {
   private static final ContentType PROMETHEUS_TEXT = ContentTypes.parse("text/plain; version=0.0.4; charset=utf-8");
 
   private final ClusterAdmin admin;
+  private final Credentials credentials;
   private final PrometheusMeterRegistry registry;
   private final ReplicaGauges gauges;
   private final StoreGauges storeGauges;
 
-  OperationsRoutes(ClusterAdmin admin, GroupClient groups, PrometheusMeterRegistry registry) {
+  OperationsRoutes(ClusterAdmin admin, GroupClient groups, Credentials credentials, PrometheusMeterRegistry registry) {
+    this.credentials = credentials;
     this.admin = admin;
     this.registry = registry;
     this.gauges = new ReplicaGauges(registry);
@@ -38,8 +41,9 @@ final class OperationsRoutes {
 
   CompletionStage<HttpResponse> readyz(Call call) {
     call.query();
-    return admin.readiness().thenApply(readiness -> readiness.ready() ? status("ready")
-        : Answers.problem(Problem.unavailable(String.join("; ", readiness.reasons()), 1).with(Map.of("reasons", readiness.reasons()))));
+    return admin.readiness().thenApply(readiness -> readiness.ready() && !credentials.isReady() ? List.of(Credentials.NO_NAMES) : readiness.reasons())
+        .thenApply(reasons -> reasons.isEmpty() ? status("ready")
+            : Answers.problem(Problem.unavailable(String.join("; ", reasons), 1).with(Map.of("reasons", reasons))));
   }
 
   CompletionStage<HttpResponse> metrics(Call call) {

@@ -1,14 +1,17 @@
 package io.flotilla.http;
 
+import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.admin.RegistryChanges;
+import io.flotilla.cluster.admin.Samples;
 import io.flotilla.cluster.placement.NodeReport;
 import io.flotilla.cluster.placement.Survey;
 import io.flotilla.cluster.planner.Overview;
+import io.flotilla.cluster.registry.NodeEntry;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,7 +26,8 @@ final class PlacementRoutes {
 
   private record Nodes(List<NodeJson> nodes) {}
 
-  private record NodeJson(String id, String zone, String state, int replicas, long leaders, Optional<Long> freeBytes, List<String> waiting) {}
+  private record NodeJson(String id, String zone, String state, int replicas, long leaders, Optional<Long> freeBytes, List<String> waiting,
+      Optional<Samples.Heap> heap, Optional<Samples.Disk> disk, boolean expendable, List<String> neededBy) {}
 
   private record BalanceJson(boolean enabled, List<StepJson> planned, List<StepJson> waiting) {}
 
@@ -34,16 +38,24 @@ final class PlacementRoutes {
   private record Unpinned(String id, boolean pinned) {}
 
   private final PlacementAdmin admin;
+  private final ClusterAdmin cluster;
+  private final Samples samples;
   private final Bodies bodies;
 
-  PlacementRoutes(PlacementAdmin admin, Bodies bodies) {
+  PlacementRoutes(PlacementAdmin admin, ClusterAdmin cluster, Samples samples, Bodies bodies) {
+    this.cluster = cluster;
+    this.samples = samples;
     this.admin = admin;
     this.bodies = bodies;
   }
 
   CompletionStage<HttpResponse> nodes(Call call) {
     call.query();
-    return show(overview -> Answers.json(new Nodes(nodesOf(overview))));
+    return showNodes(nodes -> Answers.json(new Nodes(nodes)));
+  }
+
+  CompletionStage<HttpResponse> samples(Call call) {
+    return samples.after(call.query("after").number("after", 0, Long.MAX_VALUE).orElse(0)).thenApply(nodes -> Answers.json(Map.of("nodes", nodes)));
   }
 
   CompletionStage<HttpResponse> node(Call call) {
@@ -52,7 +64,7 @@ final class PlacementRoutes {
   }
 
   private CompletionStage<HttpResponse> node(String id) {
-    return show(overview -> nodesOf(overview).stream().filter(node -> node.id().equals(id)).findFirst().map(Answers::json)
+    return showNodes(nodes -> nodes.stream().filter(node -> node.id().equals(id)).findFirst().map(Answers::json)
         .orElseGet(() -> Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, "node %s does not exist".formatted(id)))));
   }
 
@@ -100,14 +112,22 @@ final class PlacementRoutes {
     return Answers.show(admin.overview(), show.andThen(CompletableFuture::completedFuture));
   }
 
-  private static List<NodeJson> nodesOf(Overview overview) {
+  private CompletionStage<HttpResponse> showNodes(Function<List<NodeJson>, HttpResponse> show) {
+    return Answers.show(admin.overview(), overview -> cluster.nodes().thenCombine(samples.after(0), (views, sampled) ->
+        show.apply(overview.survey().registry().currentNodes().stream().map(node -> json(node, overview, views, sampled)).toList())));
+  }
+
+  private static NodeJson json(NodeEntry node, Overview overview, List<ClusterAdmin.NodeView> views, List<Samples.OfNode> sampled) {
     Survey survey = overview.survey();
-    List<String> leaders = survey.registry().groups().values().stream().flatMap(group -> survey.leaderOf(group).stream()).toList();
-    return survey.registry().currentNodes().stream().map(node -> new NodeJson(node.id(), node.zone(), survey.labelOf(node),
-        survey.registry().groupsOn(node.id()).size(), Collections.frequency(leaders, node.id()),
-        Optional.ofNullable(survey.reports().get(node.id())).map(NodeReport::freeBytes),
-        overview.plan().steps().stream().filter(step -> step.nodes().contains(node.id()))
-            .flatMap(step -> step.waitingFor().map(reason -> "%s (%s)".formatted(step.change(), reason)).stream()).toList())).toList();
+    String id = node.id();
+    List<String> neededBy = views.stream().filter(view -> view.id().equals(id)).flatMap(view -> view.neededBy().stream()).toList();
+    Optional<Samples.Sample> latest = sampled.stream().filter(of -> of.id().equals(id)).flatMap(of -> of.samples().reversed().stream()).findFirst();
+    return new NodeJson(id, node.zone(), survey.labelOf(node), survey.registry().groupsOn(id).size(),
+        survey.registry().groups().values().stream().flatMap(group -> survey.leaderOf(group).stream()).filter(id::equals).count(),
+        Optional.ofNullable(survey.reports().get(id)).map(NodeReport::freeBytes),
+        overview.plan().steps().stream().filter(step -> step.nodes().contains(id))
+            .flatMap(step -> step.waitingFor().map(reason -> "%s (%s)".formatted(step.change(), reason)).stream()).toList(),
+        latest.map(Samples.Sample::heap), latest.map(Samples.Sample::disk), neededBy.isEmpty(), neededBy);
   }
 
   private static List<StepJson> stepsOf(Overview overview, boolean waiting) {

@@ -22,6 +22,8 @@ record Problem(Kind kind, String detail, Outcome outcome, Map<String, Object> me
   /** The error statuses of the REST API. */
   enum Kind {
     BAD_REQUEST(400, "Bad request"),
+    UNAUTHORIZED(401, "Unauthorized"),
+    FORBIDDEN(403, "Forbidden"),
     NOT_FOUND(404, "Not found"),
     METHOD_NOT_ALLOWED(405, "Method not allowed"),
     REQUEST_TIMEOUT(408, "Request body too slow"),
@@ -32,6 +34,7 @@ record Problem(Kind kind, String detail, Outcome outcome, Map<String, Object> me
     URI_TOO_LONG(414, "Request target too long"),
     UNSUPPORTED_MEDIA_TYPE(415, "Unsupported media type"),
     UNPROCESSABLE(422, "Unprocessable request"),
+    TOO_MANY_FAILURES(429, "Too many failures"),
     HEADERS_TOO_LARGE(431, "Header fields too large"),
     INTERNAL_ERROR(500, "Internal error"),
     UNAVAILABLE(503, "Unavailable"),
@@ -72,6 +75,11 @@ record Problem(Kind kind, String detail, Outcome outcome, Map<String, Object> me
 
   static Problem badRequest(String detail) {
     return of(Kind.BAD_REQUEST, detail);
+  }
+
+  static Problem tooManyFailures(long retryAfterSeconds) {
+    return new Problem(Kind.TOO_MANY_FAILURES, "too many invalid credentials came from this address; valid ones still work", Outcome.NOT_APPLIED,
+        Map.of(), OptionalLong.of(retryAfterSeconds), "");
   }
 
   /** The request was not applied. A later retry may succeed. */

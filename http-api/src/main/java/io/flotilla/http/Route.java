@@ -24,6 +24,7 @@ enum Route {
   GROUP_PIN("/v1/groups/{group}/pin", "DELETE"),
   BALANCE("/v1/balance", "GET", "PUT"),
   NODES("/v1/nodes", "GET"),
+  SAMPLES("/v1/nodes/samples", "GET"),
   NODE("/v1/nodes/{node}", "GET", "DELETE"),
   DRAIN("/v1/nodes/{node}/drain", "POST"),
   PAUSE("/v1/nodes/{node}/pause", "POST"),
@@ -38,6 +39,13 @@ enum Route {
   MOVE("/v1/moves/{move}", "GET", "DELETE"),
   JOBS("/v1/mapreduce/jobs", "GET", "POST"),
   JOB("/v1/mapreduce/jobs/{job}", "GET", "DELETE"),
+  ACCESS("/v1/access", "GET"),
+  ACCESS_NAME("/v1/access/{name}", "PUT", "DELETE"),
+  TOKENS("/v1/access/{name}/tokens", "POST"),
+  TOKEN("/v1/access/{name}/tokens/{token}", "DELETE"),
+  SESSION("/v1/session", "GET", "POST", "DELETE"),
+  PAGE("/", "GET"),
+  PAGE_FILE("/console/{file}", "GET"),
   LIVEZ("/livez", "GET"),
   READYZ("/readyz", "GET"),
   METRICS("/metrics", "GET");
@@ -83,7 +91,7 @@ enum Route {
 
   /** Whether requests with this method have a body. */
   boolean takesBody(String method) {
-    return method.equals("PUT") || (method.equals("POST") && this != DRAIN && this != RESUME && this != REPAIR && this != KEEP_ALIVE);
+    return method.equals("PUT") || (method.equals("POST") && this != DRAIN && this != RESUME && this != REPAIR && this != KEEP_ALIVE && this != SESSION);
   }
 
   /** The methods, in the format of the {@code Allow} header. */

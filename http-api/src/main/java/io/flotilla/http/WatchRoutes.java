@@ -43,6 +43,8 @@ final class WatchRoutes {
   CompletionStage<HttpResponse> watch(Call call) {
     QueryParameters query = call.query("prefix", "key", "lock", "after", "wait");
     Topic topic = topic(query);
+    Caller caller = call.caller();
+    caller.checkRange("query", topic.range());
     Optional<Duration> wait = query.waitLimit();
     // The header comes first, because a browser adds it to its original URL when it connects again.
     Optional<WatchId> after = call.request().getHeader("Last-Event-ID").map(header -> id("header Last-Event-ID", topic, header.value()))
@@ -55,12 +57,14 @@ final class WatchRoutes {
       WatchId start = after.orElse(now.next());
       boolean isHead = call.request().method().value().equals("HEAD");
       if (wait.isEmpty()) {
-        return CompletableFuture.completedFuture(stream(isHead ? Source.empty() : new EventStream(watches, pages, metrics, topic, start).source()));
+        return CompletableFuture.completedFuture(stream(isHead ? Source.empty()
+            : new EventStream(watches, pages, metrics, topic, start).source().takeWhile(_ -> caller.mayStillRead(topic.range()))));
       }
       Duration limit = start.equals(now.next()) ? wait.get() : Collections.max(List.of(wait.get(), FETCH_TIME));
       WatchReply nothing = WatchReply.Page.empty(start);
       return isHead || limit.isZero() ? CompletableFuture.completedFuture(answer(nothing))
-          : watchers.await(() -> watches.next(topic, start, limit), nothing).thenApplyAsync(this::answer); // Encoding would delay the hub.
+          : watchers.await(() -> watches.next(topic, start, limit), nothing)
+              .thenApplyAsync(page -> answer(caller.mayStillRead(topic.range()) ? page : nothing)); // Encoding would delay the hub.
     });
   }
 

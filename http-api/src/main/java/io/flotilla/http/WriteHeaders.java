@@ -12,22 +12,24 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
 
 /** The conditions and session of a write, from its headers. A field is {@code null} if its header is missing. */
 final class WriteHeaders {
   private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
+  private final Caller caller;
   private String ifMatch;
   private String ifNoneMatch;
   private String session;
   private String sequence;
 
-  private WriteHeaders() {}
+  private WriteHeaders(Caller caller) {
+    this.caller = caller;
+  }
 
-  static WriteHeaders of(HttpRequest request) {
-    WriteHeaders headers = new WriteHeaders();
-    for (HttpHeader header : request.getHeaders()) {
+  static WriteHeaders of(Call call) {
+    WriteHeaders headers = new WriteHeaders(call.caller());
+    for (HttpHeader header : call.request().getHeaders()) {
       switch (header.lowercaseName()) {
         case "if-match" -> headers.ifMatch = once(headers.ifMatch, header);
         case "if-none-match" -> headers.ifNoneMatch = once(headers.ifNoneMatch, header);
@@ -59,7 +61,7 @@ final class WriteHeaders {
       throw Problem.badRequest("header Flotilla-Session: must be a UUID such as %s, not '%s'"
           .formatted("123e4567-e89b-12d3-a456-426614174000", session)).refused();
     }
-    return Optional.of(new SessionStamp(UUID.fromString(session),
+    return Optional.of(new SessionStamp(caller.sessionOf(UUID.fromString(session)),
         Numbers.parse("header Flotilla-Sequence", sequence, 0, Long.MAX_VALUE)));
   }
 

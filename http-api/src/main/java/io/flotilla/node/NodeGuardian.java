@@ -147,7 +147,7 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
   }
 
   private Behavior<Command> lookWhetherReady() {
-    context.pipeToSelf(parts.admin().readiness(), (readiness, _) -> new Looked(Optional.ofNullable(readiness)));
+    context.pipeToSelf(parts.services().admin().readiness(), (readiness, _) -> new Looked(Optional.ofNullable(readiness)));
     return this;
   }
 

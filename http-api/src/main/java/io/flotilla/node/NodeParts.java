@@ -3,9 +3,12 @@ package io.flotilla.node;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.access.AccessClient;
+import io.flotilla.cluster.access.AccessStateMachine;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.admin.RegistryAdmin;
+import io.flotilla.cluster.admin.Samples;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRouter;
@@ -29,7 +32,7 @@ import io.flotilla.kv.move.ShardMover;
 import io.flotilla.kv.store.KvStateMachine;
 import io.flotilla.kv.transaction.Resolver;
 import io.flotilla.mapreduce.actor.JobsStateMachine;
-import io.flotilla.mapreduce.job.JobClient;
+import io.flotilla.metrics.LoadMeter;
 import io.flotilla.metrics.PlacementGauges;
 import io.flotilla.metrics.ShardMetrics;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
@@ -49,6 +52,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -59,8 +63,7 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /** Wires up the parts of a node, and specifies how its replicas are built. */
-record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupManager.Command> manager, ClusterAdmin admin,
-    PlacementAdmin placement, ShardAdmin shards, CoordinationClient client, GroupClient groups, JobClient jobs, PrometheusMeterRegistry metrics) {
+record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupManager.Command> manager, HttpServer.Services services) {
   /** A node that cannot carry out a change of the registry yet tries again after this time. */
   private static final Duration REGISTRY_RETRY_INTERVAL = Duration.ofMillis(250);
 
@@ -87,7 +90,8 @@ record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupMan
         (node, message) -> directory.latest().addressOf(node).ifPresent(address -> actors.service(address, Pulses.NAME).tell(message)));
     context.spawn(pulses.exchange(settings.raft()), Pulses.NAME);
     ActorRef<GroupManager.Command> manager = context.spawn(GroupManager.create(
-        new GroupManager.Settings(settings.self(), Optional.of(settings.httpUrl()), settings.zone(), settings.founding(), REGISTRY_RETRY_INTERVAL),
+        new GroupManager.Settings(settings.self(), Optional.of(settings.httpUrl()), settings.zone(), settings.founding(), REGISTRY_RETRY_INTERVAL,
+            UUID.randomUUID().toString()),
         directory, actors, groups, persistence.nodeRecord(), replicas(system, settings, directory, persistence, budget, pulses, client.resolver()), host),
         GroupManager.NAME, DispatcherSelector.blocking());
     ClusterAdmin admin = new RegistryAdmin(system, directory, actors, groups, settings.self().id(), manager, clock);
@@ -105,12 +109,19 @@ record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupMan
 
     PlannerClient planner = PlannerClient.of(system, directory, actors);
     ShardAdmin shards = new ShardAdmin(groups, planner, clock);
-    return new NodeParts(system, settings, manager, admin, new PlacementAdmin(groups, planner, clock), shards, client, groups,
-        JobParts.start(context, settings, directory, actors, groups, shards, metrics), metrics);
+    AccessClient access = new AccessClient(groups);
+    if (settings.http().controlsAccess()) {
+      access.follow(time);
+    }
+    LoadMeter load = new LoadMeter(settings.folder());
+    context.spawn(Samples.keep(settings.self().id(), load::sample), Samples.NAME, DispatcherSelector.blocking());
+    return new NodeParts(system, settings, manager, new HttpServer.Services(client, groups, admin, new PlacementAdmin(groups, planner, clock), shards,
+        JobParts.start(context, settings, directory, actors, groups, shards, metrics), access, LocalToken.write(settings.folder()),
+        new Samples(system, directory, actors), load, metrics));
   }
 
   CompletionStage<HttpServer.Binding> serveHttp() {
-    return HttpServer.start(system, client, groups, admin, placement, shards, jobs, settings.http(), metrics);
+    return HttpServer.start(system, services, settings.http());
   }
 
   /** When the node stops, it first answers the requests in progress. */
@@ -130,7 +141,8 @@ record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupMan
 
   private static Supplier<StateMachine> machines(String groupId, long generation, Resolver resolver) {
     return groupId.equals(Registry.META)
-        ? () -> new SectionedStateMachine(new RegistryStateMachine(), Map.of(JobsStateMachine.TAG, new JobsStateMachine()))
+        ? () -> new SectionedStateMachine(new RegistryStateMachine(),
+            Map.of(JobsStateMachine.TAG, new JobsStateMachine(), AccessStateMachine.TAG, new AccessStateMachine()))
         : () -> new KvStateMachine(groupId, generation, () -> resolver.wake(groupId));
   }
 }

@@ -14,7 +14,6 @@ import io.flotilla.persistence.rocksdb.PersistenceSettings;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.settings.SettingsReader;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,7 +22,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /**
  * The complete configuration of a node. It is read and checked before anything is opened or started.
@@ -52,7 +50,8 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   private static final String HTTP_PORT = "flotilla.http.port";
   private static final String INSECURE = "flotilla.insecure";
   private static final String REMOTING_HOST = "flotilla.remoting.host";
-  private static final String REMOTING_TLS = "flotilla.remoting.tls.key-store";
+  private static final String REMOTING_TLS = "flotilla.remoting.tls.certificate";
+  private static final String SHUFFLE_HOST = "flotilla.mapreduce.shuffle.host";
   private static final String ZONE = "flotilla.node.zone";
 
   public NodeSettings {
@@ -95,6 +94,9 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   }
 
   private static Contact self(SettingsReader reader) {
+    if (reader.text(ID).equals("samples")) {
+      throw new IllegalArgumentException(ID + " = samples: must be another id, because /v1/nodes/samples is a path of the REST API");
+    }
     return new Contact(id(reader, ID), reader.text(REMOTING_HOST), reader.integer("flotilla.remoting.port", 1, SettingsReader.MAX_PORT));
   }
 
@@ -108,7 +110,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
 
   /** If HTTP listens on all addresses, the URL contains the host of the actor system. */
   private static String httpUrl(HttpSettings http, Contact self) {
-    String host = hasAddress(http.host(), InetAddress::isAnyLocalAddress) ? self.host() : http.host();
+    String host = HttpSettings.hasAddress(http.host(), InetAddress::isAnyLocalAddress) ? self.host() : http.host();
     return "%s://%s:%d".formatted(http.tls().isPresent() ? "https" : "http", host, http.port());
   }
 
@@ -143,24 +145,17 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     }
     if (reader.anyText(REMOTING_TLS).isEmpty()) {
       requireLoopback(REMOTING_HOST, reader.text(REMOTING_HOST), REMOTING_TLS);
+      requireLoopback(SHUFFLE_HOST, reader.text(SHUFFLE_HOST), REMOTING_TLS);
     }
     if (http.tls().isEmpty()) {
-      requireLoopback(HTTP_HOST, http.host(), "flotilla.http.tls.key-store");
+      requireLoopback(HTTP_HOST, http.host(), "flotilla.http.tls.certificate");
     }
   }
 
   private static void requireLoopback(String key, String host, String tlsKey) {
-    if (!hasAddress(host, InetAddress::isLoopbackAddress)) {
+    if (!HttpSettings.hasAddress(host, InetAddress::isLoopbackAddress)) {
       throw new IllegalArgumentException("%s = %s: must be a loopback address such as 127.0.0.1, unless %s is set or %s = on"
           .formatted(key, host, tlsKey, INSECURE));
-    }
-  }
-
-  private static boolean hasAddress(String host, Predicate<InetAddress> property) {
-    try {
-      return property.test(InetAddress.getByName(host));
-    } catch (UnknownHostException _) {
-      return false;
     }
   }
 

@@ -113,7 +113,7 @@ class BadInputTest {
         row("GET /v1/mapreduce", "", "", 404, "path: not found"),
         row("GET /v1/mapreduce/tasks", "", "", 404, "path: not found"),
         row("GET /v2/kv/a", "", "", 404, "path: not found"),
-        row("GET /", "", "", 404, "path: not found"));
+        row("GET /console/..%2Flogback.xml", "", "", 404, "no such file"));
   }
 
   static Stream<Arguments> badDocuments() {
@@ -209,7 +209,7 @@ class BadInputTest {
   @MethodSource({"badRequests", "badDocuments", "badJobs"})
   void anInvalidRequestIsRefusedWithTheRule(String requestLine, String headers, String body, int status, String[] details) {
     try (RawConnection connection = server.connect()) {
-      RawConnection.Response response = connection.send("%s HTTP/1.1\r\nHost: h\r\n%sContent-Length: %d\r\n\r\n%s"
+      RawConnection.Response response = connection.send("%s HTTP/1.1\r\nHost: localhost\r\n%sContent-Length: %d\r\n\r\n%s"
           .formatted(requestLine, headers.isEmpty() ? "" : headers + "\r\n", body.length(), body)).receive();
 
       assertThat(response.status()).isEqualTo(status);
@@ -224,19 +224,19 @@ class BadInputTest {
   static Stream<Arguments> brokenMessages() {
     return Stream.of(
         Arguments.of("this-is-no-http-at-all\r\n\r\n", 400),
-        Arguments.of("GET /livez HTTP/3.0\r\nHost: h\r\n\r\n", 505),
+        Arguments.of("GET /livez HTTP/3.0\r\nHost: localhost\r\n\r\n", 505),
         Arguments.of("GET /livez HTTP/1.1\r\n\r\n", 400),
-        Arguments.of("GET /livez HTTP/1.1\r\nHost: h\r\nHost: i\r\n\r\n", 400),
-        Arguments.of("GET /livez HTTP/1.1\r\nHost: h\r\nbad header\r\n\r\n", 400),
-        Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: h\r\nContent-Length: -1\r\n\r\n", 400),
-        Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: h\r\nContent-Length: ten\r\n\r\n", 400),
-        Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: h\r\nContent-Length: 99999999999999999999\r\n\r\n", 400),
-        Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: h\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\nx", 400),
-        Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: h\r\nContent-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\nx", 400),
-        Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: gzip\r\n\r\nx", 400),
-        Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n", 400),
-        Arguments.of("GET /livez HTTP/1.1\r\nHost: h\r\nX: " + "x".repeat(10_000) + "\r\n\r\n", 431),
-        Arguments.of("GET /" + "x".repeat(60_000) + " HTTP/1.1\r\nHost: h\r\n\r\n", 414));
+        Arguments.of("GET /livez HTTP/1.1\r\nHost: localhost\r\nHost: i\r\n\r\n", 400),
+        Arguments.of("GET /livez HTTP/1.1\r\nHost: localhost\r\nbad header\r\n\r\n", 400),
+        Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: -1\r\n\r\n", 400),
+        Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: ten\r\n\r\n", 400),
+        Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 99999999999999999999\r\n\r\n", 400),
+        Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\nx", 400),
+        Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\nx", 400),
+        Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: gzip\r\n\r\nx", 400),
+        Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n", 400),
+        Arguments.of("GET /livez HTTP/1.1\r\nHost: localhost\r\nX: " + "x".repeat(10_000) + "\r\n\r\n", 431),
+        Arguments.of("GET /" + "x".repeat(60_000) + " HTTP/1.1\r\nHost: localhost\r\n\r\n", 414));
   }
 
   @ParameterizedTest(name = "{0}: {1}")
@@ -254,7 +254,7 @@ class BadInputTest {
   @Test
   void anIncompleteBodyIsNotApplied() {
     try (RawConnection connection = server.connect()) {
-      connection.send("PUT /v1/kv/a HTTP/1.1\r\nHost: h\r\nContent-Length: 100\r\n\r\nonly this").endOutput();
+      connection.send("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100\r\n\r\nonly this").endOutput();
       assertThat(connection.receive().status()).isEqualTo(400);
     }
   }
@@ -262,7 +262,7 @@ class BadInputTest {
   @Test
   void anIncompleteChunkedBodyIsNotApplied() {
     try (RawConnection connection = server.connect()) {
-      connection.send("PUT /v1/kv/a HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhello\r\n").endOutput();
+      connection.send("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhello\r\n").endOutput();
       assertThat(connection.receive().status()).isEqualTo(400);
     }
   }
@@ -271,7 +271,7 @@ class BadInputTest {
   void aBodyThatIsDeclaredTooLargeIsRefusedAtOnce() {
     try (RawConnection connection = server.connect()) {
       RawConnection.Response response =
-          connection.send("PUT /v1/kv/a HTTP/1.1\r\nHost: h\r\nContent-Length: 1048577\r\n\r\n").receive();
+          connection.send("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1048577\r\n\r\n").receive();
 
       assertThat(response.status()).isEqualTo(413);
       assertThat(response.body()).contains("1048577 bytes", "at most 1048576");
@@ -281,7 +281,7 @@ class BadInputTest {
   @Test
   void aChunkedBodyThatBecomesTooLargeIsRefusedAndTheConnectionStaysOpen() {
     try (RawConnection connection = server.connect()) {
-      connection.send("PUT /v1/kv/a HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: chunked\r\n\r\n");
+      connection.send("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n");
       for (int i = 0; i < 20; i++) {
         connection.send("10000\r\n" + "x".repeat(0x10000) + "\r\n");
       }
@@ -289,14 +289,14 @@ class BadInputTest {
 
       assertThat(response.status()).isEqualTo(413);
       assertThat(response.body()).contains("at most 1048576");
-      assertThat(connection.send("GET /livez HTTP/1.1\r\nHost: h\r\n\r\n").receive().status()).isEqualTo(200);
+      assertThat(connection.send("GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n").receive().status()).isEqualTo(200);
     }
   }
 
   @Test
   void aRefusalIsSentInsteadOf100Continue() {
     try (RawConnection connection = server.connect()) {
-      connection.send("PUT /v1/kv/a HTTP/1.1\r\nHost: h\r\nContent-Length: 2000000\r\nExpect: 100-continue\r\n\r\n");
+      connection.send("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2000000\r\nExpect: 100-continue\r\n\r\n");
       assertThat(connection.receive().status()).isEqualTo(413);
     }
   }

@@ -40,7 +40,7 @@ class FloodTest {
       boolean survived = server.isAlive();
       int statusAfterwards;
       try (RawConnection connection = new RawConnection(port)) {
-        statusAfterwards = connection.send("PUT /v1/kv/a HTTP/1.1\r\nHost: h\r\nContent-Length: 1\r\n\r\nx").receive().status();
+        statusAfterwards = connection.send("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1\r\n\r\nx").receive().status();
       }
       server.getOutputStream().close();
       String log = output.lines().collect(Collectors.joining("\n"));
@@ -61,7 +61,7 @@ class FloodTest {
     try (RawConnection connection = new RawConnection(port)) {
       connected.countDown();
       connected.await();
-      connection.send("PUT /v1/kv/a HTTP/1.1\r\nHost: h\r\nContent-Length: %d\r\n\r\n".formatted(VALUE_BYTES));
+      connection.send("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: %d\r\n\r\n".formatted(VALUE_BYTES));
       for (int sent = 0; sent < VALUE_BYTES; sent += PIECE_BYTES) {
         connection.send(piece);
       }

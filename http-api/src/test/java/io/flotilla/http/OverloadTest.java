@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 
 /** The server respects its limits. Requests beyond a limit are refused and not applied. */
 class OverloadTest {
-  private static final String GET = "GET /v1/kv/a HTTP/1.1\r\nHost: h\r\n\r\n";
+  private static final String GET = "GET /v1/kv/a HTTP/1.1\r\nHost: localhost\r\n\r\n";
   private static final int LARGE_BYTES = 32 << 20;
   private static final KvReply LARGE = new KvReply.Found(new byte[LARGE_BYTES], 1, 1);
-  private static final String PUT = "PUT /v1/kv/a HTTP/1.1\r\nHost: h\r\nContent-Length: ";
+  private static final String PUT = "PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: ";
 
   @Test
   void bodiesBeyondTheMemoryBudgetAreRefused() throws InterruptedException {
@@ -110,7 +110,7 @@ class OverloadTest {
     try (TestServer server = new TestServer("flotilla { kv.max-value-size = 1000 B, http { max-batch-size = 1000 B,"
         + " max-request-bytes-in-flight = 100000 B } }"); RawConnection connection = server.connect()) {
       server.store.answerWith(new KvReply.Scanned(List.of(new KvReply.Item(Key.of("a"), new byte[50_000], 1, 1)), Optional.empty(), 1));
-      assertThat(connection.send("GET /v1/kv HTTP/1.1\r\nHost: h\r\n\r\n").receive().status()).isEqualTo(503);
+      assertThat(connection.send("GET /v1/kv HTTP/1.1\r\nHost: localhost\r\n\r\n").receive().status()).isEqualTo(503);
     }
   }
 
@@ -123,9 +123,9 @@ class OverloadTest {
   void connectionsBeyondTheLimitGetA503AndAreClosed() {
     try (TestServer server = new TestServer("flotilla.http.max-connections = 1");
         RawConnection first = server.connect()) {
-      assertThat(first.send("GET /livez HTTP/1.1\r\nHost: h\r\n\r\n").receive().status()).isEqualTo(200);
+      assertThat(first.send("GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n").receive().status()).isEqualTo(200);
       try (RawConnection second = server.connect()) {
-        RawConnection.Response refused = second.send("GET /livez HTTP/1.1\r\nHost: h\r\n\r\n").receive();
+        RawConnection.Response refused = second.send("GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n").receive();
 
         assertThat(refused.status()).isEqualTo(503);
         assertThat(refused.headers()).containsKey("retry-after").containsEntry("connection", "close");
@@ -140,7 +140,7 @@ class OverloadTest {
     try (TestServer server = new TestServer(""); RawConnection connection = server.connect()) {
       CompletableFuture<KvReply> reply = new CompletableFuture<>();
       server.store.answerWhenDone(reply);
-      connection.send("GET /v1/kv/a HTTP/1.1\r\nHost: h\r\n\r\n");
+      connection.send("GET /v1/kv/a HTTP/1.1\r\nHost: localhost\r\n\r\n");
       assertThat(server.store.awaitRequest()).isTrue();
 
       CompletableFuture<?> stopped = server.binding.stop().toCompletableFuture();

@@ -4,15 +4,24 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterView;
+import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.access.AccessClient;
+import io.flotilla.cluster.access.AccessStateMachine;
 import io.flotilla.cluster.admin.PlacementAdmin;
+import io.flotilla.cluster.admin.Samples;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
+import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.planner.PlannerClient;
+import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.move.ShardAdmin;
+import io.flotilla.metrics.LoadMeter;
 import io.flotilla.raft.actor.RaftClock;
+import io.flotilla.raft.machine.SectionedStateMachine;
+import io.flotilla.raft.machine.StateMachine;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -22,6 +31,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +43,8 @@ import org.apache.pekko.actor.typed.Props;
 
 /** The REST API on a free port, with a fake store, a fake cluster and fake jobs. */
 final class TestServer implements AutoCloseable {
+  static final String LOCAL_TOKEN = "flotilla_local_test";
+
   private static final String TEST_CONFIG = """
       pekko { loglevel = WARNING, log-dead-letters = off }
       flotilla.kv.max-value-size = 1 MiB
@@ -61,9 +74,16 @@ final class TestServer implements AutoCloseable {
     RaftClock clock = RaftClock.system();
     CoordinationClient client = new CoordinationClient(store, NO_GROUPS, new ClusterDirectory(ClusterView.EMPTY), new ClientTime(system, clock),
         new Random(), (hub, name) -> system.systemActorOf(hub, name, Props.empty()));
-    return HttpServer.start(system, client, NO_GROUPS, cluster, new PlacementAdmin(NO_GROUPS, NO_PLANNER, clock),
-        new ShardAdmin(NO_GROUPS, NO_PLANNER, clock), jobs, HttpSettings.from(system.settings().config()),
-        new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)).toCompletableFuture().join();
+    return HttpServer.start(system, new HttpServer.Services(client, NO_GROUPS, cluster, new PlacementAdmin(NO_GROUPS, NO_PLANNER, clock),
+        new ShardAdmin(NO_GROUPS, NO_PLANNER, clock), jobs, accessInMemory(), LOCAL_TOKEN,
+        new Samples(system, new ClusterDirectory(ClusterView.EMPTY), NodeActors.remote(system, "none")), new LoadMeter(Path.of(".")),
+        new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)), HttpSettings.from(system.settings().config())).toCompletableFuture().join();
+  }
+
+  private static AccessClient accessInMemory() {
+    StateMachine meta = new SectionedStateMachine(new RegistryStateMachine(), Map.of(AccessStateMachine.TAG, new AccessStateMachine()));
+    return new AccessClient(request -> CompletableFuture.completedFuture(new GroupReply.Answered(
+        request.kind() == GroupRequest.Kind.LONG_QUERY ? meta.query(request.payload()).orElseThrow() : meta.apply(1, 0, request.payload()))));
   }
 
   int port() {

@@ -3,57 +3,97 @@ package io.flotilla.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.flotilla.node.KeyStores;
+import io.flotilla.node.Authority;
+import io.flotilla.tls.TlsFiles;
+import io.flotilla.tls.TlsSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The server uses HTTPS with the configured key. */
+/** HTTPS, client certificates, and files that change while the server runs. */
+@Timeout(60)
 class TlsTest {
-  @TempDir
-  private Path folder;
+  private Authority authority;
+  private TlsSettings node;
+
+  @BeforeEach
+  void issue(@TempDir Path folder) throws Exception {
+    authority = Authority.create(folder);
+    node = authority.issue("n1", "n1");
+  }
 
   @Test
-  void onlyClientsThatTrustTheCertificateGetAResponse() throws Exception {
-    Path keyStore = KeyStores.create(folder.resolve("http.p12"));
-    try (TestServer server = new TestServer("flotilla.http.tls { key-store = \"%s\", password = %s }"
-        .formatted(keyStore, KeyStores.PASSWORD)); HttpClient trusting = HttpClient.newBuilder().sslContext(trusting(keyStore)).build();
-        HttpClient stranger = HttpClient.newHttpClient()) {
-      HttpRequest request = HttpRequest.newBuilder(URI.create("https://localhost:%d/livez".formatted(server.port()))).build();
-      assertThat(trusting.send(request, BodyHandlers.ofString()).statusCode()).isEqualTo(200);
-      assertThatThrownBy(() -> stranger.send(request, BodyHandlers.ofString())).isInstanceOf(IOException.class);
+  void aCertificateProvesItsCommonName() throws Exception {
+    TlsSettings alice = authority.issue("alice", "client");
+    TlsSettings forged = Authority.create(authority.folder().resolve("other")).issue("alice", "client");
+    try (TestServer server = serve(node.key())) {
+      send(server, alice.withoutKey(), "PUT", "/v1/access/alice", "Authorization", "Bearer " + TestServer.LOCAL_TOKEN);
+
+      assertThat(send(server, alice, "GET", "/v1/session").body()).contains("\"name\":\"alice\"");
+      assertThat(send(server, alice, "GET", "/v1/session", "Authorization", "Bearer wrong").statusCode()).isEqualTo(401);
+      assertThat(send(server, alice.withoutKey(), "GET", "/v1/session", "Tls-Session-Info", "CN=alice").statusCode()).isEqualTo(401);
+      assertThat(send(server, authority.issue("bob", "client"), "GET", "/v1/session").statusCode()).isEqualTo(401);
+      assertThatThrownBy(() -> send(server, new TlsSettings(forged.certificate(), forged.key(), authority.certificate(), false), "GET", "/v1/session"))
+          .isInstanceOf(IOException.class);
       assertThatThrownBy(() -> server.get("/livez")).as("without TLS").hasRootCauseInstanceOf(IOException.class);
     }
   }
 
   @Test
-  void anUnreadableKeyStoreIsReportedWithItsPath() {
-    Path missing = folder.resolve("missing.p12");
-    assertThatThrownBy(() -> new TestServer("flotilla.http.tls { key-store = \"%s\", password = x }".formatted(missing)))
-        .hasMessageContaining("flotilla.http.tls.key-store").hasMessageContaining(missing.toString());
+  void noRequestFailsWhileTheFilesAreReplaced() throws Exception {
+    TlsSettings next = authority.issue("next", "n1");
+    String nextKey = Files.readString(Path.of(next.key()));
+    try (TestServer server = serve(node.key())) {
+      Files.copy(Path.of(next.certificate()), Path.of(node.certificate()), StandardCopyOption.REPLACE_EXISTING);
+      assertThat(namesUntilTheFilesAreRead(server)).containsOnly("CN=n1");
+      Files.writeString(Path.of(node.key()), nextKey.substring(0, nextKey.length() / 2));
+      assertThat(namesUntilTheFilesAreRead(server)).containsOnly("CN=n1");
+      Files.writeString(Path.of(node.key()), nextKey);
+      assertThat(namesUntilTheFilesAreRead(server)).endsWith("CN=next");
+    }
   }
 
   @Test
-  void aWrongPasswordIsReportedWithTheKeyStore() throws Exception {
-    Path keyStore = KeyStores.create(folder.resolve("http.p12"));
-    assertThatThrownBy(() -> new TestServer("flotilla.http.tls { key-store = \"%s\", password = wrong }".formatted(keyStore)))
-        .hasMessageContaining("flotilla.http.tls").hasMessageContaining(keyStore.toString());
+  void unusableFilesAreReportedAtTheStart() throws Exception {
+    String otherKey = authority.issue("other", "n1").key();
+
+    assertThatThrownBy(() -> serve("/missing.key")).hasMessageContaining("/missing.key: must be a readable PEM file");
+    assertThatThrownBy(() -> serve(otherKey)).hasMessageContaining(otherKey + ": must be the key of CN=n1");
   }
 
-  private static SSLContext trusting(Path keyStore) throws GeneralSecurityException, IOException {
-    TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(KeyStore.getInstance(keyStore.toFile(), KeyStores.PASSWORD.toCharArray()));
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, trust.getTrustManagers(), null);
-    return context;
+  /** Connects again and again, until one connection has begun after the interval at which the server looks at its files. */
+  private List<String> namesUntilTheFilesAreRead(TestServer server) throws Exception {
+    long dueNanos = System.nanoTime() + Duration.ofSeconds(1).toNanos();
+    List<String> names = new ArrayList<>();
+    for (boolean isLast = false; !isLast;) {
+      isLast = System.nanoTime() > dueNanos;
+      names.add(send(server, node.withoutKey(), "GET", "/livez").sslSession().orElseThrow().getPeerPrincipal().getName());
+    }
+    return names;
+  }
+
+  private TestServer serve(String key) {
+    return new TestServer("flotilla { access = on, http.tls { certificate = \"%s\", key = \"%s\", client-ca = \"%s\" } }"
+        .formatted(node.certificate(), key, authority.certificate()));
+  }
+
+  private static HttpResponse<String> send(TestServer server, TlsSettings as, String method, String path, String... header) throws Exception {
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("https://localhost:" + server.port() + path)).header("Content-Type", "application/json")
+        .method(method, HttpRequest.BodyPublishers.ofString(method.equals("GET") ? "" : "{}"));
+    try (HttpClient client = HttpClient.newBuilder().sslContext(new TlsFiles(as).context()).build()) {
+      return client.send((header.length == 0 ? request : request.headers(header)).build(), HttpResponse.BodyHandlers.ofString());
+    }
   }
 }

@@ -90,11 +90,18 @@ class NodeSettingsTest {
   }
 
   @ParameterizedTest(name = "{0} is refused without TLS")
-  @CsvSource({"flotilla.remoting.host", "flotilla.http.host"})
+  @CsvSource({"flotilla.remoting.host", "flotilla.http.host", "flotilla.mapreduce.shuffle.host"})
   void listeningBeyondLoopbackWithoutTlsMustBeAllowedExplicitly(String key) {
     String open = key + " = 0.0.0.0";
     assertThatThrownBy(() -> NodeSettings.from(with(open))).hasMessageContaining(key).hasMessageContaining("flotilla.insecure = on");
     assertThat(NodeSettings.from(with(open + "\nflotilla.insecure = on"))).isNotNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', false", "access = on, true", "'http.host = 0.0.0.0, insecure = on', false",
+      "'http { host = 0.0.0.0, tls { certificate = a, key = b } }', true"})
+  void accessControlIsOnBeyondLoopback(String settings, boolean isOn) {
+    assertThat(NodeSettings.from(with("flotilla { %s }".formatted(settings))).http().controlsAccess()).isEqualTo(isOn);
   }
 
   private static Config with(String more) {

@@ -3,8 +3,10 @@ package io.flotilla.settings;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -52,6 +54,11 @@ public final class SettingsReader {
   /** A text that may be empty. */
   public String anyText(String key) {
     return read(key, root::getString, _ -> true, "a text");
+  }
+
+  public List<Path> absolutePaths(String key) {
+    return read(key, path -> root.getStringList(path).stream().map(Path::of).map(Path::normalize).toList(),
+        paths -> paths.stream().allMatch(Path::isAbsolute), "a list of absolute paths");
   }
 
   /** Whether the value is {@code auto}, so that the program chooses it. */

@@ -150,7 +150,7 @@ public final class Simulation implements AutoCloseable {
 
   /** Starts all nodes. */
   public Simulation start() {
-    watch = new GroupWatch(world, laws.get());
+    watch = new GroupWatch(world, GROUP, laws.get());
     settings = RaftGroupSettings.from(configuration());
     TreeSet<PeerId> voters = new TreeSet<>();
     for (int n = 1; n <= peers + spares; n++) {

@@ -42,8 +42,9 @@ public interface ClusterAdmin {
    *
    * @param state {@code up} or {@code unreachable}, as seen from this node
    * @param shards the number of shards in the groups of its replicas
+   * @param neededBy the groups that have no majority without it now
    */
-  record NodeView(String id, String address, Optional<String> http, String state, List<String> groups, int shards) {}
+  record NodeView(String id, String address, Optional<String> http, String state, List<String> groups, int shards, List<String> neededBy) {}
 
   /** One group. {@code leader} is empty if no leader is known. {@code pinned}: an operator has chosen its members. */
   record GroupView(String id, Optional<String> leader, long term, List<String> voters, List<String> learners,

@@ -6,6 +6,7 @@ import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.placement.Plan;
+import io.flotilla.cluster.placement.Tolerance;
 import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Members;
@@ -27,9 +28,11 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -46,6 +49,7 @@ public final class RegistryAdmin implements ClusterAdmin {
   private final RegistryChanges changes;
   private final PlannerClient planner;
   private final String self;
+  private final RaftClock clock;
   private final ActorRef<GroupManager.Command> manager;
 
   public RegistryAdmin(ActorSystem<?> system, ClusterDirectory directory, NodeActors actors, GroupClient groups, String self,
@@ -57,6 +61,7 @@ public final class RegistryAdmin implements ClusterAdmin {
     this.changes = new RegistryChanges(groups, clock);
     this.planner = PlannerClient.of(system, directory, actors);
     this.self = self;
+    this.clock = clock;
     this.manager = manager;
   }
 
@@ -82,7 +87,8 @@ public final class RegistryAdmin implements ClusterAdmin {
   }
 
   private CompletionStage<AdminReply> addGroup(String groupId, SortedSet<String> replicas, boolean pins) {
-    return changes.execute(new RegistryCommand.AddGroup(groupId, replicas, UUID.randomUUID().toString(), pins), RegistryChanges.WAIT,
+    String requestId = self + "/" + clock.millis() + "/" + clock.nanos(); // A random id would differ between two replays of a simulated run.
+    return changes.execute(new RegistryCommand.AddGroup(groupId, replicas, requestId, pins), RegistryChanges.WAIT,
         registry -> outcome(registry, groupId, Optional.empty()));
   }
 
@@ -275,13 +281,25 @@ public final class RegistryAdmin implements ClusterAdmin {
     Set<String> answered = new HashSet<>();
     answered.add(self);
     polled.forEach(group -> answered.addAll(group.statuses.keySet()));
+    List<Tolerance> tolerances = polled.stream().map(RegistryAdmin::toleranceOf).toList();
     return registry.currentNodes().stream().map(node -> {
       List<String> groups = registry.groupsOn(node.id());
       // A node without replicas was not asked, so it is assumed to be up.
       boolean up = groups.isEmpty() || answered.contains(node.id());
       return new NodeView(node.id(), directory.latest().addressOf(node.id()).orElse(node.address()), node.http(), up ? "up" : "unreachable", groups,
-          groups.stream().mapToInt(registry.shards()::countOf).sum());
+          groups.stream().mapToInt(registry.shards()::countOf).sum(),
+          tolerances.stream().filter(group -> group.needs(node.id())).map(Tolerance::group).toList());
     }).toList();
+  }
+
+  /** Only the leader knows whether the membership is joint. */
+  private static Tolerance toleranceOf(Polled polled) {
+    Function<Stream<PeerId>, Set<String>> nodes = peers -> peers.map(PeerId::node).collect(Collectors.toSet());
+    List<Set<String>> halves = leader(polled).map(ReplicaStatus::membership)
+        .map(members -> List.of(nodes.apply(members.voters().stream()), nodes.apply(members.outgoing().stream())))
+        .orElse(List.of(polled.group.inForce().voters()));
+    return new Tolerance(polled.group.id(), halves, nodes.apply(polled.statuses.values().stream()
+        .filter(status -> status.hasCaughtUp() && status.membership().isVoter(status.self())).map(ReplicaStatus::self)));
   }
 
   private static <T> CompletionStage<T> completed(T value) {

@@ -33,7 +33,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -121,9 +120,10 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
    * @param zone the rack, room or data centre of the node; may be empty
    * @param founding the groups of a new cluster with their voters; empty if this node must not found a cluster
    * @param retryInterval after this time without a change of the registry, the node tries again what it could not do yet
+   * @param newFolderId the id of the data folder if it has none yet; must be unique
    */
   public record Settings(Contact self, Optional<String> http, String zone, SortedMap<String, SortedSet<String>> founding,
-      Duration retryInterval) {}
+      Duration retryInterval, String newFolderId) {}
 
   /** The actor's name under the user guardian. */
   public static final String NAME = "groups";
@@ -167,7 +167,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
     this.disk = disk;
     this.factory = factory;
     this.guardian = guardian;
-    this.record = disk.read().map(GroupManager::decode).orElseGet(() -> NodeRecord.blank(UUID.randomUUID().toString()));
+    this.record = disk.read().map(GroupManager::decode).orElseGet(() -> NodeRecord.blank(settings.newFolderId()));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.flotilla.cluster.wire;
 
 import io.flotilla.cluster.ClusterView;
+import io.flotilla.cluster.admin.Samples;
 import io.flotilla.cluster.client.ViewProtocol;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.planner.Overview;
@@ -12,6 +13,6 @@ import io.flotilla.persistence.kryo.RecordModule;
 public final class ClusterKryo extends RecordModule {
   public ClusterKryo() {
     super(400, ViewProtocol.GetView.class, ClusterView.class, GroupManager.GetOrigin.class, GroupManager.Origin.class,
-        Reporter.GetReport.class, Reporter.Report.class, Planner.GetOverview.class, Overview.class);
+        Reporter.GetReport.class, Reporter.Report.class, Planner.GetOverview.class, Overview.class, Samples.GetSamples.class, Samples.OfNode.class);
   }
 }

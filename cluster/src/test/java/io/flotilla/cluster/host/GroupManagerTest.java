@@ -129,7 +129,7 @@ class GroupManagerTest {
 
   private ActorRef<GroupManager.Command> start(SortedMap<String, SortedSet<String>> founding) {
     return meta.testKit.spawn(GroupManager.create(new GroupManager.Settings(meta.contact("n1"), Optional.of("http://127.0.0.1:8080"),
-        "", founding, Duration.ofMillis(20)), meta.directory, meta.actors, meta.groups, disk, FakeMeta::replica, host.getRef()));
+        "", founding, Duration.ofMillis(20), "new-folder"), meta.directory, meta.actors, meta.groups, disk, FakeMeta::replica, host.getRef()));
   }
 
   private static SortedMap<String, SortedSet<String>> founding(String... groups) {

@@ -12,6 +12,7 @@ import io.flotilla.cluster.client.ViewFollower;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.raft.actor.RaftClock;
+import io.flotilla.tls.RemotingTls;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -63,7 +64,7 @@ public final class KvClients {
       throw new IllegalArgumentException("a client needs at least one contact in the form host:port");
     }
     // The client's own settings come first, because the rest of the configuration may be meant for a node.
-    Config systemConfig = withDefaults.getConfig("flotilla.kv.client.system").withFallback(withDefaults);
+    Config systemConfig = withDefaults.getConfig("flotilla.kv.client.system").withFallback(RemotingTls.configFor(withDefaults)).withFallback(withDefaults);
     ClusterDirectory directory = new ClusterDirectory(ClusterView.EMPTY);
     ActorSystem<GroupRouter.Command> system = ActorSystem.create(Behaviors.setup(context -> {
       NodeActors actors = NodeActors.remote(context.getSystem(), NODES_SYSTEM);

@@ -72,7 +72,8 @@ public final class MapReduceWorker extends AbstractMatchingBehavior<MapReduceWor
     this.context = context;
     this.setup = setup;
     context.setLoggerName(MapReduceWorker.class);
-    this.site = new WorkerSite(setup.node(), setup.clock().millis(), setup.settings().shuffleHost(), setup.runner().shufflePort());
+    this.site = new WorkerSite(setup.node(), setup.clock().millis(), setup.settings().shuffleHost(), setup.runner().shufflePort(),
+        setup.runner().shuffleSecret());
     timers.startTimerWithFixedDelay(Beat.INSTANCE, setup.settings().heartbeatInterval());
   }
 

@@ -7,6 +7,7 @@ import io.flotilla.mapreduce.job.TaskProgress;
 import io.flotilla.mapreduce.job.TaskRunner;
 import io.flotilla.mapreduce.job.TaskWork;
 import io.flotilla.mapreduce.shuffle.SegmentServer;
+import io.flotilla.tls.TlsFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,8 @@ public final class LocalTaskRunner implements TaskRunner {
   /** Like {@link #start(TaskEnvironment)}, but loads jobs in another way. Their code must not harm this JVM. */
   static LocalTaskRunner start(TaskEnvironment environment, TaskExecution.JobLoader loader) throws IOException {
     environment.folder().clear();
-    return new LocalTaskRunner(environment, loader, SegmentServer.start(environment.folder(), environment.settings().shuffleHost()));
+    return new LocalTaskRunner(environment, loader,
+        SegmentServer.start(environment.folder(), environment.settings().shuffleHost(), environment.settings().tls().map(TlsFiles::new)));
   }
 
   @Override
@@ -85,6 +87,11 @@ public final class LocalTaskRunner implements TaskRunner {
   @Override
   public int shufflePort() {
     return server.port();
+  }
+
+  @Override
+  public String shuffleSecret() {
+    return server.secret();
   }
 
   @Override

@@ -116,6 +116,11 @@ public final class NodeTaskRunner implements TaskRunner {
   }
 
   @Override
+  public String shuffleSecret() {
+    return builtIn.shuffleSecret();
+  }
+
+  @Override
   public void close() {
     clock.shutdownNow();
     attempts.values().forEach(Attempt::cancel);

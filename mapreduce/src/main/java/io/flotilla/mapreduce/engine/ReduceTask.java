@@ -65,7 +65,7 @@ final class ReduceTask<K2, V2, K3, V3> implements AttemptControl.Source {
     this.badRecords = new HashSet<>(work.badRecords());
     this.order = new KeyBytes(job.order());
     this.scratch = environment.folder().scratch(work.id());
-    this.shuffle = new Shuffle(environment.folder(), environment.node(), work.id().task().number(), scratch);
+    this.shuffle = new Shuffle(environment.folder(), environment.node(), work.id().task().number(), scratch, environment.settings().tls());
   }
 
   TaskOutcome run() throws IOException, InterruptedException, JobCodeException {

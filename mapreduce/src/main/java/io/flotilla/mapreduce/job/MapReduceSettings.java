@@ -2,6 +2,7 @@ package io.flotilla.mapreduce.job;
 
 import com.typesafe.config.Config;
 import io.flotilla.settings.SettingsReader;
+import io.flotilla.tls.TlsSettings;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -17,7 +18,8 @@ import java.util.Optional;
  */
 public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defaultReducers, int maxRecordBytes,
     OversizedRecords oversizedRecords, int sortBufferBytes, int mergeFactor, Duration taskTimeout, String directory,
-    Optional<Integer> fixedSlots, Duration heartbeatInterval, Scheduling scheduling, String shuffleHost, long childHeapBytes) {
+    Optional<Integer> fixedSlots, Duration heartbeatInterval, Scheduling scheduling, String shuffleHost, Optional<TlsSettings> tls,
+    long childHeapBytes) {
   private static final String BLOCK = "flotilla.mapreduce";
   /** Number of missed heartbeats after which a worker or a coordinator is suspected to be dead. */
   private static final int SUSPECT_HEARTBEATS = 3;
@@ -79,6 +81,7 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
         heartbeatInterval,
         scheduling(reader, heartbeatInterval),
         reader.anyText("shuffle.host"),
+        TlsSettings.ofRemoting(config),
         reader.size("child.heap", 8 * MIB, Long.MAX_VALUE));
   }
 

@@ -26,6 +26,11 @@ public interface TaskRunner extends AutoCloseable {
   /** The port where this node serves map output, on the host {@code flotilla.mapreduce.shuffle.host}. */
   int shufflePort();
 
+  /** See {@link MapOutput#secretOf}. Empty if the runner serves no real files. */
+  default String shuffleSecret() {
+    return "";
+  }
+
   /** Ends all attempts and removes their files. */
   @Override
   void close();

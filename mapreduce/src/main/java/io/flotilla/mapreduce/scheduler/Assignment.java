@@ -180,6 +180,6 @@ final class Assignment {
   private static List<MapOutput> mapOutputs(JobRecord job, PhaseRecord map) {
     return map.done().entrySet().stream().map(task -> new MapOutput(
         new AttemptId(new TaskId(job.id(), Phase.MAP, task.getKey()), task.getValue().attempt()), task.getValue().site().node(),
-        task.getValue().site().host(), task.getValue().site().port())).toList();
+        task.getValue().site().host(), task.getValue().site().port(), MapOutput.secretOf(job.id(), task.getValue().site().secret()))).toList();
   }
 }

@@ -3,7 +3,9 @@ package io.flotilla.mapreduce.shuffle;
 import io.flotilla.mapreduce.job.MapOutput;
 import io.flotilla.mapreduce.sort.CorruptSegmentException;
 import io.flotilla.mapreduce.sort.SegmentFile;
+import io.flotilla.tls.TlsFiles;
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -13,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /** A connection to the {@link SegmentServer} of one node. Fetches one segment after another and verifies their checksums. */
@@ -28,7 +31,7 @@ final class SegmentConnection implements AutoCloseable {
   private SegmentConnection(Socket socket) throws IOException {
     this.socket = socket;
     this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), STEP_BYTES));
-    this.out = new DataOutputStream(socket.getOutputStream());
+    this.out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
   }
 
   /** The node's answer. */
@@ -39,8 +42,8 @@ final class SegmentConnection implements AutoCloseable {
     record Gone(String reason) implements Answer {}
   }
 
-  static SegmentConnection open(String host, int port) throws IOException {
-    Socket socket = new Socket();
+  static SegmentConnection open(String host, int port, Optional<TlsFiles> tls) throws IOException {
+    Socket socket = tls.isPresent() ? tls.get().context().getSocketFactory().createSocket() : new Socket();
     try {
       socket.setTcpNoDelay(true);
       socket.setSoTimeout(TIMEOUT_MILLIS);
@@ -60,7 +63,8 @@ final class SegmentConnection implements AutoCloseable {
    * @throws CorruptSegmentException if the checksum is wrong
    */
   Answer fetch(MapOutput output, int partition, Path file) throws IOException {
-    new SegmentProtocol.Request(output.attempt(), partition).writeTo(out);
+    new SegmentProtocol.Request(output.attempt(), partition, output.secret()).writeTo(out);
+    out.flush();
     if (in.readByte() == SegmentProtocol.GONE) {
       return new Answer.Gone(in.readUTF());
     }

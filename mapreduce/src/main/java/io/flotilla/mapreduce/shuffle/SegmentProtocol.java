@@ -10,8 +10,8 @@ import java.io.IOException;
  * The protocol between reduce tasks and segment servers. The client begins a connection with {@link #MAGIC}. Then requests and answers
  * alternate.
  *
- * <p>A request: job id (UTF), map task (int), attempt (long), partition (int). An answer: {@link #FOUND}, length (long), number of records
- * (long), CRC32C (int) and the segment itself; or {@link #GONE} and the reason (UTF).
+ * <p>A request: job id (UTF), map task (int), attempt (long), partition (int), the job's secret (UTF). An answer: {@link #FOUND}, length (long),
+ * number of records (long), CRC32C (int) and the segment itself; or {@link #GONE} and the reason (UTF).
  */
 final class SegmentProtocol {
   /** The letters FMSH and the version. */
@@ -21,17 +21,18 @@ final class SegmentProtocol {
 
   private SegmentProtocol() {}
 
-  record Request(AttemptId mapAttempt, int partition) {
+  record Request(AttemptId mapAttempt, int partition, String secret) {
     void writeTo(DataOutputStream out) throws IOException {
       out.writeUTF(mapAttempt.task().jobId());
       out.writeInt(mapAttempt.task().number());
       out.writeLong(mapAttempt.attempt());
       out.writeInt(partition);
+      out.writeUTF(secret);
     }
 
     static Request readFrom(DataInputStream in) throws IOException {
       TaskId task = new TaskId(in.readUTF(), TaskId.Phase.MAP, in.readInt());
-      return new Request(new AttemptId(task, in.readLong()), in.readInt());
+      return new Request(new AttemptId(task, in.readLong()), in.readInt(), in.readUTF());
     }
   }
 }

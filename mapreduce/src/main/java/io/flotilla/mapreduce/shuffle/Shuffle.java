@@ -3,6 +3,8 @@ package io.flotilla.mapreduce.shuffle;
 import io.flotilla.mapreduce.io.WorkFolder;
 import io.flotilla.mapreduce.job.MapOutput;
 import io.flotilla.mapreduce.sort.SegmentFile;
+import io.flotilla.tls.TlsFiles;
+import io.flotilla.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,6 +41,7 @@ public final class Shuffle implements AutoCloseable {
   private final String node;
   private final int partition;
   private final Path scratch;
+  private final Optional<TlsFiles> tls;
   private final Map<Integer, FetchedSegment> fetched = new ConcurrentHashMap<>();
   private final SortedMap<Integer, String> lost = new ConcurrentSkipListMap<>();
   private final AtomicLong remoteBytes = new AtomicLong();
@@ -49,7 +53,8 @@ public final class Shuffle implements AutoCloseable {
    * @param node id of this node
    * @param scratch folder for fetched segments
    */
-  public Shuffle(WorkFolder folder, String node, int partition, Path scratch) {
+  public Shuffle(WorkFolder folder, String node, int partition, Path scratch, Optional<TlsSettings> tls) {
+    this.tls = tls.map(TlsSettings::withoutKey).map(TlsFiles::new); // Only the server has a key, because users' code runs beside this client.
     this.folder = folder;
     this.node = node;
     this.partition = partition;
@@ -149,7 +154,7 @@ public final class Shuffle implements AutoCloseable {
     int failures = 0;
     while (!wanted.isEmpty() && failures < ATTEMPTS) {
       int before = wanted.size();
-      try (SegmentConnection connection = SegmentConnection.open(outputs.getFirst().host(), outputs.getFirst().port())) {
+      try (SegmentConnection connection = SegmentConnection.open(outputs.getFirst().host(), outputs.getFirst().port(), tls)) {
         while (!wanted.isEmpty()) {
           take(connection, wanted.element());
           wanted.remove();

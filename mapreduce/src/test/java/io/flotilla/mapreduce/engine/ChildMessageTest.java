@@ -51,7 +51,7 @@ class ChildMessageTest {
         new ChildMessage.Begin(TestSettings.with(), "n1", "/work"),
         new ChildMessage.Ready(),
         new ChildMessage.Run(new TaskWork.MapWork(MAP, SPEC, split, 3, List.of(), List.of(POSITION))),
-        new ChildMessage.Run(new TaskWork.ReduceWork(REDUCE, SPEC, List.of(new MapOutput(MAP, "n1", "127.0.0.1", 7)), List.of())),
+        new ChildMessage.Run(new TaskWork.ReduceWork(REDUCE, SPEC, List.of(new MapOutput(MAP, "n1", "127.0.0.1", 7, "")), List.of())),
         new ChildMessage.Advanced(new TaskProgress(0.25, COUNTERS, Optional.of(POSITION))),
         new ChildMessage.Ended(new TaskOutcome.MapDone(COUNTERS, List.of(1L, 0L))),
         new ChildMessage.Ended(new TaskOutcome.ReduceDone(Counters.NONE)),

@@ -68,7 +68,8 @@ public final class LocalCluster implements AutoCloseable {
     List<MapOutput> outputs = new ArrayList<>();
     for (int task = 0; task < maps.size(); task++) {
       int node = task % nodes.size();
-      outputs.add(new MapOutput(id(jobId, TaskId.Phase.MAP, task), "n" + node, "127.0.0.1", nodes.get(node).shufflePort()));
+      outputs.add(new MapOutput(id(jobId, TaskId.Phase.MAP, task), "n" + node, "127.0.0.1", nodes.get(node).shufflePort(),
+          MapOutput.secretOf(jobId, nodes.get(node).shuffleSecret())));
     }
     List<TaskOutcome> reduces = phase(plan.reducers(),
         task -> new TaskWork.ReduceWork(id(jobId, TaskId.Phase.REDUCE, task), spec, outputs, List.of()));

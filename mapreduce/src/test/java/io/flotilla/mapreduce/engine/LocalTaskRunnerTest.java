@@ -377,7 +377,7 @@ class LocalTaskRunnerTest {
   }
 
   private TaskWork.ReduceWork reduceWork(long attempt, List<RecordPosition> badRecords) {
-    MapOutput output = new MapOutput(id(TaskId.Phase.MAP, 1), "here", "127.0.0.1", 1);
+    MapOutput output = new MapOutput(id(TaskId.Phase.MAP, 1), "here", "127.0.0.1", 1, "");
     return new TaskWork.ReduceWork(id(TaskId.Phase.REDUCE, attempt), spec(), List.of(output), badRecords);
   }
 

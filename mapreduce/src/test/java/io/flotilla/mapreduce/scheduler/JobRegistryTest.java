@@ -50,7 +50,7 @@ class JobRegistryTest {
       new JobChange.Ended("job-1", 2_000, 5));
 
   private static DoneTask done(long attempt) {
-    return new DoneTask(attempt, new WorkerSite("n1", 77, "host", 9), 50, new Counters(new TreeMap<>(Map.of("x", 1L))), List.of(4L, 5L));
+    return new DoneTask(attempt, new WorkerSite("n1", 77, "host", 9, ""), 50, new Counters(new TreeMap<>(Map.of("x", 1L))), List.of(4L, 5L));
   }
 
   @Test

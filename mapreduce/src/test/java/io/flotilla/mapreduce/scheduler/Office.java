@@ -120,7 +120,7 @@ final class Office {
   }
 
   private WorkerSite site(String node) {
-    return new WorkerSite(node, incarnations.get(node), "host", 1);
+    return new WorkerSite(node, incarnations.get(node), "host", 1, "");
   }
 
   void restart(String node) {

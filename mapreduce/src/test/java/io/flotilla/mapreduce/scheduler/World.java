@@ -392,7 +392,7 @@ final class World {
     }
 
     private WorkerSite site() {
-      return new WorkerSite(node, incarnation, "host-" + node, 1);
+      return new WorkerSite(node, incarnation, "host-" + node, 1, "");
     }
 
     void announced(Coordinator by) {

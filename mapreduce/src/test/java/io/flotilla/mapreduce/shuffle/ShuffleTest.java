@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,7 +40,7 @@ class ShuffleTest {
   @BeforeEach
   void startServer() throws IOException {
     remote = new WorkFolder(folder.resolve("remote"));
-    server = SegmentServer.start(remote, "127.0.0.1");
+    server = SegmentServer.start(remote, "127.0.0.1", Optional.empty());
   }
 
   @AfterEach
@@ -64,8 +65,8 @@ class ShuffleTest {
   @Test
   void outputOfTheSameNodeIsNotSentOverTheNetwork() throws Exception {
     MapOutput written = write(0, 10, 5);
-    MapOutput own = new MapOutput(written.attempt(), "here", "127.0.0.1", 1);
-    try (Shuffle shuffle = new Shuffle(remote, "here", 1, folder)) {
+    MapOutput own = new MapOutput(written.attempt(), "here", "127.0.0.1", 1, "");
+    try (Shuffle shuffle = new Shuffle(remote, "here", 1, folder, Optional.empty())) {
       shuffle.fetch(List.of(own), () -> {});
       assertThat(shuffle.segments()).hasSize(1);
       assertThat(shuffle.remoteBytes()).isZero();
@@ -96,6 +97,14 @@ class ShuffleTest {
       assertThat(shuffle.lost().get(0)).contains("n9").contains("Connect");
     }
     assertThat(port).isPositive();
+  }
+
+  @Test
+  void theSecretOfAnotherJobFetchesNothing() throws Exception {
+    try (Shuffle shuffle = shuffle()) {
+      shuffle.fetch(List.of(new MapOutput(write(0, 10, 5).attempt(), "n9", "127.0.0.1", server.port(), MapOutput.secretOf("other", server.secret()))), () -> {});
+      assertThat(shuffle.lost().get(0)).contains("no output for this secret");
+    }
   }
 
   @Test
@@ -134,7 +143,7 @@ class ShuffleTest {
   }
 
   private Shuffle shuffle() {
-    return new Shuffle(new WorkFolder(folder.resolve("local")), "here", 1, folder);
+    return new Shuffle(new WorkFolder(folder.resolve("local")), "here", 1, folder, Optional.empty());
   }
 
   private MapOutput write(int task, int valueBytes, int records) {
@@ -166,8 +175,8 @@ class ShuffleTest {
     return records;
   }
 
-  private static MapOutput at(AttemptId attempt, int port) {
-    return new MapOutput(attempt, "n9", "127.0.0.1", port);
+  private MapOutput at(AttemptId attempt, int port) {
+    return new MapOutput(attempt, "n9", "127.0.0.1", port, MapOutput.secretOf(attempt.task().jobId(), server.secret()));
   }
 
   private static AttemptId attempt(String jobId, int task) {

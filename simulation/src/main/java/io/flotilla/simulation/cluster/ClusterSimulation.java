@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.Contact;
+import io.flotilla.cluster.access.AccessStateMachine;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.admin.RegistryAdmin;
@@ -37,6 +38,7 @@ import io.flotilla.raft.actor.Pulses;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.raft.actor.ReplicaSupervisor;
+import io.flotilla.raft.machine.SectionedStateMachine;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.simulation.Simulation;
 import io.flotilla.simulation.law.Law;
@@ -160,8 +162,8 @@ public final class ClusterSimulation {
     NodeBudget budget = new NodeBudget(settings);
     String zone = zones.get((self.port() - FIRST_PORT - 1) % zones.size());
     ActorRef<GroupManager.Command> manager = node.spawn(GroupManager.create(
-        new GroupManager.Settings(self, Optional.empty(), zone, founding, Duration.ofMillis(250)), directory, services, groups,
-        node.disk().nodeRecord(), replicas(node, directory, budget), world.ref("host", new Host(node)::onCommand)), GroupManager.NAME);
+        new GroupManager.Settings(self, Optional.empty(), zone, founding, Duration.ofMillis(250), node.id() + "." + node.incarnation()), directory,
+        services, groups, node.disk().nodeRecord(), replicas(node, directory, budget), world.ref("host", new Host(node)::onCommand)), GroupManager.NAME);
     node.offer(GroupManager.NAME, manager);
     node.spawn(ShardMover.create(directory, () -> services.replica(self.address(), Registry.META), groups, node.clock(),
         placement.moveBytesPerSecond(), MoveEvents.NONE), "mover");
@@ -180,7 +182,7 @@ public final class ClusterSimulation {
     node.offer(Pulses.NAME, node.spawn(pulses.exchange(settings), Pulses.NAME));
     int incarnation = node.incarnation();
     return (groupId, generation, self, bootstrap) -> {
-      GroupWatch watch = watches.computeIfAbsent(groupId + "/" + generation, _ -> new GroupWatch(world, Law.all()));
+      GroupWatch watch = watches.computeIfAbsent(groupId + "/" + generation, _ -> new GroupWatch(world, groupId, Law.all()));
       String persistenceId = ReplicaSpec.persistenceId(groupId, self);
       SimulatedStorage.get(world.kernel().system()).keep(persistenceId, node);
       return new ReplicaSpec(groupId, self, bootstrap, settings, () -> new WatchedMachine(machine(node, groupId, generation), self, watch), message -> {
@@ -197,7 +199,7 @@ public final class ClusterSimulation {
   }
 
   private StateMachine machine(Node node, String groupId, long generation) {
-    return groupId.equals(Registry.META) ? registry.newMachine()
+    return groupId.equals(Registry.META) ? new SectionedStateMachine(registry.newMachine(), Map.of(AccessStateMachine.TAG, new AccessStateMachine()))
         : leases.around(moves.newMachine(groupId, generation, () -> client(node.id()).resolver().wake(groupId)), groupId + "/" + generation);
   }
 

@@ -173,6 +173,7 @@ public final class KvSimulation {
       Outcome outcome = KvCalls.outcome(world.kernel().await(kv().execute(KvCalls.request(key, call, consistency))));
       Outcome known = node.repeatedMessages() == repeatedBefore ? outcome : withoutRefusals(outcome);
       history.set(at, new Operation(number, key, call, known, invoked, ++moment));
+      world.observer().onClient(node.id(), key, call, known);
       return outcome;
     }
 
@@ -203,6 +204,7 @@ public final class KvSimulation {
         outcome = attempt(request, stamp);
       }
       history.set(at, new Operation(number, key, call, outcome, invoked, ++moment));
+      world.observer().onClient(node.id(), key, call, outcome);
       return outcome;
     }
 

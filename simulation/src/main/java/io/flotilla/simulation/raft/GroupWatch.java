@@ -36,6 +36,7 @@ public final class GroupWatch {
   private record Place(long index, long term) {}
 
   private final World world;
+  private final String group;
   private final List<Law> laws;
   private final Map<PeerId, RaftState> states = new TreeMap<>();
   private final Map<Place, Long> positions = new HashMap<>();
@@ -45,7 +46,8 @@ public final class GroupWatch {
   private final IdentityHashMap<byte[], CompletableFuture<Optional<Accepted>>> offered = new IdentityHashMap<>();
   private long committedIndex;
 
-  public GroupWatch(World world, List<Law> laws) {
+  public GroupWatch(World world, String group, List<Law> laws) {
+    this.group = group;
     this.world = world;
     this.laws = laws;
     positions.put(new Place(0, 0), 0L);
@@ -96,6 +98,7 @@ public final class GroupWatch {
   private void onStepped(Law.Stepped stepped) {
     RaftState after = stepped.after();
     states.put(stepped.peer(), after);
+    world.observer().onReplica(group, after);
     world.trace().fact(after.currentTerm() * 31 + after.commitIndex());
     world.trace().fact(after.log().lastIndex() * 31 + stepped.step().effects().size());
     if (stepped.before().log() != after.log()) {

@@ -27,7 +27,8 @@ public record ScenarioRun(Scenario scenario, long seed, long traceHash, Duration
     return play(scenario, seed, world -> world.readTrace(trace));
   }
 
-  private static ScenarioRun play(Scenario scenario, long seed, Consumer<World> prepare) {
+  /** Runs the scenario in a world that the caller has prepared. */
+  public static ScenarioRun play(Scenario scenario, long seed, Consumer<World> prepare) {
     try (World world = World.of(seed)) {
       prepare.accept(world);
       Optional<Failure> failure = failureOf(scenario, world);

@@ -14,7 +14,8 @@ public final class Scenarios {
       ReadPitfallScenarios.all(),
       StorePitfallScenarios.all(), SessionPitfallScenarios.all(), RouterPitfallScenarios.all(), ClusterScenarios.all(), RestScenarios.all(),
       ShardScenarios.all(), MoverScenarios.all(), MovePitfallScenarios.all(), ControllerScenarios.all(), PlacementScenarios.all(),
-      CoordinationScenarios.all(), TransactionFailures.all(), TransactionScenarios.all(), MapReduceScenarios.all())
+      CoordinationScenarios.all(), TransactionFailures.all(), TransactionScenarios.all(), MapReduceScenarios.all(),
+      List.of(AccessScenario.scenario(), Playground.scenario()))
       .flatMap(List::stream).toList();
 
   private Scenarios() {}
@@ -23,8 +24,12 @@ public final class Scenarios {
     return ALL;
   }
 
-  /** Finds a scenario by its id or title, ignoring case. */
+  public static List<Scenario> withSwarms() {
+    return Stream.concat(ALL.stream(), Swarm.all().stream()).toList();
+  }
+
+  /** Finds a scenario or a swarm by its id or title, ignoring case. */
   public static Optional<Scenario> find(String name) {
-    return ALL.stream().filter(scenario -> scenario.id().equalsIgnoreCase(name) || scenario.title().equalsIgnoreCase(name)).findFirst();
+    return withSwarms().stream().filter(scenario -> scenario.id().equalsIgnoreCase(name) || scenario.title().equalsIgnoreCase(name)).findFirst();
   }
 }

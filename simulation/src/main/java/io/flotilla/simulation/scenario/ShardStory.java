@@ -469,6 +469,7 @@ final class ShardStory {
         advance(RETRY_PAUSE_MILLIS);
       }
       history.set(at, new Operation(number, key, call, outcome, invoked, ++moment));
+      world.observer().onClient("c" + number, key, call, outcome);
       return outcome;
     }
   }

@@ -112,30 +112,32 @@ public final class Network {
     int incarnation = from.incarnation();
     Optional<ActorRef<?>> asker = MessageCodec.replyTo(message);
     Object outgoing = asker.isPresent() ? MessageCodec.readdressed(message, somewhere) : message;
-    send(from, to, isReply(message), outgoing, arrived -> to.deliver(service,
+    send(from, to, service, isReply(message), outgoing, arrived -> to.deliver(service,
         asker.isPresent() ? MessageCodec.readdressed(arrived, to.returnPath(asker.get(), from, incarnation)) : arrived));
   }
 
   /** Sends a reply to the actor that sent the request. */
   void reply(Node from, Node to, int incarnation, ActorRef<Object> receiver, Object message) {
-    send(from, to, true, message, arrived -> {
+    send(from, to, "", true, message, arrived -> {
       if (to.incarnation() == incarnation && to.isUp()) {
         receiver.tell(arrived);
       }
     });
   }
 
-  private void send(Node from, Node to, boolean reply, Object message, Consumer<Object> deliver) {
+  private void send(Node from, Node to, String service, boolean reply, Object message, Consumer<Object> deliver) {
     if (!from.maySend()) {
       return;
     }
     LinkConditions link = special.isEmpty() ? conditions : special.getOrDefault(new Link(from, to), conditions);
     byte[] encoded = encoding ? wire.encode(message) : new byte[0];
-    messages++;
+    long id = ++messages;
     bytes += encoded.length;
     boolean lost = isCut(from, to) || random.nextDouble() < (reply ? link.replyLoss() : link.requestLoss());
     note(from, to, message, encoded.length, lost ? "lost" : "sent");
+    world.observer().onSent(id, from, to, service, message);
     if (lost) {
+      world.observer().onEnded(id, false);
       return;
     }
     int copies = link.duplication() > 0 && random.nextDouble() < link.duplication() ? 2 : 1;
@@ -144,7 +146,9 @@ public final class Network {
     }
     for (int copy = 0; copy < copies; copy++) {
       world.kernel().after(delay(link, reply), () -> {
-        if (isCut(from, to) || !to.isUp()) {
+        boolean arrives = !isCut(from, to) && to.isUp();
+        world.observer().onEnded(id, arrives);
+        if (!arrives) {
           note(from, to, message, 0, "lost in transit");
         } else {
           note(from, to, message, 0, "arrives");

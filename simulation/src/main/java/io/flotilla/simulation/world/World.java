@@ -40,6 +40,7 @@ public final class World implements AutoCloseable {
   private final Map<String, Node> nodes = new LinkedHashMap<>();
   private final List<Runnable> afterStep = new ArrayList<>();
   private Optional<Throwable> failure = Optional.empty();
+  private Observer observer = Observer.NONE;
   private long refs;
 
   private World(long seed) {
@@ -69,6 +70,7 @@ public final class World implements AutoCloseable {
   public void close() {
     if (OPEN.get() == this) {
       OPEN.remove();
+      observer = Observer.NONE;
       kernel.afterEachStep(() -> { });
       nodes.values().stream().filter(Node::isUp).forEach(Node::crash);
       kernel.end(List.of());
@@ -110,6 +112,14 @@ public final class World implements AutoCloseable {
         line("%s <- %s", delivery.receiver().path().toStringWithoutAddress(), delivery.message());
       }
     });
+  }
+
+  public Observer observer() {
+    return observer;
+  }
+
+  public void observeWith(Observer next) {
+    observer = next;
   }
 
   // Nodes
@@ -191,6 +201,11 @@ public final class World implements AutoCloseable {
     }
   }
 
+  /** Whether {@link #fail} was called. A scenario that only throws does not count. */
+  public boolean hasFailed() {
+    return failure.isPresent();
+  }
+
   /** Runs the action after the current step, before the next one. */
   void afterThisStep(Runnable action) {
     afterStep.add(action);
@@ -200,6 +215,7 @@ public final class World implements AutoCloseable {
     while (!afterStep.isEmpty()) {
       afterStep.removeFirst().run();
     }
+    observer.afterStep();
     if (failure.isPresent()) {
       switch (failure.get()) {
         case Error error -> throw error;
@@ -215,6 +231,7 @@ public final class World implements AutoCloseable {
   public void event(String format, Object... values) {
     String event = format.formatted(values);
     trace.fact(event);
+    observer.onEvent(event);
     line("%s", "** " + event);
   }
 

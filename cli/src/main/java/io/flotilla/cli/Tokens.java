@@ -1,0 +1,33 @@
+package io.flotilla.cli;
+
+import io.flotilla.node.LocalToken;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Finds the token for a node. A token is never an argument, because {@code ps} shows arguments. */
+record Tokens(Optional<Path> file, boolean usesVariable, Optional<Path> data) {
+  static final String VARIABLE = "FLOTILLA_ACCESS_TOKEN";
+
+  /** Reads the file each time, because a node writes a new one when it starts. */
+  Optional<String> tokenFor(URI node) throws IOException {
+    Optional<String> token = file.isPresent() ? Optional.of(Files.readString(file.get()))
+        : Optional.ofNullable(System.getenv(VARIABLE)).filter(text -> usesVariable && !text.isBlank());
+    if (token.isEmpty() && data.isPresent()) {
+      Path local = folderOf(node, data.get()).resolve(LocalToken.FILE);
+      token = Files.isReadable(local) ? Optional.of(Files.readString(local)) : Optional.empty();
+    }
+    if (token.isPresent() && !token.get().strip().matches("\\w*")) {
+      throw new IOException("%s: must contain one token and nothing else".formatted(file.map(Path::toString).orElse(VARIABLE)));
+    }
+    return token.map(String::strip).filter(text -> !text.isEmpty());
+  }
+
+  /** {@code data} is the folder of a local cluster, or of one node. */
+  private static Path folderOf(URI node, Path data) throws IOException {
+    return ClusterPlan.read(data).stream().flatMap(plan -> plan.nodes().stream()).filter(planned -> planned.url().equals(node.toString()))
+        .findFirst().map(planned -> data.resolve(planned.id())).orElse(data);
+  }
+}

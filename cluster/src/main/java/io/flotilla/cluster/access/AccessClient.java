@@ -1,0 +1,72 @@
+package io.flotilla.cluster.access;
+
+import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
+import io.flotilla.cluster.client.ClientTime;
+import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.client.GroupReply;
+import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.cluster.registry.Registry;
+import io.flotilla.raft.machine.SectionedStateMachine;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
+
+/** Reads and changes the access list, and keeps a copy of it. Without the copy, an outage of {@code meta} would lock out all clients. Thread-safe. */
+public final class AccessClient {
+  private static final Duration LIMIT = Duration.ofSeconds(5);
+  /** The list travels in one message. This is enough for some thousand tokens. */
+  private static final int MAX_BYTES = 512 * 1024;
+
+  private final GroupClient groups;
+  private volatile Optional<AccessList> copy = Optional.empty();
+
+  public AccessClient(GroupClient groups) {
+    this.groups = groups;
+  }
+
+  /** The latest list that this node has seen. */
+  public Optional<AccessList> copy() {
+    return copy;
+  }
+
+  /** Keeps the copy up to date until the actor system stops. */
+  public void follow(ClientTime time) {
+    readNewerThan(copy.map(AccessList::number).orElse(-1L))
+        .thenCompose(news -> time.after(news.isPresent() ? Duration.ZERO : ClientTime.RETRY_PAUSE)).thenRun(() -> follow(time));
+  }
+
+  /** Empty if {@code meta} does not answer. */
+  public CompletionStage<Optional<AccessList>> read() {
+    return readNewerThan(-1);
+  }
+
+  private CompletionStage<Optional<AccessList>> readNewerThan(long number) {
+    return send(GroupRequest.Kind.LONG_QUERY, ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+  }
+
+  /** Applies a change to the list that was read. If another change came first, applies it to the newer list. */
+  public CompletionStage<AdminReply> change(AccessList read, UnaryOperator<AccessList> change) {
+    AccessList next = change.apply(read);
+    byte[] command = AccessList.CODEC.encode(next);
+    if (command.length > MAX_BYTES) {
+      return new AdminReply.Conflict("names and tokens must fit into %d bytes; remove unused ones first".formatted(MAX_BYTES)).now();
+    }
+    // A full group must accept revocations.
+    return send(GroupRequest.Kind.RECLAIMING_COMMAND, command).thenCompose(stored -> stored.isEmpty() ? AdminReply.of(Optional.empty()).now()
+        : stored.get().equals(next) ? new AdminReply.Done().now() : change(stored.get(), change));
+  }
+
+  private CompletionStage<Optional<AccessList>> send(GroupRequest.Kind kind, byte[] payload) {
+    return groups.send(new GroupRequest(Registry.META, kind, SectionedStateMachine.tagged(AccessStateMachine.TAG, payload), LIMIT, true))
+        .thenApply(reply -> reply instanceof GroupReply.Answered(var result) ? keep(AccessList.CODEC.decodeTrusted(result)) : Optional.empty());
+  }
+
+  private synchronized Optional<AccessList> keep(AccessList list) {
+    if (copy.isEmpty() || copy.get().number() < list.number()) {
+      copy = Optional.of(list);
+    }
+    return Optional.of(list);
+  }
+}

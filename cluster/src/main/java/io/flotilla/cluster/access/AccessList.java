@@ -1,0 +1,57 @@
+package io.flotilla.cluster.access;
+
+import io.flotilla.codec.RecordCodec;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * All names and tokens. Immutable.
+ *
+ * @param number grows by one with each change
+ * @param tokens by their hashes. The tokens themselves are stored nowhere
+ */
+public record AccessList(long number, SortedMap<String, Permissions> names, SortedMap<String, Token> tokens) {
+  public static final RecordCodec<AccessList> CODEC = RecordCodec.of(AccessList.class);
+  public static final AccessList EMPTY = new AccessList(0, new TreeMap<>(), new TreeMap<>());
+
+  /** {@code expiresMillis} is a time of the wall clock. */
+  public record Token(String id, String name, Optional<Long> expiresMillis) {}
+
+  public AccessList withName(String name, Permissions permissions) {
+    AccessList next = next();
+    next.names.put(name, permissions);
+    return next;
+  }
+
+  public AccessList withoutName(String name) {
+    AccessList next = next();
+    next.names.remove(name);
+    next.tokens.values().removeIf(token -> token.name.equals(name));
+    return next;
+  }
+
+  /** Adds nothing if the name was removed meanwhile. Otherwise a later name of the same spelling would get the token. */
+  public AccessList withToken(String hash, Token token) {
+    AccessList next = next();
+    if (names.containsKey(token.name)) {
+      next.tokens.put(hash, token);
+    }
+    return next;
+  }
+
+  public AccessList withoutToken(String id) {
+    AccessList next = next();
+    next.tokens.values().removeIf(token -> token.id.equals(id));
+    return next;
+  }
+
+  public List<Token> tokensOf(String name) {
+    return tokens.values().stream().filter(token -> token.name.equals(name)).toList();
+  }
+
+  private AccessList next() {
+    return new AccessList(number + 1, new TreeMap<>(names), new TreeMap<>(tokens));
+  }
+}

@@ -1,0 +1,31 @@
+package io.flotilla.cluster.access;
+
+import io.flotilla.cluster.sharding.KeyRange;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What a name may do. {@code admin} includes everything else.
+ *
+ * @param read prefixes of keys and locks
+ * @param write includes reading, because a failed condition reveals what is stored
+ */
+public record Permissions(List<String> read, List<String> write, boolean operate, boolean jobs, boolean admin) {
+  public static final Permissions NONE = new Permissions(List.of(), List.of(), false, false, false);
+  public static final Permissions ALL = new Permissions(List.of(), List.of(), false, false, true);
+
+  /** Whether the name may write this key, and thus all keys that begin with it. */
+  public boolean mayWrite(String key) {
+    return admin || write.stream().anyMatch(key::startsWith);
+  }
+
+  public boolean mayRead(String key) {
+    return mayWrite(key) || read.stream().anyMatch(key::startsWith);
+  }
+
+  /** The range must lie within one prefix. Results are not filtered, because a partial list would look complete. */
+  public boolean mayRead(KeyRange range) {
+    return admin || Stream.concat(read.stream(), write.stream()).anyMatch(prefix -> KeyRange.prefix(prefix).intersect(range).equals(Optional.of(range)));
+  }
+}

@@ -1,0 +1,52 @@
+package io.flotilla.tls;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import java.util.Map;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSession;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.remote.artery.tcp.SSLEngineProvider;
+import scala.Option;
+
+/** Connects Pekko's remoting to {@link TlsFiles}. Pekko's own provider for PEM files accepts only RSA keys and no intermediate authorities. */
+public final class RemotingTls implements SSLEngineProvider {
+  private final TlsFiles files;
+
+  public RemotingTls(ActorSystem system) {
+    files = new TlsFiles(TlsSettings.ofRemoting(system.settings().config()).orElseThrow());
+  }
+
+  /** The settings of Pekko that follow from {@code flotilla.remoting.tls}. Checks the files, because Pekko would hide the reason of a failure. */
+  public static Config configFor(Config root) {
+    return TlsSettings.ofRemoting(root).map(TlsFiles::new).isEmpty() ? ConfigFactory.empty() : ConfigFactory.parseMap(
+        Map.of("pekko.remote.artery.transport", "tls-tcp", "pekko.remote.artery.ssl.ssl-engine-provider", RemotingTls.class.getName()));
+  }
+
+  @Override
+  public SSLEngine createServerSSLEngine(String host, int port) {
+    SSLEngine engine = files.context().createSSLEngine(host, port);
+    engine.setUseClientMode(false);
+    engine.setNeedClientAuth(true);
+    return engine;
+  }
+
+  @Override
+  public SSLEngine createClientSSLEngine(String host, int port) {
+    SSLEngine engine = files.context().createSSLEngine(host, port);
+    engine.setUseClientMode(true);
+    return engine;
+  }
+
+  // NodeTrust has already checked the other side during the handshake.
+
+  @Override
+  public Option<Throwable> verifyClientSession(String host, SSLSession session) {
+    return Option.empty();
+  }
+
+  @Override
+  public Option<Throwable> verifyServerSession(String host, SSLSession session) {
+    return Option.empty();
+  }
+}

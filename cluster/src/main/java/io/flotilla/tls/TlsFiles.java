@@ -1,0 +1,105 @@
+package io.flotilla.tls;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Provides the TLS context for new connections, and reads its files again when they change. Thread-safe. */
+public final class TlsFiles {
+  private static final Logger LOG = LoggerFactory.getLogger(TlsFiles.class);
+  /** New connections look at the files at most this often. */
+  private static final Duration LOOK_INTERVAL = Duration.ofSeconds(1);
+  private static final char[] NO_PASSWORD = new char[0];
+
+  private record Contents(Pem certificate, Pem key, Pem authorities) {}
+
+  private final TlsSettings settings;
+  private Contents contents;
+  private SSLContext context;
+  private long lookedNanos = System.nanoTime();
+
+  /** Throws an {@link IllegalArgumentException} that names the file if one cannot be used. */
+  public TlsFiles(TlsSettings settings) {
+    this.settings = settings;
+    contents = read();
+    context = build();
+  }
+
+  /** If changed files cannot be used, the former ones stay in use. So key and certificate need not be replaced in one step. */
+  public synchronized SSLContext context() {
+    if (System.nanoTime() - lookedNanos > LOOK_INTERVAL.toNanos()) {
+      lookedNanos = System.nanoTime();
+      try {
+        Contents former = contents;
+        contents = read();
+        if (!contents.equals(former)) {
+          context = build();
+          LOG.info("New connections use the changed files of {}", settings.certificate());
+        }
+      } catch (IllegalArgumentException unusable) {
+        LOG.error("The former certificate stays in use: {}", unusable.getMessage());
+      }
+    }
+    return context;
+  }
+
+  private Contents read() {
+    return new Contents(Pem.read(settings.certificate()), Pem.read(settings.key()), Pem.read(settings.authorities()));
+  }
+
+  private SSLContext build() {
+    try {
+      SSLContext built = SSLContext.getInstance("TLS");
+      built.init(settings.key().isEmpty() ? null : keys(), settings.authorities().isEmpty() ? null : new TrustManager[] {trust()}, null);
+      return built;
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IllegalArgumentException("%s cannot be used: %s".formatted(settings.certificate(), e.getMessage()), e);
+    }
+  }
+
+  private KeyManager[] keys() throws GeneralSecurityException, IOException {
+    List<X509Certificate> chain = contents.certificate.certificates();
+    KeyStore store = emptyStore();
+    store.setKeyEntry("own", contents.key.keyOf(chain.getFirst()), NO_PASSWORD, chain.toArray(X509Certificate[]::new));
+    KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    factory.init(store, NO_PASSWORD);
+    return factory.getKeyManagers();
+  }
+
+  private TrustManager trust() throws GeneralSecurityException, IOException {
+    KeyStore store = emptyStore();
+    for (X509Certificate authority : contents.authorities.certificates()) {
+      store.setCertificateEntry(Integer.toString(store.size()), authority);
+    }
+    TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    factory.init(store);
+    X509TrustManager authorities = (X509TrustManager) factory.getTrustManagers()[0];
+    if (!settings.trustsOnlyNodes()) {
+      return authorities;
+    }
+    Set<String> names = NodeTrust.namesOf(contents.certificate.certificates().getFirst());
+    if (names.isEmpty()) {
+      throw new GeneralSecurityException("it must have a DNS name that all nodes share, such as flotilla-node");
+    }
+    return new NodeTrust(authorities, names);
+  }
+
+  /** It stays in memory. The default type would spend time on encrypting the key. */
+  private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
+    KeyStore store = KeyStore.getInstance("JKS");
+    store.load(null, null);
+    return store;
+  }
+}

@@ -1,0 +1,27 @@
+package io.flotilla.node;
+
+import io.flotilla.cluster.access.Secrets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.slf4j.LoggerFactory;
+
+/** The token in a node's data folder. Its readers can read the data anyway, so the node accepts them as administrators. It is new at each start. */
+public final class LocalToken {
+  public static final String FILE = "access-token";
+
+  private LocalToken() {}
+
+  static String write(Path folder) {
+    String token = "flotilla_local_" + Secrets.create();
+    Path file = folder.resolve(FILE);
+    try {
+      Files.deleteIfExists(file);
+      Files.writeString(Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))), token + "\n");
+    } catch (IOException e) {
+      LoggerFactory.getLogger(LocalToken.class).warn("Cannot write {}, so only other tokens work: {}", file, e.toString()); // A full disk must not stop the node.
+    }
+    return token;
+  }
+}

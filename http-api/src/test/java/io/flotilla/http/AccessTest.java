@@ -1,0 +1,160 @@
+package io.flotilla.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.flotilla.kv.Key;
+import io.flotilla.kv.LeaseId;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** The table in {@code access.csv}, and the rules for credentials. */
+class AccessTest {
+  private static final Map<String, String> ROLES = Map.of("r", "{'read':['a/']}", "w", "{'write':['a/']}", "o", "{'operate':true}", "j", "{'jobs':true}",
+      "J", "{'jobs':true,'write':['a/']}", "admin", "{'admin':true}");
+
+  private record Row(String allowed, String method, String path, String body) {}
+
+  private final TestServer server = new TestServer("flotilla { access = on, mapreduce.folders = [/jobs] }");
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  @Test
+  void eachRoleGetsTheAnswersOfTheTable() throws IOException {
+    Map<String, String> tokens = new TreeMap<>(Map.of("-", ""));
+    ROLES.forEach((role, permissions) -> tokens.put(role, add(role, permissions, "")));
+    for (Row row : table()) {
+      tokens.forEach((role, token) -> {
+        boolean isAllowed = role.equals("admin") || row.allowed.contains(role);
+        assertThat(send(token, row.method, row.path, row.body).statusCode()).as("%s as %s", row, role)
+            .isIn(isAllowed ? List.of(200, 201, 202, 404, 503) : List.of(token.isEmpty() ? 401 : 403));
+      });
+    }
+  }
+
+  @Test
+  void theTableHasEveryRoute() throws IOException {
+    assertThat(table()).map(row -> row.method + Route.of(Target.parse(row.path)).orElseThrow()).containsAll(Stream.of(Route.values())
+        .flatMap(route -> Stream.of("GET", "PUT", "POST", "DELETE").filter(route::allows).map(method -> method + route)).toList());
+  }
+
+  @Test
+  void withoutTheNamesOnlyTheLocalTokenWorks() {
+    assertThat(server.get("/readyz").statusCode()).isEqualTo(503);
+    assertThat(status("unknown")).isEqualTo(503);
+    assertThat(status(TestServer.LOCAL_TOKEN)).isEqualTo(200);
+  }
+
+  @Test
+  void allInvalidTokensGetTheSameAnswerUntilThereAreTooMany() {
+    String valid = add("valid", "{}", "");
+    String expired = add("valid", "{}", "{'expires':'1s'}");
+    String removed = add("removed", "{}", "");
+    send(TestServer.LOCAL_TOKEN, "DELETE", "/v1/access/removed", "");
+    add("removed", "{}", "");
+    server.awaitAssert(() -> assertThat(status(expired)).isEqualTo(401));
+
+    assertThat(Stream.of("", "x y", valid + "0", expired, removed).map(token -> send(token, "GET", "/v1/session", ""))
+        .map(answer -> answer.headers().firstValue("WWW-Authenticate").orElseThrow() + answer.body()).distinct()).hasSize(1);
+    assertThat(IntStream.range(0, 6).map(_ -> status("guess"))).containsExactly(401, 401, 401, 401, 401, 429);
+    assertThat(status(valid)).isEqualTo(200);
+  }
+
+  @Test
+  void aLoginEndsWithItsTokenOrByLoggingOut() {
+    String token = add("user", "{}", "");
+    List<String> cookies = Stream.generate(() -> send(token, "POST", "/v1/session", "").headers().firstValue("Set-Cookie").orElseThrow()).limit(2).toList();
+    Function<String, Integer> status = cookie -> send("", "GET", "/v1/session", "", "Cookie", cookie).statusCode();
+    assertThat(cookies.getFirst()).contains("HttpOnly; SameSite=Strict").doesNotContain(token);
+
+    send("", "DELETE", "/v1/session", "", "Cookie", cookies.getFirst());
+    assertThat(cookies).map(status).containsExactly(401, 200);
+    send(TestServer.LOCAL_TOKEN, "DELETE", "/v1/access/user/tokens/" + token.split("_", -1)[1], "");
+    assertThat(cookies).map(status).containsOnly(401);
+  }
+
+  @Test
+  void namesShareNeitherSessionsNorTheLeasesOfAUnit() {
+    String session = UUID.randomUUID().toString();
+    for (String name : List.of("a", "b")) {
+      String token = add(name, "{'write':['{unit}%s']}".formatted(name), "");
+      send(token, "PUT", "/v1/kv/%7Bunit%7D" + name, "", "Flotilla-Session", session, "Flotilla-Sequence", "0");
+      assertThat(send(token, "PUT", "/v1/kv/%7Bunit%7D" + name + "?ttl=1s", "").statusCode()).isEqualTo(403);
+      assertThat(send(token, "POST", "/v1/batch", "{'then':[{'op':'get','key':'c'}]}").body()).contains("/then/0");
+    }
+    assertThat(server.store.stamps()).hasSize(2).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void otherWebsitesAreRefusedEvenWithoutAccessControl() throws IOException {
+    try (TestServer open = new TestServer(""); Socket rebound = new Socket(InetAddress.getLoopbackAddress(), open.port())) {
+      assertThat(Stream.of("Sec-Fetch-Site same-site", "Origin null", "Origin http://127.0.0.1:1", "Origin http://127.0.0.1:" + open.port(),
+          "Sec-Fetch-Site same-origin").map(header -> open.send("POST", "/v1/kv/a/append", "x", header.split(" ")).statusCode()))
+          .containsExactly(403, 403, 403, 200, 200);
+      rebound.getOutputStream().write("GET /v1/kv/a HTTP/1.1\r\nHost: evil.example\r\nConnection: close\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+      assertThat(rebound.getInputStream()).asString(StandardCharsets.UTF_8).startsWith("HTTP/1.1 403");
+    }
+  }
+
+  @Test
+  void theAuditLogHasChangesAndFirstRefusalsButNoToken() {
+    Logger audit = (Logger) LoggerFactory.getLogger("flotilla.audit");
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    audit.addAppender(lines);
+    audit.setLevel(Level.INFO);
+
+    String token = add("user", "{'write':['']}", "");
+    send(token, "PUT", "/v1/kv/a", "value");
+    IntStream.range(0, 3).forEach(_ -> send(token, "DELETE", "/v1/access/user/tokens/" + token, ""));
+    audit.setLevel(null);
+
+    assertThat(lines.list).map(ILoggingEvent::getFormattedMessage).hasSize(3).noneMatch(line -> line.contains(token)).last().asString()
+        .contains("\"address\":\"127.0.0.1\",\"name\":\"user\"", "\"status\":403");
+  }
+
+  private static List<Row> table() throws IOException {
+    return Files.readAllLines(Path.of("src/test/resources/access.csv")).stream().filter(line -> !line.startsWith("#"))
+        .map(line -> line.replace("LEASE_A", new LeaseId(Key.of("a/l"), 1).toString()).replace("LEASE_B", new LeaseId(Key.of("b"), 1).toString()))
+        .map(line -> (line + "|").split(" *\\| *", -1)).map(cells -> new Row(cells[0], cells[1], cells[2], cells[3])).toList();
+  }
+
+  private String add(String name, String permissions, String token) {
+    send(TestServer.LOCAL_TOKEN, "PUT", "/v1/access/" + name, permissions);
+    return Json.parse(send(TestServer.LOCAL_TOKEN, "POST", "/v1/access/" + name + "/tokens", token).body().getBytes(StandardCharsets.UTF_8))
+        .required("token").asText();
+  }
+
+  private int status(String token) {
+    return send(token, "GET", "/v1/session", "").statusCode();
+  }
+
+  private HttpResponse<String> send(String token, String method, String path, String body, String... more) {
+    List<String> headers = new ArrayList<>(List.of(more));
+    headers.addAll(List.of("Content-Type", "application/json"));
+    headers.addAll(token.isEmpty() ? List.of() : List.of("Authorization", "Bearer " + token));
+    return server.send(method, path, body.replace('\'', '"'), headers.toArray(String[]::new));
+  }
+}

@@ -1,0 +1,152 @@
+package io.flotilla.simulation.theatre;
+
+import io.flotilla.codec.MalformedException;
+import io.flotilla.kv.KvCommand;
+import io.flotilla.kv.KvRequest;
+import io.flotilla.kv.WriteCommand;
+import io.flotilla.raft.EntryLog;
+import io.flotilla.raft.LogEntry;
+import io.flotilla.raft.PeerId;
+import io.flotilla.raft.RaftState;
+import io.flotilla.raft.actor.RaftPeer;
+import io.flotilla.simulation.scenario.Scenario;
+import io.flotilla.simulation.scenario.ScenarioRun;
+import io.flotilla.simulation.world.Node;
+import io.flotilla.simulation.world.Observer;
+import io.flotilla.simulation.world.ReadableText;
+import io.flotilla.simulation.world.World;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.LongStream;
+
+/** The records of one run. Each is a map that becomes one line of JSON; {@code docs/console.md} describes them. */
+public final class Recording implements Observer {
+  private static final int MAX_RECORDS = 200_000;
+  /** Ends a scenario that waits forever for nodes which the user has crashed. */
+  private static final long MAX_STEPS = 5_000_000;
+  private static final int MAX_TEXT_LENGTH = 160;
+  /** Scenarios check these laws at their end. Their other checks are expectations, which an injected fault may disappoint. */
+  private static final Set<String> LAWS_OF_HISTORIES = Set.of("Linearizability", "No cycles");
+
+  private record Shown(Map<String, Object> fields, EntryLog log) {}
+
+  private final Deque<InjectedFault> faults;
+  private final List<Map<String, Object>> records = new ArrayList<>();
+  private final Map<String, Shown> replicas = new HashMap<>();
+  private World world;
+  private boolean isCutShort;
+
+  private Recording(List<InjectedFault> faults) {
+    this.faults = new ArrayDeque<>(faults);
+  }
+
+  /** Plays the scenario in this thread. Equal arguments give equal records. */
+  public static List<Map<String, Object>> of(Scenario scenario, long seed, List<InjectedFault> faults) {
+    Recording recording = new Recording(faults);
+    return recording.end(ScenarioRun.play(scenario, seed, world -> {
+      recording.world = world;
+      world.observeWith(recording);
+    }));
+  }
+
+  /** Seed and hash are texts, because JavaScript rounds large numbers. */
+  private List<Map<String, Object>> end(ScenarioRun run) {
+    String outcome = run.failure().map(failure -> isCutShort ? "limit" : world.hasFailed() || LAWS_OF_HISTORIES.contains(failure.law()) ? "law" : "script")
+        .orElse("held");
+    records.addFirst(fields("type", "run", "scenario", run.scenario().id(), "seed", Long.toString(run.seed()),
+        "nodes", world.nodes().stream().map(Node::id).toList()));
+    records.add(fields("type", "end", "step", run.steps(), "nanos", run.virtualTime().toNanos(), "outcome", outcome,
+        "law", run.failure().filter(_ -> !isCutShort).map(ScenarioRun.Failure::law).orElse(""),
+        "detail", run.failure().map(failure -> failure.cause().getMessage()).orElse(""), "hash", Long.toHexString(run.traceHash())));
+    return records;
+  }
+
+  @Override
+  public void afterStep() {
+    while (!faults.isEmpty() && faults.getFirst().step() < world.kernel().steps()) {
+      faults.remove().applyTo(world);
+    }
+    if (records.size() >= MAX_RECORDS || world.kernel().steps() >= MAX_STEPS) {
+      isCutShort = true;
+      world.fail(new IllegalStateException("a recording has at most %d records and %d steps".formatted(MAX_RECORDS, MAX_STEPS)));
+    }
+  }
+
+  @Override
+  public void onSent(long id, Node from, Node to, String service, Object message) {
+    Object content = message instanceof RaftPeer.PeerMessage raft ? raft.message() : message;
+    add(fields("type", "send", "id", id, "from", from.id(), "to", to.id(), "service", service, "message", content.getClass().getSimpleName(),
+        "text", textOf(content)));
+  }
+
+  @Override
+  public void onEnded(long id, boolean hasArrived) {
+    add(fields("type", hasArrived ? "arrive" : "lose", "id", id));
+  }
+
+  @Override
+  public void onEvent(String text) {
+    add(fields("type", "fault", "text", text));
+  }
+
+  @Override
+  public void onClient(String client, String key, Object call, Object outcome) {
+    add(fields("type", "client", "text", "%s: %s of %s ends as %s".formatted(client, call.getClass().getSimpleName(), key, textOf(outcome))));
+  }
+
+  @Override
+  public void onReplica(String group, RaftState state) {
+    EntryLog log = state.log();
+    Map<String, Object> fields = fields("type", "replica", "node", state.self().node(), "group", group, "role", state.role().label(),
+        "term", state.currentTerm(), "votedFor", state.votedFor().map(PeerId::node).orElse(""), "commitIndex", state.commitIndex(),
+        "lastApplied", state.lastApplied(), "snapshotIndex", state.snapshotIndex(), "lastIndex", log.lastIndex());
+    Shown before = replicas.put(group + "/" + state.self(), new Shown(Map.copyOf(fields), log));
+    long same = log.lastIndex();
+    while (same > log.baseIndex() && (before == null || !before.log.covers(same) || before.log.termAt(same) != log.termAt(same))) {
+      same--;
+    }
+    if (before == null || same < log.lastIndex() || !before.fields.equals(fields)) {
+      boolean continues = before != null && before.log.covers(same) && before.log.termAt(same) == log.termAt(same);
+      fields.put("log", fields("from", same + 1, "continues", continues, "entries", LongStream.rangeClosed(same + 1, log.lastIndex()).mapToObj(log::entry)
+          .map(entry -> fields("term", entry.term(), "text", describe(entry))).toList()));
+      add(fields);
+    }
+  }
+
+  private static String describe(LogEntry entry) {
+    if (!(entry instanceof LogEntry.Command command)) {
+      return entry.getClass().getSimpleName();
+    }
+    try {
+      KvCommand decoded = KvCommand.CODEC.decode(command.payload());
+      return decoded instanceof WriteCommand(_, _, _, KvRequest.Put put) ? "put %s=%s".formatted(put.key(), textOf(put.value()))
+          : textOf(decoded instanceof WriteCommand write ? write.write() : decoded);
+    } catch (MalformedException _) {
+      return textOf(command.payload()); // It belongs to another state machine.
+    }
+  }
+
+  private static String textOf(Object value) {
+    String text = ReadableText.of(value);
+    return text.length() > MAX_TEXT_LENGTH ? text.substring(0, MAX_TEXT_LENGTH) + "..." : text;
+  }
+
+  private void add(Map<String, Object> record) {
+    record.putAll(fields("step", world.kernel().steps(), "nanos", world.nowNanos()));
+    records.add(record);
+  }
+
+  private static Map<String, Object> fields(Object... namesAndValues) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    for (int i = 0; i < namesAndValues.length; i += 2) {
+      fields.put((String) namesAndValues[i], namesAndValues[i + 1]);
+    }
+    return fields;
+  }
+}

@@ -1,0 +1,43 @@
+package io.flotilla.simulation.theatre;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.simulation.scenario.ScenarioRun;
+import io.flotilla.simulation.scenario.Scenarios;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RecordingTest {
+  @ParameterizedTest
+  @ValueSource(strings = {"PLAY", "TF4", "SWARM1"})
+  void recordingDoesNotChangeARun(String id) {
+    assertThat(record(id, "").getLast()).containsEntry("outcome", "held")
+        .containsEntry("hash", Long.toHexString(ScenarioRun.play(Scenarios.find(id).orElseThrow(), 1).traceHash()));
+  }
+
+  @Test
+  void faultsChangeOnlyWhatFollowsThemAndAlwaysInTheSameWay() {
+    String faults = "900:crash:n1,1200:cut:n2,1500:cut:n3:n4,2000:start:n1,2500:repair:n2";
+    List<Map<String, Object>> plain = record("PLAY", "");
+    int before = (int) plain.stream().filter(line -> (long) line.getOrDefault("step", 0L) <= 900).count();
+
+    List<Map<String, Object>> disturbed = record("PLAY", faults);
+
+    assertThat(disturbed.subList(0, before)).isEqualTo(plain.subList(0, before));
+    assertThat(disturbed.get(before)).containsEntry("text", "crash n1");
+    assertThat(disturbed).isEqualTo(record("PLAY", faults));
+    assertThat(disturbed.getLast()).containsEntry("outcome", "held");
+  }
+
+  @Test
+  void aDisappointedScenarioIsNotABrokenLaw() {
+    assertThat(record("RE1", "1:cut:n1,1:cut:n2").getLast()).containsEntry("outcome", "script");
+  }
+
+  private static List<Map<String, Object>> record(String id, String faults) {
+    return Recording.of(Scenarios.find(id).orElseThrow(), 1, InjectedFault.parse(faults));
+  }
+}
