@@ -37,6 +37,7 @@
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cli</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <!-- The jar that scenarios submit. -->
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-examples</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
   </dependencies>
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.flotilla.node.LocalToken;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
@@ -274,12 +275,12 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   public HttpResponse<String> get(String id, String path) throws IOException {
-    return send(HttpRequest.newBuilder(url(id).resolve(path)).timeout(PATIENCE).build());
+    return send(request(id, path).timeout(PATIENCE).build());
   }
 
   /** Sends a JSON body. The time limit is long, because a node answers an administrative request only when the change is done. */
   public HttpResponse<String> sendJson(String id, String method, String path, String body) throws IOException {
-    return send(HttpRequest.newBuilder(url(id).resolve(path)).timeout(Await.LIMIT.multipliedBy(2)).header("Content-Type", "application/json")
+    return send(request(id, path).timeout(Await.LIMIT.multipliedBy(2)).header("Content-Type", "application/json")
         .method(method, HttpRequest.BodyPublishers.ofString(body)).build());
   }
 
@@ -288,6 +289,12 @@ public final class LocalCluster implements AutoCloseable {
     HttpResponse<String> response = sendJson(aliveIds().getFirst(), method, path, body.replace('\'', '"'));
     assertThat(response.statusCode()).as("%s %s: %s", method, path, response.body()).isEqualTo(status);
     return JSON.readTree(response.body());
+  }
+
+  /** Has the node's local token, in case access control is on. */
+  private HttpRequest.Builder request(String id, String path) throws IOException {
+    Path token = folder.resolve(id).resolve(LocalToken.FILE);
+    return HttpRequest.newBuilder(url(id).resolve(path)).header("Authorization", "Bearer " + (Files.exists(token) ? Files.readString(token).strip() : ""));
   }
 
   private HttpResponse<String> send(HttpRequest request) throws IOException {

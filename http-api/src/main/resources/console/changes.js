@@ -1,0 +1,42 @@
+// Follows the changes of a key or a prefix.
+
+import { query } from './api.js';
+import { html, marked, note, table } from './dom.js';
+import { visible } from './format.js';
+
+const MAX_ROWS = 10;
+/** With more text than this between two readings, the stream pauses. Otherwise a busy prefix would freeze the page. */
+const MAX_CHARACTERS = 200_000;
+const DELAY_MILLIS = 250;
+
+/** Returns a function that keeps the stream open and returns the latest changes. */
+export function follow(topic, { refresh, signal }) {
+  let stream;
+  let timer;
+  let characters = 0;
+  let hasGaps = false;
+  let rows = [];
+  const onChange = ({ data }) => {
+    const { revision, changes } = JSON.parse(data);
+    rows = [...changes.map(({ key, version, reason }) => ({ revision, key, version, reason })), ...rows].slice(0, MAX_ROWS);
+    characters += data.length;
+    clearTimeout(timer);
+    if (characters > MAX_CHARACTERS) stream.close();
+    else timer = setTimeout(refresh, DELAY_MILLIS);
+  };
+  // A browser has only six connections to a node, so hidden tabs must not keep theirs.
+  document.addEventListener('visibilitychange', () => document.hidden && stream?.close(), { signal });
+  signal.addEventListener('abort', () => stream?.close());
+  return () => {
+    characters = 0;
+    if (!stream || stream.readyState === EventSource.CLOSED) {
+      hasGaps = stream !== undefined;
+      stream = new EventSource(`/v1/watch?${query(topic)}`);
+      stream.addEventListener('change', onChange);
+    }
+    return html.section(html.h2('Live changes'),
+      table(['Revision', 'Key', 'Change'], rows.map(({ revision, key, version, reason }) =>
+        [revision, marked('key', visible(key)), version ? `version ${version}` : `deleted (${reason})`]), 'None yet.'),
+      hasGaps && note('The stream was interrupted or too fast, so changes may be missing.'));
+  };
+}

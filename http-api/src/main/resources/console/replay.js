@@ -1,0 +1,67 @@
+// The state of a recorded run at any of its steps. Recording.java writes the records.
+
+export class Replay {
+  constructor(text) {
+    [this.run, ...this.records] = text.trim().split('\n').map(line => JSON.parse(line));
+    this.end = this.records.at(-1);
+    if (this.run.type !== 'run' || this.end?.type !== 'end') throw new Error('it must begin with a record "run" and end with a record "end"');
+    const ofType = (...types) => this.records.filter(record => types.includes(record.type));
+    this.sends = new Map(ofType('send').map(send => [send.id, send]));
+    this.endNanos = new Map(ofType('arrive', 'lose').reverse().map(({ id, nanos }) => [id, nanos]));
+    this.groups = [...new Set(ofType('replica').map(replica => replica.group))].sort();
+    this.elections = [...Map.groupBy(ofType('replica').filter(({ role }) => role === 'leader'), ({ group, term }) => `${group} ${term}`).values()]
+      .map(([first]) => first);
+    this.faults = ofType('fault').filter(({ text }) => /^(crash|cut|disconnect|pause) /.test(text));
+    const active = new Set(this.records.flatMap(({ from, to, node }) => [from, to, node]));
+    this.run.nodes = this.run.nodes.filter(node => active.has(node));
+    this.#rewind();
+  }
+
+  #rewind() {
+    Object.assign(this, { position: 0, nanos: 0, step: 0, inFlight: new Map(), replicas: new Map(), states: new Map(), cut: new Set() });
+  }
+
+  /** Applies all records whose `step` or `nanos` is at most the value. To go back, it starts from the beginning. */
+  seek(field, value) {
+    if (value < this[field]) this.#rewind();
+    while (this.position < this.records.length && this.records[this.position][field] <= value) this.#apply(this.records[this.position++]);
+    if (field === 'nanos') this.nanos = Math.min(value, this.end.nanos);
+  }
+
+  forward() {
+    this.seek('step', (this.records[this.position] ?? this.end).step);
+  }
+
+  back() {
+    this.seek('step', Math.max(0, this.step - 1));
+  }
+
+  isCut(from, to) {
+    return [from, to, `${from} ${to}`, `${to} ${from}`].some(name => this.cut.has(name));
+  }
+
+  #apply(record) {
+    ({ step: this.step, nanos: this.nanos } = record);
+    if (record.type === 'send') this.inFlight.set(record.id, record);
+    if (record.type === 'arrive' || record.type === 'lose') this.inFlight.delete(record.id);
+    if (record.type === 'replica') this.#onReplica(record);
+    if (record.type === 'fault') this.#onFault(...record.text.replace('-> ', '').split(' '));
+  }
+
+  #onReplica(record) {
+    const name = `${record.group} ${record.node}`;
+    const entries = record.log.continues ? this.replicas.get(name).entries : [];
+    entries.length = record.log.from;
+    record.log.entries.forEach(entry => entries.push(entry));
+    this.replicas.set(name, { ...record, entries });
+  }
+
+  #onFault(verb, ...nodes) {
+    const state = { start: 'up', crash: 'down', pause: 'paused', resume: 'up' }[verb];
+    if (state && (verb === 'start' || this.states.get(nodes[0]) !== 'down')) this.states.set(nodes[0], state);
+    if (verb === 'crash') [...this.replicas.values()].filter(({ node }) => node === nodes[0]).forEach(replica => replica.role = 'stopped');
+    if (verb === 'cut' || verb === 'disconnect') this.cut.add(nodes.join(' '));
+    if (verb === 'repair' || verb === 'reconnect') this.cut.delete(nodes.join(' '));
+    if (verb === 'heal') this.cut.clear();
+  }
+}

@@ -1,0 +1,203 @@
+package io.flotilla.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.scenarios.cluster.Await;
+import io.flotilla.scenarios.cluster.Cli;
+import io.flotilla.scenarios.cluster.LocalCluster;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+
+/** The console in a real browser, on real nodes with access control. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(180)
+class ConsoleTest {
+  @AutoClose
+  private Browser browser;
+  @AutoClose
+  private LocalCluster cluster;
+  private Path folder;
+
+  @BeforeAll
+  void logIn(@TempDir Path temporary) throws Exception {
+    folder = temporary;
+    browser = new Browser();
+    cluster = LocalCluster.start(folder.resolve(".flotilla"), 3, "flotilla.access=on", "flotilla.cluster.balance=off", "flotilla.kv.move-rate=1MiB");
+    String token = Cli.run(folder, "access", "add", "alice", "--admin", "--token").out().strip();
+    open("");
+    browser.awaitText("Log in");
+    browser.type(token, "x", Keys.ENTER);
+    browser.awaitText("This token is not valid");
+    browser.type(Keys.BACK_SPACE, Keys.ENTER);
+    browser.awaitText("Log out alice");
+    assertThat(browser.driver.getCurrentUrl() + browser.driver.getPageSource()).doesNotContain(token);
+    assertThat(cluster.folder().resolve("logs/n1.log")).content().contains("POST /v1/session").doesNotContain(token);
+  }
+
+  @Test
+  @Order(1)
+  void aKeyIsFoundFollowedAndEditedWithoutLosingAnything() throws IOException {
+    for (String key : List.of("limits?ttl=1h", "banner", "regions%2Feu")) {
+      cluster.expect(200, "PUT", "/v1/kv/config%2F" + key, "{'orders':100}");
+    }
+    open("keys");
+    browser.press("config/");
+    browser.press("config/limits");
+    browser.press("Edit");
+    cluster.expect(200, "PUT", "/v1/kv/config%2Flimits?lease=keep", "{'orders':12345678901234567890}");
+    browser.type(Keys.END, Keys.LEFT, "0", Keys.TAB, Keys.ENTER);
+    browser.awaitText("Somebody else has stored");
+    assertThat(browser.driver.findElement(By.tagName("dialog")).getText()).contains("\"orders\": 12345678901234567890");
+    browser.press("Save");
+    browser.awaitText("config/limits version 3");
+
+    browser.awaitText("Version 3, 15 B, time left");
+    browser.check("keys");
+  }
+
+  @Test
+  @Order(2)
+  void strangeKeysAndValuesDoNoHarm() throws IOException {
+    String key = "%3Cimg%20src%3Dx%3E%00%E2%80%AE" + "k".repeat(4000);
+    cluster.expect(200, "PUT", "/v1/kv/" + key, "<script>\0" + "[".repeat(1_000_000));
+    open("keys?key=" + key);
+    browser.awaitText("<img src=x>\\u{0}\\u{202e}k");
+    browser.awaitText("Only the beginning is shown");
+    browser.check("strange");
+    browser.press("Delete");
+    assertThat(browser.driver.switchTo().activeElement().getText()).isEqualTo("Close");
+    browser.press("Delete");
+    browser.awaitClosed();
+    browser.awaitText("This key does not exist");
+    browser.press("New key");
+    browser.type("new?#", Keys.TAB, "<b>bold</b>", Keys.TAB, Keys.ENTER);
+    browser.awaitText("<b>bold</b>");
+  }
+
+  @Test
+  @Order(3)
+  void aShardMovesAndAJobRuns() throws IOException {
+    for (int number = 10; number < 40; number++) {
+      cluster.expect(200, "PUT", "/v1/kv/texts%2F" + number, "many words ".repeat(10_000));
+    }
+    open("shards");
+    browser.press("Add a group");
+    browser.type(Keys.ENTER);
+    browser.awaitClosed();
+    browser.press("Split");
+    browser.type("texts/20", Keys.ENTER);
+    browser.awaitText("texts/20");
+    browser.awaitClosed();
+    browser.press("Move");
+    browser.type(Keys.TAB, Keys.ENTER);
+    browser.awaitClosed();
+    browser.awaitText("g1 g2");
+    browser.check("shards");
+
+    cluster.expect(202, "POST", "/v1/mapreduce/jobs", "{'job':'wordcount','input':['kv:texts/'],'output':'kv:counts/'}");
+    browser.awaitText("g1 g2 done");
+    browser.press("Jobs");
+    browser.awaitText("succeeded");
+    browser.check("jobs");
+  }
+
+  @Test
+  @Order(4)
+  void aLockIsShownWithItsQueue() throws IOException {
+    cluster.expect(200, "POST", "/v1/locks/backup", "{'ttl':'1h','value':'aG9zdC0x'}");
+    cluster.expect(202, "POST", "/v1/locks/backup", "{'ttl':'1h','value':'aG9zdC0y'}");
+    open("locks");
+    browser.awaitText("host-1, token");
+    browser.awaitText("1: host-2");
+    browser.check("locks");
+  }
+
+  @Test
+  @Order(5)
+  void aWatchEndsWithItsToken() throws Exception {
+    cluster.expect(200, "PUT", "/v1/access/bob", "{'read':['w']}");
+    JsonNode token = cluster.expect(201, "POST", "/v1/access/bob/tokens", "");
+    URLConnection watch = cluster.url("n1").resolve("/v1/watch?key=w").toURL().openConnection();
+    watch.setRequestProperty("Authorization", "Bearer " + token.path("token").asText());
+    try (InputStream events = watch.getInputStream()) {
+      assertThat(Cli.run(folder, "access", "revoke", token.path("id").asText()).out()).contains("of bob is revoked");
+      cluster.expect(200, "PUT", "/v1/kv/w", "secret");
+
+      assertThat(events).asString(StandardCharsets.UTF_8).doesNotContain("event: change");
+    }
+  }
+
+  @Test
+  @Order(6)
+  void theOverviewFollowsTheDeathsOfNodes() throws IOException {
+    Await.until("n2 leads", () -> cluster.sendJson("n1", "POST", "/v1/groups/g1/leader", "{\"node\":\"n2\"}").statusCode() == 200);
+    open("overview");
+    browser.awaitText("You can lose any one node");
+    cluster.kill("n2");
+    browser.awaitText("Do not stop n1 or n3");
+    List.of("n2 does not answer", "n2: no answer", "leads g1 in term").forEach(browser::awaitText);
+    assertThat(cluster.expect(200, "GET", "/v1/cluster", "").at("/nodes/0/neededBy")).isNotEmpty();
+    browser.check("overview");
+    cluster.restart("n2");
+    browser.awaitText("You can lose any one node");
+    cluster.kill(List.of("n2", "n3"));
+    browser.awaitText("No leader for");
+    cluster.kill("n1");
+    browser.awaitText("Open n3");
+  }
+
+  @Test
+  @Order(7)
+  void aLinkShowsTheSameRunWithItsFault() throws IOException {
+    Path output = folder.resolve("theatre.out");
+    Process theatre = Cli.start(folder, output, "simulate", "--watch", "--port", "0");
+    try {
+      browser.driver.get(Await.value("the URL", () -> Pattern.compile("http\\S+").matcher(Files.readString(output)).results().findFirst()).group() + "&step=3000");
+      browser.awaitText("All laws hold");
+      String before = browser.text();
+      browser.type(Keys.RIGHT);
+      assertThat(browser.text()).isNotEqualTo(before);
+      browser.type(Keys.LEFT);
+      assertThat(browser.text()).isEqualTo(before);
+
+      browser.driver.findElement(By.cssSelector("[aria-label='Fault at n2']")).click();
+      browser.press("Inject");
+      browser.awaitText("crash n2");
+      browser.type(Keys.SPACE);
+      Await.until("time passes", () -> !browser.text().contains("crash n2"));
+      browser.type(Keys.SPACE);
+      while (browser.driver.findElements(By.className("message")).size() < 3) {
+        browser.type(Keys.RIGHT);
+      }
+      String events = browser.text().substring(browser.text().indexOf("Hash of the run"));
+      browser.check("theatre");
+      browser.driver.navigate().refresh();
+      browser.awaitText(events);
+    } finally {
+      theatre.destroyForcibly();
+    }
+  }
+
+  private void open(String screen) {
+    browser.driver.get(cluster.url("n1") + "/#" + screen);
+  }
+}
