@@ -75,7 +75,8 @@ final class Moves {
       case RELEASE, DISCARD -> {
         store.records.deleteSome(range, DELETIONS);
         // A group without keys can be removed, so no resolver may still need its votes.
-        yield store.records.isEmpty(range) && (votes.dueMillis().isEmpty() || !ranges.served(KeyRange.ALL).isEmpty());
+        boolean releasesLastKeys = advance.step() == Step.RELEASE && ranges.served(KeyRange.ALL).isEmpty();
+        yield store.records.isEmpty(range) && (!releasesLastKeys || votes.dueMillis().isEmpty());
       }
       case FREEZE -> votes.drain(Span.of(range), advance.number()); // So votes and locks never move.
       case TAKE_OVER, HAND_OVER, RESUME -> true;
