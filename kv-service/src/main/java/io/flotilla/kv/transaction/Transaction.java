@@ -23,9 +23,6 @@ import java.util.stream.Stream;
 
 /** One run of a program's transaction. Reads block, and see the transaction's own writes. Writes are only collected. Not thread-safe. */
 public final class Transaction {
-  /** Saves a round of messages for each read. The commit checks all reads, so a wrong clock costs only another run. */
-  private static final KvRequest.Consistency READS = KvRequest.Consistency.LEASE;
-
   /** Ends the function early. */
   private static final class Ended extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -55,7 +52,7 @@ public final class Transaction {
   }
 
   private Optional<byte[]> fetch(Key key) {
-    if (read(new KvRequest.Get(key, READS)) instanceof KvReply.Found found) {
+    if (read(new KvRequest.Get(key, KvRequest.Consistency.LINEARIZABLE)) instanceof KvReply.Found found) {
       unchanged.add(new Check.KeyIs(key, new KvRequest.Condition.RevisionIs(found.revision())));
       return Optional.of(found.value());
     }
@@ -75,7 +72,7 @@ public final class Transaction {
 
   private void scanInto(SortedMap<String, byte[]> found, KeyRange range) {
     KvReply.Scanned page = (KvReply.Scanned) read(new KvRequest.Scan(new byte[0], border(range.start()), border(range.end()),
-        KvLimits.MAX_CHECKED_RECORDS, Optional.empty(), READS));
+        KvLimits.MAX_CHECKED_RECORDS, Optional.empty(), KvRequest.Consistency.LINEARIZABLE));
     Optional<String> next = page.cursor().flatMap(ScanCursor::nextKey).map(key -> new String(key, StandardCharsets.UTF_8));
     unchanged.add(new Check.RangeIs(new KeyRange(range.start(), next.orElse(range.end())), page.items().size(), page.revision()));
     page.items().forEach(item -> found.put(item.key().toString(), item.value()));
@@ -150,11 +147,12 @@ public final class Transaction {
     return unchanged.size();
   }
 
-  /** Unless the transaction commits, the batch only checks its reads. Empty if there is nothing to do. */
+  /** Empty if there is nothing to commit: a single read was true at its own moment. */
   Optional<KvRequest.Batch> batch(boolean commits) {
-    KvRequest.Batch batch = commits
-        ? new KvRequest.Batch(Stream.concat(unchanged.stream(), required.stream()).toList(), List.copyOf(writes), Optional.empty())
-        : new KvRequest.Batch(unchanged, List.of(), Optional.empty());
-    return batch.keys().isEmpty() ? Optional.empty() : Optional.of(batch);
+    if (commits && !(writes.isEmpty() && required.isEmpty())) {
+      return Optional.of(new KvRequest.Batch(Stream.concat(unchanged.stream(), required.stream()).toList(), List.copyOf(writes), Optional.empty()));
+    }
+    boolean isSingleGet = unchanged.size() <= 1 && read.size() == unchanged.size();
+    return isSingleGet ? Optional.empty() : Optional.of(new KvRequest.Batch(unchanged, List.of(), Optional.empty()));
   }
 }
