@@ -148,6 +148,16 @@ class ConsoleTest {
 
   @Test
   @Order(6)
+  void aNodeOpensATraceFile() throws Exception {
+    String trace = Cli.run(folder, "simulate", "--scenario", "RP4", "--seeds", "7..7", "--trace", "--json").out();
+    open("theatre");
+    browser.awaitText("A node contains no simulation");
+    browser.driver.findElement(By.cssSelector("input[type='file']")).sendKeys(Files.writeString(folder.resolve("trace.json"), trace).toString());
+    browser.awaitText("All laws hold");
+  }
+
+  @Test
+  @Order(7)
   void theOverviewFollowsTheDeathsOfNodes() throws IOException {
     Await.until("n2 leads", () -> cluster.sendJson("n1", "POST", "/v1/groups/g1/leader", "{\"node\":\"n2\"}").statusCode() == 200);
     open("overview");
@@ -166,7 +176,7 @@ class ConsoleTest {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void aLinkShowsTheSameRunWithItsFault() throws IOException {
     Path output = folder.resolve("theatre.out");
     Process theatre = Cli.start(folder, output, "simulate", "--watch", "--port", "0");
