@@ -16,7 +16,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * Who has sent a request. Each method {@code checkX} refuses the request with 403, and {@code place} names a part of the request in the message.
+ * The sender of a request. Each {@code checkX} method answers 403 if a permission is missing. Its message names the refused part, {@code place}.
  *
  * @param name empty without access control
  * @param tokenId empty unless a token has proved the name

@@ -166,7 +166,7 @@ final class LeaderPitfallScenarios {
     network.cut(simulation.node(voter), simulation.node(leaver));
     CompletionStage<?> _ = simulation.client().transferLeadership(leaver, voter);
     await(simulation, leaver, "hand over", role -> role instanceof Role.Leader leading && leading.transfer().isPresent());
-    network.mend(simulation.node(voter), simulation.node(leaver));
+    network.restoreLink(simulation.node(voter), simulation.node(leaver));
     await(simulation, leaver, "step down", role -> role instanceof Role.Follower);
     network.cut(simulation.node(voter), simulation.node(leaver));
     await(simulation, voter, "lead", role -> role instanceof Role.Leader);

@@ -109,7 +109,7 @@ final class SnapshotPitfallScenarios {
       CompletionStage<Reply> _ = simulation.client().submit(leader, raft.newCommand().getBytes(StandardCharsets.UTF_8));
       simulation.advance(ONE_BY_ONE);
     }
-    simulation.world().network().mend(simulation.node(third), simulation.node(leader));
+    simulation.world().network().restoreLink(simulation.node(third), simulation.node(leader));
   }
 
   /**

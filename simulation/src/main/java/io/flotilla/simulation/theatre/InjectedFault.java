@@ -34,7 +34,7 @@ public record InjectedFault(long step, String action, String node, Optional<Stri
       case "crash" -> Optional.of(target).filter(Node::isUp).ifPresent(Node::crash);
       case "start" -> Optional.of(target).filter(stopped -> !stopped.isUp()).ifPresent(Node::start);
       case "cut" -> change(world, network::disconnect, network::cut);
-      default -> change(world, network::reconnect, network::mend);
+      default -> change(world, network::reconnect, network::restoreLink);
     }
   }
 

@@ -58,7 +58,7 @@ public final class Network {
     }
   }
 
-  public void mend(Node from, Node to) {
+  public void restoreLink(Node from, Node to) {
     if (cut.remove(new Link(from, to))) {
       world.event("repair %s -> %s", from, to);
     }
