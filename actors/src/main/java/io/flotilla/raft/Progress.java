@@ -96,7 +96,8 @@ public record Progress(long matchIndex, long nextIndex, Mode mode, long acknowle
     Mode next = switch (mode) {
       case Mode.Probing probing -> index >= nextIndex - 1 ? new Mode.Replicating(List.of()) : probing;
       case Mode.Replicating(var inFlight) -> new Mode.Replicating(after(match, inFlight));
-      case Mode.ReadingJournal(var inFlight, var reading) -> new Mode.ReadingJournal(after(match, inFlight), reading);
+      // If nextIndex moves, the end of the read is ignored as outdated. The leader must not wait for it.
+      case Mode.ReadingJournal(var inFlight, var reading) -> new Mode.ReadingJournal(after(match, inFlight), reading && match < nextIndex);
       case Mode.Snapshotting snapshotting ->
         index >= snapshotting.lastIncludedIndex ? new Mode.Replicating(List.of()) : snapshotting;
     };

@@ -40,6 +40,14 @@ class ProgressTest {
   }
 
   @Test
+  void theLeaderDoesNotWaitForAReadThatALateAnswerHasOvertaken() {
+    Progress reading = unknown.matched(9, 1).reading(2);
+
+    assertThat(reading.matched(9, 3).mode()).isEqualTo(new Mode.ReadingJournal(List.of(), true));
+    assertThat(reading.matched(10, 3).mode()).isEqualTo(new Mode.ReadingJournal(List.of(), false));
+  }
+
+  @Test
   void matchIndexNeverDecreases() {
     assertThat(unknown.matched(12, 2).matched(4, 3).matchIndex()).isEqualTo(12);
   }
