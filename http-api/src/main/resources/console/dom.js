@@ -18,7 +18,8 @@ const builders = namespace => new Proxy({}, {
 export const html = builders('http://www.w3.org/1999/xhtml');
 export const svg = builders('http://www.w3.org/2000/svg');
 
-const nodesOf = parts => parts.flat(Infinity).filter(part => part !== false && part != null).map(part => part instanceof Node ? part : new Text(part));
+// An empty text keeps the place of a child that is left out. Otherwise its siblings would be replaced, and lose the focus, when it appears.
+const nodesOf = parts => parts.flat(Infinity).map(part => part instanceof Node ? part : new Text(part === false ? '' : part ?? ''));
 
 /** Makes the parent's content equal to the given one. It keeps existing elements, so that focus, selection and typed text survive. */
 export function show(parent, ...content) {

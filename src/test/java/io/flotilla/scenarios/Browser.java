@@ -32,9 +32,10 @@ final class Browser implements AutoCloseable {
 
   Browser() {
     assumeTrue((CHROMIUM.canExecute() && DRIVER.canExecute()) || System.getenv("FLOTILLA_REQUIRE_BROWSER") != null, "needs Chromium and its driver");
-    // The sandbox does not start as root, and the browser opens only the test's own pages.
-    ChromeOptions options = new ChromeOptions().setBinary(CHROMIUM)
-        .addArguments("--headless", "--hide-scrollbars", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage");
+    ChromeOptions options = new ChromeOptions().setBinary(CHROMIUM).addArguments("--headless", "--hide-scrollbars", "--disable-gpu", "--disable-dev-shm-usage");
+    if (System.getProperty("user.name").equals("root")) {
+      options.addArguments("--no-sandbox"); // Chromium's sandbox does not start as root.
+    }
     driver = new ChromeDriver(new ChromeDriverService.Builder().usingDriverExecutable(DRIVER).build(), options);
     emulate(DESKTOP_WIDTH, "light");
   }
@@ -53,8 +54,21 @@ final class Browser implements AutoCloseable {
 
   /** Presses Enter on the last button or link with this text. A dialog is at the end of the page. */
   void press(String label) {
+    sendTo(label, Keys.ENTER);
+  }
+
+  /** Gives the focus to the button or link that {@link #press} would press. */
+  void focus(String label) {
+    sendTo(label, Keys.SHIFT);
+  }
+
+  /** Retries, because the page may replace the element between the search and the key. */
+  private void sendTo(String label, Keys key) {
     awaitText(label);
-    driver.findElements(By.xpath("//button[.='%1$s'] | //a[.='%1$s']".formatted(label))).getLast().sendKeys(Keys.ENTER);
+    Await.until("'%s' takes a key".formatted(label), () -> {
+      driver.findElements(By.xpath("//button[.='%1$s'] | //a[.='%1$s']".formatted(label))).getLast().sendKeys(key);
+      return true;
+    });
   }
 
   /** Waits until no dialog is open. */

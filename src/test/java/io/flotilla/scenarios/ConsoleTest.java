@@ -100,10 +100,11 @@ class ConsoleTest {
       cluster.expect(200, "PUT", "/v1/kv/texts%2F" + number, "many words ".repeat(10_000));
     }
     open("shards");
-    browser.press("Add a group");
+    browser.focus("Split");
+    cluster.expect(201, "POST", "/v1/groups", "{'id':'g2'}");
+    Await.until("a button appears before the focused one", () -> browser.driver.findElement(By.cssSelector("[aria-label='Move s1']")).isDisplayed());
+    assertThat(browser.driver.switchTo().activeElement().getText()).isEqualTo("Split");
     browser.type(Keys.ENTER);
-    browser.awaitClosed();
-    browser.press("Split");
     browser.type("texts/20", Keys.ENTER);
     browser.awaitText("texts/20");
     browser.awaitClosed();
@@ -115,6 +116,10 @@ class ConsoleTest {
 
     cluster.expect(202, "POST", "/v1/mapreduce/jobs", "{'job':'wordcount','input':['kv:texts/'],'output':'kv:counts/'}");
     browser.awaitText("g1 g2 done");
+    browser.press("Add a group");
+    browser.type(Keys.ENTER);
+    browser.awaitClosed();
+    browser.awaitText("g3");
     browser.press("Jobs");
     browser.awaitText("succeeded");
     browser.check("jobs");
