@@ -1,10 +1,13 @@
 package io.flotilla.kv.store;
 
 import io.flotilla.codec.MalformedException;
+import io.flotilla.kv.Claim;
+import io.flotilla.kv.Findings;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvQuery;
 import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvRequest.Append;
 import io.flotilla.kv.KvRequest.Condition;
 import io.flotilla.kv.KvRequest.Consistency;
@@ -15,13 +18,17 @@ import io.flotilla.kv.KvRequest.Put;
 import io.flotilla.kv.KvRequest.Read;
 import io.flotilla.kv.KvRequest.Write;
 import io.flotilla.kv.KvResult;
+import io.flotilla.kv.Part;
 import io.flotilla.kv.SessionStamp;
+import io.flotilla.kv.Vote;
+import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.WriteCommand;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.UUID;
 
 /** A state machine that takes requests and returns replies instead of bytes. */
@@ -54,6 +61,17 @@ final class Machine {
 
   KvReply apply(WriteCommand command) {
     return decoded(applyRaw(KvCommand.CODEC.encode(command)));
+  }
+
+  Vote vote(VoteCommand command) {
+    return Vote.Reply.CODEC.decodeTrusted(applyRaw(KvCommand.CODEC.encode(command))).vote();
+  }
+
+  /** Asks the part to vote on a put of this key. */
+  Vote prepare(Part part, String key) {
+    KvRequest.Batch batch = new KvRequest.Batch(List.of(putOf(key, "by a transaction", Condition.ALWAYS)));
+    return vote(new VoteCommand.Prepare(part, List.of(part), new Claim(part.transaction(), 0, false),
+        new WriteCommand(new SessionStamp(part.transaction(), 0), 0, BOUNDS, batch), new Findings.Positions(List.of(), List.of(0), List.of())));
   }
 
   byte[] applyRaw(byte[] command) {

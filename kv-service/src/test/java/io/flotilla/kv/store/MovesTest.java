@@ -20,7 +20,10 @@ import io.flotilla.kv.MoveCommand.Step;
 import io.flotilla.kv.MoveQuery;
 import io.flotilla.kv.MoveState;
 import io.flotilla.kv.Ownership.Phase;
+import io.flotilla.kv.Part;
 import io.flotilla.kv.SessionStamp;
+import io.flotilla.kv.Vote;
+import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.WriteCommand;
 import java.io.IOException;
 import java.time.Duration;
@@ -118,6 +121,39 @@ class MovesTest {
     assertThat(((KvReply.LeaseState) g1.apply(new KvRequest.InspectLease(lease))).left()).hasSeconds(2);
   }
 
+  @Test
+  void aGroupReleasesItsLastKeysOnlyWhenItsVotesAreClosed() {
+    Part part = commitAndFreeze(KeyRange.ALL);
+
+    advance(g1, 6, KeyRange.ALL, Step.RELEASE);
+    assertThat(phase(g1)).isNotEqualTo(Phase.ABSENT);
+
+    g1.vote(new VoteCommand.Forget(List.of(part)));
+    advance(g1, 6, KeyRange.ALL, Step.RELEASE);
+    assertThat(phase(g1)).isEqualTo(Phase.ABSENT);
+  }
+
+  @Test
+  void aCancelledCopyIsDiscardedDespiteOpenVotes() {
+    KeyRange rest = new KeyRange("b", "");
+    List.of(Step.HAND_OVER, Step.FREEZE, Step.RELEASE).forEach(step -> advance(g1, 4, rest, step));
+    advance(g1, 5, Step.TAKE_OVER);
+    commitAndFreeze(new KeyRange("", "b"));
+    assertThat(phase(g1)).isEqualTo(Phase.TAKING_OVER);
+
+    advance(g1, 5, Step.DISCARD);
+
+    assertThat(phase(g1)).isEqualTo(Phase.ABSENT);
+  }
+
+  /** Leaves g1 with a committed part that is not forgotten yet, and with this range frozen by move 6. */
+  private Part commitAndFreeze(KeyRange range) {
+    Part part = new Part(SESSION, "g1", 0, Long.MAX_VALUE);
+    g1.vote(new VoteCommand.Commit(part, ((Vote.Yes) g1.prepare(part, "a")).findings().then()));
+    List.of(Step.HAND_OVER, Step.FREEZE).forEach(step -> advance(g1, 6, range, step));
+    return part;
+  }
+
   /** Copies pages until the pass has ended. */
   private void copyPass(boolean isLast) {
     int pass = progress().pass();
@@ -137,7 +173,11 @@ class MovesTest {
   }
 
   private static void advance(Machine machine, long number, Step step) {
-    MoveState _ = apply(machine, new MoveCommand.Advance(number, RANGE, "g2", step));
+    advance(machine, number, RANGE, step);
+  }
+
+  private static void advance(Machine machine, long number, KeyRange range, Step step) {
+    MoveState _ = apply(machine, new MoveCommand.Advance(number, range, "g2", step));
   }
 
   private static MoveState apply(Machine machine, MoveCommand command) {
