@@ -179,7 +179,7 @@ class TransactionsTest {
     return CompletableFuture.runAsync(() -> {
       while (!isEnding) {
         work.run();
-        Await.pass(Duration.ofMillis(random.nextInt(100))); // Leaves processor time for the processes that start.
+        Await.pass(Duration.ofMillis(random.nextInt(400))); // Leaves processor time for the processes that start.
       }
     }, Thread::startVirtualThread);
   }

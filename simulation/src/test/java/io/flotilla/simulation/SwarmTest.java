@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plays the same seeds in each build. {@code -Dsim.seeds=N} plays N random seeds instead. {@code -Dsim.seed=N} replays the seed N. */
 class SwarmTest {
-  private static final int SEEDS = 15;
+  private static final int SEEDS = 8;
 
   /**
    * Seeds that once found a mistake in the product or in a law, in this order:

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -21,28 +22,32 @@ import java.util.stream.Stream;
  */
 final class StartupCache {
   private static final Path FOLDER = Path.of("target", "trial-run").toAbsolutePath();
-  private static final Optional<Path> OF_NODES = make(Program.NODE, StartupCache::runNode);
-  private static final Optional<Path> OF_COMMANDS = make(Program.COMMAND, StartupCache::runCommand);
+  private static final CompletableFuture<Optional<Path>> OF_NODES = begin(Program.NODE, StartupCache::runNode);
+  private static final CompletableFuture<Optional<Path>> OF_COMMANDS = begin(Program.COMMAND, StartupCache::runCommand);
 
   /** Runs the program for which the cache is created, with these JVM options. */
   private interface TrialRun {
-    void run(List<String> command) throws IOException, InterruptedException;
+    void run(List<String> command, Path scratch) throws IOException, InterruptedException;
   }
 
   private StartupCache() {}
 
   static Optional<Path> of(Program program) {
-    return program == Program.NODE ? OF_NODES : OF_COMMANDS;
+    return (program == Program.NODE ? OF_NODES : OF_COMMANDS).join();
+  }
+
+  private static CompletableFuture<Optional<Path>> begin(Program program, TrialRun trial) {
+    return CompletableFuture.supplyAsync(() -> make(program, trial), Thread.ofPlatform()::start);
   }
 
   private static Optional<Path> make(Program program, TrialRun trial) {
     try {
-      Path cache = FOLDER.resolve(program + ".aot");
-      clear(FOLDER.resolve("scratch"));
-      Files.deleteIfExists(cache);
+      Path scratch = FOLDER.resolve(program.name());
+      Path cache = scratch.resolve("classes.aot");
+      clear(scratch);
       List<String> command = new ArrayList<>(Cli.java());
-      command.addAll(List.of("-Xmx256m", "-XX:AOTCacheOutput=" + cache, "-cp", program.classPath(), program.mainClass()));
-      trial.run(command);
+      command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:AOTCacheOutput=" + cache, "-cp", program.classPath(), program.mainClass()));
+      trial.run(command, scratch);
       return Files.exists(cache) ? Optional.of(cache) : Optional.empty();
     } catch (IOException e) {
       return Optional.empty();
@@ -62,13 +67,12 @@ final class StartupCache {
     Files.createDirectories(folder);
   }
 
-  private static Process start(List<String> command) throws IOException {
-    return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(FOLDER.resolve("scratch/out").toFile()).start();
+  private static Process start(List<String> command, Path scratch) throws IOException {
+    return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(scratch.resolve("out").toFile()).start();
   }
 
-  private static void runNode(List<String> command) throws IOException, InterruptedException {
+  private static void runNode(List<String> command, Path scratch) throws IOException, InterruptedException {
     int port = LocalCluster.freePorts(2);
-    Path scratch = FOLDER.resolve("scratch");
     Path config = Files.writeString(scratch.resolve("node.conf"), """
         flotilla {
           node.id = trial
@@ -79,7 +83,7 @@ final class StartupCache {
         }
         """.formatted(scratch.resolve("data"), port, port + 1, port + 1));
     command.addAll(List.of("--config", config.toString()));
-    Process node = start(command);
+    Process node = start(command, scratch);
     try (HttpClient http = HttpClient.newHttpClient()) {
       HttpRequest question = HttpRequest.newBuilder(URI.create("http://127.0.0.1:%d/readyz".formatted(port))).build();
       Await.until("the node of the trial run is ready or has ended",
@@ -91,10 +95,10 @@ final class StartupCache {
   }
 
   /** Runs a command that fails because no node listens on the port. Until then it has loaded nearly all classes that commands use. */
-  private static void runCommand(List<String> command) throws IOException, InterruptedException {
+  private static void runCommand(List<String> command, Path scratch) throws IOException, InterruptedException {
     int port = LocalCluster.freePorts(1);
     command.addAll(List.of("kv", "get", "--endpoint", "http://127.0.0.1:" + port, "--timeout", "1", "key"));
-    awaitEnd(start(command));
+    awaitEnd(start(command, scratch));
   }
 
   /** Waits until the process has ended, because it writes the cache at its end. */

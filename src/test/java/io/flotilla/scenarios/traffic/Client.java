@@ -17,8 +17,8 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Client implements Runnable {
   /** Pause between calls, so that the servers get enough processor time on a small machine. */
-  private static final long THINK_NANOS = 15_000_000;
-  private static final long PAUSE_AFTER_FAILURE_NANOS = 20_000_000;
+  private static final long THINK_NANOS = 50_000_000;
+  private static final long PAUSE_AFTER_FAILURE_NANOS = 100_000_000;
 
   private final int number;
   private final Traffic traffic;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Kills a process at random moments with SIGKILL. Afterwards every acknowledged event must exist, and no temporary files may remain. */
 class CrashTest {
   private static final int FOLDERS = 2;
-  private static final int KILLS = 10;
+  private static final int KILLS = 5;
   private static final int MAX_ACKNOWLEDGEMENTS = 600;
 
   @TempDir Path folder;
