@@ -3,6 +3,9 @@ package io.flotilla.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.simulation.kernel.Kernel;
+import io.flotilla.simulation.scenario.Scenario;
+import io.flotilla.simulation.scenario.ScenarioRun;
+import io.flotilla.simulation.scenario.Scenarios;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -36,6 +39,14 @@ class DeterminismTest {
     List<Long> first = LongStream.rangeClosed(FIRST_SEED, LAST_SEED).mapToObj(DeterminismTest::hashOf).toList();
     List<Long> second = LongStream.rangeClosed(FIRST_SEED, LAST_SEED).mapToObj(DeterminismTest::hashOf).toList();
     assertThat(second).isEqualTo(first).doesNotHaveDuplicates();
+  }
+
+  /** In SC2, one node crashes at the moment when another one starts. */
+  @Test
+  void aCrashDoesNotReorderTheWorkOfOtherNodes() {
+    Scenario scenario = Scenarios.find("SC2").orElseThrow();
+
+    assertThat(LongStream.generate(() -> ScenarioRun.play(scenario, 1).traceHash()).limit(3).distinct()).hasSize(1);
   }
 
   @Test

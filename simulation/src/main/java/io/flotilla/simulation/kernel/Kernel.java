@@ -326,7 +326,7 @@ public final class Kernel {
   public void kill(Collection<ActorRef> roots) {
     Set<ActorRef> dying = new HashSet<>(roots);
     resume(roots);
-    dying.forEach(root -> ((InternalActorRef) root).stop());
+    roots.forEach(root -> ((InternalActorRef) root).stop()); // The order of the set is random, and would differ in a replay.
     while (!dying.stream().allMatch(root -> ((InternalActorRef) root).isTerminated())) {
       // Runs parents before their children, so that each actor is told to stop before it handles anything else. The parent of the top-level
       // actors comes first, because an actor that was spawned at this moment exists only after its parent has run.

@@ -50,10 +50,12 @@ final class RunQueue {
   /** Removes a random element. All elements are equally likely. */
   Runnable takeAny(RandomGenerator random) {
     int size = runnable.size();
-    return take(size == 1 ? 0 : random.nextInt(size));
+    int at = size == 1 ? 0 : random.nextInt(size);
+    Runnable last = runnable.removeLast();
+    return at == runnable.size() ? last : runnable.set(at, last);
   }
 
-  /** Removes the element with the lowest rank. Returns null if all ranks are {@link Integer#MAX_VALUE}. */
+  /** Removes the element with the lowest rank, and keeps the order of the others. Returns null if all ranks are {@link Integer#MAX_VALUE}. */
   Runnable takeLowest(ToIntFunction<Runnable> rank) {
     int lowest = Integer.MAX_VALUE;
     int at = -1;
@@ -64,11 +66,6 @@ final class RunQueue {
         at = i;
       }
     }
-    return at < 0 ? null : take(at);
-  }
-
-  private Runnable take(int at) {
-    Runnable last = runnable.removeLast();
-    return at == runnable.size() ? last : runnable.set(at, last);
+    return at < 0 ? null : runnable.remove(at);
   }
 }

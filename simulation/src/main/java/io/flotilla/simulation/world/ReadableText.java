@@ -14,7 +14,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** Formats values for a trace, equally in every replay: arrays by their content, actors by their path alone, and no memory addresses. */
 public final class ReadableText {
   private static final int MOST_BYTES = 24;
-  private static final Pattern IDENTITY = Pattern.compile("@[0-9a-f]{4,}|#-?\\d+");
+  private static final Pattern IDENTITY = Pattern.compile("@[0-9a-f]{4,}|/0x[0-9a-f]+|#-?\\d+");
 
   private ReadableText() {}
 
