@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A server returns after some time and catches up, while clients keep writing. */
 final class CatchUpScenarios {
-  private static final Duration LIMIT = Duration.ofSeconds(15);
+  private static final Duration LIMIT = Duration.ofSeconds(8);
   private static final LinkConditions FAR = new LinkConditions(Delay.millis(30, 35), Delay.millis(30, 35), 0, 0, 0, 0);
   private static final Duration BETWEEN_WRITES = Duration.ofMillis(1);
   private static final int MISSED = 600;

@@ -6,14 +6,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +23,6 @@ class MutantsTest {
   private static final Path MUTANTS = Path.of("src/test/resources/mutants").toAbsolutePath();
 
   private static final int FIELDS = 6;
-  private static final int PROCESSES = 2;
 
   @TempDir
   private static Path temporary;
@@ -36,35 +33,22 @@ class MutantsTest {
     return Mutant.allIn(MUTANTS);
   }
 
-  /** Plays the mutants in separate JVMs, because they replace classes. */
+  /** Plays the mutants in a separate JVM, because they replace classes. */
   @BeforeAll
   static void hunt() throws IOException, InterruptedException {
-    List<String> names = mutants().stream().map(Mutant::name).toList();
-    Path agent = agent();
-    List<Process> hunts = new ArrayList<>();
-    for (int first = 0; first < PROCESSES; first++) {
-      int part = first;
-      hunts.add(hunt(agent, IntStream.range(0, names.size()).filter(i -> i % PROCESSES == part).mapToObj(names::get).toList(), output(part)));
-    }
-    found = new HashMap<>();
-    for (int part = 0; part < PROCESSES; part++) {
-      int status = hunts.get(part).waitFor();
-      List<String> lines = Files.readAllLines(output(part));
-      assertThat(status).as(String.join("\n", lines)).isZero();
-      lines.stream().map(line -> List.of(line.split("\t", -1))).filter(line -> line.size() == FIELDS).forEach(line -> found.put(line.getFirst(), line));
-    }
+    Path output = temporary.resolve("hunt");
+    int status = start(agent(), output).waitFor();
+    List<String> lines = Files.readAllLines(output);
+    assertThat(status).as(String.join("\n", lines)).isZero();
+    found = lines.stream().map(line -> List.of(line.split("\t", -1))).filter(line -> line.size() == FIELDS)
+        .collect(Collectors.toMap(List::getFirst, line -> line));
   }
 
-  private static Path output(int part) {
-    return temporary.resolve("hunt-" + part);
-  }
-
-  private static Process hunt(Path agent, List<String> names, Path output) throws IOException {
+  private static Process start(Path agent, Path output) throws IOException {
     // Without the optimizing compiler, because it would have to start again for each mutant.
-    List<String> command = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElseThrow(), "-Xmx1g", "-XX:+UseSerialGC",
+    List<String> command = List.of(ProcessHandle.current().info().command().orElseThrow(), "-Xmx1g", "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1", "--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED", "-javaagent:" + agent,
-        "-cp", System.getProperty("java.class.path"), MutantHunt.class.getName(), REPOSITORY.toString(), MUTANTS.toString()));
-    command.addAll(names);
+        "-cp", System.getProperty("java.class.path"), MutantHunt.class.getName(), REPOSITORY.toString(), MUTANTS.toString());
     return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).redirectOutput(output.toFile()).start();
   }
 
