@@ -135,7 +135,7 @@ const outcomeOf = ({ outcome, law, detail }) => ({
   held: 'All laws hold until the end.',
   law: marked('failure', `The law ${law} breaks at the end: ${detail}`),
   limit: marked('warning', `The run is cut short: ${detail}.`),
-  script: marked('warning', `The scenario's own expectation fails, which is no bug after an injected fault: ${detail}`),
+  script: marked('warning', `The scenario's own expectation fails. This is a bug unless an injected fault explains it: ${detail}`),
 })[outcome];
 
 function describe(record, sent) {

@@ -63,7 +63,15 @@ public final class ListHistory {
 
   /** Reads the keys for the last time, and returns a violation if there is one. */
   public synchronized Optional<String> check(List<String> keys, Function<String, KvReply> read) {
-    return SerializabilityChecker.check(history, keys.stream().collect(Collectors.toMap(key -> key, key -> listOf(read.apply(key)))));
+    return SerializabilityChecker.check(history, keys.stream().collect(Collectors.toMap(key -> key, key -> lastListOf(key, read.apply(key)))));
+  }
+
+  /** A failed read must not count as an empty list. Otherwise the checker would report lost writes. */
+  private static List<String> lastListOf(String key, KvReply reply) {
+    if (reply instanceof KvReply.Found || reply instanceof KvReply.NotFound) {
+      return listOf(reply);
+    }
+    throw new IllegalStateException("the last read of %s has failed: %s".formatted(key, reply));
   }
 
   private static List<String> listOf(KvReply reply) {

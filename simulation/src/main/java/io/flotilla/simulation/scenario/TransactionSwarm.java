@@ -65,6 +65,7 @@ final class TransactionSwarm {
     KvClient client = story.cluster().client(DOOR);
     TransactionStory.end(story, history, client, story.keys());
     Outcome<Long> sum = story.cluster().transactions(DOOR, client).run(bank::sumByScan);
+    require(sum instanceof Outcome.Committed, "Progress", "the last scan ends as %s", sum);
     require(sum.equals(new Outcome.Committed<>(0L)), "Bank", "the last sum is %s", sum);
   }
 

@@ -31,8 +31,8 @@ public final class Recording implements Observer {
   /** Ends a scenario that waits forever for nodes which the user has crashed. */
   private static final long MAX_STEPS = 5_000_000;
   private static final int MAX_TEXT_LENGTH = 160;
-  /** Scenarios check these laws at their end. Their other checks are expectations, which an injected fault may disappoint. */
-  private static final Set<String> LAWS_OF_HISTORIES = Set.of("Linearizability", "No cycles");
+  /** Scenarios check these laws themselves. Their other checks are expectations, which an injected fault may disappoint. */
+  private static final Set<String> LAWS_OF_HISTORIES = Set.of("Linearizability", "No cycles", "Bank", "Once only");
 
   private record Shown(Map<String, Object> fields, EntryLog log) {}
 
