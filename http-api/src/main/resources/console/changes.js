@@ -1,6 +1,6 @@
 // Follows the changes of a key or a prefix.
 
-import { query } from './api.js';
+import { get, query } from './api.js';
 import { html, marked, note, table } from './dom.js';
 import { visible } from './format.js';
 
@@ -27,9 +27,11 @@ export function follow(topic, { refresh, signal }) {
   // A browser has only six connections to a node, so hidden tabs must not keep theirs.
   document.addEventListener('visibilitychange', () => document.hidden && stream?.close(), { signal });
   signal.addEventListener('abort', () => stream?.close());
-  return () => {
+  return async () => {
     characters = 0;
-    if (!stream || stream.readyState === EventSource.CLOSED) {
+    // A stream does not report why it was refused, but this request does.
+    if (stream?.readyState === EventSource.CLOSED) await get(`watch?${query({ ...topic, wait: '0s' })}`);
+    if (!signal.aborted && !document.hidden && (!stream || stream.readyState === EventSource.CLOSED)) {
       hasGaps = stream !== undefined;
       stream = new EventSource(`/v1/watch?${query(topic)}`);
       stream.addEventListener('change', onChange);

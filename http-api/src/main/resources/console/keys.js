@@ -21,7 +21,7 @@ export function keys(screen) {
   const listOf = page => [table(['Key', 'Size', 'Version'], page.items.map(row), 'None.'),
     page.cursor && note(html.a({ href: link('keys', { prefix, cursor: page.cursor }) }, 'Next page'))];
   return async () => {
-    const [live, list, value] = await Promise.all([changes(), orProblem(readPage(prefix, cursor).then(listOf)), key && orProblem(panel())]);
+    const [live, list, value] = await Promise.all([orProblem(changes()), orProblem(readPage(prefix, cursor).then(listOf)), key && orProblem(panel())]);
     const parent = prefix.replace(/[^/]*\/?$/, '');
     return [html.h1('Keys'),
       form(values => location.hash = link('keys', values), html.div({ class: 'row' }, field('Prefix', 'prefix', { value: prefix }), html.button('Find'),

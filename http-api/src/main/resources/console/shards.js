@@ -72,7 +72,7 @@ function shardRow(shard, groups) {
 function startMove(shard, group) {
   const ended = send('POST', `shards/${shard.id}/move`, group);
   const begun = new Promise(resolve => setTimeout(resolve, 500)).then(() => get('moves'))
-    .then(({ moves }) => moves.some(move => move.shard === shard.id && isRunning(move)) || ended);
+    .then(({ moves }) => moves.some(move => move.shard === shard.id && isRunning(move)) || ended, () => ended);
   return Promise.race([ended, begun]);
 }
 
