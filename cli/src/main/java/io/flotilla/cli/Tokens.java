@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** Finds the token for a node. A token is never an argument, because {@code ps} shows arguments. */
@@ -27,7 +28,8 @@ record Tokens(Optional<Path> file, boolean usesVariable, Optional<Path> data) {
 
   /** {@code data} is the folder of a local cluster, or of one node. */
   private static Path folderOf(URI node, Path data) throws IOException {
-    return ClusterPlan.read(data).stream().flatMap(plan -> plan.nodes().stream()).filter(planned -> planned.url().equals(node.toString()))
+    boolean isLocal = List.of(NodeConfig.HOST, "localhost").contains(node.getHost());
+    return ClusterPlan.read(data).stream().flatMap(plan -> plan.nodes().stream()).filter(planned -> isLocal && planned.httpPort() == node.getPort())
         .findFirst().map(planned -> data.resolve(planned.id())).orElse(data);
   }
 }
