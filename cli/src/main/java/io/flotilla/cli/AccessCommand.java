@@ -49,13 +49,15 @@ final class AccessCommand {
 
   @Command(name = "add", description = "Adds a name, or replaces its permissions.")
   void add(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NAME") String name, @Mixin PermissionOptions may,
-      @Option(names = "--token", description = "also create a token, and print only that") boolean withToken) throws IOException {
+      @Option(names = "--token", description = "also create a token, and print only that to standard output") boolean withToken) throws IOException {
     JsonNode added = cluster.send(Request.json("PUT", path("access", name),
         Map.of("read", may.read, "write", may.write, "operate", may.operate, "jobs", may.jobs, "admin", may.admin)));
+    String summary = "The permissions of %s: %s.".formatted(name, permissionsOf(added));
     if (withToken) {
+      cluster.sayProgress(summary);
       token(cluster, name, Optional.empty());
     } else {
-      cluster.print(added, "The permissions of %s: %s.".formatted(name, permissionsOf(added)));
+      cluster.print(added, summary);
     }
   }
 

@@ -66,8 +66,8 @@ final class Answers {
           .with(Map.of("latestSequence", latest)));
       case KvReply.Unavailable(var reason, var retryAfter) -> problem(Problem.unavailable(because(reason), seconds(retryAfter)));
       case KvReply.OutcomeUnknown _ -> problem(Problem.outcomeUnknown(
-          "the request timed out before its outcome was known; it is safe to retry only if it had Flotilla-Session and Flotilla-Sequence, "
-              + "and with the same values"));
+          "the outcome is not known, after a timeout, or because a key is locked (see /v1/transactions) or a group is full; "
+              + "it is safe to retry only if the request had Flotilla-Session and Flotilla-Sequence, and with the same values"));
     };
   }
 

@@ -106,7 +106,7 @@ record Caller(String name, String tokenId, Permissions permissions, Supplier<Opt
     if (data.startsWith(JobSpec.STORE)) {
       checkKey(place, data.substring(JobSpec.STORE.length()), writes);
     } else if (data.contains("..") || folders.stream().noneMatch(Path.of(data)::startsWith)) {
-      check("%s '%s' is not within flotilla.mapreduce.folders".formatted(place, data), Need.ADMIN);
+      check("%s '%s' contains '..' or is not within flotilla.mapreduce.folders".formatted(place, data), Need.ADMIN);
     }
   }
 
