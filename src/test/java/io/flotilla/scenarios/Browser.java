@@ -54,19 +54,10 @@ final class Browser implements AutoCloseable {
 
   /** Presses Enter on the last button or link with this text. A dialog is at the end of the page. */
   void press(String label) {
-    sendTo(label, Keys.ENTER);
-  }
-
-  /** Gives the focus to the button or link that {@link #press} would press. */
-  void focus(String label) {
-    sendTo(label, Keys.SHIFT);
-  }
-
-  /** Retries, because the page may replace the element between the search and the key. */
-  private void sendTo(String label, Keys key) {
     awaitText(label);
+    // The page may replace the element between the search and the key.
     Await.until("'%s' takes a key".formatted(label), () -> {
-      driver.findElements(By.xpath("//button[.='%1$s'] | //a[.='%1$s']".formatted(label))).getLast().sendKeys(key);
+      driver.findElements(By.xpath("//button[.='%1$s'] | //a[.='%1$s']".formatted(label))).getLast().sendKeys(Keys.ENTER);
       return true;
     });
   }

@@ -16,12 +16,16 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands. All tests share one cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CommandLineTest {
   private static final String SETTING = "flotilla.raft.max-append-entries=4095";
 
@@ -122,7 +126,9 @@ class CommandLineTest {
     assertThat(run("up", "--nodes", "many").status()).isEqualTo(2);
   }
 
+  /** Runs last, because the other tests are faster on nodes that have warmed up. */
   @Test
+  @Order(Integer.MAX_VALUE)
   void downStopsAllNodesAndKeepsTheirData() throws IOException, InterruptedException {
     assertThat(kv("put", "kept", "yes").status()).isZero();
     assertThat(run("down", "--data", cluster.folder().toString()).status()).isZero();

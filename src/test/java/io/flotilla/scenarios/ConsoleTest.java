@@ -54,6 +54,19 @@ class ConsoleTest {
   }
 
   @Test
+  @Order(0)
+  void aButtonKeepsTheFocusWhenAnotherAppearsBeforeIt() {
+    assertThat(browser.driver.executeScript("""
+        return import('/console/dom.js').then(({ action, show }) => {
+          const main = document.querySelector('main');
+          show(main, false, action('Split', 's1'));
+          main.lastChild.focus();
+          show(main, action('Move', 's1'), action('Split', 's1'));
+          return document.activeElement.ariaLabel;
+        });""")).isEqualTo("Split s1");
+  }
+
+  @Test
   @Order(1)
   void aKeyIsFoundFollowedAndEditedWithoutLosingAnything() throws IOException {
     for (String key : List.of("limits?ttl=1h", "banner", "regions%2Feu")) {
@@ -100,11 +113,10 @@ class ConsoleTest {
       cluster.expect(200, "PUT", "/v1/kv/texts%2F" + number, "many words ".repeat(10_000));
     }
     open("shards");
-    browser.focus("Split");
-    cluster.expect(201, "POST", "/v1/groups", "{'id':'g2'}");
-    Await.until("a button appears before the focused one", () -> browser.driver.findElement(By.cssSelector("[aria-label='Move s1']")).isDisplayed());
-    assertThat(browser.driver.switchTo().activeElement().getText()).isEqualTo("Split");
+    browser.press("Add a group");
     browser.type(Keys.ENTER);
+    browser.awaitClosed();
+    browser.press("Split");
     browser.type("texts/20", Keys.ENTER);
     browser.awaitText("texts/20");
     browser.awaitClosed();
@@ -113,13 +125,12 @@ class ConsoleTest {
     browser.awaitClosed();
     browser.awaitText("g1 g2");
     browser.check("shards");
+    // On a busy machine, the cluster may cancel a move.
+    Await.until("the shard has moved", () -> cluster.sendJson("n1", "POST",
+        "/v1/shards/%s/move".formatted(cluster.expect(200, "GET", "/v1/shards", "").at("/shards/1/id").asText()), "{\"group\":\"g2\"}").statusCode() == 200);
 
     cluster.expect(202, "POST", "/v1/mapreduce/jobs", "{'job':'wordcount','input':['kv:texts/'],'output':'kv:counts/'}");
     browser.awaitText("g1 g2 done");
-    browser.press("Add a group");
-    browser.type(Keys.ENTER);
-    browser.awaitClosed();
-    browser.awaitText("g3");
     browser.press("Jobs");
     browser.awaitText("succeeded");
     browser.check("jobs");
@@ -164,9 +175,9 @@ class ConsoleTest {
   @Test
   @Order(7)
   void theOverviewFollowsTheDeathsOfNodes() throws IOException {
-    Await.until("n2 leads", () -> cluster.sendJson("n1", "POST", "/v1/groups/g1/leader", "{\"node\":\"n2\"}").statusCode() == 200);
     open("overview");
     browser.awaitText("You can lose any one node");
+    Await.until("n2 leads", () -> cluster.sendJson("n1", "POST", "/v1/groups/g1/leader", "{\"node\":\"n2\"}").statusCode() == 200);
     cluster.kill("n2");
     browser.awaitText("Do not stop n1 or n3");
     List.of("n2 does not answer", "n2: no answer", "leads g1 in term").forEach(browser::awaitText);

@@ -95,7 +95,7 @@ class CoordinationTest {
     try (CoordinationClient client = KvClients.connect(cluster.contacts(), ConfigFactory.load());
         Lease lease = client.lease("job", Duration.ofMinutes(1)).join()) {
       HeldLock lock = client.lock("job", lease).join();
-      Process command = Cli.start(folder, output, "lock", "job", "--endpoint", cluster.url("n1").toString(), "--",
+      Process command = Cli.start(folder, output, "lock", "job", "--ttl", "20s", "--endpoint", cluster.url("n1").toString(), "--",
           "sh", "-c", "echo token $FLOTILLA_TOKEN; sleep 100");
       Await.until("the command waits", () -> Files.readString(output).contains("1 ahead"));
       lock.close();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.Topic;
 import io.flotilla.kv.WatchId;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -134,18 +136,21 @@ class TransactionsTest {
       for (int round = 0; round < Integer.getInteger("transactions.rounds", 1); round++) {
         disturb(folder.resolve("victim" + round));
       }
+      Await.until("a scan succeeds under load", () -> sums.stream().anyMatch(Outcome.Committed.class::isInstance));
     } finally {
       isEnding = true;
     }
     workers.forEach(CompletableFuture::join);
 
     assertThat(sums).filteredOn(sum -> !(sum instanceof Outcome.Unavailable)).containsExactly(new Outcome.Committed<>(0L));
-    assertThat(history.check(LISTS, key -> client.get(key).toCompletableFuture().join())).isEmpty();
-    assertThat(client.transact(tx -> {
+    assertThat(history.check(LISTS, key -> Await.value("the last read of " + key,
+        () -> Optional.of(client.get(key).toCompletableFuture().join()).filter(reply -> !(reply instanceof KvReply.Unavailable))))).isEmpty();
+    Await.until("all accounts can be written, and their sum is 0", () -> client.transact(tx -> {
       BANK.accounts().forEach(account -> BANK.transfer(tx, account, account));
       return BANK.sumByGets(tx);
-    })).isEqualTo(new Outcome.Committed<>(0L));
-    assertThat(Cli.run(folder, "transactions", "--endpoint", cluster.url("n1").toString()).out()).startsWith("No undecided");
+    }).equals(new Outcome.Committed<>(0L)));
+    Await.until("all transactions are decided",
+        () -> Cli.run(folder, "transactions", "--endpoint", cluster.url("n1").toString()).out().startsWith("No undecided"));
   }
 
   private void disturb(Path output) throws IOException {

@@ -25,9 +25,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** The table in {@code access.csv}, and the rules for credentials. */
+@Isolated("all servers of a JVM share the audit log")
 class AccessTest {
   private static final Map<String, String> ROLES = Map.of("r", "{'read':['a/']}", "w", "{'write':['a/']}", "o", "{'operate':true}", "j", "{'jobs':true}",
       "J", "{'jobs':true,'write':['a/']}", "admin", "{'admin':true}");
@@ -130,6 +132,7 @@ class AccessTest {
     send(token, "PUT", "/v1/kv/a", "value");
     IntStream.range(0, 3).forEach(_ -> send(token, "DELETE", "/v1/access/user/tokens/" + token, ""));
     audit.setLevel(null);
+    audit.detachAppender(lines);
 
     assertThat(lines.list).map(ILoggingEvent::getFormattedMessage).hasSize(3).noneMatch(line -> line.contains(token)).last().asString()
         .contains("\"address\":\"127.0.0.1\",\"name\":\"user\"", "\"status\":403");

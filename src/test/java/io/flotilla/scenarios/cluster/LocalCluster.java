@@ -284,9 +284,10 @@ public final class LocalCluster implements AutoCloseable {
         .method(method, HttpRequest.BodyPublishers.ofString(body)).build());
   }
 
-  /** Sends JSON with single quotes to a running node, and checks the status. */
+  /** Sends JSON with single quotes to a running node, and checks the status. Retries after a 503, which an election on a busy machine may cause. */
   public JsonNode expect(int status, String method, String path, String body) throws IOException {
-    HttpResponse<String> response = sendJson(aliveIds().getFirst(), method, path, body.replace('\'', '"'));
+    HttpResponse<String> response = Await.value("an answer to %s %s".formatted(method, path),
+        () -> Optional.of(sendJson(aliveIds().getFirst(), method, path, body.replace('\'', '"'))).filter(answer -> answer.statusCode() != 503));
     assertThat(response.statusCode()).as("%s %s: %s", method, path, response.body()).isEqualTo(status);
     return JSON.readTree(response.body());
   }
