@@ -29,6 +29,7 @@ record Caller(String name, String tokenId, Permissions permissions, Supplier<Opt
   /** The coordinator's node matches the inputs of a job. More of these could keep it busy for hours. */
   private static final int MAX_INPUTS = 100;
   private static final int MAX_WILDCARDS = 3;
+  private static final int MAX_COMMAS = 20;
 
   void check(String place, Need need) {
     if (!need.isMetBy(permissions)) {
@@ -92,14 +93,21 @@ record Caller(String name, String tokenId, Permissions permissions, Supplier<Opt
     }
   }
 
-  /** The code in a jar can read all files of the node. */
+  /** The code in a jar can read all files of the node. A regular expression can keep a core busy, and nothing can interrupt some of them. */
   void checkJob(JobSpec job, List<Path> folders) {
     job.jar().ifPresent(_ -> check("jar", Need.ADMIN));
-    if (job.input().size() > MAX_INPUTS || job.input().stream().anyMatch(input -> input.chars().filter(c -> c == '*' || c == '{').count() > MAX_WILDCARDS)) {
-      check("over %d inputs, or over %d of * and { in one".formatted(MAX_INPUTS, MAX_WILDCARDS), Need.ADMIN);
+    if (job.job().equals("grep")) {
+      check("job grep", Need.ADMIN);
+    }
+    if (job.input().size() > MAX_INPUTS || job.input().stream().anyMatch(input -> count(input, "*{") > MAX_WILDCARDS || count(input, ",") > MAX_COMMAS)) {
+      check("over %d inputs, or one with over %d of * and { or over %d commas".formatted(MAX_INPUTS, MAX_WILDCARDS, MAX_COMMAS), Need.ADMIN);
     }
     job.input().forEach(input -> checkJobData("input", input, false, folders));
     checkJobData("output", job.output(), true, folders);
+  }
+
+  private static long count(String text, String characters) {
+    return text.chars().filter(character -> characters.indexOf(character) >= 0).count();
   }
 
   void checkJobData(String place, String data, boolean writes, List<Path> folders) {
