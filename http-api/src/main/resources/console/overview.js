@@ -12,8 +12,6 @@ export function overview({ session }) {
   let changes = [];
   return async () => {
     const [cluster, samples] = await Promise.all([get('cluster'), get('nodes/samples')]);
-    // The cluster's own list assumes that a node without replicas is up.
-    cluster.nodes.filter(node => !node.groups.length && !samples.nodes.find(({ id }) => id === node.id)?.answered).forEach(node => node.state = 'unreachable');
     const facts = factsOf(cluster);
     const news = before ? facts.filter(fact => !before.includes(fact)) : [];
     changes = [...news.map(fact => `${new Date().toLocaleTimeString()}: ${fact}`), ...changes].slice(0, MAX_CHANGES);

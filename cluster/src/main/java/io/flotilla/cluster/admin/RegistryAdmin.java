@@ -4,12 +4,14 @@ import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.client.ViewProtocol;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.placement.Plan;
 import io.flotilla.cluster.placement.Tolerance;
 import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Members;
+import io.flotilla.cluster.registry.NodeEntry;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
@@ -70,7 +72,18 @@ public final class RegistryAdmin implements ClusterAdmin {
 
   @Override
   public CompletionStage<List<NodeView>> nodes() {
-    return latest().thenCompose(registry -> poll(registry).thenApply(polled -> nodeViews(registry, polled)));
+    return latest().thenCompose(registry -> poll(registry).thenCombine(answeringSpares(registry), (polled, spares) -> nodeViews(registry, polled, spares)));
+  }
+
+  /** The nodes without replicas that answer. For the other nodes, the answers of their replicas show this. */
+  private CompletionStage<List<String>> answeringSpares(Registry registry) {
+    return Asks.gather(registry.currentNodes().stream().filter(node -> registry.groupsOn(node.id()).isEmpty()).map(node ->
+        Asks.maybeAsk(system, actors.<ViewProtocol>service(addressOf(node), ViewProtocol.NAME), ViewProtocol.GetView::new, STATUS_LIMIT)
+            .thenApply(view -> view.map(_ -> node.id())))).thenApply(ids -> ids.stream().flatMap(Optional::stream).toList());
+  }
+
+  private String addressOf(NodeEntry node) {
+    return directory.latest().addressOf(node.id()).orElse(node.address());
   }
 
   @Override
@@ -277,16 +290,14 @@ public final class RegistryAdmin implements ClusterAdmin {
         status.snapshotIndex());
   }
 
-  private List<NodeView> nodeViews(Registry registry, List<Polled> polled) {
-    Set<String> answered = new HashSet<>();
+  private List<NodeView> nodeViews(Registry registry, List<Polled> polled, List<String> answeringSpares) {
+    Set<String> answered = new HashSet<>(answeringSpares);
     answered.add(self);
     polled.forEach(group -> answered.addAll(group.statuses.keySet()));
     List<Tolerance> tolerances = polled.stream().map(RegistryAdmin::toleranceOf).toList();
     return registry.currentNodes().stream().map(node -> {
       List<String> groups = registry.groupsOn(node.id());
-      // A node without replicas was not asked, so it is assumed to be up.
-      boolean up = groups.isEmpty() || answered.contains(node.id());
-      return new NodeView(node.id(), directory.latest().addressOf(node.id()).orElse(node.address()), node.http(), up ? "up" : "unreachable", groups,
+      return new NodeView(node.id(), addressOf(node), node.http(), answered.contains(node.id()) ? "up" : "unreachable", groups,
           groups.stream().mapToInt(registry.shards()::countOf).sum(),
           tolerances.stream().filter(group -> group.needs(node.id())).map(Tolerance::group).toList());
     }).toList();

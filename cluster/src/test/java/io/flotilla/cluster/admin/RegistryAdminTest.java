@@ -8,6 +8,7 @@ import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.cluster.client.ViewProtocol;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.Registry;
@@ -89,6 +90,14 @@ class RegistryAdminTest {
     assertThat(done(admin.nodes())).extracting(ClusterAdmin.NodeView::id, ClusterAdmin.NodeView::groups, ClusterAdmin.NodeView::shards)
         .containsExactly(tuple("n1", List.of("g1", "g2", "meta"), 1), tuple("n2", List.of("g1", "g2", "meta"), 1),
             tuple("n3", List.of("meta"), 0));
+  }
+
+  @Test
+  void aNodeWithoutReplicasIsUpOnlyIfItAnswers() {
+    meta.apply(RegistryFixture.register("n4", "folder-n4"));
+    assertThat(done(admin.nodes()).getLast().state()).isEqualTo("unreachable");
+    meta.testKit.spawn(ViewProtocol.serve(meta.directory), ViewProtocol.NAME);
+    assertThat(done(admin.nodes()).getLast().state()).isEqualTo("up");
   }
 
   @Test
