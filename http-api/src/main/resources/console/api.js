@@ -11,15 +11,17 @@ export const link = (screen, parameters) => `#${screen}?${query(parameters).repl
 
 /** Returns a successful response. Otherwise throws an error with the `status`, which is 0 if the node did not answer. */
 export async function request(path, options = { signal: AbortSignal.timeout(READ_LIMIT_MILLIS) }) {
-  const response = await fetch(`/v1/${path}`, { cache: 'no-store', ...options }).catch(() => {
-    throw Object.assign(new Error(`${location.host} does not answer.${options.method ? ' The outcome is unknown.' : ''}`), { status: 0 });
-  });
+  const response = await fetch(`/v1/${path}`, { cache: 'no-store', ...options }).catch(() => throwNoAnswer(options.method));
   if (response.ok) return response;
   const problem = await response.json().catch(() => ({ detail: `status ${response.status}` }));
   throw Object.assign(new Error(problem.detail), { status: response.status });
 }
 
-export const get = async path => (await request(path)).json();
+function throwNoAnswer(isChange) {
+  throw Object.assign(new Error(`${location.host} does not answer.${isChange ? ' The outcome is unknown.' : ''}`), { status: 0 });
+}
+
+export const get = async path => (await request(path)).json().catch(() => throwNoAnswer(false));
 
 export const send = (method, path, body) =>
   request(path, { method, ...body && { body: JSON.stringify(body), headers: { 'Content-Type': 'application/json' } } });

@@ -1,7 +1,7 @@
 // The charts of the nodes' samples.
 
 import { html, svg } from './dom.js';
-import { bytes, count } from './format.js';
+import { bytes, count, some } from './format.js';
 
 const WIDTH = 280;
 const HEIGHT = 80;
@@ -21,7 +21,9 @@ export function charts(nodes) {
   const end = Math.max(...all.map(sample => sample.timeMillis));
   const minutes = Math.max(1, Math.ceil((end - Math.min(...all.map(sample => sample.timeMillis))) / 60_000));
   const x = time => WIDTH * (1 - (end - time) / (minutes * 60_000));
+  const silent = nodes.filter(node => !node.answered).map(node => node.id);
   return [html.h2(minutes === 1 ? 'The last minute' : `The last ${minutes} minutes`),
+    nodes.length > MAX_LINES && silent.length > 0 && html.p({ class: 'failure' }, `The charts leave out ${some(silent)}: no answer.`),
     html.div({ class: 'charts' }, FIGURES.map(figure => chart(figure, linesOf(figure, nodes), all, x)))];
 }
 

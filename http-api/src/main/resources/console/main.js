@@ -13,6 +13,7 @@ import { shards } from './shards.js';
 import { theatre } from './theatre.js';
 
 const POLL_MILLIS = 2000;
+const LATE_MILLIS = 4000;
 const [header, problem, main] = ['header', '#problem', 'main'].map(selector => document.querySelector(selector));
 const titleOf = name => name[0].toUpperCase() + name.slice(1);
 
@@ -55,7 +56,9 @@ function run(screen, parameters, signal) {
     isWanted = true;
     while (isWanted && !isReading && !signal.aborted && !document.hidden) {
       [isWanted, isReading] = [false, true];
+      const warning = setTimeout(() => signal.aborted || onLate(), LATE_MILLIS);
       const display = await read().then(content => () => onContent(content), error => () => onFailure(error));
+      clearTimeout(warning);
       if (!signal.aborted) display();
       isReading = false;
     }
@@ -72,12 +75,18 @@ function onContent(content) {
   show(main, content);
 }
 
+function onLate() {
+  if (!session.scenarios) show(problem, html.p(`Waiting for ${location.host}. This page may be outdated.`, linksToOthers()));
+}
+
+const linksToOthers = () => nodes.filter(node => node.http && node.http !== location.origin)
+  .map(node => [' ', html.a({ href: `${node.http}/${location.hash}` }, `Open ${node.id}`)]);
+
 /** Removes the old figures, because they may no longer be true. */
 function onFailure(error) {
   if (error.status === 401) return showLogin();
   if (error.status === undefined) console.error(error);
-  const others = nodes.filter(node => error.status === 0 && node.http && node.http !== location.origin);
-  show(problem, html.p(error.message, others.map(node => [' ', html.a({ href: `${node.http}/${location.hash}` }, `Open ${node.id}`)])));
+  show(problem, html.p(error.message, error.status === 0 && linksToOthers()));
   show(main);
 }
 

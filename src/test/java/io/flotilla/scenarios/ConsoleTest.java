@@ -185,6 +185,12 @@ class ConsoleTest {
     browser.check("overview");
     cluster.restart("n2");
     browser.awaitText("You can lose any one node");
+    cluster.suspend("n1");
+    try {
+      browser.awaitText("This page may be outdated");
+    } finally {
+      cluster.resume("n1");
+    }
     cluster.kill(List.of("n2", "n3"));
     browser.awaitText("No leader for");
     cluster.kill("n1");

@@ -17,9 +17,10 @@ final class MovesCommand {
     JsonNode moves = cluster.send(Request.get(path("moves")));
     Tables table = new Tables("MOVE", "SHARD", "FROM", "TO", "PHASE", "COPIED", "PAUSE", "REASON");
     for (JsonNode move : moves.path("moves")) {
+      String copied = move.hasNonNull("copiedBytes") ? Quantities.bytes(move.path("copiedBytes").asLong()) : "unknown";
       String total = move.hasNonNull("totalBytes") ? " of " + Quantities.bytes(move.path("totalBytes").asLong()) : "";
       table.row(move.path("number"), move.path("shard").asText(), move.path("from").asText(), move.path("to").asText(), move.path("phase").asText(),
-          Quantities.bytes(move.path("copiedBytes").asLong()) + total, move.hasNonNull("stallMillis") ? move.path("stallMillis") + " ms" : "-",
+          copied + total, move.hasNonNull("stallMillis") ? move.path("stallMillis") + " ms" : "-",
           move.path("waitingFor").asText(move.path("problem").asText("-")));
     }
     cluster.print(moves, table.text() + BalanceCommand.steps(cluster.send(Request.get(path("balance"))), "shard"::equals).orElse(""));

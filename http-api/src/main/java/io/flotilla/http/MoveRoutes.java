@@ -21,7 +21,7 @@ final class MoveRoutes {
 
   private record Moves(List<MoveJson> moves) {}
 
-  private record MoveJson(long number, String shard, String from, String to, String phase, Optional<Integer> pass, long copiedBytes,
+  private record MoveJson(long number, String shard, String from, String to, String phase, Optional<Integer> pass, Optional<Long> copiedBytes,
       Optional<Long> totalBytes, Optional<Long> stallMillis, Optional<String> waitingFor, Optional<String> problem) {}
 
   private final ShardAdmin admin;
@@ -58,7 +58,7 @@ final class MoveRoutes {
 
   private static MoveJson json(long number, EndedMove ended) {
     return new MoveJson(number, ended.shard(), ended.from(), ended.to(), ended.committed() ? "done" : "cancelled", Optional.empty(),
-        ended.copiedBytes(), Optional.empty(), Optional.of(ended.stall().toMillis()), Optional.empty(), unlessEmpty(ended.problem()));
+        Optional.of(ended.copiedBytes()), Optional.empty(), Optional.of(ended.stall().toMillis()), Optional.empty(), unlessEmpty(ended.problem()));
   }
 
   private static MoveJson json(MoveView view) {
@@ -72,7 +72,7 @@ final class MoveRoutes {
           : silent.isPresent() ? "waiting" : "copying";
     };
     return new MoveJson(move.number(), view.shard(), move.from(), move.to(), phase, copy.map(CopyProgress::pass),
-        copy.map(CopyProgress::copiedBytes).orElse(0L), view.size().map(RangeSize::sizeBytes), Optional.empty(),
+        view.to().map(_ -> copy.map(CopyProgress::copiedBytes).orElse(0L)), view.size().map(RangeSize::sizeBytes), Optional.empty(),
         silent.map("%s has no leader that replies"::formatted).or(() -> waitIn(phase, move, copy)), unlessEmpty(move.problem()));
   }
 
