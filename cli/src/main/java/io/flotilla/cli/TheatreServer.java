@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 final class TheatreServer {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String JSON_TYPE = "application/json";
+  private static final List<String> OTHER_SITES = List.of("cross-site", "same-site");
 
   private TheatreServer() {}
 
@@ -46,7 +47,7 @@ final class TheatreServer {
   private static void handle(HttpExchange exchange) throws IOException {
     URI uri = exchange.getRequestURI();
     try {
-      if (uri.getPath().startsWith("/v1/") && "cross-site".equals(exchange.getRequestHeaders().getFirst("Sec-Fetch-Site"))) {
+      if (uri.getPath().startsWith("/v1/") && exchange.getRequestHeaders().getOrDefault("Sec-Fetch-Site", List.of()).stream().anyMatch(OTHER_SITES::contains)) {
         throw new IllegalArgumentException("origin: other websites must not start runs");
       }
       send(exchange, HttpURLConnection.HTTP_OK, switch (uri.getPath()) {
