@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -58,7 +57,7 @@ final class WatchRoutes {
       boolean isHead = call.request().method().value().equals("HEAD");
       if (wait.isEmpty()) {
         return CompletableFuture.completedFuture(stream(isHead ? Source.empty()
-            : new EventStream(watches, pages, metrics, topic, start).source().takeWhile(_ -> caller.mayStillRead(topic.range()))));
+            : watchers.stream(new EventStream(watches, pages, metrics, topic, start).source().takeWhile(_ -> caller.mayStillRead(topic.range())))));
       }
       Duration limit = start.equals(now.next()) ? wait.get() : Collections.max(List.of(wait.get(), FETCH_TIME));
       WatchReply nothing = WatchReply.Page.empty(start);
@@ -68,9 +67,9 @@ final class WatchRoutes {
     });
   }
 
-  private HttpResponse stream(Source<ByteString, NotUsed> events) {
+  private static HttpResponse stream(Source<ByteString, ?> events) {
     return HttpResponse.create().addHeader(RawHeader.create("Cache-Control", "no-store"))
-        .withEntity(HttpEntities.createChunked(EVENT_STREAM, watchers.stream(events)));
+        .withEntity(HttpEntities.createChunked(EVENT_STREAM, events));
   }
 
   private HttpResponse answer(WatchReply reply) {

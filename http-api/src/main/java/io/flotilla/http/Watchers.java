@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.KillSwitches;
@@ -14,6 +15,9 @@ import org.apache.pekko.util.ByteString;
 
 /** Limits the requests that wait for changes: streams, long polls and waits for locks. Ends them when the node stops. Thread-safe. */
 final class Watchers {
+  /** A stream never starts if its connection is closed first. After this time, it no longer counts. */
+  private static final int START_LIMIT_SECONDS = 10;
+
   private final int max;
   private final Semaphore free;
   private final SharedKillSwitch streams = KillSwitches.shared("watchers");
@@ -32,8 +36,12 @@ final class Watchers {
   /** Refuses the request (503) if the limit is reached. */
   void checkRoom() {
     if (free.availablePermits() == 0) {
-      throw Problem.unavailable("overloaded: the limit of %d watchers is reached".formatted(max), 1).refused();
+      throw overloaded();
     }
+  }
+
+  private RefusedException overloaded() {
+    return Problem.unavailable("overloaded: the limit of %d watchers is reached".formatted(max), 1).refused();
   }
 
   /** Waits for a result. Returns {@code otherwise} at once if the limit is reached, or when the node stops. */
@@ -50,9 +58,17 @@ final class Watchers {
     });
   }
 
-  /** Counts a stream while it runs. It is empty if the limit was reached after {@link #checkRoom}. */
+  /** Counts a stream from now until it ends. Refuses the request (503) if the limit is reached. */
   Source<ByteString, ?> stream(Source<ByteString, NotUsed> events) {
-    return Source.fromMaterializer((_, _) -> !free.tryAcquire() ? Source.<ByteString>empty() : events.via(streams.<ByteString>flow())
+    if (!free.tryAcquire()) {
+      throw overloaded();
+    }
+    CompletableFuture<Void> started = new CompletableFuture<>();
+    started.orTimeout(START_LIMIT_SECONDS, TimeUnit.SECONDS).exceptionally(_ -> {
+      free.release();
+      return null;
+    });
+    return Source.fromMaterializer((_, _) -> !started.complete(null) ? Source.<ByteString>empty() : events.via(streams.<ByteString>flow())
         .watchTermination((notUsed, end) -> {
           end.whenComplete((_, _) -> free.release());
           return notUsed;
