@@ -47,7 +47,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * A Raft group of the real actors in its own {@link World}. The nodes {@code n1}, {@code n2}, … each run one replica. The node {@code client}
- * reaches them over the network. First configure the group ({@link #peers} to {@link #checking}), then call {@link #start}. After that, time
+ * reaches them over the network. First configure the group ({@link #peers} to {@link #faults}), then call {@link #start}. After that, time
  * passes only in {@link #advance}, {@link #until} and the methods that wait.
  *
  * <p>The laws are checked after every step. If one is broken, the method that let time pass throws {@link LawBroken}.
@@ -63,7 +63,6 @@ public final class Simulation implements AutoCloseable {
   private Supplier<StateMachine> machines = RecordingMachine::new;
   private Function<PeerId, RaftAlgorithm> algorithms = _ -> RaftAlgorithm.CORE;
   private Consumer<Node> beside = _ -> { };
-  private Supplier<List<Law>> laws = Law::all;
   private Optional<Faults> faults = Optional.empty();
   private String config = "";
   private GroupWatch watch;
@@ -143,14 +142,9 @@ public final class Simulation implements AutoCloseable {
     return this;
   }
 
-  public Simulation checking(Supplier<List<Law>> fresh) {
-    laws = fresh;
-    return this;
-  }
-
   /** Starts all nodes. */
   public Simulation start() {
-    watch = new GroupWatch(world, GROUP, laws.get());
+    watch = new GroupWatch(world, GROUP, Law.all());
     settings = RaftGroupSettings.from(configuration());
     TreeSet<PeerId> voters = new TreeSet<>();
     for (int n = 1; n <= peers + spares; n++) {
