@@ -69,7 +69,10 @@ final class Layout {
     return next;
   }
 
-  /** A swap must gain a zone, or cost none and lead to a node with at least two replicas fewer. With one fewer, the replica would move back. */
+  /**
+   * A swap must add a zone, or keep the number of zones and go to a node with at least two fewer replicas. With a difference of one, the next plan
+   * would move the replica back.
+   */
   Optional<Swap> bestSwap(List<GroupEntry> groups) {
     return groups.stream().flatMap(this::swaps).filter(swap -> swap.zoneGain() > 0 || (swap.zoneGain() == 0 && swap.difference() >= 2))
         .max(Comparator.comparingInt(Swap::zoneGain).thenComparingInt(Swap::difference).thenComparingInt(swap -> hash(swap.group().id(), swap.from())));

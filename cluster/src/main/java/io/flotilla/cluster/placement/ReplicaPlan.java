@@ -97,7 +97,10 @@ final class ReplicaPlan {
         : Optional.of(node + " has no room").filter(_ -> survey.reports().get(node).freeBytes() == 0);
   }
 
-  /** Returns to the present voters. If a node only replaces its own lost replica, these are the same nodes. That change waits for a later one. */
+  /**
+   * Cancels a change by making the current voters the desired members again. If they are already the desired members, a node is replacing its own
+   * lost replica. That change cannot be cancelled, so it keeps waiting.
+   */
   private void cancel(GroupEntry group, List<String> voters, String reason) {
     Members present = Members.of(voters, without(group.inForce().learners(), voters));
     if (present.equals(group.desired())) {

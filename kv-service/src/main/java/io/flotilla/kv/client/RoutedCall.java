@@ -53,7 +53,7 @@ final class RoutedCall {
           ConcurrentHashMap.newKeySet());
     }
 
-    /** The router ends only the requests that it has. A call between two steps would wait forever. */
+    /** Ends the calls that are between two requests. The router does not know them, so they would otherwise wait forever. */
     void close() {
       withSeveralSteps.forEach(call -> call.complete(UNKNOWN));
     }
@@ -194,7 +194,10 @@ final class RoutedCall {
         .map(group -> shared.groups.send(new GroupRequest(group, GroupRequest.Kind.LONG_UNCONFIRMED_QUERY, wait, TURN_LIMIT, true))));
   }
 
-  /** Only a stored refusal makes it certain that no delayed copy is applied. A caller's stamp gets none, because the caller may repeat it. */
+  /**
+   * Stores the refusal in the session. Otherwise a delayed copy of the write could still be applied. If the caller supplied the stamp, reports an
+   * unknown outcome instead, so that a retry can still succeed.
+   */
   private void giveUp() {
     KvReply refusal = new KvReply.Unavailable(KvReply.Reason.LOCKED);
     then(hasCallersStamp ? CompletableFuture.completedFuture(UNKNOWN) : refuse(refusal),

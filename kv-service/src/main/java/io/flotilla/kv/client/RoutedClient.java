@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 
 /**
  * Encodes requests, and starts a {@link RoutedCall} for each of them. Writes of callers without their own session get a number in this
- * client's session. Limits the number and total size of the requests in progress. Thread-safe.
+ * client's session for the key's group. Limits the number and total size of the requests in progress. Thread-safe.
  */
 final class RoutedClient implements KvClient {
   private final RoutedCall.Shared shared;

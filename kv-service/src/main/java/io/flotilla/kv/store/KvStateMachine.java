@@ -135,7 +135,7 @@ public final class KvStateMachine implements StateMachine {
   private byte[] once(WriteCommand command, long timeMillis, Supplier<KvResult> decide) {
     List<Key> keys = command.write().keys();
     if (keys.isEmpty()) {
-      return KvResult.CODEC.encode(new Invalid("a batch must have at least one write"));
+      return KvResult.CODEC.encode(new Invalid("a batch must have at least one check or operation"));
     }
     Ownership ownership = store.ranges.of(keys.getFirst().utf8());
     return ownership.isServed() ? sessions.once(command, timeMillis, decide) : KvResult.CODEC.encode(new KvResult.Elsewhere(ownership.other()));

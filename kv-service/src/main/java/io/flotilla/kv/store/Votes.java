@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 /**
  * A group's side of two-phase commit. A part is prepared by its yes vote, then committed, and then closed. An abort or a no vote closes it at once.
  *
- * <p>Only a closed part ends by time. A prepared part must not, because its client may already have the reply. A committed part must not, because
- * a resolver would then abort the parts that are still prepared.
+ * <p>Only closed parts expire. A prepared part must stay, because its client may already have the reply. A committed part must stay until
+ * {@code Forget}. Otherwise a resolver would abort the parts that are still prepared.
  */
 final class Votes {
   /** After these times, the coordinator has probably died. */
@@ -202,8 +202,8 @@ final class Votes {
   }
 
   /**
-   * Whether no part has locked keys of the span. Otherwise reserves the span, so that steady load cannot prevent a move. It is not reserved behind
-   * an overdue vote, which may last long.
+   * Returns true if no part has locked keys of the span. Otherwise reserves the span, so that steady load cannot prevent a move. If an overdue vote
+   * holds the lock, reserves nothing, because that lock may last long.
    */
   boolean drain(Span span, long move) {
     Footprint all = Footprint.writing(span);

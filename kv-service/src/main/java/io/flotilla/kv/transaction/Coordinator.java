@@ -37,8 +37,8 @@ public final class Coordinator {
    * Runs two-phase commit, and answers after the first phase.
    *
    * @param transaction must be new in each attempt
-   * @return after any result that is not a reply, the caller repeats the write with the same stamp. A no may come from a part that a resolver has
-   *     committed long ago. The next attempt then finds the reply in the session
+   * @return a reply, or a reason to repeat the write with the same stamp. A no vote does not prove that the write failed, because a forgotten
+   *     committed part also votes no. The next attempt then finds the stored reply in the session
    */
   public CompletionStage<KvResult> commit(UUID transaction, WriteCommand write, List<Share> shares, Claim claim) {
     return Asks.gather(shares.stream().map(share -> votes.newPart(transaction, share.group()))).thenCompose(known -> {

@@ -58,7 +58,7 @@ final class VoteClient {
    * the group does not answer.
    */
   CompletionStage<Optional<Part>> newPart(UUID transaction, String group) {
-    // Only a command has the group's current time. This one changes nothing.
+    // An empty Forget changes nothing, but its reply contains the group's current time. The reply to a query could contain an old time.
     CompletionStage<?> known = clocks.containsKey(group) ? CompletableFuture.completedFuture(null) : tell(group, new VoteCommand.Forget(List.of()));
     return known.thenApply(_ -> Optional.ofNullable(clocks.get(group)).map(clock -> new Part(transaction, group, clock.generation,
         clock.timeMillis + TimeUnit.NANOSECONDS.toMillis(time.nanos() - clock.heardNanos) + DEADLINE_MILLIS)));
@@ -124,7 +124,7 @@ final class VoteClient {
     return answer;
   }
 
-  /** An earlier group with the same id cannot speak for the part. A removed group had closed all its parts, see {@code Moves}. */
+  /** Ignores a reply from an earlier group with the same id. A removed group counts as a no, because it closed all its parts first (see {@code Moves}). */
   private Optional<Vote> voteOf(Part part, Optional<Vote.Reply> reply) {
     return isRemoved(part) ? Optional.of(new Vote.No(new KvResult.TryLater()))
         : reply.filter(answer -> answer.generation() >= part.generation()).map(Vote.Reply::vote);

@@ -10,10 +10,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 
-/**
- * Sends each request once to the current coordinator. The caller may repeat all requests. The node itself does not repeat them: in a node, only
- * the group client does that.
- */
+/** Sends each request once to the current coordinator, without retries. The caller may safely repeat any request. */
 public final class ClusterJobClient implements JobClient {
   /** Longer than the coordinator waits before it answers a submission, and less than the 10 s that the command line waits for a response. */
   private static final Duration LIMIT = Duration.ofSeconds(4);

@@ -17,7 +17,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Plans jobs whose input and output are files that all nodes can access, or records of the store. */
+/**
+ * Plans jobs, and creates, commits or deletes their output. Input and output are files that all nodes can access, or records of the store
+ * ({@code kv:PREFIX}).
+ */
 public final class FileJobPlanner implements JobPlanner {
   private static final Logger LOG = LoggerFactory.getLogger(FileJobPlanner.class);
 

@@ -22,7 +22,10 @@ import java.util.Optional;
 public final class Scheduler {
   /** A larger split would not fit into the messages between nodes. */
   private static final int MAX_SPLIT_BYTES = 1024 * 1024;
-  /** How long a client waits at most until its job is planned and its output location exists or, after a cancellation, until the job has ended. */
+  /**
+   * The longest wait before the coordinator answers. A submission waits until the job is planned and its output location exists. A cancellation
+   * waits until the job has ended.
+   */
   static final long ANSWER_MILLIS = 2_000;
 
   private Scheduler() {}
