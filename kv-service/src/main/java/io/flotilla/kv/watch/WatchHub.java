@@ -58,6 +58,8 @@ public final class WatchHub extends AbstractMatchingBehavior<WatchHub.Command> {
 
   private enum Tick implements Command { INSTANCE }
 
+  private record EndPause(Topic topic) implements Command {}
+
   /** A poll in progress. It has one subject for each group of its topic. */
   private static final class Waiter {
     private final Poll poll;
@@ -80,6 +82,9 @@ public final class WatchHub extends AbstractMatchingBehavior<WatchHub.Command> {
 
   private static final Duration TICK = Duration.ofMillis(50);
   private static final Duration PERIOD = Duration.ofMillis(500);
+  private static final Duration PAUSE = Duration.ofMillis(10);
+  /** The watchers of a larger answer get no pause. Otherwise they could fall behind. */
+  private static final long MAX_PAUSING_BYTES = 128 * 1024;
   /** For each group. Limits the memory of the replies. */
   private static final int MAX_QUERIES = 64;
   private static final long QUERY_BYTES = 128 * 1024;
@@ -94,6 +99,8 @@ public final class WatchHub extends AbstractMatchingBehavior<WatchHub.Command> {
   /** Has an entry for each inquiry, even if its waiters have left. */
   private final Map<Subject, Set<Waiter>> bySubject = new HashMap<>();
   private final Map<String, Outbox> outboxes = new TreeMap<>();
+  /** The busy topics, with their inquiries that wait for the end of the pause. */
+  private final Map<Topic, List<Inquiry>> paused = new HashMap<>();
   private final UnclaimedAnswers unclaimed = new UnclaimedAnswers();
   private ShardMap shards;
   private boolean isFlushing;
@@ -122,6 +129,7 @@ public final class WatchHub extends AbstractMatchingBehavior<WatchHub.Command> {
       case UseShards(var latest) -> onShards(latest);
       case Flush _ -> onFlush();
       case Tick _ -> onTick();
+      case EndPause(var topic) -> paused.remove(topic).forEach(this::sendSoon);
     }
     if (!waiters.isEmpty() && !timers.isTimerActive(Tick.INSTANCE)) {
       timers.startSingleTimer(Tick.INSTANCE, TICK);
@@ -145,9 +153,17 @@ public final class WatchHub extends AbstractMatchingBehavior<WatchHub.Command> {
   }
 
   private Set<Waiter> beginInquiry(Subject subject) {
-    outboxes.computeIfAbsent(subject.group(), _ -> new Outbox()).unsent.add(new Inquiry(subject));
-    flushSoon();
+    if (paused.containsKey(subject.topic())) {
+      paused.get(subject.topic()).add(new Inquiry(subject));
+    } else {
+      sendSoon(new Inquiry(subject));
+    }
     return new LinkedHashSet<>();
+  }
+
+  private void sendSoon(Inquiry inquiry) {
+    outboxes.computeIfAbsent(inquiry.subject().group(), _ -> new Outbox()).unsent.add(inquiry);
+    flushSoon();
   }
 
   private void leave(Waiter waiter) {
@@ -217,6 +233,7 @@ public final class WatchHub extends AbstractMatchingBehavior<WatchHub.Command> {
   }
 
   private void onAnswer(Subject subject, ChangesQuery.Answer answer) {
+    maybePause(subject.topic(), answer);
     Set<Waiter> answered = bySubject.remove(subject);
     if (answered.isEmpty()) {
       unclaimed.keep(subject, answer);
@@ -225,6 +242,14 @@ public final class WatchHub extends AbstractMatchingBehavior<WatchHub.Command> {
     for (Waiter waiter : answered) {
       leave(waiter);
       deliver(waiter, byPosition.computeIfAbsent(waiter.position, position -> replyOf(position, answer)));
+    }
+  }
+
+  /** After an answer with several revisions, the next question waits. Otherwise each batch of writes would cost a query for each busy topic. */
+  private void maybePause(Topic topic, ChangesQuery.Answer answer) {
+    if (answer instanceof ChangesQuery.Changes(var entries, _, _, _, _) && !entries.isEmpty() && entries.getFirst().revision() < entries.getLast().revision()
+        && entries.stream().mapToLong(HistoryEntry::sizeBytes).sum() < MAX_PAUSING_BYTES && paused.putIfAbsent(topic, new ArrayList<>()) == null) {
+      timers.startSingleTimer(new EndPause(topic), PAUSE);
     }
   }
 
