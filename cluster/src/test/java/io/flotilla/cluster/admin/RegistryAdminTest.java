@@ -17,6 +17,7 @@ import io.flotilla.cluster.registry.RegistryFixture;
 import io.flotilla.raft.actor.RaftClock;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -94,7 +95,7 @@ class RegistryAdminTest {
 
   @Test
   void aNodeWithoutReplicasIsUpOnlyIfItAnswers() {
-    meta.apply(RegistryFixture.register("n4", "folder-n4"));
+    meta.apply(new RegistryCommand.RegisterNode("n4", "127.0.0.1", meta.contact("n4").port(), Optional.empty(), "", "folder-n4"));
     assertThat(done(admin.nodes()).getLast().state()).isEqualTo("unreachable");
     meta.testKit.spawn(ViewProtocol.serve(meta.directory), ViewProtocol.NAME);
     assertThat(done(admin.nodes()).getLast().state()).isEqualTo("up");
