@@ -93,10 +93,9 @@ public final class RegistryAdmin implements ClusterAdmin {
 
   @Override
   public CompletionStage<AdminReply> addGroup(String groupId, SortedSet<String> replicas) {
-    return !replicas.isEmpty() ? addGroup(groupId, replicas, true) : RegistryChanges.with(planner.overview(), overview -> {
-      SortedSet<String> chosen = Plan.nodesFor(overview.survey(), groupId);
-      return chosen.isEmpty() ? new AdminReply.Conflict("no active node has room for " + groupId).now() : addGroup(groupId, chosen, false);
-    });
+    return !replicas.isEmpty() ? addGroup(groupId, replicas, true) : RegistryChanges.with(planner.overview(), overview ->
+        Plan.nodesFor(overview.survey(), groupId).map(chosen -> addGroup(groupId, chosen, false)).orElseGet(() -> new AdminReply.Conflict(
+            "too few nodes are active and have room for the replicas of %s; add a node, or name the replicas yourself".formatted(groupId)).now()));
   }
 
   private CompletionStage<AdminReply> addGroup(String groupId, SortedSet<String> replicas, boolean pins) {

@@ -17,8 +17,8 @@ public record Plan(List<PlanStep> steps) {
     return new Plan(Stream.of(NodePlan.of(survey), replicas, ShardPlan.of(survey), LeaderPlan.of(survey, replicas)).flatMap(List::stream).toList());
   }
 
-  /** The nodes for a new group. Fewer than it should have if too few nodes are usable; the group then grows later. */
-  public static SortedSet<String> nodesFor(Survey survey, String groupId) {
+  /** The nodes for a new group. Empty if too few nodes are usable. Otherwise shards could move to a group with a single copy. */
+  public static Optional<SortedSet<String>> nodesFor(Survey survey, String groupId) {
     return ReplicaPlan.nodesFor(survey, groupId);
   }
 

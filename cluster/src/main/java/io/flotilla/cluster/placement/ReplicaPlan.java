@@ -57,8 +57,9 @@ final class ReplicaPlan {
     return plan.steps;
   }
 
-  static SortedSet<String> nodesFor(Survey survey, String groupId) {
-    return new Layout(survey).resized(groupId, List.of(), Math.clamp(survey.possibleVoters(), 1, survey.settings().replicationFactor()));
+  static Optional<SortedSet<String>> nodesFor(Survey survey, String groupId) {
+    int size = Math.clamp(survey.possibleVoters(), 1, survey.settings().replicationFactor());
+    return Optional.<SortedSet<String>>of(new Layout(survey).resized(groupId, List.of(), size)).filter(nodes -> nodes.size() == size);
   }
 
   /** A step that finds no other node for a replica of this draining node. */
@@ -159,6 +160,9 @@ final class ReplicaPlan {
     Members next = Members.ofVoters(layout.resized(group.id(), layout.membersOf(group).voters(), size));
     if (next.voters().size() == size && !next.equals(layout.membersOf(group))) {
       change(group, next, "it should have %d replicas".formatted(size), survey.isBalancing());
+    } else if (next.voters().size() < Math.min(size, survey.settings().replicationFactor())) {
+      steps.add(new PlanStep(Subject.REPLICAS, group.id() + ": grow", "it should have %d replicas".formatted(size), List.copyOf(next.voters()),
+          new Action.Waiting(NO_TARGET)));
     }
   }
 

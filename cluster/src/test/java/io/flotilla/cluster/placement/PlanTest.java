@@ -100,6 +100,22 @@ class PlanTest {
     }
   }
 
+  @Test
+  void aNewGroupGetsAllItsReplicasOrNone() {
+    ModelCluster cluster = new ModelCluster(THREE, 1, 1);
+    assertThat(Plan.nodesFor(cluster.survey(), "g2").orElseThrow()).hasSize(3);
+    cluster.freeBytes.put("n3", 0L);
+    assertThat(Plan.nodesFor(cluster.survey(), "g2")).isEmpty();
+  }
+
+  @Test
+  void aGroupThatCannotGrowSaysWhy() {
+    ModelCluster cluster = new ModelCluster(List.of("", ""), 1, 1);
+    cluster.freeBytes.put(cluster.addNode(""), 0L);
+    assertThat(cluster.plan(Subject.REPLICAS)).filteredOn(step -> step.change().equals("g1: grow")).singleElement()
+        .satisfies(step -> assertThat(step.waitingFor().orElseThrow()).contains("no room"));
+  }
+
   @ParameterizedTest(name = "{0} groups, {1} shards, {2} keys, {3} bytes, {4} operations/s: split at {5}")
   @CsvSource({"2, 1, 100, 10, 0, 0", "2, 1, 99, 10, 0,", "2, 8, 100, 10, 0,", "2, 8, 100, 1000001, 0, 0", "2, 8, 100, 10, 10000, 00",
       "1, 1, 100, 1000001, 10000,"})
