@@ -9,14 +9,19 @@ const LANE = 32;
 const NAMES = 10;
 const MINIMUM = 10;
 const ENDED_MOVES = 5;
+/** With more groups, those without shards get no lane. */
+const MAX_LANES = 16;
 
 export function shards() {
   return async () => {
     const [{ shards }, { moves }, { groups }, { nodes }] = await Promise.all(['shards', 'moves', 'groups', 'nodes'].map(get));
     const ids = groups.map(group => group.id).filter(id => id !== 'meta').sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
     const running = moves.filter(isRunning);
+    const inUse = new Set([...shards.map(shard => shard.group), ...running.flatMap(move => [move.from, move.to])]);
+    const idle = ids.filter(id => ids.length > MAX_LANES && !inUse.has(id));
     return [html.h1('Shards'), note('Keys go from left to right. A shard is as wide as its share of the bytes, and hatched while it moves.'),
-      keySpace(shards, ids, running), html.div({ class: 'row' }, button('Add a group', () => addGroup(ids))),
+      keySpace(shards, ids.filter(id => !idle.includes(id)), running), idle.length > 0 && note(`Without shards: ${some(idle)}.`),
+      html.div({ class: 'row' }, button('Add a group', () => addGroup(ids))),
       html.h2('Moves'), table(['Shard', 'From', 'To', 'Phase', 'Copied', ''], moves.slice(0, running.length + ENDED_MOVES).map(moveRow), 'None yet.'),
       html.h2('All shards'), table(['Shard', 'First key', 'Group', 'Keys', 'Size', ''], shards.map(shard => shardRow(shard, ids))),
       html.h2('Nodes'), table(['Node', 'State', 'Replicas', ''], nodes.map(nodeRow))];
