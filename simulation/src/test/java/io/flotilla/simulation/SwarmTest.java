@@ -29,7 +29,7 @@ class SwarmTest {
    * </ol>
    */
   private static final Map<String, List<Long>> TELLING_SEEDS =
-      Map.of("SWARM2", List.of(200_340L, 300_002L), "SWARM1", List.of(323_767L, 324_181L, 403_467L));
+      Map.of("SWARM2", List.of(200_340L, 300_002L), "SWARM1", List.of(323_767L, 324_181L, 403_467L), "SWARM6", List.of(3_111L));
 
   static Stream<Arguments> runs() {
     return Swarm.all().stream().flatMap(scenario -> seeds(scenario).mapToObj(seed -> Arguments.of(scenario, seed)));

@@ -1,6 +1,7 @@
 package io.flotilla.simulation.law;
 
 import io.flotilla.raft.Effect;
+import io.flotilla.raft.Input;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.Progress;
 import io.flotilla.raft.RaftMessage;
@@ -52,6 +53,10 @@ public final class Retransmission implements Law {
         case Effect.SendSnapshotChunk chunk -> own.movedNanos.put(chunk.to(), stepped.nowNanos());
         default -> { }
       }
+    }
+    // Entries from the journal leave only once they are read. An answer during the read does not show that the follower has missed them.
+    if (stepped.input() instanceof Input.StoredEntriesSent sent && sent.term() == own.term) {
+      own.movedNanos.put(sent.to(), stepped.nowNanos());
     }
     noteAnswer(stepped, leader, own);
     if (stepped.fired(Timer.HEARTBEAT)) {
