@@ -59,6 +59,7 @@ final class ConnectionStage extends GraphStage<FlowShape<HttpRequest, HttpRespon
     private boolean answering;
     /** See {@link Connections#busy}. If the connection closes after the response, it stays busy until then, unlike {@code answering}. */
     private boolean busy;
+    private boolean hasStream;
 
     Logic() {
       super(shape);
@@ -98,6 +99,9 @@ final class ConnectionStage extends GraphStage<FlowShape<HttpRequest, HttpRespon
       if (busy) {
         connections.idle();
       }
+      if (hasStream) {
+        connections.streamClosed();
+      }
       connections.closed();
     }
 
@@ -128,13 +132,22 @@ final class ConnectionStage extends GraphStage<FlowShape<HttpRequest, HttpRespon
       }
     }
 
+    /** The library does not report when it has written the end of a stream. Only the close of the connection shows that. */
+    private HttpResponse asStream(HttpResponse response) {
+      if (!hasStream) {
+        hasStream = true;
+        connections.streamOpened();
+      }
+      return response.addHeader(Connection.create("close"));
+    }
+
     private void onAnswer(HttpResponse response) {
       answering = false;
       if (connections.isStopping()) {
         // Still busy: the response is sent only once the library has written it and closed the connection.
         push(out, response.addHeader(Connection.create("close")));
       } else {
-        push(out, response);
+        push(out, response.entity().isChunked() ? asStream(response) : response);
         busy = false;
         connections.idle();
       }

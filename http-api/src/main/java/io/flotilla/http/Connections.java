@@ -11,6 +11,8 @@ final class Connections {
   private final AtomicInteger open = new AtomicInteger();
   private final AtomicInteger busy = new AtomicInteger();
   private final CompletableFuture<Void> quiet = new CompletableFuture<>();
+  private final AtomicInteger streams = new AtomicInteger();
+  private final CompletableFuture<Void> noStreams = new CompletableFuture<>();
   private volatile boolean stopping;
 
   /** The connections of watchers do not count towards the limit, because they have a limit of their own. */
@@ -42,6 +44,22 @@ final class Connections {
     if (busy.decrementAndGet() == 0 && stopping) {
       quiet.complete(null);
     }
+  }
+
+  /** A connection carries a stream of events. The caller must later call {@link #streamClosed}. */
+  void streamOpened() {
+    streams.incrementAndGet();
+  }
+
+  void streamClosed() {
+    if (streams.decrementAndGet() == 0 && stopping) {
+      noStreams.complete(null);
+    }
+  }
+
+  /** Call this after {@link #stop}. Completes once the connections of all streams have closed. */
+  CompletableFuture<Void> streamsClosed() {
+    return streams.get() == 0 ? CompletableFuture.completedFuture(null) : noStreams.copy();
   }
 
   /** Whether each connection must close after its next response. */

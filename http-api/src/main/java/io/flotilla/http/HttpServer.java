@@ -75,6 +75,8 @@ public final class HttpServer {
       CompletableFuture<Void> quiet = connections.stop().toCompletableFuture();
       return binding.unbind()
           .thenCompose(_ -> quiet.copy().completeOnTimeout(null, STOP_SECONDS, TimeUnit.SECONDS))
+          // This wait is short, because a watcher that does not read never takes the end of its stream.
+          .thenCompose(_ -> connections.streamsClosed().completeOnTimeout(null, TERMINATION.toSeconds(), TimeUnit.SECONDS))
           .thenCompose(_ -> binding.terminate(TERMINATION))
           .thenApply(_ -> Done.getInstance());
     }

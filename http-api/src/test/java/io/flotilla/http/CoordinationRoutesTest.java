@@ -9,7 +9,6 @@ import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -54,7 +53,7 @@ class CoordinationRoutesTest {
   }
 
   @Test
-  void streamsHaveTheirOwnLimitAndDoNotBlockTheStop() throws IOException {
+  void streamsHaveTheirOwnLimitAndEndWhenTheServerStops() throws IOException {
     try (TestServer small = new TestServer("flotilla.http { max-connections = 1, max-watchers = 1 }");
         InputStream stream = URI.create("http://127.0.0.1:%d/v1/watch?key=a".formatted(small.port())).toURL().openStream()) {
       assertThat(stream.readNBytes(4)).asString(StandardCharsets.UTF_8).isEqualTo("id: ");
@@ -62,7 +61,8 @@ class CoordinationRoutesTest {
       HttpResponse<String> second = small.get("/v1/watch?key=a");
       assertThat(second.body()).contains("the limit of 1 watchers");
       assertThat(second.headers().firstValue("Retry-After")).isPresent();
-      assertThat(small.binding.stop()).succeedsWithin(Duration.ofSeconds(30));
+      small.binding.stop();
+      assertThat(stream.readAllBytes()).asString(StandardCharsets.UTF_8).endsWith("event: progress\ndata: {}\n\n");
     }
   }
 }
