@@ -25,8 +25,8 @@ final class BatchParser {
       throw document.refused(then, "the batch has %d checks and operations, must be 1 to %d".formatted(steps, KvLimits.MAX_BATCH_STEPS));
     }
     KvRequest.Batch batch = new KvRequest.Batch(checks.stream().map(check -> check(check, maxValueBytes)).toList(),
-        operations.stream().map(op -> operation(op, maxValueBytes)).toList(),
-        Optional.of(otherwise.stream().map(op -> operation(op, maxValueBytes)).toList()).filter(_ -> document.has("else")));
+        operations.stream().map(op -> operation(op, maxValueBytes, caller)).toList(),
+        Optional.of(otherwise.stream().map(op -> operation(op, maxValueBytes, caller)).toList()).filter(_ -> document.has("else")));
     caller.checkBatch(batch, then);
     return batch;
   }
@@ -73,13 +73,13 @@ final class BatchParser {
     return check.optionalString(name).orElse("").isEmpty() ? "" : check.key(name).toString();
   }
 
-  private static KvRequest.Operation operation(JsonFields op, long maxValueBytes) {
+  private static KvRequest.Operation operation(JsonFields op, long maxValueBytes, Caller caller) {
     String name = op.string("op");
     return switch (name) {
       case "put" -> {
         op.checkNames(List.of("op", "key", "value", "version", "revision", "ttl", "lease"));
         Key key = op.key("key");
-        yield new KvRequest.Put(key, op.base64("value", maxValueBytes), condition(op), Lifetimes.of(key, op));
+        yield new KvRequest.Put(key, op.base64("value", maxValueBytes), condition(op), Lifetimes.of(caller, key, op));
       }
       case "append" -> {
         op.checkNames(List.of("op", "key", "value", "version", "revision"));

@@ -5,6 +5,7 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.Check;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvRequest;
+import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.Lifetime;
 import io.flotilla.mapreduce.job.JobSpec;
 import java.nio.charset.StandardCharsets;
@@ -47,6 +48,16 @@ record Caller(String name, String tokenId, Permissions permissions, Supplier<Opt
   void checkLifetime(String place, Key key, Lifetime lifetime) {
     if (lifetime instanceof Lifetime.Limited) {
       checkKey(place, key.unit().toString(), true);
+    }
+    if (lifetime instanceof Lifetime.Leased(var lease)) {
+      checkOwner(place, lease);
+    }
+  }
+
+  /** Lease ids are not secret. Without this check, a name could end the locks of another one, or keep a dead holder's lock forever. */
+  void checkOwner(String place, LeaseId lease) {
+    if (!lease.owner().equals(name)) {
+      check(place + " belongs to another name", Need.ADMIN);
     }
   }
 

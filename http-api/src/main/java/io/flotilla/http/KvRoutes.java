@@ -32,7 +32,7 @@ final class KvRoutes {
     QueryParameters query = call.query("version", "ttl", "lease");
     WriteHeaders headers = WriteHeaders.of(call);
     Condition condition = condition(query, headers);
-    Lifetime lifetime = Lifetimes.of(key, query);
+    Lifetime lifetime = Lifetimes.of(call.caller(), key, query);
     call.caller().checkLifetime("lease", key, lifetime);
     var writer = headers.writer(client);
     return bodies.read(call.request(), "value", settings.maxValueBytes(), value ->

@@ -22,7 +22,7 @@ final class LeaseRoutes {
   CompletionStage<HttpResponse> grant(Call call) {
     var writer = WriteHeaders.of(call).writer(client);
     return bodies.readObject(call, List.of("key", "ttl"), body -> {
-      KvRequest.Grant grant = new KvRequest.Grant(body.key("key"), Lifetimes.ttl(body.pointer("ttl"), body.string("ttl")));
+      KvRequest.Grant grant = new KvRequest.Grant(body.key("key"), Lifetimes.ttl(call.caller(), body.pointer("ttl"), body.string("ttl")));
       call.caller().checkLifetime(body.pointer("key"), grant.key(), grant.ttl());
       return writer.apply(grant).thenApply(Answers::ofGrant);
     });
@@ -44,6 +44,9 @@ final class LeaseRoutes {
     call.query();
     LeaseId lease = Lifetimes.id("lease", call.target().text(2, "lease"));
     call.permitted("lease", lease.unit());
+    if (!call.method().equals("GET")) {
+      call.caller().checkOwner("lease", lease);
+    }
     return lease;
   }
 }

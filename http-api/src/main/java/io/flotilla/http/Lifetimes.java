@@ -11,17 +11,17 @@ import java.util.function.UnaryOperator;
 final class Lifetimes {
   private Lifetimes() {}
 
-  static Lifetime of(Key key, QueryParameters query) {
-    return of(key, query.string("ttl"), query.string("lease"), name -> "query parameter " + name);
+  static Lifetime of(Caller caller, Key key, QueryParameters query) {
+    return of(caller, key, query.string("ttl"), query.string("lease"), name -> "query parameter " + name);
   }
 
-  static Lifetime of(Key key, JsonFields fields) {
-    return of(key, fields.optionalString("ttl"), fields.optionalString("lease"), fields::pointer);
+  static Lifetime of(Caller caller, Key key, JsonFields fields) {
+    return of(caller, key, fields.optionalString("ttl"), fields.optionalString("lease"), fields::pointer);
   }
 
-  private static Lifetime of(Key key, Optional<String> ttl, Optional<String> lease, UnaryOperator<String> placeOf) {
+  private static Lifetime of(Caller caller, Key key, Optional<String> ttl, Optional<String> lease, UnaryOperator<String> placeOf) {
     if (lease.isEmpty()) {
-      return ttl.isEmpty() ? Lifetime.PERMANENT : ttl(placeOf.apply("ttl"), ttl.get());
+      return ttl.isEmpty() ? Lifetime.PERMANENT : ttl(caller, placeOf.apply("ttl"), ttl.get());
     }
     if (ttl.isPresent()) {
       throw Problem.badRequest(placeOf.apply("ttl") + ": must not be combined with lease, because it creates a new lease").refused();
@@ -29,8 +29,9 @@ final class Lifetimes {
     return lease.get().equals("keep") ? new Lifetime.Keep() : leased(placeOf.apply("lease"), lease.get(), key);
   }
 
-  static Lifetime.Ttl ttl(String place, String text) {
-    return new Lifetime.Ttl(Durations.parse(place, text, KvLimits.MIN_TTL, KvLimits.MAX_TTL));
+  /** The new lease will belong to the caller. */
+  static Lifetime.Ttl ttl(Caller caller, String place, String text) {
+    return new Lifetime.Ttl(Durations.parse(place, text, KvLimits.MIN_TTL, KvLimits.MAX_TTL), caller.name());
   }
 
   static LeaseId id(String place, String text) {

@@ -37,16 +37,17 @@ final class LockRoutes {
     if (wait.isPositive()) {
       watchers.checkRoom(); // Once the lease has its place, the response must not say that nothing was applied.
     }
-    return bodies.readFields(call, FIELDS, body -> CompletableFuture.completedFuture(parse(lock, body))).thenCompose(join -> {
+    return bodies.readFields(call, FIELDS, body -> CompletableFuture.completedFuture(parse(call.caller(), lock, body))).thenCompose(join -> {
       // The client cannot renew a new lease before it knows the id.
-      Duration limit = join.lifetime() instanceof Lifetime.Ttl(var ttl) ? Collections.min(List.of(wait, ttl.dividedBy(3))) : wait;
+      Duration limit = join.lifetime() instanceof Lifetime.Ttl(var ttl, _) ? Collections.min(List.of(wait, ttl.dividedBy(3))) : wait;
       return writer.apply(join).thenCompose(joined -> watchers.await(() -> client.awaitTurn(lock, joined, limit), joined)).thenApply(Answers::of);
     });
   }
 
-  private static KvRequest.Join parse(Key lock, JsonFields body) {
+  private static KvRequest.Join parse(Caller caller, Key lock, JsonFields body) {
     Lifetime.Limited lifetime = body.oneOf("lease", "ttl").equals("ttl")
-        ? Lifetimes.ttl(body.pointer("ttl"), body.string("ttl")) : Lifetimes.leased(body.pointer("lease"), body.string("lease"), lock);
+        ? Lifetimes.ttl(caller, body.pointer("ttl"), body.string("ttl")) : Lifetimes.leased(body.pointer("lease"), body.string("lease"), lock);
+    caller.checkLifetime(body.pointer("lease"), lock, lifetime);
     return new KvRequest.Join(lock, lifetime, body.has("permits") ? (int) body.number("permits", 1, KvLimits.MAX_PERMITS) : 1,
         body.has("value") ? body.base64("value", KvLimits.MAX_LOCK_VALUE_BYTES) : new byte[0], !body.has("queue") || body.bool("queue"));
   }
@@ -54,6 +55,7 @@ final class LockRoutes {
   CompletionStage<HttpResponse> leave(Call call) {
     Key lock = call.key("name");
     LeaseId lease = Lifetimes.leased("query parameter lease", call.query("lease").string("lease").orElse(""), lock).lease();
+    call.caller().checkOwner("query parameter lease", lease);
     return WriteHeaders.of(call).writer(client).apply(new KvRequest.Leave(lock, lease)).thenApply(Answers::of);
   }
 

@@ -140,7 +140,8 @@ class AccessTest {
 
   private static List<Row> table() throws IOException {
     return Files.readAllLines(Path.of("src/test/resources/access.csv")).stream().filter(line -> !line.startsWith("#"))
-        .map(line -> line.replace("LEASE_A", new LeaseId(Key.of("a/l"), 1).toString()).replace("LEASE_B", new LeaseId(Key.of("b"), 1).toString()))
+        .map(line -> line.replace("LEASE_A", new LeaseId(Key.of("a/l"), 1, "w").toString()))
+        .map(line -> line.replace("LEASE_B", new LeaseId(Key.of("b"), 1, "w").toString()))
         .map(line -> (line + "|").split(" *\\| *", -1)).map(cells -> new Row(cells[0], cells[1], cells[2], cells[3])).toList();
   }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CoordinationRoutesTest {
-  private static final String LEASE = new LeaseId(Key.of("{u}"), 1).toString();
+  private static final String LEASE = new LeaseId(Key.of("{u}"), 1, "").toString();
 
   private final TestServer server = new TestServer("");
 

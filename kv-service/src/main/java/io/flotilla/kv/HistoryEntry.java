@@ -17,8 +17,8 @@ public record HistoryEntry(long revision, long timeMillis, Change change, Option
     return OVERHEAD_BYTES + change.key().utf8().length + switch (change) {
       case Change.Put put -> put.value().length;
       case Change.Delete _ -> 0;
-      case Change.Acquire acquire -> acquire.lease().unit().utf8().length + acquire.value().length;
-      case Change.Release release -> release.lease().unit().utf8().length;
+      case Change.Acquire acquire -> acquire.lease().sizeBytes() + acquire.value().length;
+      case Change.Release release -> release.lease().sizeBytes();
     };
   }
 }

@@ -1,17 +1,19 @@
 package io.flotilla.kv;
 
 import io.flotilla.codec.RecordCodec;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
  * Identifies a lease. Its text is opaque and URL-safe.
  *
  * @param unit the lease can bind only keys and locks of this {@link Key#unit}. So they are always in one shard, and end together
- * @param number never 0
+ * @param owner the name that created the lease, as in {@link Lifetime.Ttl}
  */
-public record LeaseId(Key unit, long number) implements Comparable<LeaseId> {
+public record LeaseId(Key unit, long number, String owner) implements Comparable<LeaseId> {
   private static final RecordCodec<LeaseId> CODEC = RecordCodec.of(LeaseId.class);
   private static final String PURPOSE = "lease";
+  private static final Comparator<LeaseId> ORDER = Comparator.comparing(LeaseId::unit).thenComparingLong(LeaseId::number).thenComparing(LeaseId::owner);
 
   /** Empty if the text is not the id of a lease. */
   public static Optional<LeaseId> parse(String text) {
@@ -26,10 +28,14 @@ public record LeaseId(Key unit, long number) implements Comparable<LeaseId> {
     }
   }
 
+  /** The size of its texts. */
+  public int sizeBytes() {
+    return unit.utf8().length + owner.length();
+  }
+
   @Override
   public int compareTo(LeaseId other) {
-    int order = unit.compareTo(other.unit);
-    return order != 0 ? order : Long.compare(number, other.number);
+    return ORDER.compare(this, other);
   }
 
   @Override

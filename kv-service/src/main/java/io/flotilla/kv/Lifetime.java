@@ -18,12 +18,20 @@ public sealed interface Lifetime {
   /** It ends with this lease. */
   record Leased(LeaseId lease) implements Limited {}
 
-  /** It ends with a new lease that has this time to live. */
-  record Ttl(Duration duration) implements Limited {
+  /**
+   * It ends with a new lease that has this time to live.
+   *
+   * @param owner becomes a part of the lease's id. With access control, the HTTP server lets only this name use the lease. Empty: no name
+   */
+  record Ttl(Duration duration, String owner) implements Limited {
     public Ttl {
       if (duration.compareTo(KvLimits.MIN_TTL) < 0 || duration.compareTo(KvLimits.MAX_TTL) > 0) {
         throw new IllegalArgumentException("a TTL must be from 1 s to 1 day, not %d ms".formatted(duration.toMillis()));
       }
+    }
+
+    public Ttl(Duration duration) {
+      this(duration, "");
     }
   }
 }

@@ -29,7 +29,7 @@ public record StoredLease(LeaseId id, Duration ttl, long deadlineMillis, List<Pl
     }
 
     public long sizeBytes() {
-      return OVERHEAD_BYTES + lock.utf8().length + lease.unit().utf8().length + value.length;
+      return OVERHEAD_BYTES + lock.utf8().length + lease.sizeBytes() + value.length;
     }
   }
 
@@ -51,6 +51,6 @@ public record StoredLease(LeaseId id, Duration ttl, long deadlineMillis, List<Pl
 
   /** The approximate size in memory. */
   public long sizeBytes() {
-    return OVERHEAD_BYTES + id.unit().utf8().length + places.stream().mapToLong(Place::sizeBytes).sum();
+    return OVERHEAD_BYTES + id.sizeBytes() + places.stream().mapToLong(Place::sizeBytes).sum();
   }
 }

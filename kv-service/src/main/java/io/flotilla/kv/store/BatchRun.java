@@ -95,7 +95,7 @@ final class BatchRun {
         case Check.KeyIs _, Check.ValueIs _ -> { }
       }
     }
-    keys.stream().filter(key -> records.of(key).lease() != 0).forEach(key -> found.add(new LeaseId(key.unit(), records.of(key).lease())));
+    keys.forEach(key -> records.of(key).lease().ifPresent(found::add));
     return found;
   }
 
@@ -180,12 +180,12 @@ final class BatchRun {
     return switch (operation) {
       case KvRequest.Get get -> records.get(get);
       case KvRequest.Put put -> switch (put.lifetime()) {
-        case Lifetime.Permanent _ -> records.apply(put, 0, maxValueBytes);
+        case Lifetime.Permanent _ -> records.apply(put, Optional.empty(), maxValueBytes);
         case Lifetime.Keep _ -> records.apply(put, records.of(put.key()).lease(), maxValueBytes);
         case Lifetime.Leased(var lease) -> putWithLease(put, lease);
-        case Lifetime.Ttl(var ttl) -> putWithNewLease(put, ttl);
+        case Lifetime.Ttl ttl -> putWithNewLease(put, ttl);
       };
-      case KvRequest.KeyWrite other -> records.apply(other, 0, maxValueBytes);
+      case KvRequest.KeyWrite other -> records.apply(other, Optional.empty(), maxValueBytes);
     };
   }
 
@@ -193,15 +193,15 @@ final class BatchRun {
     if (leases.find(lease).isEmpty()) {
       return new KvReply.NoLease();
     }
-    KvReply reply = records.apply(put, lease.number(), maxValueBytes);
+    KvReply reply = records.apply(put, Optional.of(lease), maxValueBytes);
     return records.store().keysOf(lease).size() > KvLimits.MAX_LEASE_KEYS
         ? new KvReply.Conflict("a lease can bind at most %d keys".formatted(KvLimits.MAX_LEASE_KEYS)) : reply;
   }
 
-  private KvReply putWithNewLease(KvRequest.Put put, Duration ttl) {
-    LeaseId lease = leases.newId(put.key(), stamp.orElseThrow(), newLeases.size());
-    newLeases.put(lease, ttl);
-    KvReply reply = records.apply(put, lease.number(), maxValueBytes);
+  private KvReply putWithNewLease(KvRequest.Put put, Lifetime.Ttl ttl) {
+    LeaseId lease = leases.newId(put.key(), ttl.owner(), stamp.orElseThrow(), newLeases.size());
+    newLeases.put(lease, ttl.duration());
+    KvReply reply = records.apply(put, Optional.of(lease), maxValueBytes);
     return reply instanceof KvReply.Written(var version, var revision, var length, _)
         ? new KvReply.Written(version, revision, length, Optional.of(lease)) : reply;
   }

@@ -62,7 +62,8 @@ final class CopyReader {
 
   private boolean offerRecord(Key key, Versioned record) {
     return span.contains(key.utf8()) && offer(new Position.AtRecord(key),
-        new CopyPage.CopiedRecord(key, record.value(), record.version(), record.revision(), record.lease()), key.utf8().length + (long) record.value().length);
+        new CopyPage.CopiedRecord(key, record.value(), record.version(), record.revision(), record.lease()),
+        record.leaseBytes() + key.utf8().length + record.value().length);
   }
 
   private void addLeases(LeaseId from) {
@@ -79,7 +80,7 @@ final class CopyReader {
   private boolean offerLease(LeaseId id) {
     Optional<StoredLease> lease = store.leases.find(id);
     return span.contains(id.unit().utf8())
-        && offer(new Position.AtLease(id), new CopyPage.CopiedLease(id, lease), id.unit().utf8().length + lease.map(StoredLease::sizeBytes).orElse(0L));
+        && offer(new Position.AtLease(id), new CopyPage.CopiedLease(id, lease), id.sizeBytes() + lease.map(StoredLease::sizeBytes).orElse(0L));
   }
 
   private <K> void offerChanged(SortedMap<K, Long> changed, Predicate<K> offer) {

@@ -4,7 +4,6 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
-import io.flotilla.kv.LeaseId;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -38,9 +37,8 @@ final class KeyListing {
     int delimiter = request.delimiter().isEmpty() ? -1 : key.toString().indexOf(request.delimiter(), prefixLength);
     if (delimiter < 0) {
       Optional<byte[]> value = Optional.of(record.value()).filter(_ -> request.withValues());
-      Optional<LeaseId> lease = record.lease() == 0 ? Optional.empty() : Optional.of(new LeaseId(key.unit(), record.lease()));
-      return page.offer(key.utf8(), new KvReply.ListedKey(key, value, record.value().length, record.version(), record.revision(), lease),
-          (lease.isPresent() ? key.utf8().length : 0L) + value.map(bytes -> bytes.length).orElse(0));
+      return page.offer(key.utf8(), new KvReply.ListedKey(key, value, record.value().length, record.version(), record.revision(), record.lease()),
+          record.leaseBytes() + value.map(bytes -> bytes.length).orElse(0));
     }
     String folder = key.toString().substring(0, delimiter + request.delimiter().length());
     if (page.offer(key.utf8(), new KvReply.Folder(folder), 0)) {

@@ -39,11 +39,11 @@ final class Leases {
   }
 
   /** The id of the lease that an operation of a write creates. Each write has its own stamp, so ids do not repeat, even after a move. */
-  LeaseId newId(Key key, SessionStamp stamp, int operation) {
+  LeaseId newId(Key key, String owner, SessionStamp stamp, int operation) {
     long session = (stamp.sessionId().getMostSignificantBits() * SESSION_FACTOR + stamp.sessionId().getLeastSignificantBits()) * SESSION_FACTOR;
     // The time makes a difference if a client uses a stamp again after its session has expired.
     long write = ((session + stamp.sequence()) * SEQUENCE_FACTOR + revisions.timeMillis()) * SEQUENCE_FACTOR;
-    return new LeaseId(key.unit(), (write + 2L * operation) | 1);
+    return new LeaseId(key.unit(), write + operation, owner);
   }
 
   StoredLease grant(LeaseId id, Duration ttl) {
@@ -96,7 +96,7 @@ final class Leases {
   }
 
   static LeaseId firstId(Span span) {
-    return new LeaseId(Key.atLeast(span.start()), Long.MIN_VALUE);
+    return new LeaseId(Key.atLeast(span.start()), Long.MIN_VALUE, "");
   }
 
   /** Do not change the map. */

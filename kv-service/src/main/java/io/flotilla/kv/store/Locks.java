@@ -39,7 +39,8 @@ final class Locks {
     if (!join.queues() && places.size() >= join.permits()) {
       return new KvReply.Taken();
     }
-    return enter(join, join.lifetime() instanceof Lifetime.Ttl(var ttl) ? leases.grant(leases.newId(join.lock(), stamp, 0), ttl) : known.orElseThrow());
+    return enter(join, join.lifetime() instanceof Lifetime.Ttl(var ttl, var owner)
+        ? leases.grant(leases.newId(join.lock(), owner, stamp, 0), ttl) : known.orElseThrow());
   }
 
   private KvReply enter(KvRequest.Join join, StoredLease lease) {

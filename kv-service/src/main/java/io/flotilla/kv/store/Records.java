@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -47,8 +48,8 @@ final class Records {
     return Objects.requireNonNullElse(store.get(key.utf8()), Versioned.ABSENT);
   }
 
-  /** Applies a write. A put binds its key to the lease with this number. */
-  KvReply apply(KeyWrite write, long lease, long maxValueBytes) {
+  /** Applies a write. A put binds its key to this lease. */
+  KvReply apply(KeyWrite write, Optional<LeaseId> lease, long maxValueBytes) {
     Key key = write.key();
     Versioned current = of(key);
     if (!holds(write.condition(), current)) {
@@ -71,7 +72,7 @@ final class Records {
     };
   }
 
-  private KvReply put(Key key, byte[] value, long lease, Versioned current, long maxValueBytes) {
+  private KvReply put(Key key, byte[] value, Optional<LeaseId> lease, Versioned current, long maxValueBytes) {
     if (value.length > maxValueBytes) {
       return new TooLarge(value.length, maxValueBytes);
     }

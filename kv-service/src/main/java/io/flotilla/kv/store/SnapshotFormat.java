@@ -2,6 +2,7 @@ package io.flotilla.kv.store;
 
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.kv.HistoryEntry;
+import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.StoredLease;
 import io.flotilla.kv.store.CopyOnWriteTree.View;
 import io.flotilla.persistence.SnapshotContent;
@@ -16,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
@@ -29,6 +31,7 @@ final class SnapshotFormat {
   private static final int MAGIC = 0x464B5631; // "FKV1"
   private static final int FORMAT_VERSION = 1;
   private static final int BUFFER_BYTES = 64 * 1024;
+  private static final RecordCodec<LeaseId> LEASE_ID = RecordCodec.of(LeaseId.class);
   private static final RecordCodec<StoredLease> LEASE = RecordCodec.of(StoredLease.class);
   private static final RecordCodec<HistoryEntry> CHANGE = RecordCodec.of(HistoryEntry.class);
   private static final RecordCodec<Votes.Stored> VOTE = RecordCodec.of(Votes.Stored.class);
@@ -87,7 +90,10 @@ final class SnapshotFormat {
       writeBytes(out, record.value());
       out.writeLong(record.version());
       out.writeLong(record.revision());
-      out.writeLong(record.lease());
+      out.writeBoolean(record.lease().isPresent());
+      if (record.lease().isPresent()) {
+        writeBytes(out, LEASE_ID.encode(record.lease().get()));
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -159,7 +165,8 @@ final class SnapshotFormat {
     for (long i = 0; i < count; i++) {
       byte[] key = readBytes(in);
       byte[] value = readBytes(in);
-      store.put(key, new Versioned(value, in.readLong(), in.readLong(), in.readLong()));
+      store.put(key, new Versioned(value, in.readLong(), in.readLong(),
+          in.readBoolean() ? Optional.of(LEASE_ID.decode(readBytes(in))) : Optional.empty()));
     }
   }
 

@@ -101,7 +101,7 @@ final class Store {
     return switch (write) {
       case KvRequest.KeyWrite single -> newRun(maxValueBytes, Optional.of(stamp)).execute(single);
       case KvRequest.Batch batch -> newRun(maxValueBytes, Optional.of(stamp)).execute(batch);
-      case KvRequest.Grant(var key, Lifetime.Ttl(var ttl)) -> new KvReply.Granted(leases.grant(leases.newId(key, stamp, 0), ttl).id(), ttl);
+      case KvRequest.Grant(var key, Lifetime.Ttl(var ttl, var owner)) -> new KvReply.Granted(leases.grant(leases.newId(key, owner, stamp, 0), ttl).id(), ttl);
       case KvRequest.KeepAlive(var ids) -> new KvReply.Renewed(ids.stream().map(id -> leases.find(id).map(leases::renew).map(StoredLease::ttl)).toList());
       case KvRequest.Revoke(var id) -> withLease(id, lease -> end(lease, Change.Reason.REVOKED));
       case KvRequest.InspectLease(var id) -> withLease(id, this::stateOf);

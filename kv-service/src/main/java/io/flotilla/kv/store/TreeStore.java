@@ -19,8 +19,8 @@ class TreeStore {
    * two thirds full (12), and a share of the branches and node objects (4).
    */
   static final long RECORD_OVERHEAD_BYTES = 80;
-  /** Memory of a key in the index of its lease, if it is the only one. */
-  private static final long LEASED_BYTES = 200;
+  /** Memory of a record's lease id, and of its key in the index of that lease, if it is the only one. */
+  private static final long LEASED_BYTES = 300;
 
   private final CopyOnWriteTree<Versioned> tree = new CopyOnWriteTree<>();
   private final Map<LeaseId, SortedSet<Key>> byLease = new HashMap<>();
@@ -38,9 +38,7 @@ class TreeStore {
       onRemoved(key, former);
     }
     sizeBytes += sizeOf(key, record);
-    if (record.lease() != 0) {
-      byLease.computeIfAbsent(leaseOf(key, record), _ -> new TreeSet<>()).add(new Key(key));
-    }
+    record.lease().ifPresent(lease -> byLease.computeIfAbsent(lease, _ -> new TreeSet<>()).add(new Key(key)));
   }
 
   /** Removes the key, if it exists. */
@@ -53,13 +51,7 @@ class TreeStore {
 
   private void onRemoved(byte[] key, Versioned former) {
     sizeBytes -= sizeOf(key, former);
-    if (former.lease() != 0) {
-      byLease.computeIfPresent(leaseOf(key, former), (_, keys) -> keys.remove(new Key(key)) && keys.isEmpty() ? null : keys);
-    }
-  }
-
-  private static LeaseId leaseOf(byte[] key, Versioned record) {
-    return new LeaseId(new Key(key).unit(), record.lease());
+    former.lease().ifPresent(lease -> byLease.computeIfPresent(lease, (_, keys) -> keys.remove(new Key(key)) && keys.isEmpty() ? null : keys));
   }
 
   /** The keys that end with this lease. Do not change the set. */
@@ -92,7 +84,7 @@ class TreeStore {
   }
 
   private static long sizeOf(byte[] key, Versioned record) {
-    return RECORD_OVERHEAD_BYTES + padded(key.length) + padded(record.value().length) + (record.lease() == 0 ? 0 : LEASED_BYTES + key.length);
+    return RECORD_OVERHEAD_BYTES + padded(key.length) + padded(record.value().length) + (record.lease().isEmpty() ? 0 : LEASED_BYTES + record.leaseBytes());
   }
 
   /** The JVM pads objects to multiples of 8 bytes. */

@@ -44,6 +44,14 @@ class LeasesAndLocksTest {
   }
 
   @Test
+  void anIdWithAnotherOwnerDoesNotNameTheLease() {
+    LeaseId lease = ((KvReply.Granted) machine.apply(new KvRequest.Grant(LOCK, new Lifetime.Ttl(TTL.duration(), "ann")))).lease();
+    assertThat(lease.owner()).isEqualTo("ann");
+    assertThat(machine.apply(new KvRequest.Revoke(new LeaseId(lease.unit(), lease.number(), "bob")))).isEqualTo(new KvReply.NoLease());
+    assertThat(machine.apply(new KvRequest.Revoke(lease))).isInstanceOf(KvReply.Ended.class);
+  }
+
+  @Test
   void aRefusedBatchLeavesNoLease() {
     machine.apply(new KvRequest.Batch(List.of(put("a", TTL), Machine.putOf("b", "", new Condition.VersionIs(1)))));
     assertThat(machine.machine.alarm()).isEmpty();

@@ -23,6 +23,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** A slow but obvious version of the store: a batch copies all records, and a scan checks all records. */
@@ -84,7 +85,7 @@ final class ObviousModel {
       return new TooLarge(value.size(), maxValueBytes);
     }
     revision = nextRevision;
-    records.put(write.key(), new Versioned(value.toByteArray(), version + 1, revision, 0));
+    records.put(write.key(), new Versioned(value.toByteArray(), version + 1, revision, Optional.empty()));
     return new Written(version + 1, revision, value.size());
   }
 
