@@ -19,7 +19,7 @@ public record CopyPage(List<Copied> items, long droppedRevision, Optional<CopyPr
   public sealed interface Copied {}
 
   /** The record of a key. Its version is 0 if the key was deleted. */
-  public record CopiedRecord(Key key, byte[] value, long version, long revision, Optional<LeaseId> lease) implements Copied {}
+  public record CopiedRecord(Key key, byte[] value, long version, long revision, long createdRevision, Optional<LeaseId> lease) implements Copied {}
 
   /** A lease, with its deadline in the former group's time. Empty if it has ended. */
   public record CopiedLease(LeaseId id, Optional<StoredLease> lease) implements Copied {}

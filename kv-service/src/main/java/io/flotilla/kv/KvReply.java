@@ -55,7 +55,8 @@ public sealed interface KvReply extends KvResult {
 
   sealed interface Listing {}
 
-  record ListedKey(Key key, Optional<byte[]> value, int length, long version, long revision, Optional<LeaseId> lease) implements Listing {}
+  record ListedKey(Key key, Optional<byte[]> value, int length, long version, long revision, long createdRevision, Optional<LeaseId> lease)
+      implements Listing {}
 
   record Folder(String prefix) implements Listing {}
 

@@ -62,7 +62,7 @@ final class CopyReader {
 
   private boolean offerRecord(Key key, Versioned record) {
     return span.contains(key.utf8()) && offer(new Position.AtRecord(key),
-        new CopyPage.CopiedRecord(key, record.value(), record.version(), record.revision(), record.lease()),
+        new CopyPage.CopiedRecord(key, record.value(), record.version(), record.revision(), record.createdRevision(), record.lease()),
         record.leaseBytes() + key.utf8().length + record.value().length);
   }
 

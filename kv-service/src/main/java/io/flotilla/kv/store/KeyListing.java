@@ -37,7 +37,8 @@ final class KeyListing {
     int delimiter = request.delimiter().isEmpty() ? -1 : key.toString().indexOf(request.delimiter(), prefixLength);
     if (delimiter < 0) {
       Optional<byte[]> value = Optional.of(record.value()).filter(_ -> request.withValues());
-      return page.offer(key.utf8(), new KvReply.ListedKey(key, value, record.value().length, record.version(), record.revision(), record.lease()),
+      return page.offer(key.utf8(),
+          new KvReply.ListedKey(key, value, record.value().length, record.version(), record.revision(), record.createdRevision(), record.lease()),
           record.leaseBytes() + value.map(bytes -> bytes.length).orElse(0));
     }
     String folder = key.toString().substring(0, delimiter + request.delimiter().length());

@@ -132,8 +132,8 @@ final class Moves {
   private void restore(CopyPage.Copied item) {
     long nowMillis = store.revisions.timeMillis();
     switch (item) {
-      case CopiedRecord(var key, var value, var version, var revision, var lease) ->
-          store.records.restore(key, new Versioned(value, version, revision, lease));
+      case CopiedRecord(var key, var value, var version, var revision, var createdRevision, var lease) ->
+          store.records.restore(key, new Versioned(value, version, revision, createdRevision, lease));
       case CopyPage.CopiedLease(var id, var lease) -> lease.ifPresentOrElse(store.leases::put, () -> store.leases.remove(id));
       case CopyPage.CopiedChange(var entry) -> store.history.add(new HistoryEntry(entry.revision(), nowMillis, entry.change(), entry.transaction()));
       case CopyPage.CopiedReply reply -> sessions.unite(reply, nowMillis);

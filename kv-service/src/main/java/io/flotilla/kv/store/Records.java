@@ -76,7 +76,8 @@ final class Records {
     if (value.length > maxValueBytes) {
       return new TooLarge(value.length, maxValueBytes);
     }
-    Versioned next = new Versioned(value, current.version() + 1, revisions.next(), lease);
+    long createdRevision = current.version() == 0 ? revisions.next() : current.createdRevision();
+    Versioned next = new Versioned(value, current.version() + 1, revisions.next(), createdRevision, lease);
     store.put(key.utf8(), next);
     formers.putIfAbsent(key, current);
     return new Written(next.version(), next.revision(), value.length);
@@ -132,7 +133,8 @@ final class Records {
   /** Writes a record of {@link #unpublished} again, at the next revision. */
   void redo(Key key, Versioned record) {
     formers.putIfAbsent(key, of(key));
-    restore(key, new Versioned(record.value(), record.version(), revisions.next(), record.lease()));
+    long createdRevision = record.createdRevision() == record.revision() ? revisions.next() : record.createdRevision();
+    restore(key, new Versioned(record.value(), record.version(), revisions.next(), createdRevision, record.lease()));
   }
 
   /** Makes the writes final, and adds the last change of each key to the history. */

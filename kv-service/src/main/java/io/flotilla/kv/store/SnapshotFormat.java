@@ -90,6 +90,7 @@ final class SnapshotFormat {
       writeBytes(out, record.value());
       out.writeLong(record.version());
       out.writeLong(record.revision());
+      out.writeLong(record.createdRevision());
       out.writeBoolean(record.lease().isPresent());
       if (record.lease().isPresent()) {
         writeBytes(out, LEASE_ID.encode(record.lease().get()));
@@ -165,7 +166,7 @@ final class SnapshotFormat {
     for (long i = 0; i < count; i++) {
       byte[] key = readBytes(in);
       byte[] value = readBytes(in);
-      store.put(key, new Versioned(value, in.readLong(), in.readLong(),
+      store.put(key, new Versioned(value, in.readLong(), in.readLong(), in.readLong(),
           in.readBoolean() ? Optional.of(LEASE_ID.decode(readBytes(in))) : Optional.empty()));
     }
   }

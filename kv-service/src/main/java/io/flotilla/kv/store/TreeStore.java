@@ -15,10 +15,10 @@ import java.util.function.BiPredicate;
  */
 class TreeStore {
   /**
-   * Memory of a record in addition to its key and value: two array headers (16 each), the {@link Versioned} (32), two slots of a leaf that is about
+   * Memory of a record in addition to its key and value: two array headers (16 each), the {@link Versioned} (48), two slots of a leaf that is about
    * two thirds full (12), and a share of the branches and node objects (4).
    */
-  static final long RECORD_OVERHEAD_BYTES = 80;
+  static final long RECORD_OVERHEAD_BYTES = 96;
   /** Memory of a record's lease id, and of its key in the index of that lease, if it is the only one. */
   private static final long LEASED_BYTES = 300;
 

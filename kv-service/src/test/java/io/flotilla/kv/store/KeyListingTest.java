@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.ScanCursor;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +34,16 @@ class KeyListingTest {
       assertThat(items).map(item -> item instanceof KvReply.ListedKey key && key.length() == 3 && key.value().isEmpty() ? key.key().toString()
           : ((KvReply.Folder) item).prefix() + "*").containsExactly(expected.split(" "));
     }
+  }
+
+  @Test
+  void aKeyKeepsTheRevisionOfItsCreationUntilItIsDeleted() throws IOException {
+    Machine machine = new Machine();
+    List.of("kept", "new", "kept").forEach(key -> machine.put(key, ""));
+    machine.delete("new");
+    machine.put("new", "");
+    machine.restore(machine.snapshot());
+    assertThat(List.of("kept", "new")).map(machine::createdRevision).containsExactly(1L, 5L);
   }
 
   /** Access control checks only the prefix. */

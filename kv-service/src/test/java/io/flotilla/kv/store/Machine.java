@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /** A state machine that takes requests and returns replies instead of bytes. */
@@ -96,6 +97,11 @@ final class Machine {
 
   KvReply query(Read read) {
     return decoded(machine.query(KvQuery.CODEC.encode(read)).orElseThrow());
+  }
+
+  long createdRevision(String key) {
+    KvRequest.Scan scan = new KvRequest.Scan(bytes(key), Optional.empty(), Optional.empty(), 1, Optional.empty(), KvRequest.Consistency.STALE);
+    return ((KvReply.ListedKey) ((KvReply.Listed) query(new KvRequest.ListKeys(scan, "", false))).items().getFirst()).createdRevision();
   }
 
   byte[] snapshot() {

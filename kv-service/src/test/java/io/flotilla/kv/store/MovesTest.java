@@ -61,6 +61,7 @@ class MovesTest {
     advance(g2, 5, Step.ACTIVATE);
     advance(g1, 5, Step.RELEASE);
     assertThat(g2.get("b")).usingRecursiveComparison().isEqualTo(new KvReply.Found(Machine.bytes("moves"), 1, 2));
+    assertThat(g2.createdRevision("b")).isEqualTo(2);
     assertThat(g2.get("c")).isEqualTo(new KvReply.NotFound());
     assertThat(g2.apply(SESSION, 0, 0, Machine.putOf("bb", "is new", Condition.ALWAYS))).as("a retry").isEqualTo(appended);
     assertThat(result(g2, "a")).isEqualTo(new KvResult.Elsewhere("g1"));

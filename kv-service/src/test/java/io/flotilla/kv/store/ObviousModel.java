@@ -85,7 +85,7 @@ final class ObviousModel {
       return new TooLarge(value.size(), maxValueBytes);
     }
     revision = nextRevision;
-    records.put(write.key(), new Versioned(value.toByteArray(), version + 1, revision, Optional.empty()));
+    records.put(write.key(), new Versioned(value.toByteArray(), version + 1, revision, 0, Optional.empty()));
     return new Written(version + 1, revision, value.size());
   }
 

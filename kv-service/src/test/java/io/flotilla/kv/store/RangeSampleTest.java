@@ -40,7 +40,7 @@ class RangeSampleTest {
   @ParameterizedTest(name = "{0}: {1}")
   @CsvSource({"apple apricot banana berry, b", "aa-long ab-long, ab", "a ab, ab", "xä1 xö1, xö", "{a}1 {a}2 {a}3 {a}4 {b}1, {b", "{a} {a}1 {a}2,", "alone,"})
   void theSplitPointIsShortAndKeepsUnitsWhole(String keys, String point) {
-    Arrays.stream(keys.split(" ")).forEach(key -> store.put(Key.of(key).utf8(), new Versioned(new byte[100], 1, 1, Optional.empty())));
+    Arrays.stream(keys.split(" ")).forEach(key -> store.put(Key.of(key).utf8(), new Versioned(new byte[100], 1, 1, 1, Optional.empty())));
 
     assertThat(RangeSample.of(store, new KeyRange("", "")).splitPoint(0)).isEqualTo(Optional.ofNullable(point));
   }
@@ -61,7 +61,7 @@ class RangeSampleTest {
 
   private void fill(int count) {
     for (int i = 0; i < count; i++) {
-      store.put(key(i).utf8(), new Versioned(new byte[10], 1, 1, Optional.empty()));
+      store.put(key(i).utf8(), new Versioned(new byte[10], 1, 1, 1, Optional.empty()));
     }
   }
 

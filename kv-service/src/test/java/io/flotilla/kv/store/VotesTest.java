@@ -39,6 +39,14 @@ class VotesTest {
   }
 
   @Test
+  void aKeyIsCreatedAtTheRevisionOfTheCommitAndNotOfTheVote() {
+    KvReply reply = ((Vote.Yes) group.prepare(part, "a")).findings().then();
+    group.put("meanwhile", "");
+    group.vote(new VoteCommand.Commit(part, reply));
+    assertThat(group.createdRevision("a")).isEqualTo(2);
+  }
+
+  @Test
   void anAbortFreesTheKeysUnchanged() {
     group.prepare(part, "a");
     group.vote(new VoteCommand.Abort(part, false));
