@@ -30,7 +30,7 @@ final class AccessCommand {
     @Option(names = "--operate", description = "see and change shards, groups and nodes")
     private boolean operate;
 
-    @Option(names = "--jobs", description = "run built-in jobs, except grep, on the name's own prefixes and in flotilla.mapreduce.folders")
+    @Option(names = "--jobs", description = "run built-in jobs on the name's own prefixes and in flotilla.mapreduce.folders")
     private boolean jobs;
 
     @Option(names = "--admin", description = "everything, including this command and jobs from a jar")

@@ -104,12 +104,9 @@ record Caller(String name, String tokenId, Permissions permissions, Supplier<Opt
     }
   }
 
-  /** The code in a jar can read all files of the node. A regular expression can keep a core busy, and nothing can interrupt some of them. */
+  /** The code in a jar can read all files of the node. */
   void checkJob(JobSpec job, List<Path> folders) {
     job.jar().ifPresent(_ -> check("jar", Need.ADMIN));
-    if (job.job().equals("grep")) {
-      check("job grep", Need.ADMIN);
-    }
     if (job.input().size() > MAX_INPUTS || job.input().stream().anyMatch(input -> count(input, "*{") > MAX_WILDCARDS || count(input, ",") > MAX_COMMAS)) {
       check("over %d inputs, or one with over %d of * and { or over %d commas".formatted(MAX_INPUTS, MAX_WILDCARDS, MAX_COMMAS), Need.ADMIN);
     }

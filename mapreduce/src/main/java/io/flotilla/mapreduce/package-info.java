@@ -20,7 +20,7 @@
  * {@code Scheduler}. {@code JobsStateMachine} stores the job, and later its progress, in the group {@code meta};
  * <li>planning: {@code SlowEffects}, {@code FileJobPlanner}. Then the effect {@code PrepareOutput} creates the output location;
  * <li>start of a task: {@code Assignment}, {@code MapReduceWorker}, {@code NodeTaskRunner}, then {@code LocalTaskRunner} for built-in jobs, which
- * run in the node, or {@code JobChildren}, {@code Child} and, in the other JVM, {@code ChildMain} for users' jobs;
+ * run in the node, or {@code JobChildren}, {@code Child} and, in the other JVM, {@code ChildMain} for users' jobs and {@code grep};
  * <li>map task: {@code TaskExecution}, {@code MapTask}, {@code MapOutputCollector};
  * <li>reduce task: {@code TaskExecution}, {@code ReduceTask}, {@code Shuffle}, then {@code FilePart} for files or {@code StoreOutput} for the store;
  * <li>end: {@code Reports}, {@code Scheduler}, {@code SlowEffects} with {@code CommitOutput}, {@code FileJobPlanner.commitOutput}, then {@code

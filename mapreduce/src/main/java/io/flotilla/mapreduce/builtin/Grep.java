@@ -46,7 +46,7 @@ public final class Grep implements Job<Long, Bytes, String, Bytes, String, Bytes
   public Mapper<Long, Bytes, String, Bytes> mapper() {
     Matcher matcher = pattern.matcher("");
     return (offset, line, context) -> {
-      if (matcher.reset(new InterruptibleText(line.toString())).find()) {
+      if (matcher.reset(line.toString()).find()) {
         context.emit(context.source() + ":" + offset, line);
       }
     };

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * The main class of a child: a JVM that runs the code of one user job. The node sends requests on standard input, and the child answers on
+ * The main class of a child: a JVM that runs the code of one job. The node sends requests on standard input, and the child answers on
  * standard output. The job's code cannot use either. What it prints goes to standard error, and from there to the job's log. The child exits
  * when its standard input ends, because then the node is gone.
  */
@@ -45,10 +45,11 @@ public final class ChildMain {
     this.out = out;
     TaskEnvironment environment = new TaskEnvironment(begin.settings(), begin.node(), new WorkFolder(Path.of(begin.folder())),
         Optional.of(new RecordStore(store)));
-    ClassLoader loader = ChildMain.class.getClassLoader(); // the job's jar is on the class path
+    // The job's jar is on the class path.
+    TaskExecution.JobLoader loader = spec -> spec.jar().isEmpty() ? Jobs.builtIn(spec) : Jobs.load(spec, ChildMain.class.getClassLoader());
     this.taskTimeout = environment.settings().taskTimeout();
-    this.execution = new TaskExecution(environment, spec -> Jobs.load(spec, loader));
-    this.probe = new LocalJobProbe(environment.settings(), environment.store(), spec -> Jobs.load(spec, loader));
+    this.execution = new TaskExecution(environment, loader);
+    this.probe = new LocalJobProbe(environment.settings(), environment.store(), loader);
   }
 
   /** Started only by {@link JobChildren}. */

@@ -79,7 +79,10 @@ final class JobChildren {
           return waiting;
         }
       }
-      copyJar(spec);
+      Files.createDirectories(folder);
+      if (spec.jar().isPresent()) {
+        copyJar(Path.of(spec.jar().get()));
+      }
       ChildMessage.Begin begin =
           new ChildMessage.Begin(environment.settings(), environment.node(), environment.folder().root().toString());
       child = Child.launch(command(), begin, folder, log, store, threads);
@@ -96,16 +99,14 @@ final class JobChildren {
   }
 
   /** Uses a copy of the jar. Otherwise a running JVM could fail if the original is replaced. */
-  private void copyJar(JobSpec spec) throws IOException, JobRefusedException {
+  private void copyJar(Path jar) throws IOException, JobRefusedException {
     Path copy = folder.resolve(JAR);
-    Path jar = Path.of(spec.jar().orElseThrow());
     if (Files.exists(copy)) {
       return;
     }
     if (!Files.isRegularFile(jar) || !Files.isReadable(jar)) {
       throw JobRefusedException.invalid("there is no readable file %s".formatted(jar));
     }
-    Files.createDirectories(folder);
     Path next = folder.resolve(JAR + ".next");
     Files.copy(jar, next, StandardCopyOption.REPLACE_EXISTING);
     Files.move(next, copy, StandardCopyOption.ATOMIC_MOVE);

@@ -32,7 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs all tasks of a node: those of users' jobs in children, and those of built-in jobs in another runner. If a job's code crashes or hangs,
+ * Runs all tasks of a node: in children if {@link JobSpec#needsChild}, and otherwise in another runner. If a job's code crashes or hangs,
  * only its child ends. The attempt fails, and the next attempt gets a new child.
  */
 public final class NodeTaskRunner implements TaskRunner {
@@ -53,7 +53,7 @@ public final class NodeTaskRunner implements TaskRunner {
   /**
    * Creates a runner, and removes files left by an earlier run of this node.
    *
-   * @param builtIn runs jobs without a jar. It also serves the map output of children, which they write to the folder of {@code environment}
+   * @param builtIn runs the other jobs. It also serves the map output of children, which they write to the folder of {@code environment}
    * @param folder for the jars and the output of user jobs on this node
    * @throws IOException if the folder cannot be written
    */
@@ -69,7 +69,7 @@ public final class NodeTaskRunner implements TaskRunner {
 
   @Override
   public CompletionStage<TaskOutcome> run(TaskWork work, Consumer<TaskProgress> progress) {
-    if (work.spec().jar().isEmpty()) {
+    if (!work.spec().needsChild()) {
       return builtIn.run(work, progress);
     }
     Attempt attempt = new Attempt(work, progress);
@@ -137,18 +137,18 @@ public final class NodeTaskRunner implements TaskRunner {
     builtIn.close();
   }
 
-  /** Returns a probe that runs the classes of user jobs in children, and passes built-in jobs to another probe. */
+  /** Returns a probe that starts a child for each job that needs one, and passes the others to another probe. */
   public JobProbe probe(JobProbe builtInProbe) {
     return new JobProbe() {
       @Override
       public Traits traits(JobSpec spec) throws JobRefusedException {
-        return spec.jar().isEmpty() ? builtInProbe.traits(spec) : ask(spec, child -> child.traits(spec));
+        return spec.needsChild() ? ask(spec, child -> child.traits(spec)) : builtInProbe.traits(spec);
       }
 
       @Override
       public List<byte[]> sampleKeys(JobSpec spec, List<InputRange> ranges, int recordsPerRange) throws JobRefusedException {
-        return spec.jar().isEmpty() ? builtInProbe.sampleKeys(spec, ranges, recordsPerRange)
-            : ask(spec, child -> child.sampleKeys(spec, ranges, recordsPerRange));
+        return spec.needsChild() ? ask(spec, child -> child.sampleKeys(spec, ranges, recordsPerRange))
+            : builtInProbe.sampleKeys(spec, ranges, recordsPerRange);
       }
     };
   }

@@ -32,6 +32,11 @@ public record JobSpec(String job, List<String> input, String output, int reducer
     params = Collections.unmodifiableSortedMap(new TreeMap<>(params));
   }
 
+  /** Whether the job runs in separate JVMs. A regular expression can run for years, and only the end of its JVM stops every one of them. */
+  public boolean needsChild() {
+    return jar.isPresent() || job.equals("grep");
+  }
+
   /** Approximate size in memory and in the log. */
   public long sizeBytes() {
     return job.length() + output.length() + input.stream().mapToLong(String::length).sum()

@@ -8,7 +8,6 @@ import io.flotilla.mapreduce.api.KeyOrder;
 import io.flotilla.mapreduce.api.Mapper;
 import io.flotilla.mapreduce.api.Partitioner;
 import io.flotilla.mapreduce.api.Reducer;
-import io.flotilla.mapreduce.builtin.Jobs;
 import io.flotilla.mapreduce.builtin.LineCount;
 import io.flotilla.mapreduce.io.OutputFolder;
 import io.flotilla.mapreduce.io.WorkFolder;
@@ -27,22 +26,16 @@ import io.flotilla.mapreduce.job.TestSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -183,29 +176,6 @@ class LocalTaskRunnerTest {
     assertThat(outcome.get(20, TimeUnit.SECONDS)).isEqualTo(new TaskOutcome.Cancelled());
   }
 
-  /** The back reference prevents {@link Pattern} from remembering failed positions. Otherwise the match would end soon. */
-  @Test
-  @Timeout(60)
-  void anEndlessRegularExpressionCanBeCancelled() throws Exception {
-    Files.writeString(input, "a".repeat(60) + "b\n");
-    CompletableFuture<Thread> attempt = new CompletableFuture<>();
-    runner = Optional.of(LocalTaskRunner.start(environment(), spec -> {
-      attempt.complete(Thread.currentThread());
-      return Jobs.builtIn(spec);
-    }));
-    JobSpec grep = new JobSpec("grep", List.of(input.toString()), folder + "/out", 1,
-        new TreeMap<>(Map.of("pattern", "(a+)+\\1c")), Optional.empty());
-    TaskWork.MapWork template = mapWork(1, List.of());
-    TaskWork.MapWork endless = new TaskWork.MapWork(template.id(), grep, template.split(), 1, List.of(), List.of());
-    CompletableFuture<TaskOutcome> outcome = runner.orElseThrow().run(endless, _ -> {}).toCompletableFuture();
-    while (!isMatching(attempt.join())) {
-      Thread.onSpinWait();
-    }
-    runner.orElseThrow().cancel(endless.id());
-    assertThat(outcome.get(20, TimeUnit.SECONDS)).isEqualTo(new TaskOutcome.Cancelled());
-    attempt.join().join();
-  }
-
   @Test
   void progressIsReportedWhileTheJobAdvances() throws Exception {
     CompletableFuture<TaskProgress> seen = new CompletableFuture<>();
@@ -337,10 +307,6 @@ class LocalTaskRunnerTest {
         return reducer;
       }
     };
-  }
-
-  private static boolean isMatching(Thread thread) {
-    return Arrays.stream(thread.getStackTrace()).anyMatch(frame -> frame.getClassName().equals(Matcher.class.getName()));
   }
 
   /** Recurses until the stack overflows. */

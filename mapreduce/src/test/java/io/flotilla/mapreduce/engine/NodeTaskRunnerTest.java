@@ -169,6 +169,13 @@ class NodeTaskRunnerTest {
     assertThat(pid(run(map("job-2", "a")))).isNotEqualTo(first);
   }
 
+  /** This expression backtracks without reading the text. */
+  @Test
+  void anEndlessRegularExpressionEndsWithItsChild() {
+    JobSpec grep = new JobSpec("grep", List.of("/in"), folder + "/out", 1, new TreeMap<>(Map.of("pattern", "(|)".repeat(100) + "(?!)")), Optional.empty());
+    assertThat(failed(run(map("job-1", grep, "a"))).reason()).contains("task-timeout", "java.util.regex");
+  }
+
   @Test
   void childrenAndTheirFilesAreRemovedWhenTheirJobEnds() {
     ProcessHandle child = ProcessHandle.of(pid(run(map("job-1", "print")))).orElseThrow();
