@@ -72,6 +72,16 @@ class CoordinationTest {
   }
 
   @Test
+  void afterARestoreTokensAndIdsDoNotRepeat(@TempDir Path folder) throws IOException, InterruptedException {
+    String watch = "/v1/watch?key=restored&wait=0s";
+    String id = call(200, "GET", watch, "").path("next").asText();
+    long before = call(200, "POST", "/v1/locks/before", "{'ttl':'1s'}").path("token").asLong();
+    assertThat(Cli.run(folder, "restored", "--endpoint", cluster.url("n1").toString()).status()).isZero();
+    assertThat(call(200, "POST", "/v1/locks/after", "{'ttl':'1s'}").path("token").asLong()).isGreaterThan(before + (1L << 32));
+    call(410, "GET", watch + "&after=" + id, "");
+  }
+
+  @Test
   void aStreamResumesAtAnotherNodeAfterTheLeaderIsKilled() throws IOException {
     String leader = cluster.leader("g1");
     String follower = cluster.follower("g1");

@@ -15,7 +15,7 @@ import picocli.CommandLine.ScopeType;
     description = "A strongly consistent, replicated data platform.",
     subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class, KvCommand.class, WatchCommand.class,
       LeaseCommand.class, LockCommand.class, GroupsCommand.class, NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class,
-      TransactionsCommand.class, AccessCommand.class, MapReduceCommand.class, BenchCommand.class, SimulateCommand.class},
+      TransactionsCommand.class, AccessCommand.class, RestoredCommand.class, MapReduceCommand.class, BenchCommand.class, SimulateCommand.class},
     footer = {"", "Exit status: 0 success, 1 failed, 2 wrong usage."})
 final class FlotillaCommand {
   static final class Version implements IVersionProvider {

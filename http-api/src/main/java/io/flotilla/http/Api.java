@@ -127,6 +127,7 @@ final class Api {
       };
       case WATCH -> watches.watch(call);
       case CLUSTER -> cluster.cluster(call);
+      case RESTORED -> shards.restored(call);
       case GROUPS -> call.method().equals("POST") ? cluster.add(call) : cluster.groups(call);
       case GROUP -> call.method().equals("DELETE") ? cluster.remove(call) : cluster.group(call);
       case LEADER -> cluster.transferLeadership(call);

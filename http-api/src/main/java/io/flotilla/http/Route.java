@@ -2,6 +2,7 @@ package io.flotilla.http;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Every path of the REST API, with its methods. */
 enum Route {
@@ -17,6 +18,7 @@ enum Route {
   LOCK("/v1/locks/{name}", "GET", "POST", "DELETE"),
   WATCH("/v1/watch", "GET"),
   CLUSTER("/v1/cluster", "GET"),
+  RESTORED("/v1/cluster/restored", "POST"),
   GROUPS("/v1/groups", "GET", "POST"),
   GROUP("/v1/groups/{group}", "GET", "DELETE"),
   LEADER("/v1/groups/{group}/leader", "POST"),
@@ -49,6 +51,8 @@ enum Route {
   LIVEZ("/livez", "GET"),
   READYZ("/readyz", "GET"),
   METRICS("/metrics", "GET");
+
+  private static final Set<Route> WITHOUT_BODY = Set.of(DRAIN, RESUME, REPAIR, RESTORED, KEEP_ALIVE, SESSION);
 
   private final String template;
   @SuppressWarnings("ImmutableEnumChecker")   // List.of is immutable, but its type does not show it
@@ -91,7 +95,7 @@ enum Route {
 
   /** Whether requests with this method have a body. */
   boolean takesBody(String method) {
-    return method.equals("PUT") || (method.equals("POST") && this != DRAIN && this != RESUME && this != REPAIR && this != KEEP_ALIVE && this != SESSION);
+    return method.equals("PUT") || (method.equals("POST") && !WITHOUT_BODY.contains(this));
   }
 
   /** The methods, in the format of the {@code Allow} header. */

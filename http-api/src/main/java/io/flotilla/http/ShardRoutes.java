@@ -7,7 +7,9 @@ import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.kv.RangeSize;
 import io.flotilla.kv.move.ShardAdmin;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +18,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/** {@code /v1/shards}: shows, moves, splits and merges the shards of the key-value store. */
+/** {@code /v1/shards}: shows, moves, splits and merges the shards of the key-value store. Also raises their revisions after a restore. */
 final class ShardRoutes {
   // The responses. See Json.write.
 
@@ -73,6 +75,12 @@ final class ShardRoutes {
   CompletionStage<HttpResponse> merge(Call call) {
     String id = call.id("shard");
     return bodies.readOptional(call, "with", next -> Answers.after(admin.merge(id, next), () -> shard(id)));
+  }
+
+  CompletionStage<HttpResponse> restored(Call call) {
+    call.query();
+    long revision = ShardAdmin.unusedRevision(Instant.now());
+    return admin.raiseRevisions(revision).thenApply(reply -> Answers.of(reply, Answers.json(Map.of("revision", revision))));
   }
 
   private CompletionStage<HttpResponse> shard(String id) {

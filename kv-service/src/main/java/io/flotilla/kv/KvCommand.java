@@ -4,7 +4,8 @@ import io.flotilla.codec.RecordCodec;
 
 /** A command in the log of a group that serves keys. */
 public sealed interface KvCommand
-    permits WriteCommand, MoveCommand, VoteCommand, KvCommand.ClaimedWrite, KvCommand.ClaimedRead, KvCommand.Refuse, KvCommand.CheckDeadlines {
+    permits WriteCommand, MoveCommand, VoteCommand, KvCommand.ClaimedWrite, KvCommand.ClaimedRead, KvCommand.Refuse, KvCommand.CheckDeadlines,
+    KvCommand.RaiseRevision {
   RecordCodec<KvCommand> CODEC = RecordCodec.of(KvCommand.class);
 
   /** A write that reserves its keys if transactions have locked them. */
@@ -21,4 +22,7 @@ public sealed interface KvCommand
 
   /** Ends leases and reports votes that are overdue at the time of the entry. The leader proposes it as the state machine's alarm. */
   record CheckDeadlines() implements KvCommand {}
+
+  /** Continues at this revision, and refuses earlier ids of watches. Changes nothing if the group has reached the revision. The reply is empty. */
+  record RaiseRevision(long revision) implements KvCommand {}
 }

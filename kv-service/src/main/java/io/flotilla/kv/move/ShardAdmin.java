@@ -4,6 +4,8 @@ import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.admin.RegistryChanges;
 import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.client.GroupReply;
+import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.registry.EndedMove;
 import io.flotilla.cluster.registry.GroupEntry;
@@ -16,6 +18,7 @@ import io.flotilla.cluster.sharding.ShardLoad;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.kv.GroupLoad;
 import io.flotilla.kv.KeySizes;
+import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.MoveQuery;
 import io.flotilla.kv.MoveState;
 import io.flotilla.kv.RangeSize;
@@ -23,6 +26,8 @@ import io.flotilla.raft.actor.RaftClock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -35,11 +40,13 @@ public final class ShardAdmin implements KeySizes {
   private static final Duration LIMIT = Duration.ofSeconds(5);
   private static final Duration STATE_LIMIT = Duration.ofSeconds(1);
 
+  private final GroupClient groups;
   private final RegistryChanges changes;
   private final PlannerClient planner;
   private final RangeClient ranges;
 
   public ShardAdmin(GroupClient groups, PlannerClient planner, RaftClock clock) {
+    this.groups = groups;
     this.changes = new RegistryChanges(groups, clock);
     this.planner = planner;
     this.ranges = new RangeClient(groups);
@@ -148,6 +155,25 @@ public final class ShardAdmin implements KeySizes {
   /** Cancels a move, unless it is already committed. */
   public CompletionStage<AdminReply> cancel(long moveNumber) {
     return changes.execute(new RegistryCommand.CancelMove(moveNumber, "an operator cancelled it"));
+  }
+
+  /**
+   * A revision that no group has used before this time, because no group makes a million changes in a second. Adding a fixed number would repeat
+   * revisions if the same backup is restored twice.
+   */
+  public static long unusedRevision(Instant now) {
+    return ChronoUnit.MICROS.between(Instant.EPOCH, now);
+  }
+
+  /** Lets all groups continue at this revision. After a backup was restored, tokens, ETags and ids of watches would otherwise repeat. */
+  public CompletionStage<AdminReply> raiseRevisions(long revision) {
+    byte[] command = KvCommand.CODEC.encode(new KvCommand.RaiseRevision(revision));
+    return RegistryChanges.with(changes.read(), registry -> Asks.gather(registry.groups().keySet().stream().filter(id -> !id.equals(Registry.META))
+        .map(id -> groups.send(new GroupRequest(id, GroupRequest.Kind.RECLAIMING_COMMAND, command, LIMIT, true))
+            .thenApply(reply -> Optional.of(id).filter(_ -> !(reply instanceof GroupReply.Answered)))))
+        .thenApply(silent -> silent.stream().flatMap(Optional::stream).findFirst()
+            .<AdminReply>map(id -> new AdminReply.OutcomeUnknown("group %s does not reply; try again when it has a leader".formatted(id)))
+            .orElseGet(AdminReply.Done::new)));
   }
 
   private CompletionStage<Optional<ShardLoad>> loadOf(ShardMap map, Shard shard) {

@@ -124,6 +124,11 @@ public final class KvStateMachine implements StateMachine {
         }
         yield KvResult.CODEC.encode(store.expireLeases());
       }
+      case KvCommand.RaiseRevision(var revision) -> {
+        parked.clear();
+        store.raiseRevision(revision);
+        yield new byte[0];
+      }
       case MoveCommand move -> {
         parked.clear();
         yield MoveState.CODEC.encode(moves.apply(move));

@@ -67,6 +67,13 @@ final class Store {
     history.trim(bounds.maxHistoryBytes(), revisions.latest());
   }
 
+  void raiseRevision(long revision) {
+    if (revision > revisions.latest()) {
+      revisions.raise(revision);
+      history.raiseDroppedRevision(Span.ALL, revision);
+    }
+  }
+
   /** Answers a read whose first key this group serves. Only a read in the log may have a claim. */
   KvResult read(KvRequest.Read read, Optional<Claim> claim) {
     return ifFree(read, claim, () -> answer(read));

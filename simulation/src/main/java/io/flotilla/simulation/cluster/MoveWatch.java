@@ -74,7 +74,7 @@ public final class MoveWatch {
           case MoveCommand move -> onMove(groupId, move, before.orElseThrow(), MoveState.CODEC.decodeTrusted(result));
           case WriteCommand write -> onWrite(write, phaseOf(write.write().keys().getFirst()), KvResult.CODEC.decodeTrusted(result));
           case VoteCommand vote -> votes.onApplied(vote, Vote.Reply.CODEC.decodeTrusted(result).vote());
-          case KvCommand.ClaimedWrite _, KvCommand.ClaimedRead _, KvCommand.Refuse _, KvCommand.CheckDeadlines _ -> { }
+          case KvCommand.ClaimedWrite _, KvCommand.ClaimedRead _, KvCommand.Refuse _, KvCommand.CheckDeadlines _, KvCommand.RaiseRevision _ -> { }
         }
         return result;
       }
