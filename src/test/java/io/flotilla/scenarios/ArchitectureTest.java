@@ -55,6 +55,10 @@ class ArchitectureTest {
       .orShould().dependOnClassesThat().haveFullyQualifiedName("java.time.Clock");
 
   @ArchTest
+  static final ArchRule THE_RULES_OF_THE_GROUP_CLIENT_ARE_PURE = noClasses().that().haveNameMatching(".*\\.client\\.(Delivery|LeaderBelief)")
+      .should().dependOnClassesThat().resideInAnyPackage("org.apache.pekko..", "java.time..", "java.util.concurrent..", "java.util.random..");
+
+  @ArchTest
   static final ArchRule THE_STATE_MACHINE_API_DOES_NOT_DEPEND_ON_ACTORS = noClasses().that().resideInAPackage("io.flotilla.raft.machine..")
       .should().dependOnClassesThat().resideInAnyPackage("org.apache.pekko..", "io.flotilla.raft.actor..");
 

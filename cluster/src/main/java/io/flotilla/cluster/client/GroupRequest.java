@@ -32,6 +32,11 @@ public record GroupRequest(String groupId, Kind kind, byte[] payload, Duration l
     return kind == Kind.COMMAND || kind == Kind.RECLAIMING_COMMAND;
   }
 
+  /** Whether any replica may answer. */
+  boolean isStale() {
+    return kind == Kind.STALE_QUERY;
+  }
+
   /** Whether a read window bounds how many are in progress. Long queries would block it for others. */
   boolean needsWindow() {
     return !isCommand() && kind != Kind.LONG_QUERY && kind != Kind.LONG_UNCONFIRMED_QUERY;

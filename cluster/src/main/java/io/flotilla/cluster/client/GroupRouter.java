@@ -28,9 +28,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Sends requests to the leaders of their groups, and returns the replies. It sends a request again if another replica is the leader, if the
- * leader lost its leadership before it knew the outcome, or if there is no reply for a while. At the time limit it reports whether the request
- * was certainly not applied, or its outcome is unknown.
+ * Sends requests to the leaders of their groups, and returns the replies. The rules are pure functions: {@link LeaderBelief} decides which
+ * replica is the leader, and {@link Delivery} when a request is sent again and how it ends. This actor keeps their state and carries out the steps.
  *
  * <p>While no leader is known, requests wait, and the router asks all replicas whether they are the leader. It asks with a message of its own, and
  * does not send a waiting command to every replica. If one of them never replied, the outcome of that command would be unknown.
@@ -56,13 +55,12 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
 
   private enum Tick implements Command { INSTANCE }
 
-  private record Attempt(PendingRequest request, String target, long sentTick) {}
+  private record Attempt(PendingRequest pending, String target, long sentTick) {}
 
   private record Question(GroupState group, String target, long sentTick) {}
 
   /** The router measures all timeouts in ticks. */
   private static final Duration TICK = Duration.ofMillis(25);
-  private static final int BACKOFF_TICKS = 2;
 
   private final TimerScheduler<Command> timers;
   private final RoutingSettings settings;
@@ -75,7 +73,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private final Map<String, GroupState> groups = new TreeMap<>();
   /** The groups that have something to flush, or may need to ask for their leader. Visiting hundreds of idle groups would slow each request. */
   private final Set<GroupState> busy = new LinkedHashSet<>();
-  private final Set<PendingRequest> pending = new LinkedHashSet<>();
+  private final Set<PendingRequest> requests = new LinkedHashSet<>();
   private final Map<Long, Attempt> attempts = new HashMap<>();
   private final Map<Long, Question> questions = new LinkedHashMap<>();
   private ClusterView view = ClusterView.EMPTY;
@@ -140,7 +138,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     }
     GroupState group = groups.computeIfAbsent(request.groupId(), _ -> newGroup());
     PendingRequest taken = new PendingRequest(request, group, tick + ticks(request.limit()), promise);
-    pending.add(taken);
+    requests.add(taken);
     group.onTaken(taken);
     startTicking();
     if (!request.needsWindow() || group.windowOf(taken).enter(taken)) {
@@ -149,7 +147,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   }
 
   private GroupState newGroup() {
-    return new GroupState(self, newWindow(), newWindow());
+    return new GroupState(newWindow(), newWindow());
   }
 
   private ReadWindow newWindow() {
@@ -157,22 +155,22 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   }
 
   /** Sends the request, or lets it wait until a leader is known. */
-  private void dispatch(PendingRequest request) {
-    GroupState group = request.group();
+  private void dispatch(PendingRequest pending) {
+    GroupState group = pending.group;
     busy.add(group);
-    group.target(request).ifPresentOrElse(target -> send(request, target), () -> {
-      request.awaitLeader();
-      group.waiting().add(request);
+    pending.delivery.target(group.belief(), group.outboxes().keySet(), self).ifPresentOrElse(target -> send(pending, target), () -> {
+      pending.delivery = pending.delivery.onNoTarget();
+      group.waiting().add(pending);
     });
     flushSoon();
   }
 
-  private void send(PendingRequest request, String target) {
+  private void send(PendingRequest pending, String target) {
     long id = nextId++;
-    attempts.put(id, new Attempt(request, target, tick));
-    request.onSent(id, tick + (request.isStale() ? silenceTicks : attemptTicks));
-    request.group().outboxes().get(target)
-        .add(request.request().toReplica(id, longQueryMillis, request.attempts() == 1), request.request().payload().length);
+    GroupRequest request = pending.request;
+    attempts.put(id, new Attempt(pending, target, tick));
+    pending.delivery = pending.delivery.onSent(id, tick + (request.isStale() ? silenceTicks : attemptTicks));
+    pending.group.outboxes().get(target).add(request.toReplica(id, longQueryMillis, pending.delivery.attempts() == 1), request.payload().length);
   }
 
   private void flushSoon() {
@@ -210,8 +208,8 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     Attempt attempt = attempts.remove(reply.requestId());
     Question question = questions.remove(reply.requestId());
     if (attempt != null) {
-      onHeard(attempt.request().group(), attempt.target());
-      onReply(attempt, reply);
+      onHeard(attempt.pending.group, attempt.target);
+      onReply(attempt.pending, attempt.target, reply);
     } else if (question != null) {
       onHeard(question.group(), question.target());
       // The replica may have left the group since it was asked.
@@ -221,77 +219,31 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     } // Otherwise the request is already complete, or has timed out.
   }
 
-  private void onReply(Attempt attempt, Reply reply) {
-    PendingRequest request = attempt.request();
-    long id = reply.requestId();
-    switch (reply) {
-      case Reply.Applied(long _, long _, byte[] result) -> complete(request, new GroupReply.Answered(result));
-      case Reply.Answered(long _, byte[] result) -> {
-        if (request.request().needsWindow()) {
-          request.group().windowOf(request).onAnswer(result.length);
-        }
-        complete(request, new GroupReply.Answered(result));
-      }
-      case Reply.NotLeader _ -> {
-        request.onRefused(id);
-        onDenial(attempt, id);
-      }
-      case Reply.OutcomeUnknown _ -> {
-        request.onOutcomeUnknown(id);
-        onDenial(attempt, id);
-      }
-      case Reply.Overloaded(long _, boolean full) -> onNoRoom(request, id, full ? Reason.STATE_FULL : Reason.OVERLOADED);
-      case Reply.DisksFull _ -> onNoRoom(request, id, Reason.DISKS_FULL);
-      case Reply.TooLarge(long _, long maxBytes) -> onRefusal(request, id, new GroupReply.TooLarge(maxBytes));
-      case Reply.Failed _ -> onRefusal(request, id, new GroupReply.Failed());
-      case Reply.NotYet _ -> {
-        request.onRefused(id);
-        if (request.request().needsWindow()) {
-          request.retryAt(tick + 1);
-        } else if (request.isLatest(id)) {
-          dispatch(request); // A long query has waited at the replica. A pause here would delay the change that it waits for.
-        }
-      }
-      case Reply.Leads _ -> throw new IllegalStateException("answers only questions: " + reply);
+  private void onReply(PendingRequest pending, String replica, Reply reply) {
+    GroupState group = pending.group;
+    if (reply instanceof Reply.Answered answered && pending.request.needsWindow()) {
+      group.windowOf(pending).onAnswer(answered.result().length);
+    }
+    group.believe(group.belief().onReply(replica, pending.request, reply));
+    carryOut(pending, pending.delivery.onReply(reply, tick));
+  }
+
+  private void carryOut(PendingRequest pending, Delivery.Step step) {
+    pending.delivery = step.next();
+    switch (step.action()) {
+      case Delivery.Action.Wait _ -> { }
+      case Delivery.Action.Send _ -> dispatch(pending);
+      case Delivery.Action.Complete(var reply) -> complete(pending, reply);
     }
   }
 
-  private void onDenial(Attempt attempt, long id) {
-    PendingRequest request = attempt.request();
-    if (request.isStale()) {
-      request.retryAt(tick + 1); // The replica is starting or stopping. This has nothing to do with the leader.
-      return;
-    }
-    GroupState group = request.group();
-    group.believe(group.belief().onDenial(attempt.target()));
-    if (request.isLatest(id)) {
-      dispatch(request);
-    }
-  }
-
-  /** The group refused this attempt because it has no room. An earlier attempt may have been applied, and only its reply can tell. */
-  private void onNoRoom(PendingRequest request, long id, Reason reason) {
-    request.onRefused(id);
-    if (request.isSurelyNotApplied() && !request.request().waitsForRoom()) {
-      complete(request, new GroupReply.NotApplied(reason));
-    } else if (request.isLatest(id)) {
-      request.retryAt(tick + BACKOFF_TICKS);
-    }
-  }
-
-  /** Every replica would refuse this request. But an earlier attempt may have been applied. */
-  private void onRefusal(PendingRequest request, long id, GroupReply refusal) {
-    request.onRefused(id);
-    complete(request, request.isSurelyNotApplied() ? refusal : new GroupReply.OutcomeUnknown());
-  }
-
-  private void complete(PendingRequest request, GroupReply reply) {
-    pending.remove(request);
-    request.group().onSettled(request);
-    request.openAttempts().forEach(attempts::remove);
-    request.promise().complete(reply);
-    if (request.request().needsWindow()) {
-      request.group().windowOf(request).leave(request).forEach(this::dispatch);
+  private void complete(PendingRequest pending, GroupReply reply) {
+    requests.remove(pending);
+    pending.group.onSettled(pending);
+    pending.delivery.open().forEach(attempts::remove);
+    pending.promise.complete(reply);
+    if (pending.request.needsWindow()) {
+      pending.group.windowOf(pending).leave(pending).forEach(this::dispatch);
     }
   }
 
@@ -305,13 +257,12 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     }
   }
 
-  /** Sends all requests of the group to the new leader, because requests that the old leader had not committed may be lost. */
   private void onClaim(GroupState group, String replica, long term) {
     LeaderBelief before = group.belief();
     LeaderBelief now = before.onClaim(replica, term, tick);
     group.believe(now);
-    if (now.term() != before.term() || !now.leader().equals(before.leader())) {
-      pending.stream().filter(request -> request.group() == group && !request.isStale() && request.attempts() > 0).forEach(group.waiting()::add);
+    if (now.hasOtherLeaderThan(before)) {
+      requests.stream().filter(pending -> pending.group == group && pending.delivery.wasSentToLeader()).forEach(group.waiting()::add);
     }
     dispatchWaiting(group);
   }
@@ -337,7 +288,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   /** A removed group never replies. Its callers can try another group at once. */
   private void onRemoved(String groupId) {
     GroupState group = groups.remove(groupId);
-    pending.stream().filter(request -> request.group() == group).toList().forEach(this::giveUp);
+    requests.stream().filter(pending -> pending.group == group).toList().forEach(this::giveUp);
   }
 
   private NavigableMap<String, Outbox> outboxes(String groupId, SortedSet<String> members) {
@@ -357,37 +308,36 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
 
   private void onTick() {
     tick++;
-    if (pending.isEmpty()) {
+    if (requests.isEmpty()) {
       timers.cancel(Tick.INSTANCE);
       ticking = false;
       questions.clear();
       groups.values().forEach(GroupState::onPause);
       return;
     }
-    pending.stream().filter(request -> request.deadlineTick() <= tick).toList().forEach(this::giveUp);
+    requests.stream().filter(pending -> pending.delivery.deadlineTick() <= tick).toList().forEach(this::giveUp);
     attempts.values().forEach(attempt -> noteSilence(attempt, silenceTicks));
-    pending.stream().filter(request -> request.retryTick() <= tick).toList().forEach(this::dispatch);
+    requests.stream().filter(pending -> pending.delivery.retryTick() <= tick).toList().forEach(this::dispatch);
     questions.values().removeIf(question -> tick - question.sentTick() >= attemptTicks);
     flushSoon(); // It may be time to ask for the leader again.
   }
 
   private void noteSilence(Attempt attempt, long enoughTicks) {
-    GroupState group = attempt.request().group();
-    if (group.belief().leader().filter(attempt.target()::equals).isPresent()) {
-      group.believe(group.belief().onOwedAnswer(attempt.sentTick(), tick, enoughTicks));
+    GroupState group = attempt.pending.group;
+    if (group.belief().leader().filter(attempt.target::equals).isPresent()) {
+      group.believe(group.belief().onOwedAnswer(attempt.sentTick, tick, enoughTicks));
     }
   }
 
-  private void giveUp(PendingRequest request) {
+  private void giveUp(PendingRequest pending) {
     // Its attempts are forgotten now. If all requests had limits below the silence timeout, a dead leader would never be noticed otherwise.
-    request.openAttempts().stream().map(attempts::get).forEach(attempt -> noteSilence(attempt, silenceTicks / 2));
-    Reason reason = request.group().belief().target().isPresent() ? Reason.TIMED_OUT : Reason.NO_LEADER;
-    complete(request, request.isSurelyNotApplied() ? new GroupReply.NotApplied(reason) : new GroupReply.OutcomeUnknown());
+    pending.delivery.open().stream().map(attempts::get).forEach(attempt -> noteSilence(attempt, silenceTicks / 2));
+    carryOut(pending, pending.delivery.giveUp(pending.group.belief()));
   }
 
   private void onClose() {
     closed = true;
-    List.copyOf(pending).forEach(this::giveUp);
+    List.copyOf(requests).forEach(this::giveUp);
   }
 
   private static long ticks(Duration duration) {

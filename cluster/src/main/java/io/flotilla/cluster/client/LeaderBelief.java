@@ -1,5 +1,6 @@
 package io.flotilla.cluster.client;
 
+import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import java.util.Optional;
 
 /**
@@ -37,6 +38,12 @@ record LeaderBelief(Optional<String> leader, long term, boolean isSilent, long h
     return leader.filter(node::equals).isPresent() ? new LeaderBelief(leader, term, false, tick, askedTick) : this;
   }
 
+  /** A replica replied to a request. A denial of a stale query says nothing about the leader. */
+  LeaderBelief onReply(String node, GroupRequest request, Reply reply) {
+    boolean denies = reply instanceof Reply.NotLeader || reply instanceof Reply.OutcomeUnknown;
+    return denies && !request.isStale() ? onDenial(node) : this;
+  }
+
   /** A replica replied that it is not the leader. */
   LeaderBelief onDenial(String node) {
     return leader.filter(node::equals).isPresent() ? new LeaderBelief(Optional.empty(), term, false, heardTick, askedTick) : this;
@@ -45,6 +52,10 @@ record LeaderBelief(Optional<String> leader, long term, boolean isSilent, long h
   /** The leader has not answered a request that was sent at {@code sentTick}. */
   LeaderBelief onOwedAnswer(long sentTick, long tick, long silenceTicks) {
     return isSilent || tick - Math.max(heardTick, sentTick) < silenceTicks ? this : new LeaderBelief(leader, term, true, heardTick, askedTick);
+  }
+
+  boolean hasOtherLeaderThan(LeaderBelief before) {
+    return term != before.term || !leader.equals(before.leader);
   }
 
   boolean isTimeToAsk(long tick) {

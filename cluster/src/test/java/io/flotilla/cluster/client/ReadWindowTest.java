@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -71,6 +70,6 @@ class ReadWindowTest {
 
   private PendingRequest read() {
     GroupRequest query = new GroupRequest("g1", GroupRequest.Kind.QUERY, new byte[0], Duration.ZERO, false);
-    return new PendingRequest(query, new GroupState(Optional.empty(), window, window), 0, new CompletableFuture<>());
+    return new PendingRequest(query, new GroupState(window, window), 0, new CompletableFuture<>());
   }
 }
