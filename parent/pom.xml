@@ -119,6 +119,11 @@
               <!-- Each compilation is a virtual machine of its own, over before optimised code pays: a quarter less time. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <!-- The first compilation saves the loaded classes of javac and Error Prone for all later ones. -->
+              <arg>-J-XX:+AutoCreateSharedArchive</arg>
+              <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/persistence/target/javac.jsa</arg>
+              <arg>-J-Xlog:disable</arg>
+              <arg>-J-Xms512m</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-Xplugin:ErrorProne ${errorprone.options}</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
