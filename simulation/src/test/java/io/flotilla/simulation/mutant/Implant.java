@@ -26,48 +26,38 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * Replaces classes of this JVM by those of a mutant, until it is closed. A debugger replaces code in the same way. So the product needs no hooks
+ * Replaces classes of this JVM by those of one mutant at a time. A debugger replaces code in the same way. So the product needs no hooks
  * for mutants, and one actor system serves all of them. But a mutant can change only the bodies of methods (decision 0071).
  *
  * <p>The JVM must be started with this class as its agent.
  */
-public final class Implant implements AutoCloseable {
+public final class Implant {
   private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
-
   /** Shared by all mutants, because a scan of the class path takes longer than the compilation of a mutant. */
   private static final StandardJavaFileManager CLASS_PATH = COMPILER.getStandardFileManager(null, null, null);
-
   private static Instrumentation instrumentation;
 
-  private final Set<String> classes;
+  private Set<String> replaced = Set.of();
 
-  private Implant(Set<String> classes) {
-    this.classes = classes;
-  }
+  Implant() {}
 
   /** Called by the JVM before main. */
   public static void premain(String arguments, Instrumentation ofThisJvm) {
     instrumentation = ofThisJvm;
   }
 
-  /** Compiles the mutant's source, and replaces the classes in it. */
-  static Implant of(Mutant mutant, Path repository) throws IOException, ClassNotFoundException, UnmodifiableClassException {
+  /** Compiles the mutant's source, and replaces the classes in it. Undoes the former mutant in the same step, because each step is slow. */
+  void switchTo(Mutant mutant, Path repository) throws IOException, ClassNotFoundException, UnmodifiableClassException {
     Path source = repository.resolve(mutant.source());
     Map<String, byte[]> compiled = compile(source, mutant.applyTo(Files.readString(source)));
-    redefine(compiled);
-    return new Implant(compiled.keySet());
-  }
-
-  /** Restores the product's original classes. */
-  @Override
-  public void close() throws IOException, ClassNotFoundException, UnmodifiableClassException {
-    Map<String, byte[]> own = new TreeMap<>();
-    for (String name : classes) {
-      try (InputStream file = Implant.class.getResourceAsStream("/" + name.replace('.', '/') + ".class")) {
-        own.put(name, file.readAllBytes());
+    Map<String, byte[]> classes = new TreeMap<>(compiled);
+    for (String name : replaced) {
+      try (InputStream original = Implant.class.getResourceAsStream("/" + name.replace('.', '/') + ".class")) {
+        classes.putIfAbsent(name, original.readAllBytes());
       }
     }
-    redefine(own);
+    redefine(classes);
+    replaced = compiled.keySet();
   }
 
   private static void redefine(Map<String, byte[]> classes) throws ClassNotFoundException, UnmodifiableClassException {

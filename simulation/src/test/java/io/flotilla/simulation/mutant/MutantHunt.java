@@ -28,9 +28,11 @@ public final class MutantHunt {
   public static void main(String[] args) throws IOException, ClassNotFoundException, UnmodifiableClassException {
     Path repository = Path.of(args[0]);
     List<String> wanted = List.of(args).subList(2, args.length);
+    Implant implant = new Implant();
     for (Mutant mutant : Mutant.allIn(Path.of(args[1]))) {
       if (wanted.isEmpty() || wanted.contains(mutant.name())) {
-        try (Implant _ = Implant.of(mutant, repository)) {
+        try {
+          implant.switchTo(mutant, repository);
           System.out.println(hunt(mutant));
         } catch (UnsupportedOperationException notJustBodies) {
           System.out.printf("%s\tcannot be applied: %s\t0\t0\t0\t%n", mutant.name(), notJustBodies.getMessage());
