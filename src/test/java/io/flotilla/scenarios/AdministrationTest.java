@@ -57,6 +57,7 @@ class AdministrationTest {
   void aGroupGrowsAndShrinksAndANodeIsRetired() throws IOException, InterruptedException {
     try (Traffic traffic = Traffic.start("membership", cluster::urls)) {
       cluster.up(5);
+      traffic.awaitProgress();
       List<String> all = cluster.ids();
       changeMembers("n1", all);
       for (String id : List.of("n4", "n5")) {

@@ -165,7 +165,7 @@ class ConsoleTest {
   @Test
   @Order(6)
   void aNodeOpensATraceFile() throws Exception {
-    String trace = Cli.run(folder, "simulate", "--scenario", "RP4", "--seeds", "7..7", "--trace", "--json").out();
+    String trace = Cli.run(folder, "simulate", "--scenario", "RL1", "--seeds", "7..7", "--trace", "--json").out();
     open("theatre");
     browser.awaitText("A node contains no simulation");
     browser.driver.findElement(By.cssSelector("input[type='file']")).sendKeys(Files.writeString(folder.resolve("trace.json"), trace).toString());

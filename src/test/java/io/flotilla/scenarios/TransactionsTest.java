@@ -49,6 +49,8 @@ class TransactionsTest {
   private LocalCluster cluster;
   private CoordinationClient client;
   private volatile boolean isEnding;
+  /** The clients then leave most of the processor time to that process. */
+  private volatile boolean isProcessStarting;
 
   /** A process that transfers until it is killed. Its arguments are the contacts. */
   static final class Victim {
@@ -154,21 +156,25 @@ class TransactionsTest {
   }
 
   private void disturb(Path output) throws IOException {
+    isProcessStarting = true;
     Process victim = new ProcessBuilder(Stream.concat(Stream.of(cluster.commandLine("n1").getFirst(), "-XX:TieredStopAtLevel=1", "-cp",
         System.getProperty("java.class.path"), Victim.class.getName()), cluster.contacts().stream()).toList())
         .redirectErrorStream(true).redirectOutput(output.toFile()).start();
     try {
+      Await.until("the victim transfers", () -> Files.readString(output).contains("Committed"));
+      isProcessStarting = false;
       // The first and the last shard stay in different groups, for the other tests.
       move(25, 3 + random.nextInt(2));
-      Await.until("the victim transfers", () -> Files.readString(output).contains("Committed"));
     } finally {
       victim.destroyForcibly();
     }
     String node = cluster.leader("g" + (1 + random.nextInt(GROUPS)));
     cluster.kill(node);
     move(25, 2);
+    isProcessStarting = true;
     cluster.restart(node);
     cluster.awaitReady(cluster.ids());
+    isProcessStarting = false;
   }
 
   private String shardOf(int key) throws IOException {
@@ -184,7 +190,7 @@ class TransactionsTest {
     return CompletableFuture.runAsync(() -> {
       while (!isEnding) {
         work.run();
-        Await.pass(Duration.ofMillis(random.nextInt(400))); // Leaves processor time for the processes that start.
+        Await.pass(Duration.ofMillis(random.nextInt(isProcessStarting ? 4_000 : 400)));
       }
     }, Thread::startVirtualThread);
   }

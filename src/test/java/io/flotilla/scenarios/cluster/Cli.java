@@ -59,7 +59,8 @@ public final class Cli {
         "-Dflotilla.node.classpath=" + Program.NODE.classPath(), "-cp", program.classPath(), program.mainClass()));
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command).directory(workingFolder.toFile());
-    builder.environment().put("FLOTILLA_NODE_OPTIONS", "-XX:TieredStopAtLevel=1"); // the nodes run only for seconds
+    // The nodes run only for seconds, so they compile early and without optimizing.
+    builder.environment().put("FLOTILLA_NODE_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.2");
     return builder;
   }
 }

@@ -16,8 +16,6 @@ import java.util.concurrent.locks.LockSupport;
  * first outcome. Those with an odd number use a session and repeat a write until there is an answer. The write must still be applied only once.
  */
 final class Client implements Runnable {
-  /** Pause between calls, so that the servers get enough processor time on a small machine. */
-  private static final long THINK_NANOS = 50_000_000;
   private static final long PAUSE_AFTER_FAILURE_NANOS = 100_000_000;
 
   private final int number;
@@ -50,7 +48,7 @@ final class Client implements Runnable {
         boolean alone = random.nextInt(4) == 0;
         call(alone ? traffic.key("only-%d-%d".formatted(number, written)) : traffic.key("shared-" + random.nextInt(Traffic.SHARED_KEYS)),
             alone ? new Call.Put(nextValue()) : sharedCall());
-        LockSupport.parkNanos(THINK_NANOS);
+        traffic.think();
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -6,6 +6,7 @@ import io.flotilla.simulation.linearizability.LinearizabilityChecker;
 import io.flotilla.simulation.linearizability.Operation;
 import io.flotilla.simulation.linearizability.Outcome;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -25,6 +27,9 @@ public final class Traffic implements AutoCloseable {
   private static final int CLIENTS = 6;
   /** This many answers show that the service is available. It is more than the number of calls that can be in progress at once. */
   private static final long PROGRESS = 20L * CLIENTS;
+  /** Pauses between calls. Without them, the servers would not get enough processor time on a small machine. */
+  private static final Duration THINK = Duration.ofMillis(50);
+  private static final Duration REST = Duration.ofSeconds(1);
 
   private final String prefix;
   private final Supplier<List<URI>> nodes;
@@ -34,6 +39,7 @@ public final class Traffic implements AutoCloseable {
   private final AtomicLong answered = new AtomicLong();
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
   private volatile boolean ending;
+  private volatile long fastUpTo = PROGRESS;
 
   private Traffic(String prefix, Supplier<List<URI>> nodes) {
     this.prefix = prefix;
@@ -65,6 +71,8 @@ public final class Traffic implements AutoCloseable {
   /** Waits until the clients have received this many new answers. */
   public void awaitAnswers(long number) {
     long target = answered.get() + number;
+    fastUpTo = target + PROGRESS / 2;
+    threads.forEach(LockSupport::unpark);
     Await.until("%d more answers, of clients that had %d".formatted(number, answered.get()),
         () -> answered.get() >= target || failure.get() != null);
     if (failure.get() != null) {
@@ -108,6 +116,7 @@ public final class Traffic implements AutoCloseable {
   @Override
   public void close() {
     ending = true;
+    threads.forEach(LockSupport::unpark);
     try {
       for (Thread thread : threads) {
         thread.join();
@@ -116,6 +125,11 @@ public final class Traffic implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while clients ended", e);
     }
+  }
+
+  /** The clients are fast while the test waits for them, and during the fault that follows. Later they leave the processors to nodes that start. */
+  void think() {
+    LockSupport.parkNanos((answered.get() < fastUpTo ? THINK : REST).toNanos());
   }
 
   String key(String name) {
