@@ -114,6 +114,15 @@ class TransactionsTest {
   }
 
   @Test
+  void severalKeysAreReadAtOnce() {
+    client.put("0one", new byte[1]).toCompletableFuture().join();
+    assertThat(client.transact(tx -> {
+      tx.put("9two", new byte[2]);
+      return tx.getAll(List.of("9two", "5none", "0one", "9two")).stream().map(value -> value.orElse(new byte[0]).length).toList();
+    })).isEqualTo(new Outcome.Committed<>(List.of(2, 0, 1, 2)));
+  }
+
+  @Test
   void aCallbackMustNotTransact() {
     CompletableFuture<?> callback = client.watches().next(Topic.key("wake"), WatchId.of(Topic.key("wake"), 0), Await.LIMIT)
         .thenApply(_ -> transfer(client)).toCompletableFuture();

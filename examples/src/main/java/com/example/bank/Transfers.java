@@ -49,6 +49,7 @@ public final class Transfers {
   }
 
   private static long transfer(Transaction tx, String from, String to, long amount) {
+    tx.getAll(List.of(from, to)); // Reads both at once. The two gets below then need no request.
     long left = number(tx.get(from).orElseThrow()) - amount;
     if (left < 0) {
       return tx.refuse(from + " has too little");

@@ -4,6 +4,7 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.kv.Check;
 import io.flotilla.kv.Key;
+import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
@@ -13,11 +14,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -32,7 +35,8 @@ public final class Transaction {
     }
   }
 
-  private final Function<KvRequest.Read, KvReply> reader;
+  private final KvClient store;
+  private final Function<CompletionStage<KvReply>, KvReply> await;
   private final ShardMap shards;
   private final Map<Key, Optional<byte[]>> read = new HashMap<>();
   private final List<Check> unchanged = new ArrayList<>();
@@ -41,18 +45,31 @@ public final class Transaction {
   private Optional<KvReply> failedRead = Optional.empty();
   private Optional<String> refusal = Optional.empty();
 
-  Transaction(Function<KvRequest.Read, KvReply> reader, ShardMap shards) {
-    this.reader = reader;
+  Transaction(KvClient store, Function<CompletionStage<KvReply>, KvReply> await, ShardMap shards) {
+    this.store = store;
+    this.await = await;
     this.shards = shards;
   }
 
   public Optional<byte[]> get(String key) {
-    Key wanted = Key.of(key);
-    return withOwnWrites(wanted, read.computeIfAbsent(wanted, this::fetch));
+    return getAll(List.of(key)).getFirst();
   }
 
-  private Optional<byte[]> fetch(Key key) {
-    if (read(new KvRequest.Get(key, KvRequest.Consistency.LINEARIZABLE)) instanceof KvReply.Found found) {
+  /** The values of the keys, in the same order. The keys are read at the same time, so this takes about as long as one {@link #get}. */
+  public List<Optional<byte[]>> getAll(List<String> keys) {
+    List<Key> wanted = keys.stream().map(Key::of).toList();
+    Map<Key, CompletionStage<KvReply>> replies = new LinkedHashMap<>();
+    for (Key key : wanted) {
+      if (!read.containsKey(key) && !replies.containsKey(key)) {
+        replies.put(key, store.execute(new KvRequest.Get(key, KvRequest.Consistency.LINEARIZABLE)));
+      }
+    }
+    replies.forEach((key, reply) -> read.put(key, valueOf(key, awaitRead(reply))));
+    return wanted.stream().map(key -> withOwnWrites(key, read.get(key))).toList();
+  }
+
+  private Optional<byte[]> valueOf(Key key, KvReply reply) {
+    if (reply instanceof KvReply.Found found) {
       unchanged.add(new Check.KeyIs(key, new KvRequest.Condition.RevisionIs(found.revision())));
       return Optional.of(found.value());
     }
@@ -71,8 +88,8 @@ public final class Transaction {
   }
 
   private void scanInto(SortedMap<String, byte[]> found, KeyRange range) {
-    KvReply.Scanned page = (KvReply.Scanned) read(new KvRequest.Scan(new byte[0], border(range.start()), border(range.end()),
-        KvLimits.MAX_CHECKED_RECORDS, Optional.empty(), KvRequest.Consistency.LINEARIZABLE));
+    KvReply.Scanned page = (KvReply.Scanned) awaitRead(store.execute(new KvRequest.Scan(new byte[0], border(range.start()), border(range.end()),
+        KvLimits.MAX_CHECKED_RECORDS, Optional.empty(), KvRequest.Consistency.LINEARIZABLE)));
     Optional<String> next = page.cursor().flatMap(ScanCursor::nextKey).map(key -> new String(key, StandardCharsets.UTF_8));
     unchanged.add(new Check.RangeIs(new KeyRange(range.start(), next.orElse(range.end())), page.items().size(), page.revision()));
     page.items().forEach(item -> found.put(item.key().toString(), item.value()));
@@ -83,8 +100,8 @@ public final class Transaction {
     return key.isEmpty() ? Optional.empty() : Optional.of(key.getBytes(StandardCharsets.UTF_8));
   }
 
-  private KvReply read(KvRequest.Read request) {
-    KvReply reply = reader.apply(request);
+  private KvReply awaitRead(CompletionStage<KvReply> sent) {
+    KvReply reply = await.apply(sent);
     if (reply instanceof KvReply.Found || reply instanceof KvReply.NotFound || reply instanceof KvReply.Scanned) {
       return reply;
     }

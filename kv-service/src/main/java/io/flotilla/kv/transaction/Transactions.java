@@ -49,7 +49,7 @@ public final class Transactions {
   /** Empty if the reads were outdated. They may not have fitted together, so a refusal or an exception counts only after they are checked. */
   private <T> Optional<Outcome<T>> runOnce(Function<Transaction, T> function, Function<KvRequest.Batch, CompletionStage<KvReply>> commit) {
     ShardMap shards = directory.latest().shards();
-    Transaction transaction = new Transaction(read -> await.apply(store.execute(read)), shards);
+    Transaction transaction = new Transaction(store, await, shards);
     T result = null;
     Optional<RuntimeException> thrown = Optional.empty();
     try {

@@ -8,6 +8,7 @@ import java.util.Map;
 /** Transactions on accounts whose sum is always 0. An empty account has no key, so transfers also insert and delete keys. */
 public record Bank(List<String> accounts) {
   public long transfer(Transaction transaction, String from, String to) {
+    transaction.getAll(List.of(from, to));
     add(transaction, from, -1);
     return add(transaction, to, 1);
   }
