@@ -4,12 +4,22 @@ import io.flotilla.raft.actor.RaftClock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** The clock and the timers of a client. A simulation provides its own. */
-public record ClientTime(ActorSystem<?> system, RaftClock clock) {
+/**
+ * The clock and the timers of a client. A simulation provides its own.
+ *
+ * @param inAMillisecond runs tasks after this delay. The actor system's scheduler would round it up to 10 ms
+ */
+public record ClientTime(ActorSystem<?> system, RaftClock clock, Executor inAMillisecond) {
   /** The pause before a request is repeated. */
   public static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+
+  public ClientTime(ActorSystem<?> system, RaftClock clock) {
+    this(system, clock, CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS, Runnable::run));
+  }
 
   public long nanos() {
     return clock.nanos();

@@ -3,7 +3,7 @@ package io.flotilla.kv.client;
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.client.ClientTime;
-import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.client.DelayingClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.sharding.ShardMap;
@@ -46,9 +46,9 @@ final class RoutedCall {
   private static final KvReply UNKNOWN = new KvReply.OutcomeUnknown();
 
   /** What the calls of one client have in common. */
-  record Shared(GroupClient groups, ClusterDirectory directory, Duration limit, boolean waitsForRoom, ClientTime time, Supplier<UUID> ids,
+  record Shared(DelayingClient groups, ClusterDirectory directory, Duration limit, boolean waitsForRoom, ClientTime time, Supplier<UUID> ids,
       Coordinator coordinator, Semaphore claimedReads, Set<RoutedCall> withSeveralSteps) {
-    Shared(GroupClient groups, ClusterDirectory directory, Duration limit, boolean waitsForRoom, ClientTime time, Supplier<UUID> ids) {
+    Shared(DelayingClient groups, ClusterDirectory directory, Duration limit, boolean waitsForRoom, ClientTime time, Supplier<UUID> ids) {
       this(groups, directory, limit, waitsForRoom, time, ids, new Coordinator(groups, directory, time, limit), new Semaphore(MAX_CLAIMED_READS),
           ConcurrentHashMap.newKeySet());
     }
@@ -56,6 +56,7 @@ final class RoutedCall {
     /** Ends the calls that are between two requests. The router does not know them, so they would otherwise wait forever. */
     void close() {
       withSeveralSteps.forEach(call -> call.complete(UNKNOWN));
+      groups.flush();
     }
   }
 

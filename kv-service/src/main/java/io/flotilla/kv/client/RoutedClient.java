@@ -3,6 +3,7 @@ package io.flotilla.kv.client;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.client.ClientTime;
+import io.flotilla.cluster.client.DelayingClient;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.kv.Claim;
@@ -44,7 +45,7 @@ final class RoutedClient implements KvClient {
   private record Taken(byte[] payload, Optional<WriteCommand> command, ClientSession session) {}
 
   RoutedClient(GroupClient groups, ClusterDirectory directory, KvSettings settings, boolean waitsForRoom, ClientTime time, Supplier<UUID> sessionIds) {
-    this.shared = new RoutedCall.Shared(groups, directory, settings.requestTimeout(), waitsForRoom, time, sessionIds);
+    this.shared = new RoutedCall.Shared(new DelayingClient(groups, time), directory, settings.requestTimeout(), waitsForRoom, time, sessionIds);
     this.settings = settings;
     this.directory = directory;
     this.sessionIds = sessionIds;

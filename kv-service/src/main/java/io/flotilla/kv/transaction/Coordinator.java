@@ -3,7 +3,7 @@ package io.flotilla.kv.transaction;
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.client.ClientTime;
-import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.client.DelayingClient;
 import io.flotilla.kv.Claim;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
@@ -29,7 +29,7 @@ public final class Coordinator {
   private final VoteClient votes;
 
   /** Each request to a group may take up to {@code limit}. */
-  public Coordinator(GroupClient groups, ClusterDirectory directory, ClientTime time, Duration limit) {
+  public Coordinator(DelayingClient groups, ClusterDirectory directory, ClientTime time, Duration limit) {
     votes = new VoteClient(groups, directory, time, limit);
   }
 

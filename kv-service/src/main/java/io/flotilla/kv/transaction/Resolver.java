@@ -3,6 +3,7 @@ package io.flotilla.kv.transaction;
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.client.ClientTime;
+import io.flotilla.cluster.client.DelayingClient;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.Key;
@@ -39,7 +40,7 @@ public final class Resolver {
   private final Set<UUID> inProgress = ConcurrentHashMap.newKeySet();
 
   public Resolver(GroupClient groups, ClusterDirectory directory, ClientTime time) {
-    this.votes = new VoteClient(groups, directory, time, LIMIT);
+    this.votes = new VoteClient(new DelayingClient(groups, time), directory, time, LIMIT);
     this.directory = directory;
   }
 

@@ -3,7 +3,7 @@ package io.flotilla.kv.transaction;
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.client.ClientTime;
-import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.client.DelayingClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.codec.RecordCodec;
@@ -39,14 +39,14 @@ final class VoteClient {
   /** A group's time, and when this client learned it. */
   private record GroupClock(long generation, long timeMillis, long heardNanos) {}
 
-  private final GroupClient groups;
+  private final DelayingClient groups;
   private final ClusterDirectory directory;
   private final ClientTime time;
   private final Duration limit;
   private final Map<String, GroupClock> clocks = new ConcurrentHashMap<>();
   private final Map<String, List<Part>> toForget = new TreeMap<>();
 
-  VoteClient(GroupClient groups, ClusterDirectory directory, ClientTime time, Duration limit) {
+  VoteClient(DelayingClient groups, ClusterDirectory directory, ClientTime time, Duration limit) {
     this.groups = groups;
     this.directory = directory;
     this.time = time;
@@ -113,8 +113,9 @@ final class VoteClient {
 
   /** A full group must accept these commands. Otherwise its locks would stay forever. */
   private CompletionStage<Optional<Vote.Reply>> tell(String group, VoteCommand command) {
-    return groups.send(new GroupRequest(group, GroupRequest.Kind.RECLAIMING_COMMAND, KvCommand.CODEC.encode(command), limit, true))
-        .thenApply(reply -> onReply(group, reply));
+    GroupRequest request = new GroupRequest(group, GroupRequest.Kind.RECLAIMING_COMMAND, KvCommand.CODEC.encode(command), limit, true);
+    // The client has its answer before the Commit is sent, and its next request often follows at once.
+    return (command instanceof VoteCommand.Commit ? groups.sendSoon(request) : groups.send(request)).thenApply(reply -> onReply(group, reply));
   }
 
   private Optional<Vote.Reply> onReply(String group, GroupReply reply) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 
@@ -84,7 +85,8 @@ public final class Node {
   }
 
   public ClientTime time() {
-    return new ClientTime(Adapter.toTyped(world.kernel().system()), clock());
+    ActorSystem<?> system = Adapter.toTyped(world.kernel().system());
+    return new ClientTime(system, clock(), task -> system.scheduler().scheduleOnce(Duration.ofMillis(1), task, system.executionContext()));
   }
 
   public boolean isUp() {
