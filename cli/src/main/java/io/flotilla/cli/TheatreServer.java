@@ -17,7 +17,9 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Serves the console on loopback, and computes the runs that its theatre asks for, one at a time. */
@@ -25,6 +27,7 @@ final class TheatreServer {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String JSON_TYPE = "application/json";
   private static final List<String> OTHER_SITES = List.of("cross-site", "same-site");
+  private static final Pattern LOOPBACK = Pattern.compile("(localhost|127\\.0\\.0\\.1)(:[0-9]+)?");
 
   private TheatreServer() {}
 
@@ -49,6 +52,10 @@ final class TheatreServer {
     try {
       if (uri.getPath().startsWith("/v1/") && exchange.getRequestHeaders().getOrDefault("Sec-Fetch-Site", List.of()).stream().anyMatch(OTHER_SITES::contains)) {
         throw new IllegalArgumentException("origin: other websites must not start runs");
+      }
+      // Otherwise a website could reach this server by pointing its own name at the loopback address.
+      if (!LOOPBACK.matcher(Objects.toString(exchange.getRequestHeaders().getFirst("Host"))).matches()) {
+        throw new IllegalArgumentException("Host: must be localhost or 127.0.0.1");
       }
       send(exchange, HttpURLConnection.HTTP_OK, switch (uri.getPath()) {
         // The console asks for its session first. This answer tells it that there is a simulation and no cluster.
