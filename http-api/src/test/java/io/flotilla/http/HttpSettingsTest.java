@@ -29,6 +29,11 @@ class HttpSettingsTest {
     assertThat(settings.tls()).isEmpty();
   }
 
+  @Test
+  void foldersCanBeGivenAsOneText() {
+    assertThat(HttpSettings.from(config("flotilla.mapreduce.folders = \"/a,/b\"")).jobFolders()).map(Object::toString).containsExactly("/a", "/b");
+  }
+
   @ParameterizedTest(name = "{0} = {1} is refused: {2}")
   @CsvSource(delimiter = '|', value = {
       "flotilla.http.port | 65536 | from 0 to 65535",
@@ -41,6 +46,7 @@ class HttpSettingsTest {
       "flotilla.http.max-batch-size | 0 | from 1 to 1073741824",
       "flotilla.http.body-timeout | 0 s | from 1 to 3600000 ms",
       "flotilla.http.body-timeout | soon | from 1 to 3600000 ms",
+      "flotilla.mapreduce.folders | /a,b | absolute paths",
       "flotilla.kv.max-value-size | 2 GiB | from 1 to 1073741824"})
   void anInvalidValueIsReportedWithItsKeyAndTheRange(String key, String value, String range) {
     assertThatThrownBy(() -> HttpSettings.from(config("%s = \"%s\"".formatted(key, value))))

@@ -57,8 +57,13 @@ public final class SettingsReader {
   }
 
   public List<Path> absolutePaths(String key) {
-    return read(key, path -> root.getStringList(path).stream().map(Path::of).map(Path::normalize).toList(),
-        paths -> paths.stream().allMatch(Path::isAbsolute), "a list of absolute paths");
+    return read(key, path -> texts(path).stream().map(Path::of).map(Path::normalize).toList(),
+        paths -> paths.stream().allMatch(Path::isAbsolute), "a list of absolute paths, such as /data/in,/data/out");
+  }
+
+  /** A list, or one text with commas, because an option {@code -Dkey=value} can only give a text. */
+  private List<String> texts(String path) {
+    return root.getAnyRef(path) instanceof String text ? List.of(text.split(",", -1)) : root.getStringList(path);
   }
 
   /** Whether the value is {@code auto}, so that the program chooses it. */
