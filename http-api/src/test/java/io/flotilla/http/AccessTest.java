@@ -110,6 +110,16 @@ class AccessTest {
   }
 
   @Test
+  void aNewLeaseBelongsToTheCaller() {
+    String token = add("ann", "{'write':['']}", "");
+    send(token, "POST", "/v1/leases", "{'key':'a','ttl':'1s'}");
+    send(token, "POST", "/v1/locks/a", "{'ttl':'1s'}");
+    send(token, "PUT", "/v1/kv/a?ttl=1s", "");
+    send(token, "POST", "/v1/batch", "{'then':[{'op':'put','key':'a','value':'','ttl':'1s'}]}");
+    assertThat(server.store.requests()).hasSize(4).allSatisfy(request -> assertThat(request).asString().contains("owner=ann"));
+  }
+
+  @Test
   void otherWebsitesAreRefusedEvenWithoutAccessControl() throws IOException {
     try (TestServer open = new TestServer(""); Socket rebound = new Socket(InetAddress.getLoopbackAddress(), open.port())) {
       assertThat(Stream.of("Sec-Fetch-Site same-site", "Origin null", "Origin http://127.0.0.1:1", "Origin http://127.0.0.1:" + open.port(),

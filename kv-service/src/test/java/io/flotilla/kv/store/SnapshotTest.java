@@ -3,6 +3,7 @@ package io.flotilla.kv.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvRequest.Condition;
 import io.flotilla.kv.RandomRequests;
 import io.flotilla.persistence.SnapshotContent;
@@ -35,6 +36,19 @@ class SnapshotTest {
     assertThat(meanwhile.join()).isEqualTo(before);
     assertThat(Machine.bytesOf(content::writeTo)).as("written a second time").isEqualTo(before);
     assertThat(machine.snapshot()).isNotEqualTo(before);
+  }
+
+  @Test
+  void aRaisedRevisionSurvivesASnapshotAndALateCopyOfItsCommand() throws IOException {
+    Machine machine = new Machine();
+    byte[] raise = KvCommand.CODEC.encode(new KvCommand.RaiseRevision(1_000));
+    machine.applyRaw(raise);
+    machine.restore(machine.snapshot());
+    machine.put("first", "");
+    machine.applyRaw(raise);
+    machine.put("second", "");
+    assertThat(machine.createdRevision("first")).isEqualTo(1_001);
+    assertThat(machine.createdRevision("second")).isEqualTo(1_002);
   }
 
   @Test
