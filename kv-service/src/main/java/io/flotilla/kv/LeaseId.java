@@ -28,7 +28,7 @@ public record LeaseId(Key unit, long number, String owner) implements Comparable
     }
   }
 
-  /** The size of its texts. */
+  /** The size of the unit and the owner together. */
   public int sizeBytes() {
     return unit.utf8().length + owner.length();
   }

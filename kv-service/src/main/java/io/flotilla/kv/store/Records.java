@@ -133,6 +133,7 @@ final class Records {
   /** Writes a record of {@link #unpublished} again, at the next revision. */
   void redo(Key key, Versioned record) {
     formers.putIfAbsent(key, of(key));
+    // If the transaction creates the key, the record has the revision of the vote, which another write may have taken since.
     long createdRevision = record.createdRevision() == record.revision() ? revisions.next() : record.createdRevision();
     restore(key, new Versioned(record.value(), record.version(), revisions.next(), createdRevision, record.lease()));
   }
