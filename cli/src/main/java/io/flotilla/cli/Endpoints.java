@@ -109,6 +109,11 @@ final class Endpoints {
       return read(body).flatMap(Problem::detail);
     }
 
+    /** Why a node is not ready. */
+    static List<String> reasons(byte[] body) {
+      return read(body).stream().flatMap(problem -> problem.path("reasons").valueStream()).map(JsonNode::asText).toList();
+    }
+
     private static Optional<String> detail(JsonNode problem) {
       return Optional.ofNullable(problem.path("detail").asText(problem.path("title").asText(null)));
     }

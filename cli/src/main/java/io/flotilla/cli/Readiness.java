@@ -70,7 +70,7 @@ final class Readiness {
       if (answer.statusCode() == OK) {
         return true;
       }
-      String reason = "%s: %s".formatted(node.id(), Endpoints.Problem.detail(answer.body()).orElse("not ready"));
+      String reason = "%s: %s".formatted(node.id(), reasonIn(answer.body()));
       if (reason.contains(REPAIR)) {
         throw new CommandFailedException(reason);
       }
@@ -81,6 +81,16 @@ final class Readiness {
       Thread.currentThread().interrupt();
     }
     return false;
+  }
+
+  /** A node gives a reason for each of its groups, and it may have hundreds. This shows one of them, if possible one that needs the operator. */
+  static String reasonIn(byte[] problem) {
+    List<String> reasons = Endpoints.Problem.reasons(problem);
+    if (reasons.isEmpty()) {
+      return Endpoints.Problem.detail(problem).orElse("not ready");
+    }
+    String shown = reasons.stream().filter(reason -> reason.contains(REPAIR)).findFirst().orElse(reasons.getFirst());
+    return reasons.size() == 1 ? shown : "%s (1 of %d reasons)".formatted(shown, reasons.size());
   }
 
   private void failIfEnded(List<LocalNode> all) {
