@@ -89,8 +89,8 @@ final class Readiness {
     if (reasons.isEmpty()) {
       return Endpoints.Problem.detail(problem).orElse("not ready");
     }
-    String shown = reasons.stream().filter(reason -> reason.contains(REPAIR)).findFirst().orElse(reasons.getFirst());
-    return reasons.size() == 1 ? shown : "%s (1 of %d reasons)".formatted(shown, reasons.size());
+    return reasons.stream().filter(reason -> reason.contains(REPAIR)).findFirst()
+        .orElse(reasons.size() == 1 ? reasons.getFirst() : "%s (1 of %d reasons)".formatted(reasons.getFirst(), reasons.size()));
   }
 
   private void failIfEnded(List<LocalNode> all) {

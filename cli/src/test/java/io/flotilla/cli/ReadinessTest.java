@@ -11,7 +11,7 @@ class ReadinessTest {
   @CsvSource(delimiter = '|', textBlock = """
       {"reasons":["g1: no leader"]}                                      | g1: no leader
       {"reasons":["g1: no leader","g2: no leader","meta: no leader"]}    | g1: no leader (1 of 3 reasons)
-      {"reasons":["g1: no leader","g2: run: flotilla nodes repair n2"]}  | g2: run: flotilla nodes repair n2 (1 of 2 reasons)
+      {"reasons":["g1: no leader","g2: run: flotilla nodes repair n2"]}  | g2: run: flotilla nodes repair n2
       {"detail":"too many connections"}                                  | too many connections
       <html>                                                             | not ready
       """)
