@@ -57,10 +57,6 @@
         </configuration>
         <executions><execution><phase>test-compile</phase><goals><goal>testCompile</goal></goals></execution></executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-        <executions><execution><phase>integration-test</phase><goals><goal>test</goal></goals></execution></executions>
-      </plugin>
     </plugins>
   </build>
 </project>

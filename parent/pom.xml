@@ -38,6 +38,8 @@
     <surefire.jit>-XX:+TieredCompilation</surefire.jit>
     <!-- What a probe waits for by default, in both of Pekko's test kits: their three seconds are little on a busy machine. -->
     <surefire.patience>-Dpekko.test.single-expect-default=20s -Dpekko.actor.testkit.typed.single-expect-default=20s -Dpekko.actor.testkit.typed.default-timeout=20s -Dpekko.actor.testkit.typed.system-shutdown-default=60s</surefire.patience>
+    <!-- A JUnit tag expression for the tests that "mvn test" leaves to "mvn verify". -->
+    <surefire.deferred>slow</surefire.deferred>
     <surefire.argLine>-Xmx1g -XX:+UseSerialGC ${surefire.jit} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dorg.slf4j.simpleLogger.defaultLogLevel=warn ${surefire.patience}</surefire.argLine>
   </properties>
 
@@ -147,6 +149,8 @@
           <configuration>
             <argLine>${surefire.argLine}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <!-- With -am, the modules below the chosen one do not have the test that -Dtest names. -->
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <properties>
               <!-- Two test classes at a time, whatever the machine: most wait, for disks, timers and other virtual machines. What a test that
                    failed leaves in its folder, the nodes' logs above all, stays there. -->
@@ -191,6 +195,38 @@
           <execution><phase>validate</phase><goals><goal>check</goal></goals></execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id><phase>test</phase><goals><goal>test</goal></goals>
+            <configuration><excludedGroups>${surefire.deferred}</excludedGroups></configuration>
+          </execution>
+          <execution>
+            <id>slow-tests</id><phase>integration-test</phase><goals><goal>test</goal></goals>
+            <configuration>
+              <groups>${surefire.deferred}</groups>
+              <!-- A class may have tests in both tiers. Without the suffix, its second report would replace the first. -->
+              <reportNameSuffix>slow</reportNameSuffix>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- "mvn test -Dmutants=…" plays these mutants. -->
+      <id>chosen-mutants</id>
+      <activation><property><name>mutants</name></property></activation>
+      <properties><surefire.deferred>slow &amp; !mutants</surefire.deferred></properties>
+    </profile>
+    <profile>
+      <!-- "mvn test -Dtest=…" runs these tests, even if they are slow. No test has the tag "nothing". -->
+      <id>chosen-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><surefire.deferred>nothing</surefire.deferred></properties>
+    </profile>
+  </profiles>
 </project>

@@ -8,8 +8,10 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.jar.JarFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class NodeClassPathTest {
   private static final String NEVER_ON_A_NODE =
       "(io/flotilla/(cli|simulation|bench|terminal)|org/junit|org/assertj|org/apache/pekko/(actor/testkit|testkit|persistence/testkit))/.*";

@@ -34,12 +34,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Transactions over four groups on real nodes. {@code -Dtransactions.rounds=N} repeats the failures. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class TransactionsTest {
   private static final int GROUPS = 4;
   private static final Bank BANK = new Bank(IntStream.range(0, 100).mapToObj("%02d$"::formatted).toList());

@@ -10,11 +10,13 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plays the same seeds in each build. {@code -Dsim.seeds=N} plays N random seeds instead. {@code -Dsim.seed=N} replays the seed N. */
+@Tag("slow")
 class SwarmTest {
   private static final int SEEDS = 8;
 

@@ -31,12 +31,21 @@ public enum Program {
 
   /** The JAR files of the class path. Flotilla's own come first, as in the launcher. */
   public List<Path> jars() {
+    requirePackaged();
     Path target = HOME.resolve(module).resolve("target");
     return Stream.concat(jarsIn(target), jarsIn(target.resolve("lib")).sorted(Comparator.comparing(jar -> !isOurs(jar)))).toList();
   }
 
   String classPath() {
     return jars().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+  }
+
+  /** "mvn test" puts folders of classes on the class path, and packs no JAR files. Those on the disk would be from an older build. */
+  private static void requirePackaged() {
+    String classes = HOME.resolve("cli", "target", "classes").toString();
+    if (System.getProperty("surefire.test.class.path", "").contains(classes)) {
+      throw new IllegalStateException("this test starts real processes: tag it \"slow\", and run it with mvn verify");
+    }
   }
 
   private static boolean isOurs(Path jar) {

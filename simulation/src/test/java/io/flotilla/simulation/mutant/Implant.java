@@ -74,7 +74,7 @@ public final class Implant {
     boolean compiled = COMPILER.getTask(complaints, output, null, List.of("-g", "-proc:none", "-implicit:none", "-nowarn"), null,
         List.of(new Source(path, text))).call();
     if (!compiled) {
-      throw new IllegalStateException("a mutant does not compile: " + complaints);
+      throw new IllegalArgumentException("the mutant does not compile: " + complaints);
     }
     Map<String, byte[]> classes = new TreeMap<>();
     output.classes.forEach((name, bytes) -> classes.put(name, bytes.toByteArray()));

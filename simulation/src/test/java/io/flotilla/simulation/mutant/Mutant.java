@@ -1,5 +1,7 @@
 package io.flotilla.simulation.mutant;
 
+import io.flotilla.simulation.scenario.Scenario;
+import io.flotilla.simulation.scenario.Scenarios;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,18 +27,27 @@ import java.util.Set;
  */
 record Mutant(String name, String pitfall, String source, String find, String put, String hunt, Set<String> laws, long firstSeed,
     int seeds) {
+  /** Tests run in the folder of their module. */
+  static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
+  static final String FOLDER = "simulation/src/test/resources/mutants";
+  static final String ENDING = ".mutant";
+
   private static final String FIND = "---- find\n";
   private static final String PUT = "---- put\n";
 
-  /** Reads all mutants of a folder, sorted by name. */
-  static List<Mutant> allIn(Path folder) throws IOException {
+  /** Reads all mutants, sorted by name. */
+  static List<Mutant> all() throws IOException {
     List<Mutant> mutants = new ArrayList<>();
-    try (var files = Files.list(folder)) {
+    try (var files = Files.list(REPOSITORY.resolve(FOLDER))) {
       for (Path file : files.sorted().toList()) {
-        mutants.add(parse(file.getFileName().toString().replace(".mutant", ""), Files.readString(file)));
+        mutants.add(read(file.getFileName().toString().replace(ENDING, "")));
       }
     }
     return mutants;
+  }
+
+  static Mutant read(String name) throws IOException {
+    return parse(name, Files.readString(REPOSITORY.resolve(FOLDER).resolve(name + ENDING)));
   }
 
   private static Mutant parse(String name, String text) {
@@ -50,6 +61,16 @@ record Mutant(String name, String pitfall, String source, String find, String pu
     return new Mutant(name, header.get("pitfall"), header.get("source"), text.substring(find + FIND.length(), put).stripTrailing(),
         text.substring(put + PUT.length()).stripTrailing(), header.get("hunt"), Set.of(header.get("laws").split(", ")),
         Long.parseLong(header.getOrDefault("first-seed", "1")), Integer.parseInt(header.get("seeds")));
+  }
+
+  /** The path of the mutant's own file, relative to the root of the repository. */
+  String file() {
+    return FOLDER + "/" + name + ENDING;
+  }
+
+  Scenario scenario() {
+    return Scenarios.find(hunt)
+        .orElseThrow(() -> new IllegalArgumentException("mutant %s: there is no scenario %s".formatted(name, hunt)));
   }
 
   /** Returns the source with this change. */

@@ -3,71 +3,68 @@ package io.flotilla.simulation.mutant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.jar.Attributes;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Removes one rule at a time from the product, and checks that one of the expected laws detects this. */
+/**
+ * Removes one rule at a time from the product, and checks that one of the expected laws detects this. Plays all mutants, unless
+ * {@code -Dmutants} makes a {@link Selection}. Each of JUnit's threads plays them in a JVM of its own.
+ */
+@Tag("slow")
+@Tag("mutants")
 class MutantsTest {
-  private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
-  private static final Path MUTANTS = Path.of("src/test/resources/mutants").toAbsolutePath();
+  /** A mutant that needs more runs is reported, because it slows down every build. */
+  private static final int FEW_RUNS = 3;
 
-  private static final int FIELDS = 6;
+  private static final Queue<Hunter> IDLE = new ConcurrentLinkedQueue<>();
 
   @TempDir
   private static Path temporary;
 
-  private static Map<String, List<String>> found;
-
-  static List<Mutant> mutants() throws IOException {
-    return Mutant.allIn(MUTANTS);
+  static Stream<Named<Mutant>> mutants() throws IOException, InterruptedException {
+    String choice = System.getProperty("mutants");
+    List<Mutant> chosen = choice == null ? Mutant.all() : Selection.of(choice, Mutant.all(), Mutant.REPOSITORY);
+    System.out.printf("Mutants to play: %d%n", chosen.size());
+    // Mutants of one source replace the same classes. So less compiled code is lost if they follow each other.
+    return chosen.stream().sorted(Comparator.comparing(Mutant::source)).map(mutant -> Named.of(mutant.name(), mutant));
   }
 
-  /** Plays the mutants in a separate JVM, because they replace classes. */
-  @BeforeAll
-  static void hunt() throws IOException, InterruptedException {
-    Path output = temporary.resolve("hunt");
-    int status = start(agent(), output).waitFor();
-    List<String> lines = Files.readAllLines(output);
-    assertThat(status).as(String.join("\n", lines)).isZero();
-    found = lines.stream().map(line -> List.of(line.split("\t", -1))).filter(line -> line.size() == FIELDS)
-        .collect(Collectors.toMap(List::getFirst, line -> line));
+  @AfterAll
+  static void stopHunters() {
+    IDLE.forEach(Hunter::close);
+    IDLE.clear();
   }
 
-  private static Process start(Path agent, Path output) throws IOException {
-    // Without the optimizing compiler, because it would have to start again for each mutant.
-    List<String> command = List.of(ProcessHandle.current().info().command().orElseThrow(), "-Xmx1g", "-XX:+UseSerialGC",
-        "-XX:TieredStopAtLevel=1", "--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED", "-javaagent:" + agent,
-        "-cp", System.getProperty("java.class.path"), MutantHunt.class.getName(), REPOSITORY.toString(), MUTANTS.toString());
-    return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).redirectOutput(output.toFile()).start();
-  }
+  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+  @MethodSource("mutants")
+  @Execution(ExecutionMode.CONCURRENT)
+  void isDetected(Mutant mutant) throws IOException {
+    Finding finding = play(mutant);
 
-  private static Path agent() throws IOException {
-    Manifest manifest = new Manifest();
-    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-    manifest.getMainAttributes().putValue("Premain-Class", Implant.class.getName());
-    manifest.getMainAttributes().putValue("Can-Redefine-Classes", "true");
-    Path jar = temporary.resolve("implant.jar");
-    try (OutputStream file = Files.newOutputStream(jar); JarOutputStream _ = new JarOutputStream(file, manifest)) {
-      return jar;   // contains only the manifest, because the class is on the class path
+    assertThat(finding.law()).as("%s (%s): %s", mutant.name(), mutant.pitfall(), finding).isIn(mutant.laws());
+    if (finding.runs() > FEW_RUNS) {
+      System.out.printf("The mutant %s needed %d runs. Write \"first-seed: %d\" into %s%n",
+          mutant.name(), finding.runs(), finding.seed(), mutant.file());
     }
   }
 
-  @ParameterizedTest(name = "{0}")
-  @MethodSource("mutants")
-  void isDetected(Mutant mutant) {
-    List<String> line = found.get(mutant.name());
-    assertThat(line).as(mutant.name()).isNotNull();
-    assertThat(mutant.laws()).as("%s: %s", mutant.pitfall(), line).contains(line.get(1));
+  private static Finding play(Mutant mutant) throws IOException {
+    Hunter idle = IDLE.poll();
+    Hunter hunter = idle == null ? new Hunter(temporary) : idle;
+    Finding finding = hunter.play(mutant);
+    IDLE.add(hunter);
+    return finding;
   }
 }

@@ -1,0 +1,26 @@
+package io.flotilla.simulation.mutant;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Finds the mutants that a change of the source has outdated, without playing them. */
+class MutantFilesTest {
+  static Stream<Named<Mutant>> mutants() throws IOException {
+    return Mutant.all().stream().map(mutant -> Named.of(mutant.name(), mutant));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("mutants")
+  void itsTextOccursOnceAndItsScenarioExists(Mutant mutant) throws IOException {
+    String original = Files.readString(Mutant.REPOSITORY.resolve(mutant.source()));
+
+    assertThat(mutant.applyTo(original).equals(original)).as("%s changes nothing", mutant.name()).isFalse();
+    assertThat(mutant.scenario().id()).isEqualTo(mutant.hunt());
+  }
+}
