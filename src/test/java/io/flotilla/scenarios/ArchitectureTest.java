@@ -17,6 +17,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule MODULES_DEPEND_ONLY_ON_LOWER_ONES = layeredArchitecture().consideringOnlyDependenciesInLayers()
       .layer("cli").definedBy("io.flotilla.cli..")
+      .layer("convert").definedBy("io.flotilla.convert..")
       .layer("tls").definedBy("io.flotilla.tls..")
       .layer("http-api").definedBy("io.flotilla.http..", "io.flotilla.metrics..", "io.flotilla.node..")
       .layer("benchmarks").definedBy("io.flotilla.bench..", "io.flotilla.terminal..")
@@ -27,13 +28,14 @@ class ArchitectureTest {
       .layer("actors").definedBy("io.flotilla.raft..")
       .layer("persistence").definedBy("io.flotilla.persistence..", "io.flotilla.settings..", "io.flotilla.codec..")
       .whereLayer("cli").mayNotBeAccessedByAnyLayer()
+      .whereLayer("convert").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("http-api").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("benchmarks").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("simulation").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("mapreduce").mayOnlyBeAccessedByLayers("http-api", "simulation")
-      .whereLayer("kv-service").mayOnlyBeAccessedByLayers("cli", "http-api", "benchmarks", "simulation", "mapreduce")
-      .whereLayer("cluster").mayOnlyBeAccessedByLayers("http-api", "simulation", "mapreduce", "kv-service")
-      .whereLayer("actors").mayOnlyBeAccessedByLayers("http-api", "simulation", "mapreduce", "kv-service", "cluster");
+      .whereLayer("kv-service").mayOnlyBeAccessedByLayers("cli", "convert", "http-api", "benchmarks", "simulation", "mapreduce")
+      .whereLayer("cluster").mayOnlyBeAccessedByLayers("convert", "http-api", "simulation", "mapreduce", "kv-service")
+      .whereLayer("actors").mayOnlyBeAccessedByLayers("convert", "http-api", "simulation", "mapreduce", "kv-service", "cluster");
 
   @ArchTest
   static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.flotilla.(**)").should().beFreeOfCycles();

@@ -38,10 +38,12 @@ record ClusterPlan(List<String> founders, int groups, boolean formed, String hea
     }
   }
 
+  /** The file of an earlier version may have no heap, zones or settings. */
   ClusterPlan {
     founders = List.copyOf(founders);
-    zones = List.copyOf(zones);
-    settings = Collections.unmodifiableMap(new TreeMap<>(settings));
+    heap = heap == null ? DEFAULT_HEAP : heap;
+    zones = zones == null ? List.of() : List.copyOf(zones);
+    settings = settings == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(settings));
     nodes = List.copyOf(nodes);
   }
 

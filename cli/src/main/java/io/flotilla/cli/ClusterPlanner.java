@@ -26,7 +26,7 @@ record ClusterPlanner(Optional<Integer> nodes, Optional<Integer> httpPort, int g
   ClusterPlan plan(Path folder, List<LocalNode> running) throws IOException {
     Optional<ClusterPlan> before = ClusterPlan.read(folder);
     int known = before.map(plan -> plan.nodes().size()).orElse(0);
-    int wanted = Math.max(nodes.orElse(DEFAULT_NODES), known);
+    int wanted = Math.max(nodes.orElse(known > 0 ? known : DEFAULT_NODES), known);
     ClusterPlan plan = before.orElseGet(() -> ClusterPlan.founding(wanted, groups));
     Set<Integer> taken = new HashSet<>();
     plan.nodes().forEach(node -> taken.addAll(List.of(node.httpPort(), node.remotingPort())));

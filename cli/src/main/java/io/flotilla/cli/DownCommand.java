@@ -34,6 +34,7 @@ final class DownCommand implements Callable<Integer> {
     if (running.isEmpty()) {
       spec.commandLine().getOut().println("no node of %s is running".formatted(cluster.folder()));
     }
+    FolderConversion.obstacle(cluster.folder()).ifPresent(spec.commandLine().getErr()::println);
     return 0;
   }
 }

@@ -13,7 +13,7 @@ import picocli.CommandLine.ScopeType;
 /** {@code flotilla}: lists the commands and prints their failures. Exit status: 0 success, 1 failed, 2 wrong usage. */
 @Command(name = "flotilla", mixinStandardHelpOptions = true, versionProvider = FlotillaCommand.Version.class, scope = ScopeType.INHERIT,
     description = "A strongly consistent, replicated data platform.",
-    subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class, KvCommand.class, WatchCommand.class,
+    subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class, UpgradeCommand.class, KvCommand.class, WatchCommand.class,
       LeaseCommand.class, LockCommand.class, GroupsCommand.class, NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class,
       TransactionsCommand.class, AccessCommand.class, RestoredCommand.class, MapReduceCommand.class, BenchCommand.class, SimulateCommand.class},
     footer = {"", "Exit status: 0 success, 1 failed, 2 wrong usage."})
@@ -54,12 +54,16 @@ final class FlotillaCommand {
   private static int onFailure(Exception failure, CommandLine commandLine, CommandLine.ParseResult parsed) throws Exception {
     switch (failure) {
       case CommandFailedException expected -> commandLine.getErr().println(expected.getMessage());
-      case FileSystemException file -> commandLine.getErr().println("%s cannot be used: %s".formatted(file.getFile(),
-          file.getReason() == null ? file.getClass().getSimpleName().replace("Exception", "") : file.getReason()));
+      case FileSystemException file -> commandLine.getErr().println(describe(file));
       case IOException io -> commandLine.getErr().println(io.getMessage() == null ? io.toString() : io.getMessage());
       case InterruptedException _ -> Thread.currentThread().interrupt();
       default -> throw failure;
     }
     return CommandLine.ExitCode.SOFTWARE;
+  }
+
+  static String describe(FileSystemException failure) {
+    return "%s cannot be used: %s".formatted(failure.getFile(),
+        failure.getReason() == null ? failure.getClass().getSimpleName().replace("Exception", "") : failure.getReason());
   }
 }

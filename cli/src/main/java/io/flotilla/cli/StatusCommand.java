@@ -39,12 +39,17 @@ final class StatusCommand implements Callable<Integer> {
     ClusterPlan plan = ClusterPlan.read(cluster.folder())
         .orElseThrow(() -> new CommandFailedException("there is no cluster in %s".formatted(cluster.folder())));
     List<LocalNode> running = cluster.running();
-    Optional<JsonNode> groups = groups(running);
+    Optional<String> obstacle = FolderConversion.obstacle(cluster.folder());
+    Optional<JsonNode> groups = obstacle.isPresent() ? Optional.empty() : groups(running);
     if (json) {
       spec.commandLine().getOut().println(toJson(plan, running, groups));
     } else {
-      print(plan, running, groups);
+      printNodes(plan, running);
+      if (obstacle.isEmpty()) {
+        printGroups(groups);
+      }
     }
+    obstacle.ifPresent(spec.commandLine().getErr()::println);
     return running.size() == plan.nodes().size() ? 0 : 1;
   }
 
@@ -62,15 +67,18 @@ final class StatusCommand implements Callable<Integer> {
     return running.stream().filter(node -> node.id().equals(id)).findFirst();
   }
 
-  private void print(ClusterPlan plan, List<LocalNode> running, Optional<JsonNode> groups) {
-    PrintWriter out = spec.commandLine().getOut();
+  private void printNodes(ClusterPlan plan, List<LocalNode> running) {
     Tables nodes = new Tables("NODE", "STATE", "PID", "URL");
     for (ClusterPlan.Node node : plan.nodes()) {
       Optional<LocalNode> process = find(running, node.id());
       nodes.row(node.id(), process.isPresent() ? "runs" : "down", process.map(it -> Long.toString(it.entry().pid())).orElse("-"),
           node.url());
     }
-    nodes.print(out);
+    nodes.print(spec.commandLine().getOut());
+  }
+
+  private void printGroups(Optional<JsonNode> groups) {
+    PrintWriter out = spec.commandLine().getOut();
     out.println();
     groups.ifPresentOrElse(found -> Tables.groups(found).print(out), () -> out.println("No node answers, so the groups are unknown."));
     groups.filter(found -> !found.path("groups").isEmpty()).ifPresent(found -> out.printf("%n%s%n", tolerance(found.path("nodes"))));

@@ -129,6 +129,9 @@ final class UpCommand implements Callable<Integer> {
   }
 
   private List<LocalNode> bringUp(LocalCluster cluster, Consumer<LocalNode> onStarted) throws IOException, InterruptedException {
+    FolderConversion.obstacle(cluster.folder()).ifPresent(obstacle -> {
+      throw new CommandFailedException(obstacle);
+    });
     List<LocalNode> all = new ArrayList<>(cluster.running());
     all.forEach(node -> say("%s is already running (pid %d, %s)".formatted(node.id(), node.entry().pid(), node.entry().http())));
     ClusterPlan plan = planner().plan(cluster.folder(), all).with(Optional.ofNullable(heap), zones, settings);

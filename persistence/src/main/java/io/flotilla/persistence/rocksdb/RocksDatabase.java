@@ -49,13 +49,15 @@ final class RocksDatabase implements AutoCloseable {
 
   /** Shared by readers and writers. {@link #close} takes it exclusively, because it frees native memory. */
   private final ReadWriteLock inUse = new ReentrantReadWriteLock();
+  private final boolean readOnly;
   private boolean closed;
 
   private RocksDatabase(
-      Path directory, RocksOptions options, boolean fsync, RocksDB rocks, List<ColumnFamilyHandle> families) {
+      Path directory, RocksOptions options, boolean fsync, boolean readOnly, RocksDB rocks, List<ColumnFamilyHandle> families) {
     this.directory = directory;
     this.options = options;
     this.writeOptions = new WriteOptions().setSync(fsync);
+    this.readOnly = readOnly;
     this.rocks = rocks;
     this.records = families.get(0);
     this.content = families.get(1);
@@ -69,6 +71,15 @@ final class RocksDatabase implements AutoCloseable {
    * @throws UncheckedIOException the folder cannot be used, or another process uses it
    */
   static RocksDatabase open(PersistenceSettings settings) {
+    return open(settings, false);
+  }
+
+  /** Like {@link #open}, for a database that exists. No file is changed, and writes fail. */
+  static RocksDatabase openReadOnly(PersistenceSettings settings) {
+    return open(settings, true);
+  }
+
+  private static RocksDatabase open(PersistenceSettings settings, boolean readOnly) {
     Path directory = settings.directory().resolve("rocksdb");
     NativeLibrary.load();
     RocksOptions options = new RocksOptions(settings);
@@ -77,11 +88,13 @@ final class RocksDatabase implements AutoCloseable {
       Files.createDirectories(directory);
       DatabaseCheck.verify(directory, options);
       List<ColumnFamilyHandle> families = new ArrayList<>();
-      RocksDB rocks = RocksDB.open(options.database(), directory.toString(), List.of(
+      List<ColumnFamilyDescriptor> descriptors = List.of(
           new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, options.records()),
-          new ColumnFamilyDescriptor(CONTENT_NAME, options.content())), families);
+          new ColumnFamilyDescriptor(CONTENT_NAME, options.content()));
+      RocksDB rocks = readOnly ? RocksDB.openReadOnly(options.database(), directory.toString(), descriptors, families)
+          : RocksDB.open(options.database(), directory.toString(), descriptors, families);
       opened = true;
-      return new RocksDatabase(directory, options, settings.fsync(), rocks, families);
+      return new RocksDatabase(directory, options, settings.fsync(), readOnly, rocks, families);
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot use the folder " + directory + ": " + e, e);
     } catch (RocksDBException e) {
@@ -187,7 +200,9 @@ final class RocksDatabase implements AutoCloseable {
         return;
       }
       closed = true;
-      flush();
+      if (!readOnly) {
+        flush();
+      }
       records.close();
       content.close();
       rocks.close();

@@ -1,0 +1,133 @@
+package io.flotilla.convert;
+
+import java.io.IOException;
+import java.nio.channels.AsynchronousFileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * Replaces the folders of all nodes, or of none. The new folders are written beside the old ones. Then all old folders
+ * are moved aside, and only then the new ones are moved in. So an old and a new majority can never both run.
+ *
+ * <p>The swap takes effect when the first new folder is in place. After a crash, {@link #settle} finishes a swap that
+ * has taken effect, and undoes any other.
+ */
+final class FolderSwap {
+  /** A file in each new folder, with the id of its swap. It proves that a staged folder may be deleted. */
+  static final String MARKER = "CONVERSION";
+
+  private final List<NodeFolder> folders;
+  private final String id = UUID.randomUUID().toString();
+
+  FolderSwap(List<NodeFolder> folders) {
+    this.folders = folders;
+  }
+
+  /** Creates the empty folder that will replace this one, with the same permissions. */
+  Path stage(NodeFolder folder) throws IOException {
+    Path staged = Files.createDirectory(folder.staged());
+    if (Files.exists(folder.path())) {
+      Files.setPosixFilePermissions(staged, Files.getPosixFilePermissions(folder.path()));
+    }
+    sync(Files.writeString(staged.resolve(MARKER), id));
+    return staged;
+  }
+
+  /** Makes the swap take effect. All folders must be staged, and {@link #settle} must follow. */
+  void commit() throws IOException {
+    for (NodeFolder folder : folders) {
+      sync(folder.staged());
+      sync(folder.staged().getParent());
+    }
+    for (NodeFolder folder : folders) {
+      if (Files.exists(folder.path())) {
+        move(folder.path(), folder.kept());
+      }
+    }
+    move(folders.getFirst().staged(), folders.getFirst().path());
+  }
+
+  /** Leaves no staged folder, whichever swap created it. Returns whether one of them was moved into place. */
+  boolean settle() throws IOException {
+    List<String> inEffect = new ArrayList<>();
+    for (NodeFolder folder : folders) {
+      if (Files.exists(folder.path().resolve(MARKER))) {
+        inEffect.add(swapOf(folder.path()));
+      }
+    }
+    boolean hasMoved = false;
+    for (NodeFolder folder : folders.stream().filter(folder -> Files.exists(folder.staged())).toList()) {
+      if (Files.exists(folder.staged().resolve(MARKER)) && inEffect.contains(swapOf(folder.staged()))) {
+        finish(folder);
+        hasMoved = true;
+      } else {
+        undo(folder);
+      }
+    }
+    return hasMoved;
+  }
+
+  private static void finish(NodeFolder folder) throws IOException {
+    requireFree(folder);
+    move(folder.staged(), folder.path());
+  }
+
+  private static void undo(NodeFolder folder) throws IOException {
+    Path marker = folder.staged().resolve(MARKER);
+    List<Path> content = contentOf(folder.staged());
+    if (!content.isEmpty() && !content.contains(marker)) {
+      throw new IOException("%s is in the way, and no conversion has created it. Move it away".formatted(folder.staged()));
+    }
+    if (Files.exists(folder.kept())) {
+      requireFree(folder);
+      move(folder.kept(), folder.path());
+    }
+    for (Path file : content) {
+      if (!file.equals(marker)) {
+        Files.delete(file);
+      }
+    }
+    sync(folder.staged());
+    Files.deleteIfExists(marker);
+    Files.delete(folder.staged());
+  }
+
+  /** A node that is started in the middle of a swap finds no folder, and creates one. */
+  private static void requireFree(NodeFolder folder) throws IOException {
+    if (Files.exists(folder.path(), LinkOption.NOFOLLOW_LINKS)) {
+      throw new IOException("%s was created after a conversion was interrupted. Stop its node and move it away"
+          .formatted(folder.path()));
+    }
+  }
+
+  /** Everything in a folder, each folder after its own content. */
+  private static List<Path> contentOf(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files.skip(1).sorted(Comparator.reverseOrder()).toList();
+    }
+  }
+
+  private static String swapOf(Path folder) throws IOException {
+    return Files.readString(folder.resolve(MARKER));
+  }
+
+  private static void move(Path from, Path to) throws IOException {
+    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    sync(to.getParent());
+  }
+
+  /** Unlike a plain channel, this one ignores interrupts. So Ctrl-C does not leave a swap half done. */
+  private static void sync(Path path) throws IOException {
+    try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(path, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
+  }
+}
