@@ -32,12 +32,22 @@ public enum Program {
   /** The JAR files of the class path. Flotilla's own come first, as in the launcher. */
   public List<Path> jars() {
     requirePackaged();
-    Path target = HOME.resolve(module).resolve("target");
+    return jars(HOME);
+  }
+
+  private List<Path> jars(Path home) {
+    Path target = home.resolve(module).resolve("target");
     return Stream.concat(jarsIn(target), jarsIn(target.resolve("lib")).sorted(Comparator.comparing(jar -> !isOurs(jar)))).toList();
   }
 
   String classPath() {
-    return jars().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    requirePackaged();
+    return classPath(HOME);
+  }
+
+  /** The class path in the built checkout at {@code home}. */
+  String classPath(Path home) {
+    return jars(home).stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
   }
 
   /** "mvn test" puts folders of classes on the class path, and packs no JAR files. Those on the disk would be from an older build. */

@@ -1,0 +1,98 @@
+package io.flotilla.scenarios.cluster;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A released commit with its jars. It is built from the git history once, and kept in {@code target/releases}.
+ * {@code -Dflotilla.release.1=DIR} names a checkout of level 1 that is already built. That folder is only read.
+ */
+public final class Release {
+  private static final Map<Integer, String> COMMITS = Map.of(1, "83f65c3452d237054650eef01e52f3cae470310e");
+
+  private final Path home;
+
+  private Release(Path home) {
+    this.home = home;
+  }
+
+  /** The release of this level. Skips the calling test if the history does not have it, as in a shallow clone. */
+  public static synchronized Release ofLevel(int level) throws IOException, InterruptedException {
+    String property = "flotilla.release." + level;
+    if (System.getProperty(property) != null) {
+      return new Release(Path.of(System.getProperty(property)).toAbsolutePath());
+    }
+    String commit = COMMITS.get(level);
+    Path home = Program.HOME.resolve("target/releases").resolve(commit);
+    Path stamp = home.resolve("built");
+    if (!Files.exists(stamp)) {
+      assumeTrue(isInHistory(commit), """
+          This test needs the jars of commit %s, which is not in the git history here. \
+          Use a full clone, or name a built checkout with -D%s=DIR.""".formatted(commit, property));
+      build(commit, home);
+      Files.createFile(stamp);
+    }
+    return new Release(home);
+  }
+
+  /** The class path of the release's node or command line. */
+  public String classPath(Program program) {
+    return program.classPath(home);
+  }
+
+  /** The class path of a program that uses the release's Java client. It includes the release's examples. */
+  public String clientClassPath() {
+    return classPath(Program.COMMAND) + File.pathSeparator + examplesJar();
+  }
+
+  public Path examplesJar() {
+    return home.resolve("examples/target/flotilla-examples.jar");
+  }
+
+  /** The command that starts the release's node or command line. Add the program's arguments to it. */
+  public List<String> command(Program program) {
+    return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "@" + home.resolve("http-api/jvm/node.options"), "-Xmx256m", "-XX:TieredStopAtLevel=1",
+        "-Dflotilla.home=" + home, "-Dflotilla.node.classpath=" + classPath(Program.NODE),
+        "-cp", classPath(program), program.mainClass());
+  }
+
+  private static boolean isInHistory(String commit) throws InterruptedException {
+    try {
+      return new ProcessBuilder("git", "cat-file", "-e", commit).directory(Program.HOME.toFile())
+          .redirectError(ProcessBuilder.Redirect.DISCARD).start().waitFor() == 0;
+    } catch (IOException _) {
+      return false; // git is not installed
+    }
+  }
+
+  /** Uses the release's own poms, so that its libraries are the released ones too. Leaves out tests and checks. */
+  private static void build(String commit, Path home) throws IOException, InterruptedException {
+    Path log = Files.createDirectories(home).resolve("build.log");
+    run(Program.HOME, log, List.of("git", "archive", "--output", home.resolve("source.tar").toString(), commit));
+    run(home, log, List.of("tar", "xf", "source.tar"));
+    List<String> maven = new ArrayList<>(List.of("mvn", "-B", "package", "-pl", "cli,examples", "-am",
+        "-Dmaven.test.skip=true", "-Dspotless.check.skip=true", "-Derrorprone.options=-XepDisableAllChecks"));
+    Optional.ofNullable(System.getProperty("localRepository")) // set by Surefire
+        .ifPresent(repository -> maven.add("-Dmaven.repo.local=" + repository));
+    run(home, log, maven);
+  }
+
+  private static void run(Path folder, Path log, List<String> command) throws IOException, InterruptedException {
+    Process process = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true)
+        .redirectOutput(log.toFile()).start();
+    process.getOutputStream().close();
+    int status = process.waitFor();
+    if (status != 0) {
+      throw new IOException("%s ended with %d; its output is in %s".formatted(String.join(" ", command), status, log));
+    }
+  }
+}
