@@ -1,0 +1,117 @@
+package io.flotilla.scenarios.compatibility;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import io.flotilla.cluster.access.AccessStateMachine;
+import io.flotilla.cluster.registry.RegistryStateMachine;
+import io.flotilla.cluster.sharding.KeyRange;
+import io.flotilla.kv.Key;
+import io.flotilla.kv.LeaseId;
+import io.flotilla.kv.ScanCursor;
+import io.flotilla.kv.Topic;
+import io.flotilla.kv.WatchId;
+import io.flotilla.kv.store.KvStateMachine;
+import io.flotilla.mapreduce.actor.JobsStateMachine;
+import io.flotilla.raft.machine.SectionedStateMachine;
+import io.flotilla.raft.machine.StateMachine;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** The formats that do not follow from a type: ids that clients keep, tags of sections, snapshots, and effects of commands. */
+final class HandWrittenFormats {
+  private static final HexFormat HEX = HexFormat.of();
+
+  private HandWrittenFormats() {}
+
+  static List<Format> all() throws IllegalAccessException {
+    List<Format> formats = new ArrayList<>(ids());
+    formats.addAll(sections());
+    formats.addAll(ofLog("keys", () -> new KvStateMachine("g1", 0), SampleLogs.ofKeys()));
+    formats.addAll(ofLog("meta", HandWrittenFormats::meta, SampleLogs.ofMeta()));
+    return formats;
+  }
+
+  private static List<Format> ids() {
+    LeaseId lease = new LeaseId(Key.of("{job}"), 4711, "shop");
+    Topic topic = Topic.prefix("a/");
+    WatchId watch = WatchId.of(topic, 17).advance(List.of(new KeyRange("a/m", "a/t")), 300);
+    return List.of(
+        new Format("id lease", () -> show(lease.toString(), lease), sample -> {
+          LeaseId read = LeaseId.parse(textOf(sample)).orElseThrow();
+          return show(read.toString(), read);
+        }),
+        new Format("id watch", () -> show(watch.text(), watch), sample -> {
+          WatchId read = WatchId.parse(topic, textOf(sample)).orElseThrow();
+          return show(read.text(), read);
+        }),
+        new Format("id cursor", () -> cursor("a/next".getBytes(UTF_8)),
+            sample -> cursor(ScanCursor.nextKey(textOf(sample)).orElseThrow())));
+  }
+
+  private static String cursor(byte[] nextKey) {
+    return show(ScanCursor.of(nextKey), nextKey);
+  }
+
+  private static String show(String text, Object value) {
+    return text + " " + SampleValues.describe(value);
+  }
+
+  private static String textOf(String sample) {
+    return sample.substring(0, sample.indexOf(' '));
+  }
+
+  /** A state machine that is a section has its tag in the constant {@code TAG}. */
+  private static List<Format> sections() throws IllegalAccessException {
+    List<Format> formats = new ArrayList<>();
+    for (Class<?> machine : ProductClasses.implementing(StateMachine.class)) {
+      for (Field field : machine.getDeclaredFields()) {
+        if (field.getName().equals("TAG")) {
+          field.setAccessible(true);
+          formats.add(Format.withoutSample("section %s %s".formatted(field.get(null), TypeNames.of(machine))));
+        }
+      }
+    }
+    return formats;
+  }
+
+  /** The sections of level 1. */
+  private static StateMachine meta() {
+    return new SectionedStateMachine(new RegistryStateMachine(),
+        Map.of(JobsStateMachine.TAG, new JobsStateMachine(), AccessStateMachine.TAG, new AccessStateMachine()));
+  }
+
+  private static List<Format> ofLog(String name, Supplier<StateMachine> machines, List<byte[]> log) {
+    Format written = Format.writtenBy("replay state-of-" + name, () -> {
+      StateMachine machine = machines.get();
+      replay(log, machine);
+      return snapshotOf(machine);
+    });
+    return List.of(Format.writtenBy("replay replies-of-" + name, () -> replay(log, machines.get())), written,
+        new Format("snapshot " + name, written.newSample(), sample -> {
+          StateMachine machine = machines.get();
+          machine.restore(new ByteArrayInputStream(HEX.parseHex(sample)));
+          return snapshotOf(machine);
+        }));
+  }
+
+  /** Returns the replies. */
+  private static String replay(List<byte[]> log, StateMachine machine) {
+    return IntStream.range(0, log.size()).mapToObj(i -> machine.apply(i + 1, 1000L * i, log.get(i)))
+        .map(HEX::formatHex).collect(joining(" "));
+  }
+
+  private static String snapshotOf(StateMachine machine) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    machine.snapshot().writeTo(out);
+    return HEX.formatHex(out.toByteArray());
+  }
+}

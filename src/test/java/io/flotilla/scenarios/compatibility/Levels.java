@@ -1,0 +1,21 @@
+package io.flotilla.scenarios.compatibility;
+
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+
+/** The levels, and the folders with what was recorded from their releases. */
+final class Levels {
+  /** The level that the next release will have. All lower ones are released. */
+  static final int OPEN = 2;
+  static final Path FOLDER = Path.of("src/test/compatibility");
+
+  private Levels() {}
+
+  static IntStream released() {
+    return IntStream.range(1, OPEN);
+  }
+
+  static Path file(int level, String name) {
+    return FOLDER.resolve("level-" + level).resolve(name);
+  }
+}

@@ -1,0 +1,30 @@
+package io.flotilla.scenarios.compatibility;
+
+import static java.util.stream.Collectors.joining;
+
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** The names of encoded types. They have no package, because no package is stored, and so a type may move. */
+final class TypeNames {
+  private TypeNames() {}
+
+  static String of(Type type) {
+    return switch (type) {
+      case ParameterizedType generic when generic.getRawType() == ActorRef.class -> "ActorRef";
+      case ParameterizedType generic -> Arrays.stream(generic.getActualTypeArguments()).map(TypeNames::of)
+          .collect(joining(", ", of(generic.getRawType()) + "<", ">"));
+      case Class<?> nested when nested.isMemberClass() -> of(nested.getDeclaringClass()) + "." + nested.getSimpleName();
+      case Class<?> plain -> plain.getSimpleName();
+      default -> type.getTypeName();
+    };
+  }
+
+  /** The record's name with its components, as in its declaration. */
+  static String withComponents(Class<?> record) {
+    return Arrays.stream(record.getRecordComponents()).map(part -> of(part.getGenericType()) + " " + part.getName())
+        .collect(joining(", ", of(record) + "(", ")"));
+  }
+}
