@@ -36,8 +36,12 @@
     <errorprone.options>-XepDisableWarningsInGeneratedCode -Xep:RemoveUnusedImports:WARN -Xep:ArrayRecordComponent:OFF -Xep:AnnotateFormatMethod:OFF</errorprone.options>
     <!-- Tests whose time goes into starting things gain from -XX:TieredStopAtLevel=1; those that compute for long would lose. -->
     <surefire.jit>-XX:+TieredCompilation</surefire.jit>
-    <!-- What a probe waits for by default, in both of Pekko's test kits: their three seconds are little on a busy machine. -->
-    <surefire.patience>-Dpekko.test.single-expect-default=20s -Dpekko.actor.testkit.typed.single-expect-default=20s -Dpekko.actor.testkit.typed.default-timeout=20s -Dpekko.actor.testkit.typed.system-shutdown-default=60s</surefire.patience>
+    <!-- Pekko's limits for probes and for the start of an actor system are a few seconds, which is little on a busy machine. -->
+    <surefire.patience>
+      -Dpekko.test.single-expect-default=60s -Dpekko.actor.testkit.typed.single-expect-default=60s
+      -Dpekko.actor.testkit.typed.default-timeout=60s -Dpekko.actor.testkit.typed.system-shutdown-default=60s
+      -Dpekko.logger-startup-timeout=60s -Dpekko.remote.artery.bind.bind-timeout=60s
+    </surefire.patience>
     <!-- A JUnit tag expression for the tests that "mvn test" leaves to "mvn verify". -->
     <surefire.deferred>slow</surefire.deferred>
     <surefire.argLine>-Xmx1g -XX:+UseSerialGC ${surefire.jit} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dorg.slf4j.simpleLogger.defaultLogLevel=warn ${surefire.patience}</surefire.argLine>

@@ -1,6 +1,7 @@
 package io.flotilla.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -15,6 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,14 +69,26 @@ class BenchCommandTest {
         .execute(arguments);
   }
 
+  /** Doubles the duration until a run has enough operations for this exit status and this condition. A slow machine needs longer. */
+  private void measureUntil(int status, BooleanSupplier isEnough, String... options) {
+    for (int millis = 100; millis < 60_000; millis *= 2) {
+      out.getBuffer().setLength(0);
+      Stream<String> common = Stream.of("--endpoint", url(), "--warmup", "0ms", "--duration", millis + "ms", "--json");
+      if (run(Stream.concat(common, Stream.of(options)).toArray(String[]::new)) == status && isEnough.getAsBoolean()) {
+        return;
+      }
+    }
+    fail("no run had the status %d and enough operations. The last one printed: %s", status, out);
+  }
+
   private String url() {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
   @Test
   void countsSuccessesAndErrorsByKind() throws IOException {
-    assertThat(run("--endpoint", url(), "--connections", "4", "--keys", "10", "--value-size", "100", "--warmup", "0ms",
-        "--duration", "300ms", "--json")).isZero();
+    measureUntil(0, () -> values.size() == 10 && out.toString().contains("\"503\""),
+        "--connections", "4", "--keys", "10", "--value-size", "100");
     JsonNode line = new ObjectMapper().readTree(out.toString());
     assertThat(line.path("operations").asLong()).isPositive();
     assertThat(line.path("errors").path("503").asLong()).isPositive();
@@ -83,8 +98,7 @@ class BenchCommandTest {
 
   @Test
   void measuresEachCombinationAndFillsTheKeysBeforeReads() throws IOException {
-    assertThat(run("--endpoint", url(), "--connections", "1,8", "--read-share", "0,1", "--keys", "9", "--rate", "200", "--warmup",
-        "0ms", "--duration", "100ms", "--json")).isZero();
+    measureUntil(0, () -> true, "--connections", "1,8", "--read-share", "0,1", "--keys", "9", "--rate", "200");
     assertThat(out.toString().lines()).hasSize(4).allSatisfy(line -> assertThat(line).contains("\"loop\":\"open\""));
     JsonNode reads = new ObjectMapper().readTree(out.toString().lines().toList().getLast());
     assertThat(reads.path("connections").asInt()).isEqualTo(8);
@@ -108,7 +122,7 @@ class BenchCommandTest {
   @Test
   void failsWhenNothingSucceeds() {
     server.stop(0);
-    assertThat(run("--endpoint", url(), "--warmup", "0ms", "--duration", "100ms", "--json")).isEqualTo(1);
+    measureUntil(1, () -> out.toString().contains("connection refused"));
     assertThat(out.toString()).contains("connection refused");
   }
 

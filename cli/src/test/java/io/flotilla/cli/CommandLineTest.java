@@ -183,7 +183,7 @@ class CommandLineTest {
 
   /** The process of this test takes the place of a node that is already running. */
   @Test
-  @Timeout(30)
+  @Timeout(80)   // less than the 90 s for which "up" waits for its nodes
   void upFailsAtOnceIfANodeHasLostItsData() throws IOException {
     ProcessHandle self = ProcessHandle.current();
     ClusterPlan.founding(1, 1).with(new ClusterPlan.Node("n1", node.getAddress().getPort(), freePort())).whenFormed().write(folder);

@@ -44,6 +44,8 @@ import org.apache.pekko.cluster.typed.Cluster;
  */
 public final class FakeMeta implements AutoCloseable {
   private static final String SYSTEM = "flotilla";
+  /** The router must not repeat a request merely because the machine is slow. */
+  private static final Duration NEVER = Duration.ofHours(1);
 
   public final ActorTestKit testKit = ActorTestKit.create(SYSTEM, ConfigFactory.parseString("""
       pekko.actor.provider = cluster
@@ -65,7 +67,7 @@ public final class FakeMeta implements AutoCloseable {
   public FakeMeta() {
     testKit.spawn(peer(Registry.META), RaftPaths.groupName(Registry.META));
     ActorRef<GroupRouter.Command> router = testKit.spawn(GroupRouter.create(
-        new RoutingSettings(Duration.ofMillis(600), Duration.ofMillis(300), 1 << 20, 1 << 10), Optional.empty(), actors));
+        new RoutingSettings(NEVER, NEVER, 1 << 20, 1 << 10), Optional.empty(), actors));
     directory.follow(view -> router.tell(new GroupRouter.UseView(view)));
     groups = GroupClient.of(router);
   }
@@ -84,6 +86,7 @@ public final class FakeMeta implements AutoCloseable {
     scripted.add(reply);
   }
 
+  /** A silent group still names its leader, but drops all commands and queries. */
   public void beSilent(boolean isSilent) {
     silent = isSilent;
   }
@@ -123,7 +126,8 @@ public final class FakeMeta implements AutoCloseable {
   private Behavior<RaftPeer.Command> peer(String groupId) {
     return Behaviors.receiveMessage(command -> {
       switch (command) {
-        case Requests asked when !silent -> asked.replyTo().tell(new Replies(asked.requests().stream().map(this::reply).toList()));
+        case Requests asked -> asked.replyTo().tell(new Replies(asked.requests().stream()
+            .filter(request -> !silent || request instanceof Request.AskWhetherLeader).map(this::reply).toList()));
         case RaftPeer.GetStatus(var replyTo) -> replyTo.tell(status(groupId));
         case RaftPeer.ChangeMembership change -> change.replyTo().tell(new ChangeOutcome.Done());
         case RaftPeer.TransferLeadership transfer -> transfer.replyTo().tell(new ChangeOutcome.Done());

@@ -52,7 +52,7 @@ final class FakeStore implements KvClient {
 
   /** Waits for a request. False if none arrives in time. */
   boolean awaitRequest() throws InterruptedException {
-    return arrived.tryAcquire(20, TimeUnit.SECONDS);
+    return arrived.tryAcquire(60, TimeUnit.SECONDS);
   }
 
   List<KvRequest> requests() {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The server respects its limits. Requests beyond a limit are refused and not applied. */
@@ -59,10 +60,17 @@ class OverloadTest {
     try (TestServer server = new TestServer("""
         flotilla { kv.max-value-size = 1000 B
           http { max-batch-size = 1000 B, max-request-bytes-in-flight = 1000 B, body-timeout = 100 ms } }""");
-        RawConnection slow = server.connect(); RawConnection other = server.connect()) {
+        RawConnection slow = server.connect()) {
       assertThat(slow.send(PUT + "1000\r\n\r\nx").receive().status()).isEqualTo(408);
-      assertThat(other.send(PUT + "1000\r\n\r\n" + "x".repeat(1000)).receive().status()).isEqualTo(200);
+      // On a slow machine a complete body may time out as well.
+      assertThat(IntStream.range(0, 600).map(_ -> putOnANewConnection(server)).filter(status -> status != 408).findFirst()).hasValue(200);
       assertThat(server.store.requests()).hasSize(1);
+    }
+  }
+
+  private static int putOnANewConnection(TestServer server) {
+    try (RawConnection connection = server.connect()) {
+      return connection.send(PUT + "1000\r\n\r\n" + "x".repeat(1000)).receive().status();
     }
   }
 

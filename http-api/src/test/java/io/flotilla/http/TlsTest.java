@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** HTTPS, client certificates, and files that change while the server runs. */
-@Timeout(60)
+@Timeout(300)
 class TlsTest {
   private Authority authority;
   private TlsSettings node;

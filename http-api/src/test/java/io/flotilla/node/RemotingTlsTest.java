@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Nodes must communicate over TLS, and only with nodes that have a trusted certificate. */
 class RemotingTlsTest {
   private static final Duration A_WHILE = Duration.ofSeconds(2);
+  private static final int PATIENCE_MILLIS = 60_000;
 
   @TempDir
   private Path folder;
@@ -53,7 +54,7 @@ class RemotingTlsTest {
       // This client trusts the node, and has a certificate of the same authority.
       try (Socket client = new TlsFiles(authority.issue("alice", "client")).context().getSocketFactory()
           .createSocket("localhost", n1.system().address().getPort().orElseThrow())) {
-        client.setSoTimeout((int) A_WHILE.toMillis() * 5);
+        client.setSoTimeout(PATIENCE_MILLIS);
         assertThatThrownBy(() -> new DataInputStream(client.getInputStream()).readByte()).isNotInstanceOf(SocketTimeoutException.class);
       }
     } finally {

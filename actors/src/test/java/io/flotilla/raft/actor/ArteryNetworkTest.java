@@ -17,8 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.random.RandomGeneratorFactory;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -30,15 +30,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three actor systems that behave like three nodes. Each has its own RocksDB, and they communicate by Artery. */
 class ArteryNetworkTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String GROUP = "g1";
   private static final Membership VOTERS = Membership.ofVoters(TestCluster.peers("n1", "n2", "n3"));
 
   @TempDir
   Path data;
 
-  private final Map<PeerId, ActorTestKit> nodes = new TreeMap<>();
+  private final Map<PeerId, ActorTestKit> nodes = new ConcurrentSkipListMap<>();
   private final Map<PeerId, String> addresses = new ConcurrentHashMap<>();
+  private final TrueTimeouts timeouts = new TrueTimeouts(nodes::containsKey);
 
   @AfterEach
   void shutDown() {
@@ -92,7 +93,7 @@ class ArteryNetworkTest {
         RocksPersistence.get(node.system()).journalArchive(), RocksPersistence.get(node.system()).snapshotArchive(),
         new FileSnapshotSpool(data.resolve(peer.node()).resolve("spool")), RaftClock.system(),
         RandomGeneratorFactory.getDefault().create(peer.hashCode()));
-    node.spawn(ReplicaSupervisor.create(replica, node.system().ignoreRef()), RaftPaths.groupName(GROUP));
+    node.spawn(ReplicaSupervisor.create(timeouts.applyTo(replica), node.system().ignoreRef()), RaftPaths.groupName(GROUP));
   }
 
   private Config config(PeerId peer) {
@@ -124,13 +125,16 @@ class ArteryNetworkTest {
   private ReplicaStatus status(PeerId peer) {
     TestProbe<ReplicaStatus> probe = anyNode().createTestProbe(ReplicaStatus.class);
     replica(anyNode(), peer).tell(new RaftPeer.GetStatus(probe.getRef()));
-    return probe.receiveMessage(Duration.ofSeconds(3));
+    return probe.receiveMessage(PATIENCE);
   }
 
+  /** Waits until all nodes follow the same leader, and returns it. */
   private PeerId leader() {
-    return anyNode().createTestProbe().awaitAssert(PATIENCE, () -> nodes.keySet().stream()
-        .filter(peer -> status(peer).role().equals("leader")).findFirst()
-        .orElseThrow(() -> new AssertionError("no leader yet")));
+    return anyNode().createTestProbe().awaitAssert(PATIENCE, () -> {
+      List<Optional<PeerId>> leaders = nodes.keySet().stream().map(peer -> status(peer).leaderId()).distinct().toList();
+      assertThat(leaders).singleElement().matches(leader -> leader.filter(nodes::containsKey).isPresent());
+      return leaders.getFirst().orElseThrow();
+    });
   }
 
   /** Sends the request from the replica's own node. From another node, a large command would need the large-message lane. */
@@ -145,7 +149,7 @@ class ArteryNetworkTest {
     node.createTestProbe().awaitAssert(PATIENCE, () -> {
       TestProbe<Replies> probe = node.createTestProbe(Replies.class);
       replica(node, peer).tell(new Requests(List.of(new Request.Read(1, Request.ReadMode.STALE, new byte[0], 0)), probe.getRef()));
-      assertThat(TestCluster.text(probe.receiveMessage(Duration.ofSeconds(1)).replies().getFirst()).equals(expected)).isTrue();
+      assertThat(TestCluster.text(probe.receiveMessage(PATIENCE).replies().getFirst()).equals(expected)).isTrue();
       return null;
     });
   }

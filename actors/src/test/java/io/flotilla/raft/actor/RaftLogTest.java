@@ -33,7 +33,7 @@ class RaftLogTest {
   private static final AtomicInteger GROUPS = new AtomicInteger();
   private static final Optional<PeerId> N1 = Optional.of(PeerId.of("n1"));
   private static final Membership VOTERS = Membership.ofVoters(TestCluster.peers("n1", "n2", "n3"));
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final String group = "log-test-" + GROUPS.incrementAndGet();
   private final TestProbe<RaftLog.Reply> peer = TEST_KIT.createTestProbe(RaftLog.Reply.class);

@@ -128,6 +128,8 @@ class ReplicaSupervisorTest {
 
     cluster.cut(leader);
     cluster.send(leader, new Requests(List.of(cluster.propose("lost")), client.getRef()));
+    cluster.awaitStatus(leader, status -> status.inFlightBytes() > 0);
+    cluster.checkQuorum();
 
     assertThat(TestCluster.replies(client, 1)).hasOnlyElementsOfType(Reply.OutcomeUnknown.class);
     cluster.write("b");
@@ -183,11 +185,26 @@ class ReplicaSupervisorTest {
         "flotilla.raft.catch-up-message-size = 1 KiB").start("n1", "n2", "n3");
     PeerId leader = cluster.leader();
     PeerId away = others(leader).getFirst();
+    others(leader).forEach(cluster::awaitAcknowledgement);
 
     String expected = writeManyWithout(away, cluster, leader, 200);
 
     cluster.awaitState(away, expected);
     assertThat(cluster.sent()).noneMatch(RaftMessage.InstallSnapshot.class::isInstance);
+  }
+
+  /** Such a follower may be a new replica, and the first membership is in the snapshot but in no entry. */
+  @Test
+  void aFollowerWithoutEntriesGetsASnapshotAlthoughTheJournalIsComplete() {
+    TestCluster cluster = cluster("flotilla.raft.snapshot-after-entries = 10", "flotilla.raft.log-cache-size = 0");
+    PeerId away = PeerId.of("n3");
+    cluster.cut(away);
+    cluster.start("n1", "n2", "n3");
+
+    String expected = writeManyWithout(away, cluster, cluster.leader(), 40);
+
+    cluster.awaitState(away, expected);
+    assertThat(cluster.sent()).anyMatch(RaftMessage.InstallSnapshot.class::isInstance);
   }
 
   @Test
@@ -398,10 +415,21 @@ class ReplicaSupervisorTest {
   /** Writes while one follower is isolated, until the leader's snapshot covers most of the writes. */
   private static String writeManyWithout(PeerId away, TestCluster cluster, PeerId leader, int writes) {
     cluster.cut(away);
-    String expected = writeMany(cluster, writes);
-    cluster.awaitStatus(leader, it -> it.snapshotIndex() > writes / 2);
+    String expected = writeMany(cluster, writes) + writeUntilSnapshot(cluster, leader, writes / 2);
     cluster.heal();
     return expected;
+  }
+
+  /** Only an applied entry begins a snapshot. So if the previous snapshot was slow, waiting alone would not bring another. */
+  private static String writeUntilSnapshot(TestCluster cluster, PeerId leader, long afterIndex) {
+    StringBuilder written = new StringBuilder();
+    cluster.awaitStatus(leader, status -> {
+      if (status.snapshotIndex() <= afterIndex) {
+        written.append(writeMany(cluster, 1));
+      }
+      return status.snapshotIndex() > afterIndex;
+    });
+    return written.toString();
   }
 
   private static String writeMany(TestCluster cluster, int count) {

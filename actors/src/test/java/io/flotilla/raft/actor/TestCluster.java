@@ -33,7 +33,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** Test support: replicas of one group in one actor system, on a network that can be cut. */
 final class TestCluster {
   private static final AtomicInteger GROUPS = new AtomicInteger();
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration ANSWER = Duration.ofSeconds(1);
 
   private final ActorTestKit testKit;
@@ -41,6 +41,7 @@ final class TestCluster {
   private final String groupId = "g" + GROUPS.incrementAndGet();
   private final Map<PeerId, ActorRef<ReplicaSupervisor.Command>> running = new ConcurrentHashMap<>();
   private final Set<PeerId> cut = ConcurrentHashMap.newKeySet();
+  private final TrueTimeouts timeouts = new TrueTimeouts(peer -> running.containsKey(peer) && !cut.contains(peer));
   private final List<RaftMessage> sent = Collections.synchronizedList(new ArrayList<>());
   private final TestProbe<ReplicaSupervisor.Failed> failures;
   private long nextRequestId;
@@ -87,9 +88,9 @@ final class TestCluster {
 
   /** The dependencies of a replica. */
   ReplicaSpec replica(PeerId peer, Membership bootstrap) {
-    return new ReplicaSpec(groupId, peer, bootstrap, settings, AppendMachine::new, network(peer),
+    return timeouts.applyTo(new ReplicaSpec(groupId, peer, bootstrap, settings, AppendMachine::new, network(peer),
         InMemoryJournal.archive(), InMemorySnapshotStore.archive(), TemporarySpool.create(), RaftClock.system(),
-        RandomGeneratorFactory.getDefault().create(peer.hashCode()));
+        RandomGeneratorFactory.getDefault().create(peer.hashCode())));
   }
 
   /** Stops a replica. Its journal and its snapshots are kept. */
@@ -107,6 +108,11 @@ final class TestCluster {
     cut.add(peer);
   }
 
+  /** From now on, an isolated leader steps down. */
+  void checkQuorum() {
+    timeouts.checkQuorum();
+  }
+
   void heal() {
     cut.clear();
   }
@@ -114,6 +120,14 @@ final class TestCluster {
   /** All messages that peers have sent so far. */
   List<RaftMessage> sent() {
     return List.copyOf(sent);
+  }
+
+  /** Waits until the follower has acknowledged an entry. The acknowledgement then reaches the leader, even after a cut. */
+  void awaitAcknowledgement(PeerId follower) {
+    awaitThat("an acknowledgement of " + follower, () -> sent().stream()
+        .filter(message -> message.from().equals(follower))
+        .filter(message -> message instanceof RaftMessage.AppendAccepted accepted && accepted.matchIndex() > 0)
+        .findFirst().orElse(null));
   }
 
   String persistenceId(PeerId peer) {
@@ -229,7 +243,7 @@ final class TestCluster {
     return new Request.AskWhetherLeader(nextRequestId++);
   }
 
-  /** Writes through the current leader, and waits until the command is applied there. On a slow machine the leader may change in between. */
+  /** Writes through the current leader, and waits until the command is applied there. A replica that restarts refuses it at first. */
   void write(String... commands) {
     List<Request> requests = Stream.of(commands).map(this::propose).toList();
     List<Reply> replies = ask(leader(), requests);

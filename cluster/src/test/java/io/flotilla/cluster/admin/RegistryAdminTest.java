@@ -3,6 +3,7 @@ package io.flotilla.cluster.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.typesafe.config.ConfigFactory;
 import io.flotilla.cluster.FakeMeta;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.client.GroupClient;
@@ -15,6 +16,7 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryFixture;
 import io.flotilla.raft.actor.RaftClock;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +25,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
@@ -31,10 +37,14 @@ import org.junit.jupiter.api.Test;
 
 /** The replies to operators, with a working registry, and with replicas whose leader is n1. */
 class RegistryAdminTest {
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
   private final FakeMeta meta = new FakeMeta();
+  /** The admin gives a replica less than a second to answer. In this system, that time passes only when the test says so. */
+  private final ActorTestKit asking = ActorTestKit.create(ManualTime.config().withFallback(ConfigFactory.load()));
   private ActorRef<GroupManager.Command> manager;
   private RegistryAdmin admin;
-  private GroupManager.Hosted hosted;
+  private volatile GroupManager.Hosted hosted;
   private volatile String folderId = "folder-n1";
 
   @BeforeEach
@@ -58,11 +68,14 @@ class RegistryAdminTest {
   }
 
   private RegistryAdmin admin(GroupClient groups) {
-    return new RegistryAdmin(meta.system(), meta.directory, meta.actors, groups, "n1", manager, RaftClock.system());
+    GroupClient patient = request -> groups.send(request.kind() == GroupRequest.Kind.LONG_QUERY ? request
+        : new GroupRequest(request.groupId(), request.kind(), request.payload(), PATIENCE, request.waitsForRoom()));
+    return new RegistryAdmin(asking.system(), meta.directory, meta.actors, patient, "n1", manager, RaftClock.system());
   }
 
   @AfterEach
   void stop() {
+    asking.shutdownTestKit();
     meta.close();
   }
 
@@ -96,7 +109,7 @@ class RegistryAdminTest {
   @Test
   void aNodeWithoutReplicasIsUpOnlyIfItAnswers() {
     meta.apply(new RegistryCommand.RegisterNode("n4", "127.0.0.1", meta.contact("n4").port(), Optional.empty(), "", "folder-n4"));
-    assertThat(done(admin.nodes()).getLast().state()).isEqualTo("unreachable");
+    awaitWhileTimePasses(admin::nodes, nodes -> assertThat(nodes.getLast().state()).isEqualTo("unreachable"));
     meta.testKit.spawn(ViewProtocol.serve(meta.directory), ViewProtocol.NAME);
     assertThat(done(admin.nodes()).getLast().state()).isEqualTo("up");
   }
@@ -105,7 +118,8 @@ class RegistryAdminTest {
   void aNodeIsReadyOnceItIsRegisteredAndItsReplicasKnowLeaders() {
     assertThat(done(admin.readiness())).isEqualTo(new ClusterAdmin.Readiness(List.of()));
     hosted = hosted(true, "g1", "g7");
-    assertThat(done(admin.readiness())).isEqualTo(new ClusterAdmin.Readiness(List.of("g7: its replica on this node knows no leader")));
+    awaitWhileTimePasses(admin::readiness, readiness ->
+        assertThat(readiness).isEqualTo(new ClusterAdmin.Readiness(List.of("g7: its replica on this node knows no leader"))));
     hosted = hosted(false);
     assertThat(done(admin.readiness()).ready()).isFalse();
   }
@@ -196,6 +210,18 @@ class RegistryAdminTest {
 
   private static SortedSet<String> nodes(String... nodes) {
     return new TreeSet<>(Arrays.asList(nodes));
+  }
+
+  /** Lets time pass until the request has ended. Repeats it until it has the result, because a replica may answer too late. */
+  private <T> void awaitWhileTimePasses(Supplier<CompletionStage<T>> request, Consumer<T> assertion) {
+    meta.testKit.createTestProbe().awaitAssert(() -> {
+      CompletableFuture<T> reply = request.get().toCompletableFuture();
+      meta.testKit.createTestProbe().awaitAssert(() -> {
+        ManualTime.get(asking.system()).timePasses(Duration.ofMillis(200));
+        return assertThat(reply).isDone();
+      });
+      return assertThat(reply).succeedsWithin(Duration.ZERO).satisfies(assertion);
+    });
   }
 
   private static <T> T done(CompletionStage<T> stage) {

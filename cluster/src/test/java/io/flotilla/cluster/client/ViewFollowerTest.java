@@ -17,6 +17,9 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.testkit.CallingThreadDispatcher;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +29,8 @@ class ViewFollowerTest {
   private static final String AWAY = "away:1";
   private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
   private static final Duration REFRESH = Duration.ofSeconds(2);
+  /** Otherwise the test could let time pass before the follower has set its timer. */
+  private static final Props IN_THE_CALLING_THREAD = DispatcherSelector.fromConfig(CallingThreadDispatcher.Id());
 
   private final ActorTestKit kit = ActorTestKit.create("follower", ManualTime.config().withFallback(ConfigFactory.load()));
   private final ManualTime time = ManualTime.get(kit.system());
@@ -56,7 +61,7 @@ class ViewFollowerTest {
       public <T> ActorRef<T> service(String address, String name) {
         return address.equals(HERE) ? node.getRef().unsafeUpcast() : kit.<T>createTestProbe().getRef();
       }
-    }, List.of(contacts), directory, REFRESH));
+    }, List.of(contacts), directory, REFRESH), IN_THE_CALLING_THREAD);
   }
 
   @Test

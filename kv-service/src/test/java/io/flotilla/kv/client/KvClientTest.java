@@ -82,7 +82,8 @@ class KvClientTest {
       return Behaviors.empty();
     }), "flotilla", config);
     String contact = Cluster.get(node).selfMember().address().hostPort().replaceFirst(".*@", "");
-    client = KvClients.connect(List.of("127.0.0.1:1", contact), ConfigFactory.load());
+    client = KvClients.connect(List.of("127.0.0.1:1", contact),
+        ConfigFactory.parseString("flotilla.kv.request-timeout = 60 s").withFallback(ConfigFactory.load()));
   }
 
   @AfterAll

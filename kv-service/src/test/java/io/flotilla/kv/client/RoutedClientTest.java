@@ -34,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +42,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks which requests a client sends to groups, and how it translates their replies. */
 class RoutedClientTest {
-  private static final ActorTestKit KIT = ActorTestKit.create();
+  /** No timer fires. Otherwise a slow test could see a retry. */
+  private static final ActorTestKit KIT = ActorTestKit.create(ManualTime.config().withFallback(ConfigFactory.load()));
   private static final byte[] WRITTEN = KvResult.CODEC.encode(new KvReply.Written(1, 1, 1));
 
   private final List<GroupRequest> sent = new ArrayList<>();

@@ -26,6 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.AfterEach;
@@ -33,15 +34,35 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the workers and coordinators of three nodes in one actor system, with a fake log. */
 class MapReduceActorsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final ActorTestKit testKit = ActorTestKit.create(ConfigFactory.parseString("pekko.loglevel = WARNING"));
   private final MapReduceSettings settings = MapReduceSettings.from(ConfigFactory.parseString("""
       flotilla.mapreduce { heartbeat-interval = 20 ms, worker-timeout = 1 s, adoption-time = 500 ms, max-attempts = 3, slots = 1 }
       """).withFallback(ConfigFactory.load()));
+  private final StandingClock clock = new StandingClock();
   private final FakeMeta meta = new FakeMeta();
   private final FakePlanner planner = new FakePlanner();
   private final SortedMap<String, Node> nodes = new TreeMap<>();
+
+  /** Stands still unless the test advances it. Otherwise a slow machine would make workers and coordinators look dead. */
+  private static final class StandingClock implements RaftClock {
+    private final AtomicLong nanos = new AtomicLong();
+
+    void advance(Duration time) {
+      nanos.addAndGet(time.toNanos());
+    }
+
+    @Override
+    public long nanos() {
+      return nanos.get();
+    }
+
+    @Override
+    public long millis() {
+      return TimeUnit.NANOSECONDS.toMillis(nanos());
+    }
+  }
 
   private final class Node {
     final FakeRunner runner = new FakeRunner();
@@ -50,11 +71,11 @@ class MapReduceActorsTest {
     final JobClient client = new ClusterJobClient(testKit.system(), coordinator);
 
     Node(String name) {
-      worker = testKit.spawn(MapReduceWorker.create(new MapReduceWorker.Setup(name, () -> 1, runner, settings, RaftClock.system(),
+      worker = testKit.spawn(MapReduceWorker.create(new MapReduceWorker.Setup(name, () -> 1, runner, settings, clock,
           coordinator)));
       ActorRef<RaftPeer.Command> replica = testKit.spawn(meta.replica(name));
       testKit.spawn(MapReduceCoordinator.create(new MapReduceCoordinator.Setup(name, () -> new TreeSet<>(nodes.keySet()),
-          (node, message) -> nodes.get(node).worker.tell(message), () -> replica, planner, settings, RaftClock.system(),
+          (node, message) -> nodes.get(node).worker.tell(message), () -> replica, planner, settings, clock,
           MapReduceEvents.NONE)));
     }
   }
@@ -81,7 +102,7 @@ class MapReduceActorsTest {
     assertThat(ended.reduce().done()).isEqualTo(2);
     assertThat(ended.coordinator()).isEqualTo("n1");
     assertThat(planner.done).containsExactly("prepare job-1", "commit job-1");
-    assertThat(nodes.values()).allSatisfy(node -> assertThat(node.runner.ended.poll(20, TimeUnit.SECONDS)).isEqualTo("job-1"));
+    assertThat(nodes.values()).allSatisfy(node -> assertThat(node.runner.ended.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo("job-1"));
     assertThat(submit("n1", spec(5, 2), "r1").id()).as("a repeated request starts no other job").isEqualTo("job-1");
   }
 
@@ -110,26 +131,15 @@ class MapReduceActorsTest {
   @Test
   void anOutcomeThatALostCoordinatorDidNotRecordIsReportedAgain() throws InterruptedException {
     String job = submit("n1", spec(1, 1), "r1").id();
-    Node worker = nodes.values().stream().filter(node -> awaitStarted(node).isPresent()).findFirst().orElseThrow();
+    String worker = awaitWorker();
+    TaskWork first = started(worker);
     meta.beSilent(true);
     nodes.values().forEach(node -> node.runner.play(FakeRunner::done));
-    worker.runner.end(first.id(), FakeRunner.done(first).orElseThrow());
+    end(worker, first);
     meta.lead("n3");
     meta.beSilent(false);
 
     awaitState("n1", job, State.SUCCEEDED);
-  }
-
-  private TaskWork first;
-
-  private Optional<TaskWork> awaitStarted(Node node) {
-    try {
-      Optional<TaskWork> work = Optional.ofNullable(node.runner.started.poll(1, TimeUnit.SECONDS));
-      work.ifPresent(found -> first = found);
-      return work;
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   @Test
@@ -161,8 +171,9 @@ class MapReduceActorsTest {
   @Test
   void theStatusShowsTheProgressOfARunningJob() throws InterruptedException {
     String job = submit("n1", spec(1, 1), "r1").id();
-    Node worker = nodes.values().stream().filter(node -> awaitStarted(node).isPresent()).findFirst().orElseThrow();
-    worker.runner.tellProgress(first.id(),
+    String worker = awaitWorker();
+    TaskWork first = started(worker);
+    nodes.get(worker).runner.tellProgress(first.id(),
         new TaskProgress(0.5, new Counters(new TreeMap<>(Map.of("words", 7L))), Optional.empty()));
 
     await(() -> assertThat(status("n3", job)).satisfies(status -> {
@@ -197,7 +208,10 @@ class MapReduceActorsTest {
   @Test
   void withoutACoordinatorRequestsAreRefused() {
     meta.lead("");
-    await(() -> assertThat(nodes.get("n1").coordinator.current()).isEmpty());
+    await(() -> {
+      clock.advance(settings.heartbeatInterval());
+      assertThat(nodes.get("n1").coordinator.current()).isEmpty();
+    });
 
     assertThat(nodes.get("n1").client.list().toCompletableFuture().join())
         .isInstanceOf(JobReply.Unavailable.class);
@@ -220,6 +234,12 @@ class MapReduceActorsTest {
     JobReply reply = nodes.get(node).client.submit(spec, requestId).toCompletableFuture().join();
     assertThat(reply).isInstanceOf(JobReply.Submitted.class);
     return ((JobReply.Submitted) reply).job();
+  }
+
+  /** Waits for any node that has started an attempt. */
+  private String awaitWorker() {
+    return testKit.createTestProbe().awaitAssert(PATIENCE, () -> nodes.keySet().stream()
+        .filter(node -> !nodes.get(node).runner.started.isEmpty()).findFirst().orElseThrow(() -> new AssertionError("no attempt yet")));
   }
 
   private TaskWork started(String node) throws InterruptedException {

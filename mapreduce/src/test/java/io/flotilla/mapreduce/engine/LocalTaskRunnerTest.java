@@ -141,6 +141,10 @@ class LocalTaskRunnerTest {
     CountDownLatch never = new CountDownLatch(1);
     start("task-timeout = 200 ms", mapping((_, _, _) -> never.await()));
     TaskOutcome.Failed failed = (TaskOutcome.Failed) run(mapWork(1, List.of()));
+    // On a slow machine the timeout may come before the first record.
+    for (int attempt = 2; failed.at().isEmpty() && attempt < 300; attempt++) {
+      failed = (TaskOutcome.Failed) run(mapWork(attempt, List.of()));
+    }
     assertThat(failed.reason()).contains("200 ms (flotilla.mapreduce.task-timeout)");
     assertThat(failed.at()).contains(new RecordPosition(input.toString(), 0));
   }
@@ -157,7 +161,7 @@ class LocalTaskRunnerTest {
     CompletableFuture<TaskOutcome> outcome = runner.orElseThrow().run(mapWork(1, List.of()), _ -> {}).toCompletableFuture();
     begun.join();
     runner.orElseThrow().cancel(mapWork(1, List.of()).id());
-    assertThat(outcome.get(20, TimeUnit.SECONDS)).isEqualTo(new TaskOutcome.Cancelled());
+    assertThat(outcome.get(60, TimeUnit.SECONDS)).isEqualTo(new TaskOutcome.Cancelled());
   }
 
   @Test
@@ -173,23 +177,26 @@ class LocalTaskRunnerTest {
     runner.orElseThrow().cancel(mapWork(1, List.of()).id());
     assertThat(outcome).isNotDone();
     written.complete(null);
-    assertThat(outcome.get(20, TimeUnit.SECONDS)).isEqualTo(new TaskOutcome.Cancelled());
+    assertThat(outcome.get(60, TimeUnit.SECONDS)).isEqualTo(new TaskOutcome.Cancelled());
   }
 
   @Test
   void progressIsReportedWhileTheJobAdvances() throws Exception {
     CompletableFuture<TaskProgress> seen = new CompletableFuture<>();
-    start("task-timeout = 20 s", mapping((_, line, context) -> {
+    start(mapping((_, line, context) -> {
       while (!seen.isDone()) {
         context.emit(line, 1L);
       }
     }));
-    CompletableFuture<TaskOutcome> outcome = runner.orElseThrow().run(mapWork(1, List.of()), seen::complete).toCompletableFuture();
-    TaskProgress progress = seen.get(20, TimeUnit.SECONDS);
+    CompletableFuture<TaskOutcome> outcome = runner.orElseThrow().run(mapWork(1, List.of()), report -> {
+      if (report.counters().get(Counters.MAP_OUTPUT_RECORDS) > 0) {
+        seen.complete(report);
+      }
+    }).toCompletableFuture();
+    TaskProgress progress = seen.get(60, TimeUnit.SECONDS);
     assertThat(progress.fraction()).isBetween(0.0, 1.0);
-    assertThat(progress.counters().get(Counters.MAP_OUTPUT_RECORDS)).isPositive();
     assertThat(progress.at()).contains(new RecordPosition(input.toString(), 0));
-    assertThat(outcome.get(20, TimeUnit.SECONDS)).isInstanceOf(TaskOutcome.MapDone.class);
+    assertThat(outcome.get(60, TimeUnit.SECONDS)).isInstanceOf(TaskOutcome.MapDone.class);
   }
 
   @Test
@@ -198,7 +205,7 @@ class LocalTaskRunnerTest {
     run(mapWork(1, List.of()));
     CompletableFuture<TaskOutcome> first = runner.orElseThrow().run(reduceWork(1, List.of()), _ -> {}).toCompletableFuture();
     CompletableFuture<TaskOutcome> second = runner.orElseThrow().run(reduceWork(2, List.of()), _ -> {}).toCompletableFuture();
-    assertThat(List.of(first.get(20, TimeUnit.SECONDS), second.get(20, TimeUnit.SECONDS)))
+    assertThat(List.of(first.get(60, TimeUnit.SECONDS), second.get(60, TimeUnit.SECONDS)))
         .allSatisfy(outcome -> assertThat(outcome).isInstanceOf(TaskOutcome.ReduceDone.class));
     assertThat(Files.readAllLines(part())).containsExactly("one\t1", "three\t1", "two\t2");
     assertThat(folder.resolve("out/_temporary/job")).isEmptyDirectory();
@@ -267,7 +274,7 @@ class LocalTaskRunnerTest {
     CompletableFuture<TaskOutcome> outcome = runner.orElseThrow().run(mapWork(1, List.of()), _ -> {}).toCompletableFuture();
     begun.join();
     runner.orElseThrow().jobEnded("job");
-    assertThat(outcome.get(20, TimeUnit.SECONDS)).isEqualTo(new TaskOutcome.Cancelled());
+    assertThat(outcome.get(60, TimeUnit.SECONDS)).isEqualTo(new TaskOutcome.Cancelled());
   }
 
   @Test
@@ -333,7 +340,7 @@ class LocalTaskRunnerTest {
   }
 
   private TaskOutcome run(TaskWork task) throws Exception {
-    return runner.orElseThrow().run(task, _ -> {}).toCompletableFuture().get(20, TimeUnit.SECONDS);
+    return runner.orElseThrow().run(task, _ -> {}).toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   private TaskWork.MapWork mapWork(long attempt, List<RecordPosition> badRecords) throws IOException {

@@ -50,10 +50,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** If a job's code crashes or hangs, only its own JVM must be affected. The node must report the failure and continue. */
 class NodeTaskRunnerTest {
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long PATIENCE_SECONDS = 120;
+  /** Only for attempts that hang. The time also includes the loading of classes in a new JVM. */
+  private static final String SHORT_TIMEOUT = "flotilla.mapreduce.task-timeout = 1 s";
+  private static final String LONG_TIMEOUT = "flotilla.mapreduce.task-timeout = 1 h";
 
   private final AtomicLong attempts = new AtomicLong();
   private NodeTaskRunner runner;
@@ -65,7 +69,7 @@ class NodeTaskRunnerTest {
   @BeforeEach
   void start() throws IOException {
     jar = jar(folder.resolve("job.jar"));
-    runner = runner("flotilla.mapreduce.task-timeout = 1 s");
+    runner = runner(LONG_TIMEOUT);
   }
 
   @AfterEach
@@ -173,7 +177,10 @@ class NodeTaskRunnerTest {
   @Test
   void anEndlessRegularExpressionEndsWithItsChild() {
     JobSpec grep = new JobSpec("grep", List.of("/in"), folder + "/out", 1, new TreeMap<>(Map.of("pattern", "(|)".repeat(100) + "(?!)")), Optional.empty());
-    assertThat(failed(run(map("job-1", grep, "a"))).reason()).contains("task-timeout", "java.util.regex");
+    runner.close();
+    runner = runner(SHORT_TIMEOUT);
+
+    await("the timeout ends the match", () -> timedOut(map("job-1", grep, "a")).reason().contains("java.util.regex"));
   }
 
   @Test
@@ -202,8 +209,6 @@ class NodeTaskRunnerTest {
       "exit, System.exit(42), true",
       "exit200, exited because the code called System.exit(200), true",
       "kill, killed by signal 9, false",   // a killed JVM cannot report the record
-      "loop, no record was finished for 1000 ms (flotilla.mapreduce.task-timeout); it was at, true",
-      "park, no record was finished for 1000 ms, true",
       "eat, OutOfMemoryError, true",
       "disturb, not a message, false"})
   void misbehavingCodeFailsOnlyItsOwnAttempt(String line, String reason, boolean recordIsKnown) {
@@ -221,6 +226,29 @@ class NodeTaskRunnerTest {
     pid(run(map("job-1", "a")));
   }
 
+  /** On a slow machine the timeout may also end an attempt that is still starting. The test then repeats that attempt. */
+  @ParameterizedTest
+  @ValueSource(strings = {"loop", "park"})
+  void hangingCodeFailsOnlyItsOwnAttempt(String line) {
+    runner.close();
+    runner = runner(SHORT_TIMEOUT);
+
+    await("the timeout ends the second record, and another job succeeds meanwhile", () -> {
+      CompletionStage<TaskOutcome> other = runner.run(map("job-2", "a"), _ -> { });
+      TaskWork work = map("job-1", "a", line, "b");
+      boolean isAtTheRecord = timedOut(work).at().equals(Optional.of(at(work, 2)));
+      return await(other) instanceof TaskOutcome.MapDone && isAtTheRecord;
+    });
+    await("the job continues", () -> run(map("job-1", "a")) instanceof TaskOutcome.MapDone);
+  }
+
+  private TaskOutcome.Failed timedOut(TaskWork work) {
+    TaskOutcome.Failed failure = failed(run(work));
+    assertThat(failure.reason()).contains("no record was finished for 1000 ms (flotilla.mapreduce.task-timeout); it was at");
+    assertThat(failure.lasting()).isFalse();
+    return failure;
+  }
+
   @Test
   void printingReadingAndLeftoverThreadsAreHarmless() {
     pid(run(map("job-1", "print", "read", "thread", "a")));
@@ -234,8 +262,6 @@ class NodeTaskRunnerTest {
 
   @Test
   void anEndlessAttemptCanBeCancelled() {
-    runner.close();
-    runner = runner("flotilla.mapreduce.task-timeout = 1 h");
     TaskWork work = map("job-1", "a", "loop");
     CompletionStage<TaskOutcome> outcome = runner.run(work, _ -> { });
     runner.cancel(work.id());
@@ -250,7 +276,7 @@ class NodeTaskRunnerTest {
   void aCancelledAttemptHasNoOutcomeWhileTheStoreMayStillWrite() {
     runner.close();
     SlowStore store = new SlowStore();
-    runner = runner("flotilla.mapreduce.task-timeout = 1 h", store);
+    runner = runner(LONG_TIMEOUT, store);
     AttemptId id = map("job-1").id();
     InputSplit keys = new InputSplit(List.of(new InputRange.KeyRange("a", "b")));
     CompletionStage<TaskOutcome> outcome = runner.run(

@@ -27,6 +27,8 @@ final class TestSystem implements AutoCloseable {
             pekko.persistence.snapshot-store.plugin = "flotilla.persistence.snapshot-store"
             pekko.actor.allow-java-serialization = off
             pekko.loglevel = WARNING
+            # A process that a test starts does not get the build's system properties.
+            pekko.logger-startup-timeout = 60 s
             """.formatted(directory)))
         .withFallback(ConfigFactory.load());
     return new TestSystem(ActorSystem.create("test", config));
@@ -50,6 +52,6 @@ final class TestSystem implements AutoCloseable {
 
   @Override
   public void close() {
-    TestKit.shutdownActorSystem(system, scala.jdk.javaapi.DurationConverters.toScala(Duration.ofSeconds(20)), true);
+    TestKit.shutdownActorSystem(system, scala.jdk.javaapi.DurationConverters.toScala(Duration.ofSeconds(60)), true);
   }
 }

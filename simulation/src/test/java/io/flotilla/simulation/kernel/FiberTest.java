@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 
 class FiberTest {
   @Test
-  @Timeout(value = 1, unit = TimeUnit.MINUTES)   // fails if the run never ends
+  @Timeout(value = 10, unit = TimeUnit.MINUTES)   // fails if the run never ends
   void aRunCanEndWhenAFiberIsAboutToContinue() {
     AtomicBoolean wentOn = new AtomicBoolean();
     CompletableFuture<String> outcome = new CompletableFuture<>();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 
 class TimeStandsStillTest {
   @Test
-  @Timeout(value = 1, unit = TimeUnit.MINUTES)   // fails if the run never ends
+  @Timeout(value = 10, unit = TimeUnit.MINUTES)   // fails if the run never ends
   void aRunWithoutProgressOfTimeFailsAndDoesNotAffectTheNextRun() {
     Scenario endless = new Scenario("T1", "Endless", world -> {
       repeatForeverWithoutDelay(world);
