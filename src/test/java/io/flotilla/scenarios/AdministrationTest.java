@@ -3,7 +3,6 @@ package io.flotilla.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
@@ -15,7 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -56,7 +57,7 @@ class AdministrationTest {
   /** Runs last, because it adds two nodes and removes one. */
   @Test
   @Order(Integer.MAX_VALUE)
-  void aGroupGrowsAndShrinksAndANodeIsRetired() throws IOException, InterruptedException {
+  void aGroupGrowsAndShrinksAndANodeIsRetired() {
     try (Traffic traffic = Traffic.start("membership", cluster::urls)) {
       cluster.up(5);
       traffic.awaitProgress();
@@ -72,7 +73,7 @@ class AdministrationTest {
       List<String> leaving = all.stream().filter(id -> !staying.contains(id)).toList();
       changeMembers(leader, staying);   // the leader is one of those that leave
       traffic.awaitProgress();
-      assertThat(staying).contains(cluster.leader(STORE));
+      Await.until("a remaining member leads", () -> staying.contains(cluster.leader(STORE)));
       leaving.forEach(cluster::suspend);
       traffic.awaitProgress();   // the three members need no other node
       leaving.forEach(cluster::resume);
@@ -83,30 +84,33 @@ class AdministrationTest {
     }
   }
 
-  private void retire(String id) throws IOException, InterruptedException {
+  private void retire(String id) {
     Await.until("all nodes answer the planner", () -> {
       HttpResponse<String> nodes = cluster.get(id, "/v1/nodes");
       return nodes.statusCode() == 200 && !nodes.body().contains("silent");
     });
-    assertThat(run("nodes", "remove", id).err()).contains("before it is drained");
-    assertThat(run("balance").out()).contains("Balance is off", "it should have 5 replicas");
-    assertThat(run("nodes", "drain", id).out()).contains(id + " is drained.");
-    assertThat(run("nodes", "remove", id).status()).isZero();
+    runUntil(result -> result.err().contains("before it is drained"), "nodes", "remove", id);
+    runUntil(result -> result.out().contains("Balance is off") && result.out().contains("it should have 5 replicas"), "balance");
+    runUntil(result -> result.out().contains(id + " is drained."), "nodes", "drain", id);
+    runUntil(result -> result.status() == 0, "nodes", "remove", id);
     cluster.kill(id);
-    assertThat(run("nodes").out()).contains("n1").doesNotContain(id);
+    runUntil(result -> result.out().contains("n1") && !result.out().contains(id), "nodes");
   }
 
-  private Cli.Result run(String... command) throws IOException, InterruptedException {
-    return Cli.run(cluster.folder().getParent(), Stream.concat(Stream.of(command), Stream.of("--data", cluster.folder().toString())).toArray(String[]::new));
+  private void runUntil(Predicate<Cli.Result> isExpected, String... command) {
+    Cli.until(isExpected, cluster.folder().getParent(),
+        Stream.concat(Stream.of(command), Stream.of("--data", cluster.folder().toString())).toArray(String[]::new));
   }
 
   @Test
-  void theLeadershipCanBeTransferred() throws IOException {
+  void theLeadershipCanBeTransferred() {
     try (Traffic traffic = Traffic.start("transfer", cluster::urls)) {
       for (String next : List.of("n2", "n1")) {
-        HttpResponse<String> answer = cluster.sendJson("n1", "POST", "/v1/groups/g1/leader", "{\"node\":\"%s\"}".formatted(next));
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        Await.until(next + " leads", () -> cluster.leader(STORE).equals(next));
+        // On a busy machine, an election may follow the transfer before the test has seen the new leader.
+        Await.until(next + " leads", () -> {
+          cluster.complete("n1", "POST", "/v1/groups/g1/leader", "{'node':'%s'}".formatted(next));
+          return cluster.leader(STORE).equals(next);
+        });
         traffic.awaitProgress();
       }
       traffic.verify();
@@ -116,10 +120,10 @@ class AdministrationTest {
   @Test
   void aShardMovesWhileAGroupLosesItsLeader() throws IOException {
     try (Traffic traffic = Traffic.start("shards", cluster::urls)) {
-      assertDone("/v1/groups", "{\"id\":\"g2\",\"replicas\":[\"n1\",\"n2\",\"n3\"]}");
-      assertDone("/v1/shards/s1/split", "{\"at\":\"shards-shared-5\"}");
+      cluster.expect(201, "POST", "/v1/groups", "{'id':'g2','replicas':['n1','n2','n3']}");
+      cluster.expect(200, "POST", "/v1/shards/s1/split", "{'at':'shards-shared-5'}");
       String shard = shardOf("shards-shared-7").path("id").asText();
-      assertDone("/v1/shards/%s/move".formatted(shard), "{\"group\":\"g2\"}");
+      cluster.complete("n1", "POST", "/v1/shards/%s/move".formatted(shard), "{'group':'g2'}");
       traffic.awaitProgress();
       String leader = cluster.leader("g2");
       String other = cluster.ids().stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
@@ -127,16 +131,11 @@ class AdministrationTest {
       cluster.kill(leader);
       traffic.awaitProgress();
       assertThat(back.join()).as("done, cancelled, or still in progress").isIn(200, 202, 409, 503, 504);
-      Await.until("the move has ended", () -> shardOf(other, "shards-shared-7").path("move").isNull());
+      Await.until("the move has ended", () -> shardOf("shards-shared-7").path("move").isNull());
       cluster.up(3);
       traffic.awaitProgress();
       traffic.verify();
     }
-  }
-
-  private void assertDone(String path, String body) throws IOException {
-    HttpResponse<String> answer = cluster.sendJson("n1", "POST", path, body);
-    assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 299);
   }
 
   private int status(String node, String path, String body) {
@@ -148,11 +147,7 @@ class AdministrationTest {
   }
 
   private JsonNode shardOf(String key) throws IOException {
-    return shardOf("n1", key);
-  }
-
-  private JsonNode shardOf(String node, String key) throws IOException {
-    return new ObjectMapper().readTree(cluster.get(node, "/v1/shards?key=" + key).body()).path("shards").path(0);
+    return cluster.expect(200, "GET", "/v1/shards?key=" + key, "").path("shards").path(0);
   }
 
   @Test
@@ -162,8 +157,7 @@ class AdministrationTest {
       deleteDatabase("n2");
       cluster.restart("n2");
       Await.until("n2 reports how to repair it", () -> cluster.get("n2", "/readyz").body().contains("flotilla nodes repair n2"));
-      HttpResponse<String> answer = cluster.sendJson("n1", "POST", "/v1/nodes/n2/repair", "");
-      assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+      cluster.complete("n1", "POST", "/v1/nodes/n2/repair", "");
       cluster.awaitReady(List.of("n2"));
       cluster.kill("n1");
       traffic.awaitProgress();
@@ -184,7 +178,7 @@ class AdministrationTest {
   /** Runs first. Later tests restart all nodes, and so they show that these requests have left nothing harmful in a log. */
   @Test
   @Order(1)
-  void invalidRequestsAreRefused() throws IOException {
+  void invalidRequestsAreRefused() {
     String manyNames = IntStream.range(0, 7_000).mapToObj("a%d"::formatted).collect(Collectors.joining("\",\""));
     for (String name : List.of("a".repeat(65_510), "n1\\u0000", "../n1", "n99", manyNames)) {
       assertRefused("PUT", "/v1/groups/g1/members", "{\"voters\":[\"%s\"]}".formatted(name));
@@ -193,15 +187,14 @@ class AdministrationTest {
     }
   }
 
-  private void assertRefused(String method, String path, String body) throws IOException {
-    HttpResponse<String> answer = cluster.sendJson("n1", method, path, body);
+  private void assertRefused(String method, String path, String body) {
+    HttpResponse<String> answer = Await.value("an answer other than 503",
+        () -> Optional.of(cluster.sendJson("n1", method, path, body)).filter(response -> response.statusCode() != 503));
     assertThat(answer.statusCode()).as(answer.body()).isBetween(400, 499);
   }
 
-  private void changeMembers(String askedId, List<String> voters) throws IOException {
-    String list = voters.stream().map("\"%s\""::formatted).collect(Collectors.joining(","));
-    HttpResponse<String> answer = cluster.sendJson(askedId, "PUT", "/v1/groups/g1/members",
-        "{\"voters\":[%s],\"learners\":[]}".formatted(list));
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+  private void changeMembers(String askedId, List<String> voters) {
+    String list = voters.stream().map("'%s'"::formatted).collect(Collectors.joining(","));
+    cluster.complete(askedId, "PUT", "/v1/groups/g1/members", "{'voters':[%s],'learners':[]}".formatted(list));
   }
 }

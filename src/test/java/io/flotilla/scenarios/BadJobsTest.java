@@ -46,7 +46,7 @@ class BadJobsTest {
     folder = temporary;
     jar = JobJar.write(folder.resolve("jobs.jar"));
     text = Files.write(folder.resolve("text.txt"), List.of("one", "two", "bad three", "four"));
-    cluster = LocalCluster.start(folder.resolve("cluster"), 1, "flotilla.mapreduce.slots=2", "flotilla.mapreduce.task-timeout=2 s",
+    cluster = LocalCluster.start(folder.resolve("cluster"), 1, "flotilla.mapreduce.slots=2", "flotilla.mapreduce.worker-timeout=1 min",
         "flotilla.mapreduce.max-record-size=64 KiB", "flotilla.mapreduce.sort-buffer=1 MiB", "flotilla.mapreduce.child.heap=32 MiB",
         "flotilla.mapreduce.bad-record-attempts=0", "flotilla.mapreduce.max-attempts=2");
     pid = cluster.pid("n1");
@@ -64,9 +64,9 @@ class BadJobsTest {
   }
 
   @AfterEach
-  void theNodeIsStillReady() throws IOException {
+  void theNodeIsStillReady() {
     assertThat(ProcessHandle.of(pid)).isPresent();
-    assertThat(cluster.get("n1", "/readyz").statusCode()).isEqualTo(200);
+    cluster.awaitReady(List.of("n1"));
   }
 
   private ObjectNode builtIn(String job, Path input) {
@@ -77,25 +77,25 @@ class BadJobsTest {
     return JobRun.job(Misbehaving.class, jar, output, 1, Map.of("how", how), text.toString());
   }
 
-  private void assertRefused(ObjectNode job, int status, String... because) throws IOException {
-    HttpResponse<String> response = JobRun.post(cluster, job);
+  private void assertRefused(ObjectNode job, int status, String... because) {
+    HttpResponse<String> response = JobRun.refusalOf(cluster, job);
     assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
     assertThat(response.body()).contains("\"outcome\":\"not-applied\"").contains(because);
     assertThat(output).doesNotExist();
   }
 
   @Test
-  void noFileMatches() throws IOException {
+  void noFileMatches() {
     assertRefused(builtIn("wordcount", folder.resolve("absent-*.txt")), 400, folder.resolve("absent-*.txt").toString());
   }
 
   @Test
-  void anUnknownJob() throws IOException {
+  void anUnknownJob() {
     assertRefused(builtIn("wordcuont", text), 400, "wordcuont", "wordcount");
   }
 
   @Test
-  void anInvalidRegularExpression() throws IOException {
+  void anInvalidRegularExpression() {
     ObjectNode job = builtIn("grep", text);
     assertRefused(job, 400, "pattern");
     job.putObject("params").put("pattern", "(unclosed");
@@ -103,15 +103,13 @@ class BadJobsTest {
   }
 
   @Test
-  void anOutputThatExists() throws IOException, InterruptedException {
+  void anOutputThatExists() throws IOException {
     Files.createDirectories(output);
-    HttpResponse<String> response = JobRun.post(cluster, builtIn("wordcount", text));
+    HttpResponse<String> response = JobRun.refusalOf(cluster, builtIn("wordcount", text));
     assertThat(response.statusCode()).isEqualTo(409);
     assertThat(response.body()).contains(output.toString());
-    Cli.Result result = Cli.run(folder, "mr", "run", "wordcount", "--input", "text.txt", "--output", output.toString(), "--endpoint",
-        cluster.url("n1").toString());
-    assertThat(result.status()).isEqualTo(1);
-    assertThat(result.err()).contains(output.toString());
+    Cli.until(result -> result.status() == 1 && result.err().contains(output.toString()), folder,
+        "mr", "run", "wordcount", "--input", "text.txt", "--output", output.toString(), "--endpoint", cluster.url("n1").toString());
     assertThat(output).isEmptyDirectory();
   }
 

@@ -13,7 +13,9 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -40,7 +42,7 @@ class CommandLineTest {
   @BeforeAll
   void start(@TempDir Path temporary) {
     folder = temporary;
-    cluster = LocalCluster.start(folder.resolve("cluster"), 3, SETTING);
+    cluster = LocalCluster.start(folder.resolve("cluster"), 3, SETTING, LocalCluster.PATIENT);
   }
 
   @AfterAll
@@ -53,13 +55,8 @@ class CommandLineTest {
   }
 
   private Cli.Result kv(String... arguments) throws IOException, InterruptedException {
-    String[] all = new String[arguments.length + 3];
-    all[0] = "kv";
-    all[1] = arguments[0];
-    all[2] = "--endpoint";
-    all[3] = cluster.url("n2").toString();
-    System.arraycopy(arguments, 1, all, 4, arguments.length - 1);
-    return run(all);
+    Stream<String> options = Stream.of("--endpoint", cluster.url("n2").toString(), "--timeout", "60");
+    return run(Stream.of(Stream.of("kv"), Stream.of(arguments), options).flatMap(part -> part).toArray(String[]::new));
   }
 
   @Test
@@ -73,10 +70,11 @@ class CommandLineTest {
   }
 
   @Test
-  void statusPrintsNodesAndGroups() throws IOException, InterruptedException {
-    Cli.Result status = run("status", "--data", cluster.folder().toString());
-    assertThat(status.status()).isZero();
-    assertThat(status.out()).contains("n1", "n2", "n3", "g1", "meta", cluster.url("n3").toString());
+  void statusPrintsNodesAndGroups() {
+    List<String> expected = List.of("n1", "n2", "n3", "g1", "meta", cluster.url("n3").toString());
+
+    Cli.until(status -> status.status() == 0 && expected.stream().allMatch(status.out()::contains),
+        folder, "status", "--data", cluster.folder().toString());
   }
 
   @Test
@@ -144,7 +142,7 @@ class CommandLineTest {
   void benchMeasuresTheRunningCluster() throws IOException, InterruptedException {
     for (String client : new String[] {"http", "java"}) {
       Cli.Result result = run("bench", "--data", cluster.folder().toString(), "--client", client, "--connections", "4", "--read-share", "0.5",
-          "--keys", "20", "--warmup", "0ms", "--duration", "3s", "--json");
+          "--keys", "20", "--warmup", "0ms", "--duration", "3s", "--timeout", "60s", "--json");
       assertThat(result.status()).as(result.err()).isZero();
       JsonNode line = new ObjectMapper().readTree(result.out());
       assertThat(line.path("reads").path("operations").asLong()).isPositive();

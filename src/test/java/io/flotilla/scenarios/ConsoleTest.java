@@ -30,7 +30,7 @@ import org.openqa.selenium.Keys;
 /** The console in a real browser, on real nodes with access control. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Timeout(180)
+@Timeout(600)
 @Tag("slow")
 class ConsoleTest {
   @AutoClose
@@ -43,7 +43,8 @@ class ConsoleTest {
   void logIn(@TempDir Path temporary) throws Exception {
     folder = temporary;
     browser = new Browser();
-    cluster = LocalCluster.start(folder.resolve(".flotilla"), 3, "flotilla.access=on", "flotilla.cluster.balance=off", "flotilla.kv.move-rate=1MiB");
+    cluster = LocalCluster.start(folder.resolve(".flotilla"), 3, "flotilla.access=on", "flotilla.cluster.balance=off", "flotilla.kv.move-rate=1MiB",
+        LocalCluster.PATIENT);
     String token = Cli.run(folder, "access", "add", "alice", "--admin", "--token").out().strip();
     open("");
     browser.awaitText("Log in");

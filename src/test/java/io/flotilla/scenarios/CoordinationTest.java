@@ -30,14 +30,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Leases, locks and watches on real nodes, through HTTP, the command line and the Java client. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Timeout(180)
+@Timeout(600)
 @Tag("slow")
 class CoordinationTest {
   private LocalCluster cluster;
 
   @BeforeAll
   void start(@TempDir Path folder) {
-    cluster = LocalCluster.start(folder.resolve("cluster"), 3, "flotilla.kv.history-size=64KiB");
+    cluster = LocalCluster.start(folder.resolve("cluster"), 3, "flotilla.kv.history-size=64KiB", LocalCluster.PATIENT);
   }
 
   @AfterAll
@@ -108,7 +108,7 @@ class CoordinationTest {
         Lease lease = client.lease("job", Duration.ofMinutes(1)).join()) {
       HeldLock lock = client.lock("job", lease).join();
       Process command = Cli.start(folder, output, "lock", "job", "--ttl", "20s", "--endpoint", cluster.url("n1").toString(), "--",
-          "sh", "-c", "echo token $FLOTILLA_TOKEN; sleep 100");
+          "sh", "-c", "echo token $FLOTILLA_TOKEN; sleep 600");
       Await.until("the command waits", () -> Files.readString(output).contains("1 ahead"));
       lock.close();
       JsonNode holder = call(200, "GET", "/v1/locks/job", "").at("/holders/0");

@@ -112,15 +112,23 @@ class FaultsTest {
   }
 
   @Test
-  void allDisksFailTemporarily() throws IOException {
+  void allDisksFailTemporarily() {
     try (Traffic traffic = Traffic.start(scenario, cluster::urls)) {
       List<String> all = cluster.ids();
       all.forEach(cluster::failWrites);
-      assertThat(cluster.sendJson(all.getFirst(), "PUT", "/v1/kv/" + scenario + "-refused", "").statusCode()).isGreaterThanOrEqualTo(500);
+      assertNotAcknowledged(all.getFirst());
       all.forEach(cluster::allowWrites);
       cluster.awaitReady(all);
       traffic.awaitProgress();
       traffic.verify();
+    }
+  }
+
+  private void assertNotAcknowledged(String id) {
+    try {
+      assertThat(cluster.sendJson(id, "PUT", "/v1/kv/" + scenario + "-refused", "").statusCode()).isGreaterThanOrEqualTo(500);
+    } catch (IOException _) {
+      // The write of another client has failed first, and the node has closed its port.
     }
   }
 
@@ -131,7 +139,7 @@ class FaultsTest {
       Await.until("a write succeeds", () -> caller.call(key, new Call.Put("first")) instanceof Outcome.Written);
       cluster.kill(cluster.leader(STORE));
       Await.until("a write succeeds again", () -> caller.call(key, new Call.Append("+")) instanceof Outcome.Written);
-      assertThat(caller.call(key, new Call.Get())).isInstanceOf(Outcome.Found.class);
+      Await.until("a read succeeds", () -> caller.call(key, new Call.Get()) instanceof Outcome.Found);
       caller.verify();
     }
   }

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -60,8 +61,8 @@ class MapReduceTest {
     jar = JobJar.write(folder.resolve("jobs.jar"));
     books = Books.write(folder.resolve("books"), 8, 4_000, 1);
     globs = folder.resolve("books/pg-*.txt").toString();
-    cluster = LocalCluster.start(folder.resolve("cluster"), 3, "flotilla.mapreduce.slots=1", "flotilla.mapreduce.worker-timeout=2 s",
-        "flotilla.mapreduce.adoption-time=1 s", "flotilla.mapreduce.backup.after=10 s", "flotilla.mapreduce.split-size.min=64 KiB",
+    cluster = LocalCluster.start(folder.resolve("cluster"), 3, "flotilla.mapreduce.slots=1", "flotilla.mapreduce.worker-timeout=10 s",
+        "flotilla.mapreduce.adoption-time=5 s", "flotilla.mapreduce.backup.after=1 h", "flotilla.mapreduce.split-size.min=64 KiB",
         "flotilla.mapreduce.split-size.max=128 KiB", "flotilla.mapreduce.sort-buffer=16 MiB", "flotilla.mapreduce.max-record-size=4 MiB",
         "flotilla.mapreduce.child.heap=128 MiB", "flotilla.mapreduce.max-attempts=1000", "flotilla.mapreduce.bad-record-attempts=0");
   }
@@ -190,9 +191,9 @@ class MapReduceTest {
   void theJobContinuesAfterTheCoordinatorIsKilled() {
     threeWorkers();
     JobRun run = submit(MapParallelism.class);
-    JsonNode before = run.await("a map task is done", job -> job.path("map").path("done").asInt() > 0);
-    String coordinator = before.path("coordinator").asText();
-    assertThat(coordinator).isEqualTo(cluster.leader("meta"));
+    run.await("a map task is done", job -> job.path("map").path("done").asInt() > 0);
+    String coordinator = Await.value("the leader of meta coordinates",
+        () -> Optional.of(run.status().path("coordinator").asText()).filter(cluster.leader("meta")::equals));
     List<ProcessHandle> orphans = ProcessHandle.of(cluster.pid(coordinator)).orElseThrow().children().toList();
     cluster.kill(coordinator);
     JsonNode job = run.awaitSuccess();

@@ -40,7 +40,7 @@ class RefusalsTest {
   @BeforeAll
   void prepare(@TempDir Path temporary) throws IOException, InterruptedException {
     folder = temporary;
-    try (LocalCluster cluster = LocalCluster.start(folder.resolve("cluster"), 1)) {
+    try (LocalCluster cluster = LocalCluster.start(folder.resolve("cluster"), 1, LocalCluster.PATIENT)) {
       assertThat(Cli.run(folder, "kv", "put", "--endpoint", cluster.url("n1").toString(), "key", MARKER).status()).isZero();
       // Damage to the last record of a log could also be the result of a crash.
       assertThat(Cli.run(folder, "kv", "put", "--endpoint", cluster.url("n1").toString(), "later", "value").status()).isZero();

@@ -70,7 +70,7 @@ class TransactionsTest {
 
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
-    cluster = LocalCluster.start(folder.resolve("cluster"), 3, "flotilla.cluster.balance=off");
+    cluster = LocalCluster.start(folder.resolve("cluster"), 3, "flotilla.cluster.balance=off", LocalCluster.PATIENT);
     for (int number = 2; number <= GROUPS; number++) {
       cluster.expect(201, "POST", "/v1/groups", "{'id':'g%d'}".formatted(number));
       int start = 25 * (number - 1);
@@ -117,7 +117,7 @@ class TransactionsTest {
 
   @Test
   void severalKeysAreReadAtOnce() {
-    client.put("0one", new byte[1]).toCompletableFuture().join();
+    put("0one", new byte[1]);
     assertThat(client.transact(tx -> {
       tx.put("9two", new byte[2]);
       return tx.getAll(List.of("9two", "5none", "0one", "9two")).stream().map(value -> value.orElse(new byte[0]).length).toList();
@@ -128,7 +128,7 @@ class TransactionsTest {
   void aCallbackMustNotTransact() {
     CompletableFuture<?> callback = client.watches().next(Topic.key("wake"), WatchId.of(Topic.key("wake"), 0), Await.LIMIT)
         .thenApply(_ -> transfer(client)).toCompletableFuture();
-    client.put("wake", new byte[0]);
+    put("wake", new byte[0]);
     Await.until("the callback has run", callback::isDone);
 
     assertThat(callback.exceptionNow()).hasMessageContaining("virtual thread");
@@ -186,6 +186,10 @@ class TransactionsTest {
     cluster.restart(node);
     cluster.awaitReady(cluster.ids());
     isProcessStarting = false;
+  }
+
+  private void put(String key, byte[] value) {
+    Await.until(key + " is written", () -> client.put(key, value).toCompletableFuture().join() instanceof KvReply.Written);
   }
 
   private String shardOf(int key) throws IOException {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -51,8 +52,9 @@ public final class JobRun {
   }
 
   public static JobRun submit(LocalCluster cluster, ObjectNode job) {
+    UUID session = UUID.randomUUID();
     JsonNode accepted = Await.value("the job is accepted", () -> {
-      HttpResponse<String> response = post(cluster, job);
+      HttpResponse<String> response = post(cluster, job, session);
       if (response.statusCode() == 400 || response.statusCode() == 409) {
         throw new AssertionError(response.body());
       }
@@ -61,9 +63,20 @@ public final class JobRun {
     return new JobRun(cluster, accepted.path("id").asText(), Path.of(job.path("output").asText()));
   }
 
-  /** Submits a job and returns the response. */
-  public static HttpResponse<String> post(LocalCluster cluster, ObjectNode job) throws IOException {
-    return cluster.sendJson(cluster.aliveIds().getFirst(), "POST", JOBS, job.toString());
+  /**
+   * Submits a job that must be refused, and returns the refusal. The coordinator answers 202 if the planning takes more
+   * than two seconds. The same request then gets the refusal later.
+   */
+  public static HttpResponse<String> refusalOf(LocalCluster cluster, ObjectNode job) {
+    UUID session = UUID.randomUUID();
+    return Await.value("the job is refused",
+        () -> Optional.of(post(cluster, job, session)).filter(response -> response.statusCode() / 100 == 4));
+  }
+
+  /** With the same session, the job is submitted only once. */
+  private static HttpResponse<String> post(LocalCluster cluster, ObjectNode job, UUID session) throws IOException {
+    return cluster.sendJson(cluster.aliveIds().getFirst(), "POST", JOBS, job.toString(),
+        "Flotilla-Session", session.toString(), "Flotilla-Sequence", "0");
   }
 
   public String id() {

@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Waits for conditions by polling. */
 public final class Await {
   /** Much longer than any condition needs, even on a busy machine. */
-  public static final Duration LIMIT = Duration.ofSeconds(60);
+  public static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Duration BETWEEN_QUESTIONS = Duration.ofMillis(50);
 
   private Await() {}

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Runs the command line in a separate process. It starts like the launcher, but with the classes under test. */
 public final class Cli {
@@ -18,6 +19,17 @@ public final class Cli {
   /** Runs {@code flotilla} with these arguments and waits until it ends. */
   public static Result run(Path workingFolder, String... arguments) throws IOException, InterruptedException {
     return run(workingFolder, Program.COMMAND, List.of(arguments));
+  }
+
+  /** Repeats a command until its result is as expected. Use it for commands that show or change what takes time to settle. */
+  public static void until(Predicate<Result> isExpected, Path workingFolder, String... arguments) {
+    Await.until("the expected result of " + List.of(arguments), () -> {
+      Result result = run(workingFolder, arguments);
+      if (!isExpected.test(result)) {
+        throw new IOException(result.toString());
+      }
+      return true;
+    });
   }
 
   /**
@@ -43,7 +55,7 @@ public final class Cli {
     Path out = Files.createTempFile(workingFolder, "cli", ".out");
     Path err = Files.createTempFile(workingFolder, "cli", ".err");
     Process process = builder(workingFolder, program, arguments).redirectOutput(out.toFile()).redirectError(err.toFile()).start();
-    if (!process.waitFor(2 * Await.LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+    if (!process.waitFor(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)) {
       process.destroyForcibly().waitFor();
       throw new AssertionError("%s %s does not end".formatted(program, arguments));
     }

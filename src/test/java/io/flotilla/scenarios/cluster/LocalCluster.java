@@ -27,6 +27,9 @@ import java.util.concurrent.TimeUnit;
 
 /** A cluster in a folder. It is started by {@code up}, disturbed by signals, and queried over HTTP. */
 public final class LocalCluster implements AutoCloseable {
+  /** A setting for tests that expect exact answers. Otherwise a slow machine could turn any write into an unknown outcome. */
+  public static final String PATIENT = "flotilla.kv.request-timeout=40 s";
+
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final int FIRST_PORT = 10_000;
@@ -99,7 +102,7 @@ public final class LocalCluster implements AutoCloseable {
   public List<String> contacts() {
     try {
       List<String> contacts = new ArrayList<>();
-      for (JsonNode node : JSON.readTree(get(aliveIds().getFirst(), "/v1/cluster").body()).path("nodes")) {
+      for (JsonNode node : expect(200, "GET", "/v1/cluster", "").path("nodes")) {
         String address = node.path("address").asText();
         contacts.add(address.substring(address.indexOf('@') + 1));
       }
@@ -279,9 +282,10 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /** Sends a JSON body. The time limit is long, because a node answers an administrative request only when the change is done. */
-  public HttpResponse<String> sendJson(String id, String method, String path, String body) throws IOException {
-    return send(request(id, path).timeout(Await.LIMIT.multipliedBy(2)).header("Content-Type", "application/json")
-        .method(method, HttpRequest.BodyPublishers.ofString(body)).build());
+  public HttpResponse<String> sendJson(String id, String method, String path, String body, String... headers) throws IOException {
+    HttpRequest.Builder request = request(id, path).timeout(Await.LIMIT).header("Content-Type", "application/json")
+        .method(method, HttpRequest.BodyPublishers.ofString(body));
+    return send((headers.length == 0 ? request : request.headers(headers)).build());
   }
 
   /** Sends JSON with single quotes to a running node, and checks the status. Retries after a 503, which an election on a busy machine may cause. */
@@ -290,6 +294,20 @@ public final class LocalCluster implements AutoCloseable {
         () -> Optional.of(sendJson(aliveIds().getFirst(), method, path, body.replace('\'', '"'))).filter(answer -> answer.statusCode() != 503));
     assertThat(response.statusCode()).as("%s %s: %s", method, path, response.body()).isEqualTo(status);
     return JSON.readTree(response.body());
+  }
+
+  /**
+   * Repeats an operator's request until the change is done. On a busy machine the cluster may refuse or cancel a change,
+   * because a replica has not answered in time. The JSON has single quotes.
+   */
+  public void complete(String id, String method, String path, String body) {
+    Await.until("%s %s is done".formatted(method, path), () -> {
+      HttpResponse<String> answer = sendJson(id, method, path, body.replace('\'', '"'));
+      if (answer.statusCode() != 200) {
+        throw new IOException(answer.statusCode() + " " + answer.body());
+      }
+      return true;
+    });
   }
 
   /** Has the node's local token, in case access control is on. */
