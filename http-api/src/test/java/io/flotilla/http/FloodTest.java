@@ -15,9 +15,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many clients send large values to a server with a small heap. The server must not run out of memory, and must work normally afterwards. */
+@Tag("slow")
 class FloodTest {
   private static final int CONNECTIONS = 2000;
   private static final int VALUE_BYTES = 1 << 20;

@@ -16,9 +16,11 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the plans for random clusters against the formulas for the fewest moves. */
+@Tag("slow")
 class RandomClustersTest {
   private static final int CLUSTERS = 10_000;
 

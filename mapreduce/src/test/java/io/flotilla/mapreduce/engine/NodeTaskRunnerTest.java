@@ -46,6 +46,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** If a job's code crashes or hangs, only its own JVM must be affected. The node must report the failure and continue. */
+@Tag("slow")
 class NodeTaskRunnerTest {
   private static final long PATIENCE_SECONDS = 120;
   /** Only for attempts that hang. The time also includes the loading of classes in a new JVM. */

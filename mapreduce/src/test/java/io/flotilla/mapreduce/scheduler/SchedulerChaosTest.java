@@ -9,11 +9,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs simulated clusters in virtual time, and checks rules that must hold despite all failures. Each run depends only on its seed. */
+@Tag("slow")
 class SchedulerChaosTest {
   private static final int MAPS = 9;
   private static final int REDUCERS = 4;

@@ -15,10 +15,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a process at random moments with SIGKILL. Afterwards every acknowledged event must exist, and no temporary files may remain. */
+@Tag("slow")
 class CrashTest {
   private static final int FOLDERS = 2;
   private static final int KILLS = 5;
