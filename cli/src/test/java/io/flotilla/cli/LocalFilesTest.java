@@ -103,6 +103,15 @@ class LocalFilesTest {
   }
 
   @Test
+  void aClusterOfOneNodeKeepsItsSize() throws IOException {
+    ClusterPlan one = ClusterPlan.founding(1, 1).with(new ClusterPlan.Node("n1", 8080, 18080));
+    one.write(folder);
+
+    List<LocalNode> running = List.of(new LocalNode(N1, ProcessHandle.current()));
+    assertThat(new ClusterPlanner(Optional.empty(), Optional.empty(), 1).plan(folder, running)).isEqualTo(one);
+  }
+
+  @Test
   void nodesStayInOrderWhenTheirPortsChange() {
     assertThat(PLAN.with(new ClusterPlan.Node("n2", 9081, 19081)).nodes()).extracting(ClusterPlan.Node::id)
         .containsExactly("n1", "n2", "n3");
