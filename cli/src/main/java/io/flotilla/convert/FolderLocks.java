@@ -20,8 +20,9 @@ final class FolderLocks implements AutoCloseable {
     files.add(FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
     if (!tryLock(files.getLast())) {
       String holder = Files.readString(file, StandardCharsets.ISO_8859_1);
+      String pid = holder.isEmpty() ? "" : " (pid " + holder + ")";
       throw new IOException(("%s is in use by a node%s or by another conversion. Stop all nodes first; "
-          + "'flotilla down' stops those of a local cluster").formatted(folder, holder.isEmpty() ? "" : " (pid " + holder + ")"));
+          + "'flotilla down' stops those of a local cluster").formatted(folder, pid));
     }
   }
 

@@ -51,6 +51,7 @@ class FolderConversionTest {
 
   @Test
   void eachNodeGetsTheKeysOfTheLongestLogAndTheOldFoldersStay() throws IOException {
+    Files.writeString(cluster.resolve("n2/node.conf"), "");
     Map<String, Integer> before = filesOf(cluster.resolve("n2"));
     Files.setPosixFilePermissions(cluster.resolve("n2"), PosixFilePermissions.fromString("rwxr-x---"));
 
@@ -62,7 +63,8 @@ class FolderConversionTest {
     assertThat(filesOf(cluster.resolve("n2.format-1"))).isEqualTo(before);
     assertThat(Files.getPosixFilePermissions(cluster.resolve("n2"))).isEqualTo(PosixFilePermissions.fromString("rwxr-x---"));
     assertThat(cluster.resolve("cluster.json.format-1")).hasSameBinaryContentAs(cluster.resolve("cluster.json"));
-    assertThat(flotilla.out()).contains("Dropped the retry sessions", "Dropped the list of jobs", "n3.format-1");
+    assertThat(flotilla.out()).contains("Dropped the retry sessions", "Dropped the list of jobs",
+        "n2.format-1 (not copied to the new folder: node.conf)");
 
     Map<String, Integer> converted = filesOf(cluster);
     assertThat(upgrade("--data", cluster)).isZero();

@@ -71,7 +71,8 @@ public record OldCluster(ClusterImage image, String source, List<String> dropped
         dropped.add(group);
       }
     });
-    return new OldCluster(new ClusterImage(registry.addresses(), groups, store.records(), store.revision()), source.id(), dropped);
+    ClusterImage image = new ClusterImage(registry.addresses(), groups, store.records(), store.revision());
+    return new OldCluster(image, source.id(), dropped);
   }
 
   private static SortedMap<String, Election> elections(Collection<OldNode> nodes) {
@@ -100,9 +101,10 @@ public record OldCluster(ClusterImage image, String source, List<String> dropped
         ? meta.replicas().get(META).log().membership().isVoter(PeerId.of(node.id()))
         : registered.equals(node.folderId());
     if (node.hasData() && !isKnown) {
-      throw new IOException(("%s and %s belong to different clusters, or the first is an earlier folder of %s: its id is %s, "
-          + "but the second has registered %s for this node")
-          .formatted(node.folder(), meta.folder(), node.id(), node.folderId(), registered == null ? "no folder" : registered));
+      String expected = registered == null ? "no folder" : registered;
+      throw new IOException(("%s and %s belong to different clusters, or the first is an earlier folder of %s. "
+          + "Its id is %s, but the second has registered %s for this node")
+          .formatted(node.folder(), meta.folder(), node.id(), node.folderId(), expected));
     }
   }
 
@@ -110,9 +112,10 @@ public record OldCluster(ClusterImage image, String source, List<String> dropped
     Election election = electionOf(group, elections);
     Membership members = election.log().membership();
     if (!election.isWon()) {
-      throw new IOException(("too few folders: %s needs the data of a majority of %s%s, but these folders have only that of %s. "
+      String voters = members.voters() + (members.isJoint() ? " and of " + members.outgoing() : "");
+      throw new IOException(("too few folders: %s needs the data of a majority of %s, but only %s have any here. "
           + "The others may have later writes, so name the folders of all nodes")
-          .formatted(group, members.voters(), members.isJoint() ? " and of " + members.outgoing() : "", election.voters()));
+          .formatted(group, voters, election.voters()));
     }
   }
 

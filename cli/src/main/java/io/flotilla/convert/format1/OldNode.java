@@ -63,8 +63,9 @@ record OldNode(String id, Path folder, String folderId, SortedMap<String, OldRep
     try {
       return work.run();
     } catch (CorruptedDataException | BrokenInvariant | UncheckedIOException | EOFException e) {
+      String reason = e instanceof EOFException ? "a snapshot ends early" : e.getMessage();
       throw new IOException(("%s cannot be read: %s. If it is damaged, move it away and convert the other folders. "
-          + "They must be a majority").formatted(folder, e instanceof EOFException ? "a snapshot ends early" : e.getMessage()), e);
+          + "They must be a majority").formatted(folder, reason), e);
     }
   }
 
