@@ -39,7 +39,7 @@ final class FloodedServer {
   public static void main(String[] args) throws Exception {
     Config config = ConfigFactory.parseString("""
         pekko { loglevel = WARNING, log-dead-letters = off, actor.provider = local }
-        flotilla { kv.max-value-size = 1 MiB, http.port = 0, http.body-timeout = 10 min }
+        flotilla { kv.max-value-size = 1 MiB, http.port = 0, http.body-timeout = 600 s }
         """).withFallback(ConfigFactory.parseResources("flotilla-node.conf")).withFallback(ConfigFactory.load());
     ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "flooded", config);
     HttpServer.Binding binding = TestServer.start(system, new SlowStore(), new FakeCluster(), new FakeJobs());
