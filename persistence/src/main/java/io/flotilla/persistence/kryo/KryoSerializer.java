@@ -134,6 +134,7 @@ public final class KryoSerializer extends JSerializer implements ByteBufferSeria
     StrictKryo kryo = new StrictKryo();
     kryo.setClassLoader(system.dynamicAccess().classLoader());
     modules.forEach(module -> module.register(kryo, system));
+    new CommonTypes().register(kryo, system);
     return new Instance(kryo, new Output(INITIAL_BYTES, -1), new ByteBufferOutput(NONE), new BoundedInput());
   }
 

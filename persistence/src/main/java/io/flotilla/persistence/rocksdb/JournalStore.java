@@ -26,7 +26,7 @@ final class JournalStore {
    * @param highestSequenceNr the highest number in use at the time of the deletion. It must be kept, because numbers are never reused
    * @param upToSequenceNr events up to this number are deleted
    */
-  private record Deletion(long highestSequenceNr, long upToSequenceNr) {
+  record Deletion(long highestSequenceNr, long upToSequenceNr) {
     static final Deletion NONE = new Deletion(0, 0);
     static final RecordCodec<Deletion> CODEC = RecordCodec.of(Deletion.class);
   }

@@ -13,14 +13,18 @@ import java.nio.charset.StandardCharsets;
  *           30 length persistenceId 0          the deletions, with the highest sequence number ever used
  *           40 length persistenceId sequenceNr manifest of a snapshot
  *           50 contentId chunk                 a snapshot's content that fits into one chunk
+ *           60 length persistenceId sequenceNr metadata of a snapshot, if it has any
  * content:  contentId chunk                    a snapshot's content in chunks
  * </pre>
+ *
+ * <p>The types 01, 02 and 10 belong to {@link Format1Reader}.
  */
 final class KeyLayout {
   private static final byte EVENT = 0x20;
   private static final byte DELETION = 0x30;
   private static final byte MANIFEST = 0x40;
   private static final byte SMALL_CONTENT = 0x50;
+  private static final byte SNAPSHOT_METADATA = 0x60;
 
   private KeyLayout() {}
 
@@ -40,6 +44,10 @@ final class KeyLayout {
     return key(MANIFEST, persistenceId, sequenceNr);
   }
 
+  static byte[] snapshotMetadata(String persistenceId, long sequenceNr) {
+    return key(SNAPSHOT_METADATA, persistenceId, sequenceNr);
+  }
+
   static byte[] firstManifest() {
     return new byte[] {MANIFEST};
   }
@@ -56,6 +64,11 @@ final class KeyLayout {
 
   static byte[] smallContent(long contentId) {
     return ByteBuffer.allocate(1 + Long.BYTES + Integer.BYTES).put(SMALL_CONTENT).putLong(contentId).putInt(0).array();
+  }
+
+  /** The content id in a key from {@link #smallContent}. */
+  static long smallContentId(byte[] key) {
+    return ByteBuffer.wrap(key).getLong(1);
   }
 
   static byte[] chunk(long contentId, int chunk) {

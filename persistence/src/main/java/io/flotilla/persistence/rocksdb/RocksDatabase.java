@@ -159,6 +159,14 @@ final class RocksDatabase implements AutoCloseable {
     });
   }
 
+  /** Makes all earlier writes durable, even if {@code fsync} is off. */
+  void sync() {
+    using("write", () -> {
+      rocks.syncWal();
+      return null;
+    });
+  }
+
   /** Adds finished table files to the content, all or none. The files are moved, not copied. */
   void ingestContent(List<String> files) {
     using("write", () -> {

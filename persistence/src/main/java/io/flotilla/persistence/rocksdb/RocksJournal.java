@@ -11,6 +11,7 @@ import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
+import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
@@ -55,7 +56,9 @@ public final class RocksJournal extends AsyncWriteJournal {
     try {
       List<Append> events = new ArrayList<>();
       for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
-        events.add(new Append(event.persistenceId(), event.sequenceNr(), serialization.serialize(event).get()));
+        // Tags are for queries, which this journal does not offer. Pekko has no serializer for them.
+        PersistentRepr untagged = event.payload() instanceof Tagged tagged ? event.withPayload(tagged.payload()) : event;
+        events.add(new Append(event.persistenceId(), event.sequenceNr(), serialization.serialize(untagged).get()));
       }
       appends.addAll(events);
       return Optional.empty();

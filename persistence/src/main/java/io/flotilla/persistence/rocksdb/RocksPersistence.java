@@ -3,6 +3,7 @@ package io.flotilla.persistence.rocksdb;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.persistence.JournalArchive;
 import io.flotilla.persistence.SnapshotArchive;
+import io.flotilla.settings.SettingsReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,8 @@ public final class RocksPersistence implements Extension {
     reserve = DiskReserve.open(settings);
     RocksDatabase database = RocksDatabase.open(settings);
     system.registerOnTermination(database::close);
+    String oldHistorySuffix = SettingsReader.of(system.settings().config()).anyText(Format1Collisions.SUFFIX_KEY);
+    new Format1Conversion(database, reserve).run(oldHistorySuffix);
     system.scheduler().scheduleWithFixedDelay(Duration.ZERO, LOOK_AT_DISK_EVERY, reserve::look, system.dispatchers().lookup(RESERVE_DISPATCHER));
     writer = new GroupSyncWriter(database, system.dispatchers().lookup(WRITER_DISPATCHER));
     journal = new JournalStore(database, writer);
@@ -55,6 +58,7 @@ public final class RocksPersistence implements Extension {
    * Returns the database of a system, and opens it if necessary.
    *
    * @throws IllegalArgumentException a setting under {@code flotilla.persistence} is invalid
+   * @throws IllegalStateException the database has data of format 1 that cannot be converted. The message gives the remedy
    * @throws io.flotilla.persistence.CorruptedDataException a file of the database is damaged
    * @throws java.io.UncheckedIOException the folder cannot be used, or another process uses it
    */

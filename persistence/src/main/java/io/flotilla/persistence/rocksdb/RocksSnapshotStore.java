@@ -2,7 +2,9 @@ package io.flotilla.persistence.rocksdb;
 
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.persistence.StreamedSnapshot;
+import io.flotilla.persistence.rocksdb.SnapshotStore.Save;
 import io.flotilla.persistence.rocksdb.SnapshotStore.Saved;
+import io.flotilla.settings.SettingsReader;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,9 +18,11 @@ import org.apache.pekko.persistence.serialization.Snapshot;
 import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
+import scala.Option;
 import scala.concurrent.ExecutionContextExecutor;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
+import scala.jdk.javaapi.OptionConverters;
 
 /**
  * The snapshot store plugin {@code flotilla.persistence.snapshot-store}. Translates between Pekko's plugin API and
@@ -29,6 +33,8 @@ public final class RocksSnapshotStore extends SnapshotStore {
   private final Serialization serialization = SerializationExtension.get(system);
   private final io.flotilla.persistence.rocksdb.SnapshotStore store = RocksPersistence.get(system).snapshots();
   private final ExecutionContextExecutor blocking = context().dispatcher();
+  private final int keep = SettingsReader.of(system.settings().config())
+      .integer("flotilla.persistence.snapshot-store.keep-snapshots", 0, Integer.MAX_VALUE);
 
   @Override
   public Future<Optional<SelectedSnapshot>> doLoadAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
@@ -44,8 +50,9 @@ public final class RocksSnapshotStore extends SnapshotStore {
     Object snapshot = header.isPresent()
         ? new StreamedSnapshot(deserialize(header.get()), saved.content())
         : deserialize(saved.content().open(0).readAllBytes());
+    Option<Object> attached = OptionConverters.toScala(store.metadata(persistenceId, saved.sequenceNr()).map(this::deserialize));
     return SelectedSnapshot.create(
-        new SnapshotMetadata(persistenceId, saved.sequenceNr(), saved.manifest().timestamp()), snapshot);
+        new SnapshotMetadata(persistenceId, saved.sequenceNr(), saved.manifest().timestamp(), attached), snapshot);
   }
 
   @Override
@@ -64,7 +71,9 @@ public final class RocksSnapshotStore extends SnapshotStore {
 
   private CompletableFuture<Void> save(SnapshotMetadata metadata, Optional<byte[]> header, SnapshotContent content) {
     try {
-      return store.save(metadata.persistenceId(), metadata.sequenceNr(), metadata.timestamp(), header, content);
+      Optional<byte[]> attached = OptionConverters.toJava(metadata.metadata()).map(this::serialize);
+      return store.save(
+          new Save(metadata.persistenceId(), metadata.sequenceNr(), metadata.timestamp(), header, content, attached), keep);
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }

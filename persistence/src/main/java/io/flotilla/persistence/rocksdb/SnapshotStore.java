@@ -31,6 +31,14 @@ final class SnapshotStore implements SnapshotArchive {
   /** A snapshot that can be read. */
   record Saved(long sequenceNr, SnapshotManifest manifest, StoredContent content) {}
 
+  /**
+   * A snapshot to save. See {@link SnapshotManifest} for the other fields.
+   *
+   * @param metadata the serialized object that Pekko attaches to the snapshots of a replicated entity
+   */
+  record Save(String persistenceId, long sequenceNr, long timestamp, Optional<byte[]> header, SnapshotContent content,
+      Optional<byte[]> metadata) {}
+
   private record Entry(long sequenceNr, SnapshotManifest manifest) {}
 
   private final RocksDatabase database;
@@ -44,37 +52,64 @@ final class SnapshotStore implements SnapshotArchive {
     this.database = database;
     this.reserve = reserve;
     this.writer = writer;
-    this.folder = database.directory().resolve("unfinished-snapshots");
+    this.folder = unfinishedFolder(database);
     this.lastContentId = new AtomicLong(removeLeftovers());
   }
 
-  /** Saves a snapshot. Blocks while the content is written, but not for the sync of the manifest. See {@link SnapshotManifest} for the fields. */
-  CompletableFuture<Void> save(
-      String persistenceId, long sequenceNr, long timestamp, Optional<byte[]> header, SnapshotContent content) throws IOException {
+  /** The folder in which content is written, before it is added to the database. */
+  static Path unfinishedFolder(RocksDatabase database) {
+    return database.directory().resolve("unfinished-snapshots");
+  }
+
+  /**
+   * Saves a snapshot. Blocks while the content is written, but not for the sync of the manifest.
+   *
+   * @param keep how many snapshots up to this one remain; 0: all
+   */
+  CompletableFuture<Void> save(Save save, int keep) throws IOException {
     long contentId = lastContentId.incrementAndGet();
     try (ContentWriter out = new ContentWriter(database, reserve, folder, contentId)) {
-      content.writeTo(out);
-      SnapshotManifest manifest = new SnapshotManifest(timestamp, header, contentId, out.finish());
+      save.content.writeTo(out);
+      SnapshotManifest manifest = new SnapshotManifest(save.timestamp, save.header, contentId, out.finish());
       reserve.onSnapshotWritten();
-      return publish(persistenceId, new Entry(sequenceNr, manifest), out);
+      return publish(save, manifest, out, keep);
     }
   }
 
-  private CompletableFuture<Void> publish(String persistenceId, Entry saved, ContentWriter written) {
-    byte[] smallKey = KeyLayout.smallContent(saved.manifest.contentId());
-    Optional<byte[]> small = saved.manifest.isIngested() ? Optional.empty() : Optional.of(written.single(smallKey));
+  private CompletableFuture<Void> publish(Save save, SnapshotManifest manifest, ContentWriter written, int keep) {
+    byte[] smallKey = KeyLayout.smallContent(manifest.contentId());
+    Optional<byte[]> small = manifest.isIngested() ? Optional.empty() : Optional.of(written.single(smallKey));
     List<Entry> replaced = new ArrayList<>();
     return changing(batch -> {
-      for (Entry entry : entries(persistenceId, saved.sequenceNr, saved.sequenceNr)) { // saved again with the same number
+      for (Entry entry : supersededBy(save, keep)) {
         replaced.add(entry);
-        delete(persistenceId, entry, batch);
+        delete(save.persistenceId, entry, batch);
       }
-      byte[] key = KeyLayout.manifest(persistenceId, saved.sequenceNr);
-      batch.put(key, Checksum.add(key, SnapshotManifest.CODEC.encode(saved.manifest)));
+      byte[] key = KeyLayout.manifest(save.persistenceId, save.sequenceNr);
+      batch.put(key, Checksum.add(key, SnapshotManifest.CODEC.encode(manifest)));
       if (small.isPresent()) {
         batch.put(smallKey, small.get());
       }
+      if (save.metadata.isPresent()) {
+        byte[] metadataKey = KeyLayout.snapshotMetadata(save.persistenceId, save.sequenceNr);
+        batch.put(metadataKey, Checksum.add(metadataKey, save.metadata.get()));
+      }
     }).thenRun(() -> dropContents(replaced));
+  }
+
+  /** The snapshot with the same sequence number, and the older ones beyond the number to keep. */
+  private List<Entry> supersededBy(Save save, int keep) {
+    List<Entry> superseded = new ArrayList<>(entries(save.persistenceId, save.sequenceNr, save.sequenceNr));
+    if (keep > 0 && save.sequenceNr > 0) {
+      entries(save.persistenceId, 0, save.sequenceNr - 1).stream().skip(keep - 1L).forEach(superseded::add);
+    }
+    return superseded;
+  }
+
+  /** The metadata that was saved with a snapshot. */
+  Optional<byte[]> metadata(String persistenceId, long sequenceNr) {
+    byte[] key = KeyLayout.snapshotMetadata(persistenceId, sequenceNr);
+    return database.get(key).map(record -> Checksum.verify(place(persistenceId, sequenceNr), key, record));
   }
 
   /** The newest snapshot in a range of sequence numbers that passes the test. */
@@ -107,6 +142,7 @@ final class SnapshotStore implements SnapshotArchive {
 
   private static void delete(String persistenceId, Entry entry, WriteBatch batch) throws RocksDBException {
     batch.delete(KeyLayout.manifest(persistenceId, entry.sequenceNr));
+    batch.delete(KeyLayout.snapshotMetadata(persistenceId, entry.sequenceNr));
     if (!entry.manifest.isIngested()) {
       batch.delete(KeyLayout.smallContent(entry.manifest.contentId()));
     }

@@ -11,8 +11,15 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.nio.BufferOverflowException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -25,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class KryoSerializerTest {
   private static final int FIRST_ID = 10_100;
+  private static final int LIST_ID = 110;
   private static final Config CONFIG = module("greeting", Types.class).withFallback(ConfigFactory.load());
   private static ActorSystem system;
   private static KryoSerializer serializer;
@@ -45,6 +53,15 @@ class KryoSerializerTest {
     }
   }
 
+  /** Uses a class and an id of {@link CommonTypes}. */
+  public static final class Overlapping extends RecordModule {
+    public Overlapping() {
+      super(LIST_ID, Farewell.class, UUID.class);
+    }
+  }
+
+  public record Farewell(String text) {}
+
   @BeforeAll
   static void start() {
     system = ActorSystem.create("kryo", CONFIG);
@@ -58,7 +75,8 @@ class KryoSerializerTest {
 
   static Stream<Object> values() {
     return Stream.of(
-        "", "ascii", "Grüße, 世界 😀", 1, -1L, Long.MAX_VALUE, true, 1.5, 'c', (byte) 3, (short) 4, 2.5f, new Greeting("Grüße", List.of(1L, -2L)));
+        "", "ascii", "Grüße, 世界 😀", 1, -1L, Long.MAX_VALUE, true, 1.5, 'c', (byte) 3, (short) 4, 2.5f, new Greeting("Grüße", List.of(1L, -2L)),
+        new ArrayList<>(List.of(Set.of(1), Map.of("id", new UUID(1, 2)))), Optional.of(Duration.ofNanos(-1)), Instant.EPOCH);
   }
 
   @ParameterizedTest(name = "value {0}")
@@ -95,6 +113,19 @@ class KryoSerializerTest {
         .hasMessageContaining("10100")
         .hasMessageContaining(Greeting.class.getName())
         .hasMessageContaining("java.util.Random");
+  }
+
+  @Test
+  void aModuleKeepsItsClassesAndIdsEvenIfCommonTypesHasThem() {
+    ActorSystem other = ActorSystem.create("other", module("overlapping", Overlapping.class).withFallback(CONFIG));
+    try {
+      KryoSerializer overlapping = new KryoSerializer((ExtendedActorSystem) other);
+      // Kryo reserves two ids.
+      assertThat(overlapping.toBinary(new Farewell("bye"))).startsWith(LIST_ID + 2);
+      assertThat(overlapping.toBinary(new UUID(1, 2))).startsWith(LIST_ID + 3);
+    } finally {
+      TestKit.shutdownActorSystem(other);
+    }
   }
 
   @Test

@@ -53,9 +53,9 @@ class SnapshotContractTest {
   /** Saves without the plugin, which would set the timestamp to the time of the save. */
   private void saveAt(long sequenceNr, long timestamp, String snapshot) throws IOException {
     byte[] content = SerializationExtension.get(system.system()).serialize(new Snapshot(snapshot)).get();
-    RocksPersistence.get(system.system()).snapshots()
-        .save(persistenceId, sequenceNr, timestamp, Optional.empty(), out -> out.write(content))
-        .join();
+    SnapshotStore.Save save = new SnapshotStore.Save(
+        persistenceId, sequenceNr, timestamp, Optional.empty(), out -> out.write(content), Optional.empty());
+    RocksPersistence.get(system.system()).snapshots().save(save, 0).join();
   }
 
   @Test
