@@ -41,9 +41,11 @@ final class OperationsRoutes {
 
   CompletionStage<HttpResponse> readyz(Call call) {
     call.query();
-    return admin.readiness().thenApply(readiness -> readiness.ready() && !credentials.isReady() ? List.of(Credentials.NO_NAMES) : readiness.reasons())
-        .thenApply(reasons -> reasons.isEmpty() ? status("ready")
-            : Answers.problem(Problem.unavailable(String.join("; ", reasons), 1).with(Map.of("reasons", reasons))));
+    return admin.readiness().thenApply(readiness -> {
+      List<String> reasons = readiness.ready() && !credentials.isReady() ? List.of(Credentials.NO_NAMES) : readiness.reasons();
+      return reasons.isEmpty() ? status("ready") : Answers.problem(Problem.unavailable(String.join("; ", reasons), 1)
+          .with(Map.of("reasons", reasons, "groupsWithoutLeader", readiness.groupsWithoutLeader())));
+    });
   }
 
   CompletionStage<HttpResponse> metrics(Call call) {

@@ -152,11 +152,11 @@ class ClusterRoutesTest {
   @Test
   void readyzContainsTheReasons() {
     assertThat(server.get("/readyz").statusCode()).isEqualTo(200);
-    server.cluster.be(new Readiness(List.of("g1: why", "meta: why")));
+    server.cluster.be(new Readiness(List.of("g1: why", "meta: why"), List.of("g1")));
     HttpResponse<String> response = server.get("/readyz");
 
     assertThat(response.statusCode()).isEqualTo(503);
-    assertThat(response.body()).contains("\"reasons\":[\"g1: why\",\"meta: why\"]");
+    assertThat(response.body()).contains("\"reasons\":[\"g1: why\",\"meta: why\"]", "\"groupsWithoutLeader\":[\"g1\"]");
     assertThat(response.headers().firstValue("Retry-After")).isPresent();
   }
 

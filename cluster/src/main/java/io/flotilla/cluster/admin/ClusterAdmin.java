@@ -57,8 +57,13 @@ public interface ClusterAdmin {
    * Whether the node is ready.
    *
    * @param reasons why it is not ready; empty: it is ready
+   * @param groupsWithoutLeader the groups whose replicas on this node know no leader
    */
-  record Readiness(List<String> reasons) {
+  record Readiness(List<String> reasons, List<String> groupsWithoutLeader) {
+    public Readiness(List<String> reasons) {
+      this(reasons, List.of());
+    }
+
     public boolean ready() {
       return reasons.isEmpty();
     }

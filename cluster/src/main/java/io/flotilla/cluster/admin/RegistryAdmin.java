@@ -188,7 +188,9 @@ public final class RegistryAdmin implements ClusterAdmin {
     return Asks.gather(expected.stream().map(groupId -> status(self, groupId))).thenApply(statuses -> {
       SortedMap<String, String> reasons = new TreeMap<>();
       expected.forEach(groupId -> reasons.put(groupId, "its replica on this node knows no leader"));
+      SortedSet<String> withoutLeader = new TreeSet<>(expected);
       statuses.stream().flatMap(Optional::stream).filter(status -> status.leaderId().isPresent()).forEach(status -> {
+        withoutLeader.remove(status.groupId());
         if (status.hasCaughtUp()) {
           reasons.remove(status.groupId());
         } else {
@@ -198,7 +200,8 @@ public final class RegistryAdmin implements ClusterAdmin {
       reasons.putAll(hosted.failures());
       return new Readiness(expected.isEmpty() && !hosted.registered()
           ? List.of("this node is not registered yet, because that needs a leader of the group meta")
-          : reasons.entrySet().stream().map(reason -> reason.getKey() + ": " + reason.getValue()).toList());
+          : reasons.entrySet().stream().map(reason -> reason.getKey() + ": " + reason.getValue()).toList(),
+          List.copyOf(withoutLeader));
     });
   }
 

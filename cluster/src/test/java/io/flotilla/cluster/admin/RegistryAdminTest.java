@@ -118,8 +118,8 @@ class RegistryAdminTest {
   void aNodeIsReadyOnceItIsRegisteredAndItsReplicasKnowLeaders() {
     assertThat(done(admin.readiness())).isEqualTo(new ClusterAdmin.Readiness(List.of()));
     hosted = hosted(true, "g1", "g7");
-    awaitWhileTimePasses(admin::readiness, readiness ->
-        assertThat(readiness).isEqualTo(new ClusterAdmin.Readiness(List.of("g7: its replica on this node knows no leader"))));
+    awaitWhileTimePasses(admin::readiness, readiness -> assertThat(readiness)
+        .isEqualTo(new ClusterAdmin.Readiness(List.of("g7: its replica on this node knows no leader"), List.of("g7"))));
     hosted = hosted(false);
     assertThat(done(admin.readiness()).ready()).isFalse();
   }

@@ -1,24 +1,22 @@
 package io.flotilla.simulation.law;
 
 /** A simulation has found a broken law. */
-public final class LawBroken extends AssertionError {
+@SuppressWarnings("deprecation")
+public final class LawBroken extends io.flotilla.simulation.LawBroken {
   private static final long serialVersionUID = 1;
 
-  private final String law;
-
   public LawBroken(String law, String how) {
-    super(law + ": " + how);
-    this.law = law;
+    super(law, how);
   }
 
   public LawBroken(String law, AssertionError how) {
-    super(how.getMessage(), how);
-    this.law = law;
+    super(law, how);
   }
 
   /** The name of the law, as in the paper if the law is from there. */
+  @Override
   public String law() {
-    return law;
+    return super.law();
   }
 
   /** Requires that the run has a property. */
