@@ -3,6 +3,7 @@ package io.flotilla.tls;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.util.Map;
+import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import org.apache.pekko.actor.ActorSystem;
@@ -19,8 +20,13 @@ public final class RemotingTls implements SSLEngineProvider {
 
   /** The settings of Pekko that follow from {@code flotilla.remoting.tls}. Checks the files, because Pekko would hide the reason of a failure. */
   public static Config configFor(Config root) {
-    return TlsSettings.ofRemoting(root).map(TlsFiles::new).isEmpty() ? ConfigFactory.empty() : ConfigFactory.parseMap(
-        Map.of("pekko.remote.artery.transport", "tls-tcp", "pekko.remote.artery.ssl.ssl-engine-provider", RemotingTls.class.getName()));
+    Optional<TlsSettings> settings = TlsSettings.ofRemoting(root);
+    if (settings.map(TlsFiles::new).isEmpty()) {
+      return ConfigFactory.empty();
+    }
+    Map<String, String> provider = settings.get().keyStores().map(KeyStores::pekkoSettings)
+        .orElse(Map.of("pekko.remote.artery.ssl.ssl-engine-provider", RemotingTls.class.getName()));
+    return ConfigFactory.parseMap(provider).withFallback(ConfigFactory.parseString("pekko.remote.artery.transport = tls-tcp"));
   }
 
   @Override

@@ -16,7 +16,7 @@ import javax.net.ssl.X509TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Provides the TLS context for new connections, and reads its files again when they change. Thread-safe. */
+/** Provides the TLS context for new connections, and reads PEM files again when they change. Thread-safe. */
 public final class TlsFiles {
   private static final Logger LOG = LoggerFactory.getLogger(TlsFiles.class);
   /** New connections look at the files at most this often. */
@@ -61,6 +61,9 @@ public final class TlsFiles {
 
   private SSLContext build() {
     try {
+      if (settings.keyStores().isPresent()) {
+        return settings.keyStores().get().context();
+      }
       SSLContext built = SSLContext.getInstance("TLS");
       built.init(settings.key().isEmpty() ? null : keys(), settings.authorities().isEmpty() ? null : new TrustManager[] {trust()}, null);
       return built;

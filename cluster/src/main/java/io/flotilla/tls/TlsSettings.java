@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The paths of PEM files. Each may be empty.
+ * The paths of PEM files, each of which may be empty, or key stores in their place.
  *
  * @param certificate the own certificate, followed by those of intermediate authorities
  * @param key the private key of the certificate; empty: this side does not prove who it is
@@ -15,29 +15,48 @@ import java.util.stream.Stream;
  * @param trustsOnlyNodes whether the other side's certificate must have a DNS name in common with the own one. Otherwise any client certificate of
  *     the same authority could pose as a node
  */
-public record TlsSettings(String certificate, String key, String authorities, boolean trustsOnlyNodes) {
+public record TlsSettings(String certificate, String key, String authorities, boolean trustsOnlyNodes,
+    Optional<KeyStores> keyStores) {
+  private static final String CLIENT_CA = "flotilla.http.tls.client-ca";
+
+  public TlsSettings(String certificate, String key, String authorities, boolean trustsOnlyNodes) {
+    this(certificate, key, authorities, trustsOnlyNodes, Optional.empty());
+  }
+
   public static Optional<TlsSettings> ofRemoting(Config root) {
-    return read(SettingsReader.ofBlock(root, "flotilla.remoting.tls"), "ca", true);
+    Optional<TlsSettings> settings = read(root, "flotilla.remoting.tls", "ca", true);
+    boolean acceptsClientCertificates = root.hasPath(CLIENT_CA) && !SettingsReader.of(root).anyText(CLIENT_CA).isEmpty();
+    if (acceptsClientCertificates && settings.flatMap(TlsSettings::keyStores).isPresent()) {
+      throw new IllegalArgumentException(CLIENT_CA + " needs PEM files in flotilla.remoting.tls. With a trust-store, "
+          + "nodes do not check each other's names, so a client's certificate could pose as a node");
+    }
+    return settings;
   }
 
   public static Optional<TlsSettings> ofHttp(Config root) {
-    return read(SettingsReader.ofBlock(root, "flotilla.http.tls"), "client-ca", false);
+    return read(root, "flotilla.http.tls", "client-ca", false);
   }
 
-  private static Optional<TlsSettings> read(SettingsReader block, String authorities, boolean betweenNodes) {
+  private static Optional<TlsSettings> read(Config root, String path, String authorities, boolean betweenNodes) {
+    SettingsReader block = SettingsReader.ofBlock(root, path);
+    Optional<KeyStores> keyStores = KeyStores.read(block, betweenNodes);
     if (Stream.of("certificate", "key", authorities).allMatch(key -> block.anyText(key).isEmpty())) {
-      return Optional.empty();
+      return keyStores.map(_ -> new TlsSettings("", "", "", false, keyStores));
+    }
+    if (keyStores.isPresent()) {
+      throw new IllegalArgumentException(
+          "%s: must have either a key-store or PEM files (certificate, key, %s), but not both".formatted(path, authorities));
     }
     return Optional.of(new TlsSettings(absolute(block.text("certificate")), absolute(block.text("key")),
         absolute(betweenNodes ? block.text(authorities) : block.anyText(authorities)), betweenNodes));
   }
 
   /** The JVMs of jobs run in other folders. */
-  private static String absolute(String path) {
+  static String absolute(String path) {
     return path.isEmpty() ? path : Path.of(path).toAbsolutePath().toString();
   }
 
   public TlsSettings withoutKey() {
-    return new TlsSettings(certificate, "", authorities, trustsOnlyNodes);
+    return new TlsSettings(certificate, "", authorities, trustsOnlyNodes, keyStores.map(KeyStores::withoutKey));
   }
 }

@@ -12,6 +12,7 @@ import io.flotilla.kv.client.KvSettings;
 import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.persistence.rocksdb.PersistenceSettings;
 import io.flotilla.raft.actor.RaftGroupSettings;
+import io.flotilla.settings.OldKeys;
 import io.flotilla.settings.SettingsReader;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -62,11 +63,12 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   /**
    * Reads the operator's configuration, with defaults for all other keys.
    *
-   * @param operator the file and arguments; they may set any key of Flotilla and of its libraries
+   * @param given the file and arguments; they may set any key of Flotilla and of its libraries
    * @throws IllegalArgumentException if a value is invalid; the message contains the key, its value and the rule
    * @throws ConfigException if the file is malformed
    */
-  public static NodeSettings from(Config operator) {
+  public static NodeSettings from(Config given) {
+    Config operator = OldKeys.translate(given);
     Config reference = ConfigFactory.defaultReference();
     refuseUnknown(operator, reference);
     Config base = operator.withFallback(ConfigFactory.parseResources(NODE_CONFIG)).withFallback(reference).resolve();
@@ -143,7 +145,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     if (reader.isOn(INSECURE)) {
       return;
     }
-    if (reader.anyText(REMOTING_TLS).isEmpty()) {
+    if (reader.anyText(REMOTING_TLS).isEmpty() && reader.anyText("flotilla.remoting.tls.key-store").isEmpty()) {
       requireLoopback(REMOTING_HOST, reader.text(REMOTING_HOST), REMOTING_TLS);
       requireLoopback(SHUFFLE_HOST, reader.text(SHUFFLE_HOST), REMOTING_TLS);
     }

@@ -12,6 +12,7 @@ import io.flotilla.cluster.client.ViewFollower;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.raft.actor.RaftClock;
+import io.flotilla.settings.OldKeys;
 import io.flotilla.tls.RemotingTls;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -56,8 +57,8 @@ public final class KvClients {
    * @throws IllegalArgumentException if there is no contact, a contact is not {@code host:port}, or a configured value is invalid
    */
   public static CoordinationClient connect(List<String> contacts, Config config) {
-    Config withDefaults = config.withFallback(ConfigFactory.defaultOverrides()).withFallback(ConfigFactory.defaultReference())
-        .resolve();
+    Config withDefaults = OldKeys.translate(
+        config.withFallback(ConfigFactory.defaultOverrides()).withFallback(ConfigFactory.defaultReference()).resolve());
     KvSettings settings = KvSettings.from(withDefaults);
     List<String> addresses = contacts.stream().map(KvClients::checked).toList();
     if (addresses.isEmpty()) {

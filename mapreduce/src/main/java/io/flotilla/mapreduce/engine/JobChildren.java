@@ -84,7 +84,7 @@ final class JobChildren {
         copyJar(Path.of(spec.jar().get()));
       }
       ChildMessage.Begin begin =
-          new ChildMessage.Begin(environment.settings(), environment.node(), environment.folder().root().toString());
+          new ChildMessage.Begin(environment.settings().withoutTlsKey(), environment.node(), environment.folder().root().toString());
       child = Child.launch(command(), begin, folder, log, store, threads);
       all.add(child);
     }

@@ -98,6 +98,13 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
         reader.duration("backup.after", Duration.ZERO, Duration.ofDays(1)).toMillis());
   }
 
+  /** The settings for a JVM that runs users' code. It must not get the password of the node's key store. */
+  public MapReduceSettings withoutTlsKey() {
+    return new MapReduceSettings(minSplitBytes, maxSplitBytes, defaultReducers, maxRecordBytes, oversizedRecords,
+        sortBufferBytes, mergeFactor, taskTimeout, directory, fixedSlots, heartbeatInterval, scheduling, shuffleHost,
+        tls.map(TlsSettings::withoutKey), childHeapBytes);
+  }
+
   /**
    * Returns the number of slots of this node.
    *
