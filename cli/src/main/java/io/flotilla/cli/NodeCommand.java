@@ -1,6 +1,7 @@
 package io.flotilla.cli;
 
 import io.flotilla.node.NodeMain;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -10,7 +11,7 @@ import picocli.CommandLine.Unmatched;
 @Command(name = "node", description = "Runs one node in the foreground, for real deployments.", mixinStandardHelpOptions = true)
 final class NodeCommand implements Callable<Integer> {
   @Unmatched
-  private List<String> arguments = List.of();
+  private List<String> arguments = new ArrayList<>();
 
   @Override
   public Integer call() {
