@@ -51,7 +51,9 @@ class FirstReleaseTest {
     remotingPort = httpPort + 2;
     startNode("n1", 0);
     startNode("n2", 1);
-    Await.until("the nodes accept a write", () -> flotilla("kv", "put", "greeting", "hello").status() == 0);
+    for (String log : List.of("n1.log", "n2.log")) {
+      Await.until(log + " says that its node is ready", () -> Files.readString(folder.resolve(log)).contains(" is ready: "));
+    }
   }
 
   @AfterAll
@@ -78,13 +80,13 @@ class FirstReleaseTest {
           }
         }""".formatted(OLD.resolve("application.conf")));
     String key = "visits of " + jar;
-    assertThat(flotilla("kv", "put", key, "41").status()).isZero();
+    Await.until("the count is 41", () -> flotilla("kv", "put", key, "41").status() == 0);
 
     String output = jdk("java", "-XX:TieredStopAtLevel=1", "-Dconfig.file=client.conf", "-cp", classPath(folder.resolve(jar)),
         "com.example.counter.Counter", "127.0.0.1:" + remotingPort, key);
 
     assertThat(output.lines()).contains("42");
-    assertThat(flotilla("kv", "get", key).out().strip()).isEqualTo("42");
+    Await.until("the count is 42", () -> flotilla("kv", "get", key).out().strip().equals("42"));
   }
 
   @ParameterizedTest
@@ -153,7 +155,7 @@ class FirstReleaseTest {
     Path output = Files.createTempFile(folder, program, ".out");
     Process process = new ProcessBuilder(command).directory(folder.toFile())
         .redirectErrorStream(true).redirectOutput(output.toFile()).start();
-    if (!process.waitFor(2 * Await.LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+    if (!process.waitFor(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)) {
       process.destroyForcibly();
     }
     assertThat(process.waitFor()).as("%s: %s", program, Files.readString(output)).isZero();
