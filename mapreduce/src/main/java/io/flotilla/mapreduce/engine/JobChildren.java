@@ -83,8 +83,8 @@ final class JobChildren {
       if (spec.jar().isPresent()) {
         copyJar(Path.of(spec.jar().get()));
       }
-      ChildMessage.Begin begin =
-          new ChildMessage.Begin(environment.settings().withoutTlsKey(), environment.node(), environment.folder().root().toString());
+      ChildMessage.Begin begin = new ChildMessage.Begin(
+          environment.settings().withoutTlsKey(), environment.node(), environment.folder().root().toString());
       child = Child.launch(command(), begin, folder, log, store, threads);
       all.add(child);
     }

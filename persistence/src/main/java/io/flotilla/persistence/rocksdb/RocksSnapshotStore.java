@@ -50,7 +50,8 @@ public final class RocksSnapshotStore extends SnapshotStore {
     Object snapshot = header.isPresent()
         ? new StreamedSnapshot(deserialize(header.get()), saved.content())
         : deserialize(saved.content().open(0).readAllBytes());
-    Option<Object> attached = OptionConverters.toScala(store.metadata(persistenceId, saved.sequenceNr()).map(this::deserialize));
+    Option<Object> attached =
+        OptionConverters.toScala(store.metadata(persistenceId, saved.sequenceNr()).map(this::deserialize));
     return SelectedSnapshot.create(
         new SnapshotMetadata(persistenceId, saved.sequenceNr(), saved.manifest().timestamp(), attached), snapshot);
   }

@@ -6,7 +6,8 @@
  *
  * <p>{@link RocksDatabase} owns the native resources. {@link KeyLayout} defines the keys. Pekko Serialization
  * encodes events and snapshots, and {@link Checksum} protects every record. {@link DatabaseCheck} finds damage before the database is opened, and
- * {@link LogFileCheck} distinguishes it from a torn tail. {@link Format1Conversion} converts an application's database of the first release.
+ * {@link LogFileCheck} distinguishes it from a torn tail. {@link Format1Conversion} converts an application's database
+ * of the first release.
  *
  * <p>Rules:
  * <ul>
