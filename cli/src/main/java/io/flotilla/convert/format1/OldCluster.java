@@ -3,7 +3,7 @@ package io.flotilla.convert.format1;
 import io.flotilla.cluster.registry.Members;
 import io.flotilla.convert.image.ClusterImage;
 import io.flotilla.convert.image.Progress;
-import io.flotilla.persistence.rocksdb.ReadOnlyDatabase;
+import io.flotilla.persistence.rocksdb.Format1Database;
 import io.flotilla.raft.EntryLog;
 import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
@@ -33,7 +33,7 @@ public record OldCluster(ClusterImage image, String source, List<String> dropped
    * @throws IOException a folder is damaged or of another cluster, or the folders are no majority
    */
   public static OldCluster read(SortedMap<String, Path> folders, Progress progress) throws IOException {
-    List<ReadOnlyDatabase> databases = new ArrayList<>();
+    List<Format1Database> databases = new ArrayList<>();
     try {
       SortedMap<String, OldNode> nodes = new TreeMap<>();
       for (Map.Entry<String, Path> folder : folders.entrySet()) {
@@ -43,7 +43,7 @@ public record OldCluster(ClusterImage image, String source, List<String> dropped
       }
       return of(nodes, progress);
     } finally {
-      databases.forEach(ReadOnlyDatabase::close);
+      databases.forEach(Format1Database::close);
     }
   }
 

@@ -1,7 +1,7 @@
 package io.flotilla.convert.format1;
 
 import io.flotilla.persistence.CorruptedDataException;
-import io.flotilla.persistence.rocksdb.ReadOnlyDatabase;
+import io.flotilla.persistence.rocksdb.Format1Database;
 import io.flotilla.raft.BrokenInvariant;
 import java.io.EOFException;
 import java.io.IOException;
@@ -30,14 +30,14 @@ record OldNode(String id, Path folder, String folderId, SortedMap<String, OldRep
   }
 
   /** Verifies and opens the database of a folder. */
-  static ReadOnlyDatabase openDatabase(Path folder) throws IOException {
+  static Format1Database openDatabase(Path folder) throws IOException {
     return reading(folder, () -> {
       require(folder.resolve("rocksdb").resolve("CURRENT"));
-      return ReadOnlyDatabase.open(folder);
+      return Format1Database.open(folder);
     });
   }
 
-  static OldNode read(String id, Path folder, ReadOnlyDatabase database) throws IOException {
+  static OldNode read(String id, Path folder, Format1Database database) throws IOException {
     return reading(folder, () -> {
       List<String> lines = Files.readAllLines(require(folder.resolve(REPLICAS)), StandardCharsets.ISO_8859_1);
       if (lines.isEmpty() || !lines.getFirst().startsWith(HEADING)) {
@@ -46,8 +46,8 @@ record OldNode(String id, Path folder, String folderId, SortedMap<String, OldRep
       SortedMap<String, OldReplica> replicas = new TreeMap<>();
       for (String line : lines.subList(1, lines.size())) {
         String group = line.split(" ", -1)[0];
-        OldDatabase.find(database, "raft|%s|%s".formatted(group, id))
-            .ifPresent(journal -> replicas.put(group, OldReplica.recover(journal)));
+        database.recoveryOf("raft|%s|%s".formatted(group, id))
+            .ifPresent(recovery -> replicas.put(group, OldReplica.recover(recovery)));
       }
       return new OldNode(id, folder, lines.getFirst().substring(HEADING.length()), replicas);
     });

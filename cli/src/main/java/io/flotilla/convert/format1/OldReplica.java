@@ -3,6 +3,7 @@ package io.flotilla.convert.format1;
 import com.esotericsoftware.kryo.io.Input;
 import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.persistence.kryo.Wire;
+import io.flotilla.persistence.rocksdb.Format1Database;
 import io.flotilla.raft.EntryLog;
 import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.Membership;
@@ -18,7 +19,7 @@ import java.util.TreeSet;
  *
  * @param log the entries after the snapshot, whether they are committed or not
  */
-record OldReplica(EntryLog log, OldDatabase database, Optional<OldDatabase.Snapshot> snapshot) {
+record OldReplica(EntryLog log, Optional<Format1Database.Snapshot> snapshot) {
   private static final int COMMAND = 220;
   private static final int NO_OP = 221;
   private static final int RECONFIGURATION = 222;
@@ -30,25 +31,25 @@ record OldReplica(EntryLog log, OldDatabase database, Optional<OldDatabase.Snaps
   /** Kryo writes the id of a class plus this number. */
   private static final int CLASS_ID_OFFSET = 2;
 
-  static OldReplica recover(OldDatabase database) {
-    Optional<OldDatabase.Snapshot> snapshot = database.latestSnapshot();
+  static OldReplica recover(Format1Database.Recovery recovery) {
+    Optional<Format1Database.Snapshot> snapshot = recovery.snapshot();
     EntryLog log = EntryLog.empty(Membership.NONE);
     if (snapshot.isPresent()) {
       log = apply(log, new Input(snapshot.get().header()));
     }
     long snapshotIndex = log.baseIndex();
-    for (byte[] event : database.eventsAfter(snapshot.map(OldDatabase.Snapshot::sequenceNr).orElse(0L))) {
+    for (byte[] event : recovery.events()) {
       log = apply(log, new Input(event));
     }
     if (log.baseIndex() != snapshotIndex) {
       throw new CorruptedDataException("the snapshot at index %d is missing".formatted(log.baseIndex()));
     }
-    return new OldReplica(log, database, snapshot);
+    return new OldReplica(log, snapshot);
   }
 
   /** The state before the log. Empty if the log begins at index 1. */
   Optional<InputStream> openSnapshot() {
-    return snapshot.map(database::open);
+    return snapshot.map(stored -> stored.content().get());
   }
 
   List<LogEntry.Command> commands() {
@@ -58,7 +59,7 @@ record OldReplica(EntryLog log, OldDatabase database, Optional<OldDatabase.Snaps
 
   /** The size of the snapshot and the log. */
   long sizeBytes() {
-    return snapshot.map(OldDatabase.Snapshot::sizeBytes).orElse(0L) + log.sizeBytes();
+    return snapshot.map(Format1Database.Snapshot::sizeBytes).orElse(0L) + log.sizeBytes();
   }
 
   private static EntryLog apply(EntryLog log, Input in) {

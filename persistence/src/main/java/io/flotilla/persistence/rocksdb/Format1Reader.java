@@ -65,7 +65,11 @@ final class Format1Reader {
       Optional<Serialized> metadata) {}
 
   /** The place of a snapshot's content. Ingested content has files of its own. */
-  record Content(long id, long sizeBytes, int chunkBytes, boolean isIngested) {}
+  record Content(long id, long sizeBytes, int chunkBytes, boolean isIngested) {
+    boolean hasChunk(int chunk) {
+      return (long) chunk * chunkBytes < sizeBytes;
+    }
+  }
 
   private final RocksDatabase database;
 
@@ -114,11 +118,15 @@ final class Format1Reader {
 
   /** Writes a snapshot's content to the stream, one chunk at a time. */
   void copy(Content content, OutputStream out) throws IOException {
-    for (int chunk = 0; (long) chunk * content.chunkBytes < content.sizeBytes; chunk++) {
-      byte[] key = content.isIngested ? KeyLayout.chunk(content.id, chunk) : KeyLayout.smallContent(content.id);
-      Optional<byte[]> record = content.isIngested ? database.getContent(key) : database.get(key);
-      out.write(decode(key, record.orElseThrow(() -> corrupted(key, "it is missing")), Format1Reader::bytes));
+    for (int chunk = 0; content.hasChunk(chunk); chunk++) {
+      out.write(chunk(content, chunk));
     }
+  }
+
+  byte[] chunk(Content content, int chunk) {
+    byte[] key = content.isIngested ? KeyLayout.chunk(content.id, chunk) : KeyLayout.smallContent(content.id);
+    Optional<byte[]> record = content.isIngested ? database.getContent(key) : database.get(key);
+    return decode(key, record.orElseThrow(() -> corrupted(key, "it is missing")), Format1Reader::bytes);
   }
 
   private Event event(byte[] key, byte[] record) {
