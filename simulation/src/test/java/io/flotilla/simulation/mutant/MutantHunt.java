@@ -36,16 +36,16 @@ public final class MutantHunt {
 
   private static Finding implantAndHunt(Implant implant, Mutant mutant)
       throws IOException, ClassNotFoundException, UnmodifiableClassException {
+    Scenario scenario = mutant.scenario();   // first, so that no mutant is active while the scenarios are created
     try {
       implant.switchTo(mutant, Mutant.REPOSITORY);
     } catch (UnsupportedOperationException | IllegalArgumentException e) {
       return Finding.none(0, "cannot be applied: " + e.getMessage());
     }
-    return hunt(mutant);
+    return hunt(mutant, scenario);
   }
 
-  private static Finding hunt(Mutant mutant) {
-    Scenario scenario = mutant.scenario();
+  private static Finding hunt(Mutant mutant, Scenario scenario) {
     for (int i = 0; i < mutant.seeds(); i++) {
       // Starts at the first seed, and continues with seed 1 after the last one. So the first seed changes only the order of the runs.
       long seed = 1 + (mutant.firstSeed() - 1 + i) % mutant.seeds();
