@@ -51,6 +51,14 @@ public final class Cli {
         .redirectErrorStream(true).redirectOutput(output.toFile()).start();
   }
 
+  /** Starts {@code flotilla node} with more JVM options, and does not wait. Its output goes into the file. */
+  public static Process startNode(Path workingFolder, Path output, List<String> jvmOptions, List<String> arguments)
+      throws IOException {
+    ProcessBuilder builder = builder(workingFolder, Program.NODE, arguments);
+    builder.command().addAll(java().size(), jvmOptions);
+    return builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+  }
+
   private static Result run(Path workingFolder, Program program, List<String> arguments) throws IOException, InterruptedException {
     Path out = Files.createTempFile(workingFolder, "cli", ".out");
     Path err = Files.createTempFile(workingFolder, "cli", ".err");

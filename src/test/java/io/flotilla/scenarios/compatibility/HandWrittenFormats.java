@@ -26,7 +26,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The formats that do not follow from a type: ids that clients keep, tags of sections, snapshots, and effects of commands. */
+/**
+ * The formats that do not follow from a type: ids that clients keep, tags of sections, snapshots, and effects of
+ * commands.
+ */
 final class HandWrittenFormats {
   private static final HexFormat HEX = HexFormat.of();
 

@@ -71,7 +71,8 @@ final class Ledger {
   /** Notes that a line no longer holds. The advice is shown only if the line is released. */
   void broken(Line line, String finding, String advice) {
     String remedy = line.isReleased() ? advice
-        : "Level %d is not released, so it may still change: delete this line, and add the new one.".formatted(line.level());
+        : "Level %d is not released, so it may still change: delete this line, and add the new one."
+            .formatted(line.level());
     violations.add("level %d has: %s%n  %s%n  %s".formatted(line.level(), line.subject(), finding, remedy));
   }
 

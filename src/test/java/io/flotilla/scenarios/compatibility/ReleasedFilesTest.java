@@ -4,26 +4,38 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import java.io.IOException;
+import java.nio.file.Files;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Keeps what is released from being edited or recorded again. Otherwise that would be the easiest way to pass a check. */
+/**
+ * Keeps what is released from being edited or recorded again. Otherwise that would be the easiest way to pass a check.
+ */
 class ReleasedFilesTest {
   @ParameterizedTest
-  @CsvSource({"1, formats.txt, 182f574ec27c6ea9"})
-  void theLinesOfAReleasedLevelAreUnchanged(int level, String name, String digest) throws Exception {
+  @CsvSource({
+      "1, formats.txt, 182f574ec27c6ea9",
+      "1, api.txt, 053440f1658a438f",
+      "1, commands.txt, 9fc66c72a828f1db"})
+  void theLinesOfAReleasedLevelAreUnchanged(int level, String name, String digest) throws IOException {
     String lines = new Ledger(Levels.FOLDER.resolve(name)).lines().stream().filter(line -> line.level() == level)
         .map(line -> line + "\n").collect(joining());
-    assertThat(digestOf(lines.getBytes(UTF_8)))
+    assertThat(Digest.of(lines.getBytes(UTF_8)))
         .as("The lines of level %d in %s never change. Restore them, and change the code instead", level, name)
         .isEqualTo(digest);
   }
 
-  /** The first 16 digits of the SHA-256. */
-  private static String digestOf(byte[] content) throws NoSuchAlgorithmException {
-    return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content), 0, 8);
+  @ParameterizedTest
+  @CsvSource({
+      "1, application.conf, 050cbc5eeb701758",
+      "1, data.zip, 83e21cb67d34b92e",
+      "1, data-answers.jsonl, 9eb91edcc767ec6c",
+      "1, examples.zip, a032db41ce7593e7",
+      "1, exchanges.jsonl, 0d745d43f7d9fde1"})
+  void theFilesOfAReleasedLevelAreUnchanged(int level, String name, String digest) throws IOException {
+    assertThat(Digest.of(Files.readAllBytes(Levels.file(level, name))))
+        .as("%s is never recorded again. Restore it, and change the code instead", Levels.file(level, name))
+        .isEqualTo(digest);
   }
 }

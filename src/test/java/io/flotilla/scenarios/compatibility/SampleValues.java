@@ -21,7 +21,10 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** Invents a value of an encoded type. No collection is empty and the numbers differ, so each component shows in the bytes. */
+/**
+ * Invents a value of an encoded type. No collection is empty and the numbers differ, so each component shows in the
+ * bytes.
+ */
 final class SampleValues {
   /** Constructors refuse some combinations, such as a range that ends before its start. */
   private static final int ATTEMPTS = 1000;

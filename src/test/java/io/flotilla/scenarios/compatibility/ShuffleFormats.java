@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 final class ShuffleFormats {
   private static final InetAddress HOST = InetAddress.getLoopbackAddress();
   /** The magic number, and a request for partition 1 of attempt 3 of map task 2 of job-1, without its secret. */
-  private static final String REQUEST = "464d534800000001" + "00056a6f622d31" + "00000002" + "0000000000000003" + "00000001";
+  private static final String REQUEST =
+      "464d534800000001" + "00056a6f622d31" + "00000002" + "0000000000000003" + "00000001";
 
   private ShuffleFormats() {}
 

@@ -20,7 +20,10 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** The formats of all types that {@link RecordCodec} or Kryo encodes. A sample is the bytes, and the value that they mean. */
+/**
+ * The formats of all types that {@link RecordCodec} or Kryo encodes. A sample is the bytes, and the value that they
+ * mean.
+ */
 final class TypeFormats {
   private static final int FIRST_ID_OF_USERS = 10_000;
 
@@ -87,13 +90,14 @@ final class TypeFormats {
 
   private <T> Format ofRecord(Class<T> type) {
     ActorRefResolver resolver = ActorRefResolver.get(system);
-    RecordCodec<T> codec = RecordCodec.of(type,
-        new TextForm<>(ActorRef.class, ref -> resolver.toSerializationFormat((ActorRef<?>) ref), resolver::resolveActorRef));
+    RecordCodec<T> codec = RecordCodec.of(type, new TextForm<>(ActorRef.class,
+        ref -> resolver.toSerializationFormat((ActorRef<?>) ref), resolver::resolveActorRef));
     return sampled(recordSubject(type), type, value -> codec.encode(type.cast(value)), codec::decodeTrusted);
   }
 
   private Format sampled(String subject, Class<?> type, Function<Object, byte[]> encode, Function<byte[], Object> decode) {
-    Function<Object, String> show = value -> HexFormat.of().formatHex(encode.apply(value)) + " " + SampleValues.describe(value);
+    Function<Object, String> show =
+        value -> HexFormat.of().formatHex(encode.apply(value)) + " " + SampleValues.describe(value);
     return new Format(subject, () -> show.apply(SampleValues.of(type, system.deadLetters())),
         sample -> show.apply(decode.apply(HexFormat.of().parseHex(sample, 0, sample.indexOf(' ')))));
   }

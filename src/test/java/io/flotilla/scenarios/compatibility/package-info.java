@@ -1,5 +1,13 @@
 /**
  * Checks that programs and data of a released commit keep working. What was recorded from the releases is in
- * {@code src/test/compatibility}. Start with {@code StoredFormatsTest} and {@code Ledger}.
+ * {@code src/test/compatibility}.
+ *
+ * <ul>
+ * <li>{@code StoredFormatsTest}, {@code JavaApiTest} and {@code CommandsAndRoutesTest} each compare the code with a
+ *     {@code Ledger}, a list to which lines are only added.
+ * <li>{@code GoldenFolderTest} and {@code ExchangesTest} replay recorded {@code Exchange}s against real nodes.
+ * <li>{@code ReleasedExamplesTest} and {@code ReleasedConfigurationTest} use the unchanged files of a release.
+ * <li>{@code Recorder} creates the files of a level once, and {@code ReleasedFilesTest} keeps them unchanged.
+ * </ul>
  */
 package io.flotilla.scenarios.compatibility;

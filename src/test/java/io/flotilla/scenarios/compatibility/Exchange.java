@@ -1,0 +1,70 @@
+package io.flotilla.scenarios.compatibility;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * A request or a command with its answer: one line of a recorded file. {@code ${name}} stands for a variable. A text or
+ * node that the line leaves out is null.
+ *
+ * @param request the method and the path. A line has either this or {@code command}
+ * @param command the arguments of {@code flotilla}, with spaces between them
+ * @param body a text is sent as it is, and an object as JSON
+ * @param files are written into the working folder first
+ * @param until a pattern. The exchange is repeated until its answer contains it. A stream or a process is ended then
+ * @param keep variables to set, each with a pattern whose first group finds the value in the answer
+ * @param words a pattern. Of an answer in plain text, only its matches are kept
+ * @param varies the fields and headers of the answer that differ between runs. Only their types are compared
+ * @param answer the status, some headers, and the body or output
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+record Exchange(String request, String command, Map<String, String> headers,
+    @JsonInclude(JsonInclude.Include.NON_NULL) JsonNode body, Map<String, String> files,
+    String until, Map<String, String> keep, String words, List<String> varies, JsonNode answer) {
+  static final ObjectMapper JSON = new ObjectMapper();
+
+  Exchange {
+    headers = Objects.requireNonNullElse(headers, Map.of());
+    files = Objects.requireNonNullElse(files, Map.of());
+    keep = Objects.requireNonNullElse(keep, Map.of());
+    varies = Objects.requireNonNullElse(varies, List.of());
+    body = body == null || body.isNull() ? null : body;
+  }
+
+  static List<Exchange> readAll(Path file) throws IOException {
+    return parseAll(Files.readString(file));
+  }
+
+  static List<Exchange> parseAll(String text) throws IOException {
+    try (MappingIterator<Exchange> exchanges = JSON.readerFor(Exchange.class).readValues(text)) {
+      return exchanges.readAll();
+    }
+  }
+
+  /** Fails if the file exists. */
+  static void writeAll(List<Exchange> exchanges, Path file) throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (Exchange exchange : exchanges) {
+      lines.add(JSON.writeValueAsString(exchange));
+    }
+    Files.write(file, lines, StandardOpenOption.CREATE_NEW);
+  }
+
+  String title() {
+    return request != null ? request : command;
+  }
+
+  Exchange withAnswer(JsonNode next) {
+    return new Exchange(request, command, headers, body, files, until, keep, words, varies, next);
+  }
+}

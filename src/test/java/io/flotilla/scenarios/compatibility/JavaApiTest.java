@@ -1,0 +1,78 @@
+package io.flotilla.scenarios.compatibility;
+
+import java.io.IOException;
+import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Compares the offered Java API with {@code api.txt}. */
+class JavaApiTest {
+  @Test
+  void everySignatureIsListedAndUnchanged() throws IOException {
+    Ledger ledger = new Ledger(Levels.FOLDER.resolve("api.txt"));
+    Stream<String> offered = Stream.concat(OfferedClasses.withMembers().stream(), listed("type", ledger));
+    List<Offer> today = new ArrayList<>(signaturesOf(offered));
+    Stream.concat(OfferedClasses.byName().stream(), listed("name", ledger)).sorted()
+        .forEach(name -> publicClass(name).map(Signatures::nameOf).ifPresent(today::add));
+
+    Offer.compare(today, ledger, JavaApiTest::ifGone, JavaApiTest::ifForbidden);
+  }
+
+  /** A listed class stays API, even if no guide or example uses it any longer. */
+  private static Stream<String> listed(String kind, Ledger ledger) {
+    return ledger.lines().stream().map(Ledger.Line::subject).filter(subject -> subject.startsWith(kind + " "))
+        .map(Signatures::classIn);
+  }
+
+  /** Includes all classes that the signatures lead to. */
+  private static List<Offer> signaturesOf(Stream<String> classNames) {
+    SortedMap<String, List<Offer>> byClass = new TreeMap<>();
+    Deque<String> pending = new ArrayDeque<>(classNames.toList());
+    while (!pending.isEmpty()) {
+      publicClass(pending.pop()).filter(type -> !byClass.containsKey(type.getName())).ifPresent(type -> {
+        if (OfferedClasses.isInternal(type)) {
+          byClass.put(type.getName(), List.of(Signatures.nameOf(type)));
+        } else {
+          Signatures signatures = new Signatures(type);
+          byClass.put(type.getName(), signatures.offers());
+          pending.addAll(signatures.mentioned());
+        }
+      });
+    }
+    return byClass.values().stream().flatMap(List::stream).toList();
+  }
+
+  /** A class that is gone offers nothing, so the comparison reports its lines. */
+  private static Optional<Class<?>> publicClass(String name) {
+    try {
+      Class<?> type = Class.forName(name, false, JavaApiTest.class.getClassLoader());
+      return Modifier.isPublic(type.getModifiers()) ? Optional.of(type) : Optional.empty();
+    } catch (ClassNotFoundException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static String ifGone(String kind) {
+    return switch (kind) {
+      case "type", "name" -> "Keep the type public, with its name and package. Keep the components of a record "
+          + "too, because programs match them with patterns. For another form, add a new type.";
+      case "extensible" -> "Programs implement or extend this type, so it must not become final or sealed.";
+      case "extends", "case" -> "Programs use this in assignments and switches, so keep it.";
+      default -> "Programs use this member, so keep its exact signature. Add the new form beside it. The old one may "
+          + "forward to the new one, and be marked @Deprecated.";
+    };
+  }
+
+  private static String ifForbidden(String kind) {
+    return kind.equals("abstract")
+        ? "Programs implement this type, and lack this method. Give it a default body, or put it into a new interface."
+        : "Programs switch over this type without a default, so it is closed. Give the new request its own reply type.";
+  }
+}

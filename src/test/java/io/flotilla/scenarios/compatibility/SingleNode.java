@@ -1,0 +1,86 @@
+package io.flotilla.scenarios.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.scenarios.cluster.Await;
+import io.flotilla.scenarios.cluster.Cli;
+import io.flotilla.scenarios.cluster.LocalCluster;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A cluster of one node with four groups and access control. It has new ports at each start. */
+final class SingleNode implements AutoCloseable {
+  private final Path folder;
+  private final int httpPort = LocalCluster.freePorts(2);
+  private final Process process;
+
+  /**
+   * Starts the node, and waits until it is ready.
+   *
+   * @param folder has the node's data in {@link #dataIn}, and gets its output
+   * @param level the node uses the {@code application.conf} of this level, like an operator who has copied it
+   * @param settings more configuration
+   */
+  SingleNode(Path folder, int level, String settings, List<String> jvmOptions) throws IOException {
+    this.folder = folder;
+    Path released = Levels.file(level, ReleasedConfigurationTest.FILE).toAbsolutePath();
+    Path config = Files.writeString(folder.resolve("node.conf"), """
+        include required(file("%s"))
+        flotilla {
+          access = on
+          http.port = %d
+          remoting.port = %3$d
+          cluster { initial-nodes = [{ id = n1, host = 127.0.0.1, port = %3$d }], groups = 4, balance = off }
+          kv { shards = 1, request-timeout = 50 s }
+          %4$s
+        }
+        """.formatted(released, httpPort, httpPort + 1, settings));
+    Path output = folder.resolve("node.out");
+    process = Cli.startNode(folder, output, jvmOptions,
+        List.of("--id", "n1", "--data", dataIn(folder).toString(), "--config", config.toString()));
+    try {
+      Await.until("the node is ready; its output is in " + output, () -> !process.isAlive() || isReady());
+      assertThat(process.isAlive()).as("The node runs. Its output:%n%s", Files.readString(output)).isTrue();
+    } catch (AssertionError e) {
+      process.destroyForcibly();
+      throw e;
+    }
+  }
+
+  SingleNode(Path folder, int level) throws IOException {
+    this(folder, level, "", List.of());
+  }
+
+  static Path dataIn(Path folder) {
+    return folder.resolve("data");
+  }
+
+  private boolean isReady() throws IOException {
+    HttpURLConnection connection = (HttpURLConnection) url().resolve("/readyz").toURL().openConnection();
+    connection.setReadTimeout((int) Await.LIMIT.toMillis());
+    return connection.getResponseCode() == 200;
+  }
+
+  URI url() {
+    return URI.create("http://127.0.0.1:" + httpPort);
+  }
+
+  /** The address for Java clients. */
+  String contact() {
+    return "127.0.0.1:" + (httpPort + 1);
+  }
+
+  Player player() {
+    return new Player(url(), dataIn(folder), folder);
+  }
+
+  /** Kills the node with {@code kill -9}. */
+  @Override
+  public void close() {
+    process.destroyForcibly().onExit().join();
+  }
+}
