@@ -9,6 +9,7 @@
   <import class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy"/>
   <import class="ch.qos.logback.core.status.NopStatusListener"/>
   <statusListener class="NopStatusListener"/>
+  <turboFilter class="io.flotilla.node.RepeatedWarnings"/>
   <property name="format" value="%d{yyyy-MM-dd'T'HH:mm:ss.SSS} %-5level %logger{24} - %msg%n"/>
 
   <appender name="stderr" class="ConsoleAppender">
@@ -35,8 +36,6 @@
   <logger name="org.apache.pekko.stream.Materializer" level="ERROR"/>
   <!-- Warns the Java client of remote watching, which it does not do. -->
   <logger name="org.apache.pekko.remote.RemoteActorRefProvider" level="ERROR"/>
-  <!-- Warns again and again while the other nodes are down. -->
-  <logger name="org.apache.pekko.cluster.JoinSeedNodeProcess" level="ERROR"/>
   <root level="${flotilla.log.level:-INFO}">
     <appender-ref ref="${flotilla.log.to:-stderr}"/>
   </root>

@@ -18,6 +18,7 @@ export function overview({ session }) {
     before = facts;
     return [html.div({ role: 'status' }, verdict(cluster)),
       table(['Node', 'State', 'Replicas', 'Leads', 'May it fail now?'], cluster.nodes.map(node => nodeRow(node, cluster.groups)), ''),
+      cluster.id && note(`Cluster ${cluster.id}`),
       charts(samples.nodes),
       html.h2('Changes since you opened this page'), changes.length ? html.ul(changes.map(change => html.li(change))) : note('None.'),
       html.h2('Groups'),

@@ -84,7 +84,7 @@ function startMove(shard, group) {
 function nodeRow(node) {
   const drain = () => ask(`Drain ${node.id}: ${node.replicas} replicas move`, 'Drain', () => send('POST', `nodes/${node.id}/drain?wait=0s`));
   const resume = () => ask(`Resume ${node.id}: it takes replicas again`, 'Resume', () => send('POST', `nodes/${node.id}/resume`));
-  const isSilent = node.freeBytes == null && /drain|paused/.test(node.state);
+  const isSilent = !node.reachable && /drain|paused/.test(node.state);
   return [node.id, [node.state, isSilent && marked('failure', ', does not answer'), node.waiting.length > 0 && note(`Waiting: ${some(node.waiting)}`)],
     node.replicas, /drain|paused/.test(node.state) ? action('Resume', node.id, resume) : action('Drain', node.id, drain)];
 }

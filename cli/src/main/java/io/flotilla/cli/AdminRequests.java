@@ -3,9 +3,11 @@ package io.flotilla.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.Endpoints.Request;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.Stack;
 import java.util.stream.Collectors;
@@ -50,6 +52,16 @@ final class AdminRequests {
 
   JsonNode send(Request request) throws IOException {
     return Endpoints.ok(endpoints.open().send(request));
+  }
+
+  /** The folder of the local cluster. Empty if the operator has named endpoints. */
+  Optional<Path> localFolder() {
+    return endpoints.localFolder();
+  }
+
+  /** Sends a request whose route the nodes of an older version lack. */
+  Endpoints.Answer sendToNewer(Request request) throws IOException {
+    return endpoints.open(ANSWER_LIMIT).sendToNewer(request);
   }
 
   /** Requests a change, and waits for the node's answer. The change may still be in progress then. */

@@ -60,6 +60,10 @@ final class EndpointOptions {
       description = "time limit for a node's response, after which the next node is tried (default: ${DEFAULT-VALUE})")
   private Duration timeout;
 
+  Optional<Path> localFolder() {
+    return endpoints == null ? Optional.of(data) : Optional.empty();
+  }
+
   Endpoints open() throws IOException {
     return open(Duration.ZERO);
   }

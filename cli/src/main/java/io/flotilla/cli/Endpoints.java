@@ -221,6 +221,18 @@ final class Endpoints {
     throw lost == null ? refused : lost;
   }
 
+  /** Like {@link #send}, but skips the nodes that do not know the path, because they run an older version. */
+  Answer sendToNewer(Request request) throws IOException {
+    for (int skipped = 0; skipped < nodes.size(); skipped++) {
+      Answer answer = send(request);
+      if (answer.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+        return answer;
+      }
+      first = (first + 1) % nodes.size();
+    }
+    throw new CommandFailedException("the nodes that answer run an older version; restart one after another with this version");
+  }
+
   private boolean mayAskAgain(int attempt, long deadline) {
     return attempt < nodes.size() * ROUNDS && System.nanoTime() - deadline < 0;
   }

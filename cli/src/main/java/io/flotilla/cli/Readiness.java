@@ -21,6 +21,8 @@ final class Readiness {
   private static final int OK = 200;
   /** A node that has lost its data names this command. It does not become ready until an operator runs it, so waiting would be useless. */
   private static final String REPAIR = "flotilla nodes repair";
+  /** A removed node never becomes ready, and the cluster does not need it. */
+  private static final String REMOVED = " was removed from ";
 
   private final LocalCluster cluster;
   private final PrintWriter err;
@@ -63,7 +65,7 @@ final class Readiness {
     }
   }
 
-  private static boolean isReady(HttpClient client, LocalNode node, StringJoiner reasons) {
+  private boolean isReady(HttpClient client, LocalNode node, StringJoiner reasons) {
     try {
       HttpResponse<byte[]> answer = client.send(HttpRequest.newBuilder(URI.create(node.entry().http() + "/readyz")).timeout(ANSWER)
           .build(), BodyHandlers.ofByteArray());
@@ -73,6 +75,11 @@ final class Readiness {
       String reason = "%s: %s".formatted(node.id(), reasonIn(answer.body()));
       if (reason.contains(REPAIR)) {
         throw new CommandFailedException(reason);
+      }
+      if (reason.contains(REMOVED)) {
+        err.println(reasonIn(answer.body()));
+        err.flush();
+        return true;
       }
       reasons.add(reason);
     } catch (IOException _) {

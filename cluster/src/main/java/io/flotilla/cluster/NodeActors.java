@@ -3,6 +3,7 @@ package io.flotilla.cluster;
 import io.flotilla.raft.actor.RaftPaths;
 import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaSupervisor;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -20,6 +21,27 @@ public interface NodeActors {
 
   /** An actor that runs on every node, by its name. */
   <T> ActorRef<T> service(String address, String name);
+
+  /** The same actors, but references to an address that is not allowed at the moment lead to {@code nowhere}. */
+  default NodeActors restrictedTo(Predicate<String> isAllowed, ActorRef<Object> nowhere) {
+    NodeActors all = this;
+    return new NodeActors() {
+      @Override
+      public ActorRef<RaftPeer.Command> replica(String address, String groupId) {
+        return isAllowed.test(address) ? all.replica(address, groupId) : nowhere.narrow();
+      }
+
+      @Override
+      public ActorRef<RaftPeer.Command> bulk(String address, String groupId) {
+        return isAllowed.test(address) ? all.bulk(address, groupId) : nowhere.narrow();
+      }
+
+      @Override
+      public <T> ActorRef<T> service(String address, String name) {
+        return isAllowed.test(address) ? all.service(address, name) : nowhere.narrow();
+      }
+    };
+  }
 
   /**
    * Uses Pekko remoting.

@@ -13,6 +13,8 @@
  *   <li>{@code placement}: decides which nodes a group is on, which group a shard is in, and which node leads;
  *   <li>{@code planner}: the actors that collect the facts for these decisions, and carry them out;
  *   <li>{@code admin}: the commands of operators;
+ *   <li>{@code upgrade}: raises the cluster's level after all nodes have a new version;
+ *   <li>{@code membership}: keeps Pekko Cluster's members equal to the nodes, for its failure detector;
  *   <li>{@code access}: the names that may use the REST API, with their permissions and tokens;
  *   <li>{@code wire}: serialization of the messages.
  * </ul>

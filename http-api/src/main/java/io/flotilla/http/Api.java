@@ -1,8 +1,11 @@
 package io.flotilla.http;
 
+import io.flotilla.cluster.host.Standing;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawRequestURI;
@@ -18,6 +21,7 @@ final class Api {
   private final LockRoutes locks;
   private final WatchRoutes watches;
   private final ClusterRoutes cluster;
+  private final UpgradeRoutes upgrade;
   private final PlacementRoutes placement;
   private final ShardRoutes shards;
   private final MoveRoutes moves;
@@ -30,6 +34,7 @@ final class Api {
   private final AuditLog audit = new AuditLog();
   private final Bodies bodies;
   private final HttpMetrics metrics;
+  private final Supplier<Standing> standing;
 
   Api(HttpServer.Services services, HttpSettings settings, Bodies bodies, ReadAnswers reads, Watchers watchers, HttpMetrics metrics) {
     logins = new Logins(settings);
@@ -39,7 +44,8 @@ final class Api {
     leases = new LeaseRoutes(services.store(), bodies, reads);
     locks = new LockRoutes(services.store(), bodies, reads, watchers);
     watches = new WatchRoutes(services.store().watches(), watchers, reads, metrics);
-    cluster = new ClusterRoutes(services.admin(), bodies);
+    cluster = new ClusterRoutes(services.admin(), services.standing(), bodies);
+    upgrade = new UpgradeRoutes(services.upgrades());
     placement = new PlacementRoutes(services.placement(), services.admin(), services.samples(), bodies);
     shards = new ShardRoutes(services.shards(), bodies);
     moves = new MoveRoutes(services.shards());
@@ -48,6 +54,7 @@ final class Api {
     operations = new OperationsRoutes(services.admin(), services.groups(), credentials, services.metrics());
     this.bodies = bodies;
     this.metrics = metrics;
+    this.standing = services.standing();
   }
 
   /** Answers a request. The result never completes exceptionally. */
@@ -98,11 +105,23 @@ final class Api {
   }
 
   private CompletionStage<HttpResponse> dispatch(Call call) {
-    call.caller().check(call.route().template(), Need.of(call.route(), call.method()));
+    Need need = Need.of(call.route(), call.method());
+    call.caller().check(call.route().template(), need);
+    if (need != Need.NOTHING && need != Need.NAME) {
+      checkStanding();
+    }
     if (call.route().takesBody(call.method()) || call.request().entity().isStrict()) {
       return carryOut(call);
     }
     return bodies.discard(call.request()).thenCompose(_ -> carryOut(call));
+  }
+
+  /** A node that is refused by its cluster only shows its state. Its replicas may hold the data of another cluster. */
+  private void checkStanding() {
+    List<String> refusals = standing.get().refusals();
+    if (!refusals.isEmpty()) {
+      throw Problem.unavailable(refusals.getFirst(), 1).refused();
+    }
   }
 
   private CompletionStage<HttpResponse> carryOut(Call call) {
@@ -128,6 +147,7 @@ final class Api {
       case WATCH -> watches.watch(call);
       case CLUSTER -> cluster.cluster(call);
       case RESTORED -> shards.restored(call);
+      case UPGRADE -> call.method().equals("POST") ? upgrade.finish(call) : upgrade.status(call);
       case GROUPS -> call.method().equals("POST") ? cluster.add(call) : cluster.groups(call);
       case GROUP -> call.method().equals("DELETE") ? cluster.remove(call) : cluster.group(call);
       case LEADER -> cluster.transferLeadership(call);

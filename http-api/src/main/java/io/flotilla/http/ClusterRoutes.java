@@ -1,13 +1,17 @@
 package io.flotilla.http;
 
+import io.flotilla.cluster.ClusterId;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.ClusterAdmin.GroupView;
 import io.flotilla.cluster.admin.ClusterAdmin.NodeView;
+import io.flotilla.cluster.host.Standing;
 import io.flotilla.cluster.registry.Registry;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.Location;
 
@@ -15,7 +19,7 @@ import org.apache.pekko.http.javadsl.model.headers.Location;
 final class ClusterRoutes {
   // The responses. See Json.write.
 
-  private record Cluster(List<NodeView> nodes, List<GroupView> groups) {}
+  private record Cluster(Optional<String> id, List<NodeView> nodes, List<GroupView> groups) {}
 
   private record Groups(List<GroupView> groups) {}
 
@@ -28,16 +32,19 @@ final class ClusterRoutes {
   private record Repaired(String id, boolean repaired) {}
 
   private final ClusterAdmin admin;
+  private final Supplier<Standing> standing;
   private final Bodies bodies;
 
-  ClusterRoutes(ClusterAdmin admin, Bodies bodies) {
+  ClusterRoutes(ClusterAdmin admin, Supplier<Standing> standing, Bodies bodies) {
+    this.standing = standing;
     this.admin = admin;
     this.bodies = bodies;
   }
 
   CompletionStage<HttpResponse> cluster(Call call) {
     call.query();
-    return admin.nodes().thenCombine(admin.groups(), (nodes, groups) -> Answers.json(new Cluster(nodes, groups)));
+    return admin.nodes().thenCombine(admin.groups(),
+        (nodes, groups) -> Answers.json(new Cluster(standing.get().clusterId().map(ClusterId::toString), nodes, groups)));
   }
 
   CompletionStage<HttpResponse> groups(Call call) {

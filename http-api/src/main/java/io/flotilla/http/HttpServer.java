@@ -7,6 +7,8 @@ import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.admin.Samples;
 import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.host.Standing;
+import io.flotilla.cluster.upgrade.UpgradeAdmin;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.mapreduce.job.JobClient;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -44,7 +47,8 @@ public final class HttpServer {
 
   /** What the routes use. Only this node accepts the {@code localToken}, as that of an administrator. */
   public record Services(CoordinationClient store, GroupClient groups, ClusterAdmin admin, PlacementAdmin placement, ShardAdmin shards, JobClient jobs,
-      AccessClient access, String localToken, Samples samples, LoadMeter load, PrometheusMeterRegistry metrics) {
+      AccessClient access, String localToken, Samples samples, LoadMeter load, PrometheusMeterRegistry metrics,
+      Supplier<Standing> standing, UpgradeAdmin upgrades) {
     @Override
     public String toString() {
       return "the services of a node"; // without the token

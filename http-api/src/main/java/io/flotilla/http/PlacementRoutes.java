@@ -27,7 +27,7 @@ final class PlacementRoutes {
   private record Nodes(List<NodeJson> nodes) {}
 
   private record NodeJson(String id, String zone, String state, int replicas, long leaders, Optional<Long> freeBytes, List<String> waiting,
-      Optional<Samples.Heap> heap, Optional<Samples.Disk> disk, boolean expendable, List<String> neededBy) {}
+      Optional<Samples.Heap> heap, Optional<Samples.Disk> disk, boolean expendable, List<String> neededBy, boolean reachable) {}
 
   private record BalanceJson(boolean enabled, List<StepJson> planned, List<StepJson> waiting) {}
 
@@ -122,12 +122,13 @@ final class PlacementRoutes {
     String id = node.id();
     List<String> neededBy = views.stream().filter(view -> view.id().equals(id)).flatMap(view -> view.neededBy().stream()).toList();
     Optional<Samples.Sample> latest = sampled.stream().filter(of -> of.id().equals(id)).flatMap(of -> of.samples().reversed().stream()).findFirst();
-    return new NodeJson(id, node.zone(), survey.labelOf(node), survey.registry().groupsOn(id).size(),
+    boolean isReachable = views.stream().anyMatch(view -> view.id().equals(id) && view.state().equals("up"));
+    return new NodeJson(id, node.zone(), survey.labelOf(node, isReachable), survey.registry().groupsOn(id).size(),
         survey.registry().groups().values().stream().flatMap(group -> survey.leaderOf(group).stream()).filter(id::equals).count(),
         Optional.ofNullable(survey.reports().get(id)).map(NodeReport::freeBytes),
         overview.plan().steps().stream().filter(step -> step.nodes().contains(id))
             .flatMap(step -> step.waitingFor().map(reason -> "%s (%s)".formatted(step.change(), reason)).stream()).toList(),
-        latest.map(Samples.Sample::heap), latest.map(Samples.Sample::disk), neededBy.isEmpty(), neededBy);
+        latest.map(Samples.Sample::heap), latest.map(Samples.Sample::disk), neededBy.isEmpty(), neededBy, isReachable);
   }
 
   private static List<StepJson> stepsOf(Overview overview, boolean waiting) {

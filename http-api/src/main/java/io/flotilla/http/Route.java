@@ -19,6 +19,7 @@ enum Route {
   WATCH("/v1/watch", "GET"),
   CLUSTER("/v1/cluster", "GET"),
   RESTORED("/v1/cluster/restored", "POST"),
+  UPGRADE("/v1/cluster/upgrade", "GET", "POST"),
   GROUPS("/v1/groups", "GET", "POST"),
   GROUP("/v1/groups/{group}", "GET", "DELETE"),
   LEADER("/v1/groups/{group}/leader", "POST"),
@@ -52,7 +53,7 @@ enum Route {
   READYZ("/readyz", "GET"),
   METRICS("/metrics", "GET");
 
-  private static final Set<Route> WITHOUT_BODY = Set.of(DRAIN, RESUME, REPAIR, RESTORED, KEEP_ALIVE, SESSION);
+  private static final Set<Route> WITHOUT_BODY = Set.of(DRAIN, RESUME, REPAIR, RESTORED, UPGRADE, KEEP_ALIVE, SESSION);
 
   private final String template;
   @SuppressWarnings("ImmutableEnumChecker")   // List.of is immutable, but its type does not show it

@@ -1,5 +1,6 @@
 package io.flotilla.metrics;
 
+import io.flotilla.cluster.Reachability;
 import io.flotilla.cluster.placement.PlanStep;
 import io.flotilla.cluster.planner.Overview;
 import io.flotilla.cluster.registry.GroupEntry;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 public final class PlacementGauges {
   private final Map<MultiGauge, Function<Overview, Stream<Row<?>>>> gauges = new LinkedHashMap<>();
 
-  public PlacementGauges(MeterRegistry registry) {
+  public PlacementGauges(MeterRegistry registry, Reachability reachability) {
     add(registry, "groups.underreplicated", "groups with too few voters that have caught up",
         overview -> count(groups(overview).filter(overview.survey()::isUnderreplicated)));
     add(registry, "groups.leaderless", "groups without a leader",
@@ -27,7 +28,8 @@ public final class PlacementGauges {
     add(registry, "balance.waiting", "changes that are in progress or not possible yet",
         overview -> count(overview.plan().steps().stream().filter(PlanStep::isWaiting)));
     add(registry, "node.state", "1 for the state that a node is in", overview -> overview.survey().registry().currentNodes().stream()
-        .map(node -> Row.of(Tags.of("node", node.id(), "state", overview.survey().labelOf(node)), 1)));
+        .map(node -> Row.of(Tags.of("node", node.id(),
+            "state", overview.survey().labelOf(node, reachability.isReachable(node.address()))), 1)));
     add(registry, "node.free.bytes", "how much more state a node can take; 0 if its disk is full",
         overview -> overview.survey().reports().entrySet().stream().map(node -> Row.of(Tags.of("node", node.getKey()), node.getValue().freeBytes())));
   }

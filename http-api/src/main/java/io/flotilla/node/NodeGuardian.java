@@ -4,6 +4,7 @@ import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.host.HostCommand;
 import io.flotilla.http.HttpServer;
+import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.raft.actor.RaftPaths;
 import io.flotilla.raft.actor.ReplicaSpec;
@@ -54,7 +55,7 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
   private final ActorRef<ReplicaSupervisor.Stopped> replicaStopped;
   private final ActorRef<ReplicaSupervisor.Failed> replicaFailed;
 
-  private NodeGuardian(ActorContext<Command> context, TimerScheduler<Command> timers, NodeSettings settings,
+  private NodeGuardian(ActorContext<Command> context, TimerScheduler<Command> timers, NodeSettings settings, FolderLevel folder,
       CompletableFuture<NodeRun.Failure> end) {
     super(context);
     this.context = context;
@@ -65,7 +66,7 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
         context.messageAdapter(ReplicaSupervisor.Stopped.class, stopped -> new ReplicaStopped(stopped.groupId()));
     this.replicaFailed =
         context.messageAdapter(ReplicaSupervisor.Failed.class, failed -> new ReplicaFailed(failed.groupId(), failed.cause()));
-    this.parts = NodeParts.start(context, settings, context.messageAdapter(HostCommand.class, Host::new));
+    this.parts = NodeParts.start(context, settings, folder, context.messageAdapter(HostCommand.class, Host::new));
     context.watch(parts.manager());
     context.pipeToSelf(RocksPersistence.get(context.getSystem()).failure(), (cause, _) -> new DiskFailed(cause));
     context.pipeToSelf(parts.serveHttp(), (binding, failure) -> failure == null ? new HttpBound(binding) : new HttpNotBound(failure));
@@ -76,11 +77,11 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
    *
    * @param end completed with the reason when the node stops because it cannot go on
    */
-  static Behavior<Command> create(NodeSettings settings, CompletableFuture<NodeRun.Failure> end) {
+  static Behavior<Command> create(NodeSettings settings, FolderLevel folder, CompletableFuture<NodeRun.Failure> end) {
     return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
       context.setLoggerName(NodeGuardian.class); // otherwise the library uses one of its own classes, whose log lines are hidden
       try {
-        return new NodeGuardian(context, timers, settings, end);
+        return new NodeGuardian(context, timers, settings, folder, end);
       } catch (RuntimeException cannotStart) { // for example, the database cannot be opened
         end.complete(new NodeRun.Failure(cannotStart, false));
         return Behaviors.stopped();

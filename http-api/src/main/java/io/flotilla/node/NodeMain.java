@@ -65,9 +65,9 @@ public final class NodeMain implements Callable<Integer> {
     }
     try {
       NodeSettings node = NodeSettings.from(operatorConfig());
-      try (DataDirectory _ = DataDirectory.open(node.folder(), node.self().id())) {
+      try (DataDirectory folder = DataDirectory.open(node.folder(), node.self().id())) {
         ListeningPorts.check(node);
-        return new NodeRun(node).run().map(this::fail).orElse(0);
+        return new NodeRun(node, folder).run().map(this::fail).orElse(0);
       }
     } catch (ConfigException | IllegalArgumentException | DataDirectory.RefusedException | UncheckedIOException refused) {
       return fail(refused.getMessage());

@@ -1,5 +1,6 @@
 package io.flotilla.node;
 
+import io.flotilla.persistence.FolderLevel;
 import java.io.IOException;
 import java.net.SocketException;
 import java.time.Duration;
@@ -34,11 +35,13 @@ final class NodeRun {
   private static final Duration STOP_LIMIT = Duration.ofMinutes(1);
 
   private final NodeSettings node;
+  private final FolderLevel folder;
   private boolean hasStarted;
   private Duration pause = MIN_PAUSE;
 
-  NodeRun(NodeSettings node) {
+  NodeRun(NodeSettings node, FolderLevel folder) {
     this.node = node;
+    this.folder = folder;
   }
 
   /** Runs the node. Returns the reason if it failed permanently, or empty if it was stopped. */
@@ -62,7 +65,7 @@ final class NodeRun {
     CompletableFuture<Failure> failure = new CompletableFuture<>();
     ActorSystem<NodeGuardian.Command> system;
     try {
-      system = ActorSystem.create(NodeGuardian.create(node, failure), NodeSettings.SYSTEM, node.config());
+      system = ActorSystem.create(NodeGuardian.create(node, folder, failure), NodeSettings.SYSTEM, node.config());
     } catch (RuntimeException | LinkageError cannotStart) { // for example, the port for remoting is in use
       return Optional.of(new Failure(
           new IllegalStateException("cannot start the actor system at " + node.self().address(), cannotStart), false));

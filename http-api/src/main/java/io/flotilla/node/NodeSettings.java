@@ -3,8 +3,8 @@ package io.flotilla.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigValueFactory;
 import io.flotilla.cluster.Contact;
+import io.flotilla.cluster.membership.ClusterMembers;
 import io.flotilla.cluster.placement.PlacementSettings;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.http.HttpSettings;
@@ -86,13 +86,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     MessageSizes.check(reader, kv, raft);
     return new NodeSettings(self, reader.anyText(ZONE).isEmpty() ? "" : id(reader, ZONE), httpUrl(http, self), PersistenceSettings.from(config).directory(), all,
         founding(reader, self.id(), initial), http, kv, PlacementSettings.from(config), raft, MapReduceSettings.from(config),
-        withSeedNodes(config, all));
-  }
-
-  /** Any configured node can admit others to the Pekko cluster. Raft does not wait for it. */
-  private static Config withSeedNodes(Config config, List<Contact> contacts) {
-    return config.withValue("pekko.cluster.seed-nodes", ConfigValueFactory.fromIterable(
-        contacts.stream().map(contact -> "pekko://%s@%s".formatted(SYSTEM, contact.address())).toList()));
+        ConfigFactory.parseMap(ClusterMembers.settingsOf(self.id())).withFallback(config));
   }
 
   private static Contact self(SettingsReader reader) {

@@ -15,6 +15,7 @@ import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.registry.RegistryStateMachine;
+import io.flotilla.cluster.upgrade.Upgrades;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.move.ShardAdmin;
@@ -77,7 +78,8 @@ final class TestServer implements AutoCloseable {
     return HttpServer.start(system, new HttpServer.Services(client, NO_GROUPS, cluster, new PlacementAdmin(NO_GROUPS, NO_PLANNER, clock),
         new ShardAdmin(NO_GROUPS, NO_PLANNER, clock), jobs, accessInMemory(), LOCAL_TOKEN,
         new Samples(system, new ClusterDirectory(ClusterView.EMPTY), NodeActors.remote(system, "none")), new LoadMeter(Path.of(".")),
-        new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)), HttpSettings.from(system.settings().config())).toCompletableFuture().join();
+        new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), () -> cluster.standing,
+        new Upgrades(system, new ClusterDirectory(ClusterView.EMPTY), NodeActors.remote(system, "none"), NO_GROUPS)), HttpSettings.from(system.settings().config())).toCompletableFuture().join();
   }
 
   private static AccessClient accessInMemory() {

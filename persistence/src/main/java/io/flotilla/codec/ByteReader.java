@@ -5,10 +5,21 @@ import java.util.Arrays;
 /** Reads what {@link ByteWriter} wrote, and checks every length before it allocates memory. Not thread-safe. */
 public final class ByteReader {
   private final byte[] bytes;
+  private final int level;
   private int position;
 
   public ByteReader(byte[] bytes) {
+    this(bytes, Level.HIGHEST);
+  }
+
+  ByteReader(byte[] bytes, int level) {
     this.bytes = bytes;
+    this.level = level;
+  }
+
+  /** Records of a higher level must be treated as unknown. */
+  int level() {
+    return level;
   }
 
   public int readByte() throws MalformedException {

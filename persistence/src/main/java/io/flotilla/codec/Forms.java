@@ -34,6 +34,9 @@ final class Forms {
     void write(ByteWriter out, A value);
   }
 
+  /** One record of a sealed interface. */
+  private record Case(Form form, int level) {}
+
   private final Map<Type, Form> known = new HashMap<>();
 
   Forms(List<TextForm<?>> more) {
@@ -173,18 +176,34 @@ final class Forms {
   private static <A> A find(Class<?> type, Map<String, A> byName, String name) throws MalformedException {
     A found = byName.get(name);
     if (found == null) {
-      throw new MalformedException("there is no %s %s".formatted(type.getSimpleName(), name));
+      throw unknown(type, name);
     }
     return found;
   }
 
+  private static MalformedException unknown(Class<?> type, String name) {
+    return new MalformedException("there is no %s %s".formatted(type.getSimpleName(), name));
+  }
+
   private Form ofSealed(Class<?> type) {
-    Map<String, Form> byName = records(type).distinct().collect(Collectors.toMap(Class::getSimpleName, this::of));
+    Map<String, Case> byName = records(type).distinct()
+        .collect(Collectors.toMap(Class::getSimpleName, record -> new Case(of(record), levelOf(record))));
     return form((out, value) -> {
       String name = value.getClass().getSimpleName();
       writeText(out, name);
-      byName.get(name).write(out, value);
-    }, in -> find(type, byName, readText(in)).read(in));
+      byName.get(name).form().write(out, value);
+    }, in -> {
+      String name = readText(in);
+      Case found = find(type, byName, name);
+      if (found.level() > in.level()) {
+        throw unknown(type, name); // The message may become a reply, so it must equal that of an older replica.
+      }
+      return found.form().read(in);
+    });
+  }
+
+  private static int levelOf(Class<?> record) {
+    return record.isAnnotationPresent(Since.class) ? record.getAnnotation(Since.class).value() : Level.FIRST;
   }
 
   private static Stream<Class<?>> records(Class<?> type) {

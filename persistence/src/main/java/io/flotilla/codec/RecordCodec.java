@@ -44,7 +44,12 @@ public final class RecordCodec<T> {
    * @throws MalformedException the bytes have another format, or the record's constructor refuses the values
    */
   public T decode(byte[] bytes) throws MalformedException {
-    ByteReader in = new ByteReader(bytes);
+    return decode(bytes, Level.HIGHEST);
+  }
+
+  /** Decodes like a program whose highest level is {@code level}: a case with a higher {@link Since} is malformed. */
+  public T decode(byte[] bytes, int level) throws MalformedException {
+    ByteReader in = new ByteReader(bytes, level);
     T value = type.cast(form.read(in));
     in.expectEnd();
     return value;

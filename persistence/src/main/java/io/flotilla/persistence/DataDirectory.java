@@ -1,8 +1,7 @@
 package io.flotilla.persistence;
 
+import io.flotilla.codec.Level;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -11,30 +10,25 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.Properties;
 
 /**
  * A node's data folder, locked by this process. The file {@code FORMAT} contains the node's id and the format version. A lock on the file
  * {@code LOCK} keeps other processes out. A node opens this folder before it starts an actor system with {@code flotilla.persistence.directory},
  * and closes it after the system has terminated.
  */
-public final class DataDirectory implements AutoCloseable {
-  /** The version of the folder's layout. This program can read no other. */
+public final class DataDirectory implements AutoCloseable, FolderLevel {
+  /** The format of a new folder, which is that of level 1. {@link #raiseTo} changes it. */
   public static final int FORMAT_VERSION = 2;
 
-  private static final String FORMAT_FILE = "FORMAT";
   private static final String LOCK_FILE = "LOCK";
-  private static final String FORMAT_KEY = "format";
-  private static final String NODE_ID_KEY = "nodeId";
   private static final int MAX_HOLDER_BYTES = 64;
 
   /** This process must not use the folder. The message gives the folder, the expected value and the actual one. */
   public static final class RefusedException extends RuntimeException {
-    private RefusedException(Path path, String why) {
+    RefusedException(Path path, String why) {
       super("The data folder " + path + " is refused: " + why);
     }
   }
@@ -43,12 +37,14 @@ public final class DataDirectory implements AutoCloseable {
   private final FileChannel lockFile;
   private final FileLock lock;
   private final byte[] formerHolder;
+  private volatile FormatFile format;
 
-  private DataDirectory(Path path, FileChannel lockFile, FileLock lock, byte[] formerHolder) {
+  private DataDirectory(Path path, FileChannel lockFile, FileLock lock, byte[] formerHolder, FormatFile format) {
     this.path = path;
     this.lockFile = lockFile;
     this.lock = lock;
     this.formerHolder = formerHolder;
+    this.format = format;
   }
 
   /**
@@ -71,6 +67,30 @@ public final class DataDirectory implements AutoCloseable {
     return path;
   }
 
+  @Override
+  public int level() {
+    return format.level();
+  }
+
+  @Override
+  public int creatorLevel() {
+    return format.creatorLevel();
+  }
+
+  @Override
+  public synchronized void raiseTo(int level) {
+    if (level <= format.level()) {
+      return;
+    }
+    FormatFile raised = format.withLevel(level);
+    try {
+      raised.write(path);
+    } catch (IOException e) {
+      throw new UncheckedIOException("The data folder %s cannot be raised to level %d: %s".formatted(path, level, e), e);
+    }
+    format = raised;
+  }
+
   /** Unlocks the folder and restores the previous content of the lock file. So a folder that was refused later in the start stays unchanged. */
   @Override
   public void close() {
@@ -83,58 +103,18 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  private static boolean isMarkedFor(Path path, String nodeId) throws IOException {
-    Path file = path.resolve(FORMAT_FILE);
-    if (!Files.exists(file)) {
+  private static FormatFile readOrMark(Path path, String nodeId) throws IOException {
+    if (!Files.exists(path.resolve(FormatFile.NAME))) {
       if (Files.exists(path.resolve("rocksdb"))) {
-        throw new RefusedException(path, "it contains a database, but no file " + FORMAT_FILE + " with the id of its node");
+        throw new RefusedException(path, "it contains a database, but no file " + FormatFile.NAME + " with the id of its node");
       }
-      return false;
+      new FormatFile(nodeId, Level.FIRST, Level.HIGHEST).write(path);
     }
-    Properties marker = read(path, file);
-    int format = format(path, marker);
-    if (format != FORMAT_VERSION) {
-      throw new RefusedException(path, "its format is %d, this program knows only format %d".formatted(format, FORMAT_VERSION));
+    FormatFile format = FormatFile.read(path);
+    if (!format.nodeId().equals(nodeId)) {
+      throw new RefusedException(path, "it belongs to node '%s', this is node '%s'".formatted(format.nodeId(), nodeId));
     }
-    String owner = marker.getProperty(NODE_ID_KEY, "(none)");
-    if (!owner.equals(nodeId)) {
-      throw new RefusedException(path, "it belongs to node '%s', this is node '%s'".formatted(owner, nodeId));
-    }
-    return true;
-  }
-
-  private static Properties read(Path path, Path file) throws IOException {
-    Properties marker = new Properties();
-    try (InputStream in = Files.newInputStream(file)) {
-      marker.load(in);
-    } catch (IllegalArgumentException e) {
-      throw new RefusedException(path, "its file " + FORMAT_FILE + " is damaged: " + e.getMessage());
-    }
-    return marker;
-  }
-
-  private static int format(Path path, Properties marker) {
-    String format = marker.getProperty(FORMAT_KEY, "(none)");
-    if (!format.matches("[1-9][0-9]{0,8}")) {
-      throw new RefusedException(path, "its file %s is damaged: %s is '%s', expected a positive number"
-          .formatted(FORMAT_FILE, FORMAT_KEY, format));
-    }
-    return Integer.parseInt(format);
-  }
-
-  /** Writes the file atomically. Otherwise a crash could leave half a file, and the folder would be refused as damaged. */
-  private static void markFor(Path path, String nodeId) throws IOException {
-    Properties marker = new Properties();
-    marker.setProperty(FORMAT_KEY, Integer.toString(FORMAT_VERSION));
-    marker.setProperty(NODE_ID_KEY, nodeId);
-    Path unfinished = path.resolve(FORMAT_FILE + ".new");
-    try (OutputStream out = Files.newOutputStream(unfinished)) {
-      marker.store(out, "Flotilla data folder");
-    }
-    try (FileChannel file = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
-      file.force(true);
-    }
-    Files.move(unfinished, path.resolve(FORMAT_FILE), StandardCopyOption.ATOMIC_MOVE);
+    return format;
   }
 
   /** Only the process with the lock reads the marker. Otherwise two nodes could both find a new folder, and each mark it as its own. */
@@ -146,12 +126,10 @@ public final class DataDirectory implements AutoCloseable {
       if (lock.isEmpty()) {
         throw new RefusedException(path, "process %s uses it".formatted(holder(file)));
       }
-      if (!isMarkedFor(path, nodeId)) {
-        markFor(path, nodeId);
-      }
+      FormatFile format = readOrMark(path, nodeId);
       byte[] formerHolder = read(file);
       write(file, Long.toString(ProcessHandle.current().pid()).getBytes(StandardCharsets.US_ASCII));
-      return new DataDirectory(path, file, lock.get(), formerHolder);
+      return new DataDirectory(path, file, lock.get(), formerHolder, format);
     } catch (IOException | RuntimeException e) {
       file.close();
       throw e;

@@ -35,10 +35,35 @@ class DataDirectoryTest {
   }
 
   @Test
-  void aFolderOfAnotherFormatIsRefusedAndUnchanged() throws IOException {
+  void aFolderOfFormat1IsRefusedWithTheCommandThatConvertsIt() throws IOException {
     Files.createDirectories(path);
     Files.writeString(path.resolve("FORMAT"), "format=1\nnodeId=n1\n");
-    assertRefusedAndUnchanged("its format is 1, this program knows only format 2");
+    assertRefusedAndUnchanged("its format is 1, which must be converted. Stop all nodes, and run: flotilla upgrade");
+  }
+
+  @Test
+  void aFolderOfANewerFormatIsRefusedAndUnchanged() throws IOException {
+    Files.createDirectories(path);
+    Files.writeString(path.resolve("FORMAT"), "format=4\nnodeId=n1\n");
+    assertRefusedAndUnchanged("its format is 4, this program knows only formats up to 3");
+  }
+
+  @Test
+  void theLevelOfAFolderRisesAndNeverFalls() throws IOException {
+    Files.createDirectories(path);
+    Files.writeString(path.resolve("FORMAT"), "format=2\nnodeId=n1\n");
+    try (DataDirectory folder = DataDirectory.open(path, "n1")) {
+      assertThat(folder.level()).isEqualTo(1);
+      folder.raiseTo(2);
+      folder.raiseTo(1);
+      assertThat(folder.level()).isEqualTo(2);
+    }
+
+    assertThat(path.resolve("FORMAT")).content().contains("format=3", "nodeId=n1");
+    try (DataDirectory folder = DataDirectory.open(path, "n1")) {
+      assertThat(folder.level()).isEqualTo(2);
+      assertThat(folder.creatorLevel()).isEqualTo(1);
+    }
   }
 
   @Test

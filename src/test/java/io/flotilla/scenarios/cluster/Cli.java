@@ -59,6 +59,11 @@ public final class Cli {
     return builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
   }
 
+  /** The command that starts a node of the classes under test. Add the node's arguments to it. */
+  static List<String> nodeCommand() {
+    return builder(Program.HOME, Program.NODE, List.of()).command();
+  }
+
   private static Result run(Path workingFolder, Program program, List<String> arguments) throws IOException, InterruptedException {
     Path out = Files.createTempFile(workingFolder, "cli", ".out");
     Path err = Files.createTempFile(workingFolder, "cli", ".err");

@@ -1,5 +1,6 @@
 package io.flotilla.raft.machine;
 
+import io.flotilla.codec.Level;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.persistence.SnapshotContent;
@@ -22,6 +23,7 @@ public abstract class RecordStateMachine<S, C, R> implements StateMachine {
   private final RecordCodec<C> commands;
   private final RecordCodec<R> replies;
   private S state;
+  private int level = Level.FIRST;
   /** The encoded state, once a query has needed it. All nodes ask for each new state. */
   private Optional<byte[]> encoded = Optional.empty();
 
@@ -45,11 +47,21 @@ public abstract class RecordStateMachine<S, C, R> implements StateMachine {
     return true;
   }
 
+  /** The level of the group. */
+  protected int level() {
+    return level;
+  }
+
+  @Override
+  public void useLevel(int next) {
+    level = next;
+  }
+
   @Override
   public final byte[] apply(long index, long timeMillis, byte[] command) {
     C decoded;
     try {
-      decoded = commands.decode(command);
+      decoded = commands.decode(command, level);
     } catch (MalformedException malformed) {
       return replies.encode(refuse(malformed));
     }

@@ -88,6 +88,12 @@ public final class SectionedStateMachine implements StateMachine {
     return base.sizeBytes() + sections.values().stream().mapToLong(StateMachine::sizeBytes).sum();
   }
 
+  @Override
+  public void useLevel(int level) {
+    base.useLevel(level);
+    sections.values().forEach(section -> section.useLevel(level));
+  }
+
   private Optional<StateMachine> section(byte[] content) {
     return content.length == 0 ? Optional.empty() : Optional.ofNullable(sections.get(content[0]));
   }

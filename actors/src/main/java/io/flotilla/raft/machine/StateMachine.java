@@ -58,4 +58,10 @@ public interface StateMachine {
   default Optional<Alarm> alarm() {
     return Optional.empty();
   }
+
+  /**
+   * Sets the group's level, which is 1 before the first call. From now on, commands must have the effect that they have
+   * in a program of this level. Called by {@link LeveledStateMachine}, at the same place in the log on every replica.
+   */
+  default void useLevel(int level) {}
 }

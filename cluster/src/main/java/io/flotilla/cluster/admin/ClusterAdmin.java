@@ -40,7 +40,7 @@ public interface ClusterAdmin {
   /**
    * One node.
    *
-   * @param state {@code up} or {@code unreachable}, as seen from this node
+   * @param state {@code up} or {@code unreachable}, according to the failure detector of this node
    * @param shards the number of shards in the groups of its replicas
    * @param neededBy the groups that have no majority without it now
    */

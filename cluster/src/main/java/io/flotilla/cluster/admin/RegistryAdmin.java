@@ -3,8 +3,8 @@ package io.flotilla.cluster.admin;
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.Reachability;
 import io.flotilla.cluster.client.GroupClient;
-import io.flotilla.cluster.client.ViewProtocol;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.placement.Plan;
 import io.flotilla.cluster.placement.Tolerance;
@@ -22,7 +22,6 @@ import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaStatus;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -53,9 +52,10 @@ public final class RegistryAdmin implements ClusterAdmin {
   private final String self;
   private final RaftClock clock;
   private final ActorRef<GroupManager.Command> manager;
+  private final Reachability reachability;
 
   public RegistryAdmin(ActorSystem<?> system, ClusterDirectory directory, NodeActors actors, GroupClient groups, String self,
-      ActorRef<GroupManager.Command> manager, RaftClock clock) {
+      ActorRef<GroupManager.Command> manager, Reachability reachability, RaftClock clock) {
     this.system = system;
     this.directory = directory;
     this.actors = actors;
@@ -65,6 +65,7 @@ public final class RegistryAdmin implements ClusterAdmin {
     this.self = self;
     this.clock = clock;
     this.manager = manager;
+    this.reachability = reachability;
   }
 
   /** The status of each replica of one group that replied, by node. */
@@ -72,14 +73,7 @@ public final class RegistryAdmin implements ClusterAdmin {
 
   @Override
   public CompletionStage<List<NodeView>> nodes() {
-    return latest().thenCompose(registry -> poll(registry).thenCombine(answeringSpares(registry), (polled, spares) -> nodeViews(registry, polled, spares)));
-  }
-
-  /** The nodes without replicas that answer. For the other nodes, the answers of their replicas show this. */
-  private CompletionStage<List<String>> answeringSpares(Registry registry) {
-    return Asks.gather(registry.currentNodes().stream().filter(node -> registry.groupsOn(node.id()).isEmpty()).map(node ->
-        Asks.maybeAsk(system, actors.<ViewProtocol>service(addressOf(node), ViewProtocol.NAME), ViewProtocol.GetView::new, STATUS_LIMIT)
-            .thenApply(view -> view.map(_ -> node.id())))).thenApply(ids -> ids.stream().flatMap(Optional::stream).toList());
+    return latest().thenCompose(registry -> poll(registry).thenApply(polled -> nodeViews(registry, polled)));
   }
 
   private String addressOf(NodeEntry node) {
@@ -183,6 +177,9 @@ public final class RegistryAdmin implements ClusterAdmin {
   }
 
   private CompletionStage<Readiness> readiness(GroupManager.Hosted hosted) {
+    if (!hosted.refusals().isEmpty()) {
+      return completed(new Readiness(hosted.refusals()));
+    }
     SortedSet<String> expected = new TreeSet<>(hosted.groups());
     expected.addAll(hosted.failures().keySet());
     return Asks.gather(expected.stream().map(groupId -> status(self, groupId))).thenApply(statuses -> {
@@ -292,14 +289,12 @@ public final class RegistryAdmin implements ClusterAdmin {
         status.snapshotIndex());
   }
 
-  private List<NodeView> nodeViews(Registry registry, List<Polled> polled, List<String> answeringSpares) {
-    Set<String> answered = new HashSet<>(answeringSpares);
-    answered.add(self);
-    polled.forEach(group -> answered.addAll(group.statuses.keySet()));
+  private List<NodeView> nodeViews(Registry registry, List<Polled> polled) {
     List<Tolerance> tolerances = polled.stream().map(RegistryAdmin::toleranceOf).toList();
     return registry.currentNodes().stream().map(node -> {
       List<String> groups = registry.groupsOn(node.id());
-      return new NodeView(node.id(), addressOf(node), node.http(), answered.contains(node.id()) ? "up" : "unreachable", groups,
+      String state = reachability.isReachable(addressOf(node)) ? "up" : "unreachable";
+      return new NodeView(node.id(), addressOf(node), node.http(), state, groups,
           groups.stream().mapToInt(registry.shards()::countOf).sum(),
           tolerances.stream().filter(group -> group.needs(node.id())).map(Tolerance::group).toList());
     }).toList();

@@ -1,5 +1,6 @@
 package io.flotilla.cluster.host;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -44,10 +45,11 @@ final class Founding {
     if (foundedWithThis.isPresent()) {
       return new Decision.Found(foundedWithThis.get());
     }
-    Optional<SortedMap<String, String>> founded = answers.values().stream().map(GroupManager.Origin::founders)
-        .filter(founders -> !founders.isEmpty()).findFirst();
-    if (founded.isPresent()) {
-      return new Decision.Exists(founded.get());
+    List<SortedMap<String, String>> founded = answers.values().stream().map(GroupManager.Origin::founders)
+        .filter(founders -> !founders.isEmpty()).distinct().toList();
+    if (!founded.isEmpty()) {
+      // With initial nodes in different clusters, the node cannot know its own. IdentityCheck reports that.
+      return founded.size() == 1 ? new Decision.Exists(founded.getFirst()) : new Decision.AskAgain(new TreeSet<>());
     }
     SortedSet<String> withoutAnswer = new TreeSet<>(initialNodes);
     withoutAnswer.remove(self);

@@ -5,6 +5,7 @@ import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.host.Founding.Decision;
 import io.flotilla.cluster.host.Reconciliation.Action;
 import io.flotilla.cluster.registry.GroupEntry;
@@ -13,6 +14,7 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryReply;
+import io.flotilla.codec.Level;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.raft.Effect.ChangeOutcome;
 import io.flotilla.raft.PeerId;
@@ -52,6 +54,9 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  *
  * <p>If the node's database is empty and {@code bootstrap} is on, {@link Founding} decides first whether the node may found the cluster.
  *
+ * <p>It asks the other nodes for their origins once a second. From the answers, {@link IdentityCheck} decides whom the node
+ * may trust, and the manager publishes that in the {@link NodeGate}.
+ *
  * <p>Sometimes it writes a small record to the disk, so it must run on a dispatcher for blocking work.
  */
 public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Command> {
@@ -66,12 +71,18 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
   /** Asks for the groups on this node. */
   public record GetHosted(ActorRef<Hosted> replyTo) implements Command {}
 
-  /** Asks for the origin of a node's data. New nodes ask this before they found a cluster, and operators before a repair. */
+  /** Asks for the origin of a node's data. It shows which cluster and which data folder are at an address. */
   public record GetOrigin(ActorRef<Origin> replyTo) implements Command {}
 
   private enum AskOrigins implements Command { INSTANCE }
 
   private record OriginsReceived(Map<String, Origin> answers) implements Command {}
+
+  private enum AskNeighbours implements Command { INSTANCE }
+
+  private record NeighbourAnswered(String address, Optional<Origin> origin) implements Command {}
+
+  private record LevelRead(Optional<Integer> level) implements Command {}
 
   private enum Poll implements Command { INSTANCE }
 
@@ -92,8 +103,10 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
    * @param failures by group, the reason why its replica does not run
    * @param registered whether the registry has this node's current address and data folder
    * @param lastRegistry the registry that this node read last
+   * @param refusals see {@link Standing#refusals}
    */
-  public record Hosted(SortedSet<String> groups, SortedMap<String, String> failures, boolean registered, Registry lastRegistry) {
+  public record Hosted(SortedSet<String> groups, SortedMap<String, String> failures, boolean registered, Registry lastRegistry,
+      List<String> refusals) {
     public Hosted {
       groups = Collections.unmodifiableSortedSet(new TreeSet<>(groups));
       failures = Collections.unmodifiableSortedMap(new TreeMap<>(failures));
@@ -130,6 +143,8 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
 
   private static final Duration ORIGIN_LIMIT = Duration.ofMillis(500);
   private static final Duration ORIGIN_PAUSE = Duration.ofMillis(50);
+  private static final Duration NEIGHBOUR_ROUND = Duration.ofSeconds(1);
+  private static final Duration NEIGHBOUR_LIMIT = Duration.ofSeconds(3);
   private static final Duration READ_LIMIT = Duration.ofSeconds(2);
   private static final Duration IDLE_LIMIT = Duration.ofSeconds(10);
   private static final Duration COMMAND_LIMIT = Duration.ofSeconds(3);
@@ -142,7 +157,11 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
   private final Set<String> configuredNodes;
   private final NodeActors actors;
   private final RegistryClient meta;
+  private final LevelClient levels;
   private final DurableRecord disk;
+  private final NodeGate gate;
+  private final Neighbours neighbours = new Neighbours();
+  private final IdentityCheck identity;
   private final ReplicaFactory factory;
   private final ActorRef<HostCommand> guardian;
   private final Map<String, ReplicaSpec> running = new HashMap<>();
@@ -153,10 +172,12 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
   private NodeRecord record;
   private Registry registry = Registry.EMPTY;
   private boolean hasRegistry;
+  private boolean isReadingLevel;
 
   private GroupManager(ActorContext<Command> context, TimerScheduler<Command> timers, Settings settings, ClusterDirectory directory,
-      NodeActors actors, GroupClient groups, DurableRecord disk, ReplicaFactory factory, ActorRef<HostCommand> guardian) {
+      NodeActors actors, GroupClient groups, DurableRecord disk, NodeGate gate, ReplicaFactory factory, ActorRef<HostCommand> guardian) {
     super(context);
+    context.setLoggerName(GroupManager.class);
     this.context = context;
     this.timers = timers;
     this.settings = settings;
@@ -164,22 +185,27 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
     this.configuredNodes = directory.latest().addresses().keySet();
     this.actors = actors;
     this.meta = new RegistryClient(groups);
+    this.levels = new LevelClient(groups);
     this.disk = disk;
+    this.gate = gate;
     this.factory = factory;
     this.guardian = guardian;
     this.record = disk.read().map(GroupManager::decode).orElseGet(() -> NodeRecord.blank(settings.newFolderId()));
+    this.identity = new IdentityCheck(settings.self(), directory.latest().addresses().values(), record, neighbours);
   }
 
   /**
    * Creates a manager.
    *
    * @param directory receives a new view whenever groups or nodes change
+   * @param actors must also reach foreign nodes, which the manager asks for their origins
    * @param disk stores the node's own record
+   * @param gate receives the node's standing
    */
   public static Behavior<Command> create(Settings settings, ClusterDirectory directory, NodeActors actors, GroupClient groups,
-      DurableRecord disk, ReplicaFactory factory, ActorRef<HostCommand> guardian) {
+      DurableRecord disk, NodeGate gate, ReplicaFactory factory, ActorRef<HostCommand> guardian) {
     return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-      GroupManager manager = new GroupManager(context, timers, settings, directory, actors, groups, disk, factory, guardian);
+      GroupManager manager = new GroupManager(context, timers, settings, directory, actors, groups, disk, gate, factory, guardian);
       manager.start();
       return manager;
     }));
@@ -196,7 +222,10 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
       }
     });
     directory.publish(Views.remembered(directory.latest(), record));
-    context.getSelf().tell(record.founders().isEmpty() && !settings.founding().isEmpty() ? AskOrigins.INSTANCE : Poll.INSTANCE);
+    onAskNeighbours();
+    timers.startTimerWithFixedDelay(AskNeighbours.INSTANCE, NEIGHBOUR_ROUND);
+    boolean isNew = record.founders().isEmpty() && record.replicas().isEmpty();
+    context.getSelf().tell(isNew && !settings.founding().isEmpty() ? AskOrigins.INSTANCE : Poll.INSTANCE);
   }
 
   @Override
@@ -205,6 +234,9 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
       case AskOrigins _ -> onAskOrigins();
       case OriginsReceived(var answers) -> onOriginsReceived(answers);
       case GetOrigin(var replyTo) -> replyTo.tell(new Origin(record.folderId(), record.founders()));
+      case AskNeighbours _ -> onAskNeighbours();
+      case NeighbourAnswered(var address, var origin) -> origin.ifPresent(known -> onNeighbourAnswered(address, known));
+      case LevelRead(var level) -> onLevelRead(level);
       case Poll _ -> onPoll();
       case RegistryRead(var news) -> onRegistryRead(news);
       case ReadFailed(var cause) -> {
@@ -276,9 +308,52 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
     }
   }
 
+  // The cluster's identity
+
+  private void onAskNeighbours() {
+    neighbours.nextRound();
+    neighbours.watch(identity.addressesToAsk(directory.latest()));
+    neighbours.watched().forEach(this::askNeighbour);
+    publishStanding();
+  }
+
+  private void askNeighbour(String address) {
+    ActorRef<Command> manager = actors.service(address, NAME);
+    context.pipeToSelf(Asks.<Command, Origin>maybeAsk(context.getSystem(), manager, GetOrigin::new, NEIGHBOUR_LIMIT),
+        (origin, _) -> new NeighbourAnswered(address, origin));
+  }
+
+  private void onNeighbourAnswered(String address, Origin origin) {
+    neighbours.onOrigin(address, origin);
+    maybeAdoptFounders();
+    publishStanding();
+  }
+
+  private void maybeAdoptFounders() {
+    identity.foundersToAdopt().ifPresent(founders -> remember(record.foundedBy(founders, Set.of())));
+  }
+
+  private void publishStanding() {
+    Standing before = gate.standing();
+    Standing now = identity.standing();
+    gate.publish(now);
+    String self = settings.self().id();
+    if (!now.clusterId().equals(before.clusterId())) {
+      context.getLog().info("{} belongs to cluster {}", self, now.clusterId().orElseThrow());
+    }
+    now.foreign().stream().filter(address -> !before.foreign().contains(address)).sorted()
+        .forEach(address -> context.getLog().warn("{} ignores a foreign node: {}", self, identity.describeForeign(address)));
+    now.refusals().stream().filter(refusal -> !before.refusals().contains(refusal))
+        .forEach(refusal -> context.getLog().error("{} is refused: {}", self, refusal));
+  }
+
   // Following the registry
 
   private void onPoll() {
+    if (!identity.hasChosenCluster()) {
+      timers.startSingleTimer(Poll.INSTANCE, ORIGIN_PAUSE);
+      return;
+    }
     await(hasRegistry ? meta.readNewerThan(registry.number(), hasWork() ? settings.retryInterval() : IDLE_LIMIT) : meta.read(READ_LIMIT));
   }
 
@@ -301,6 +376,11 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
    * undo a later change as soon as it leads the group.
    */
   private void onRegistryRead(Optional<Registry> news) {
+    if (news.isPresent() && !identity.accept(news.get())) {
+      publishStanding();
+      timers.startSingleTimer(Poll.INSTANCE, settings.retryInterval());
+      return;
+    }
     hasRegistry |= news.isPresent();
     if (hasRegistry) {
       onRegistry(news.orElse(registry));
@@ -319,18 +399,50 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
       directory.publish(Views.registered(directory.latest(), configuredNodes, registry, news));
     }
     registry = news;
-    if (!record.addresses().equals(directory.latest().addresses())) {
-      remember(record.withAddresses(directory.latest().addresses()));
-    }
+    rememberAddresses();
+    neighbours.watch(identity.addressesToAsk(directory.latest())).forEach(this::askNeighbour);
+    maybeAdoptFounders();
+    publishStanding();
     if (news.groups().isEmpty() && !settings.founding().isEmpty()) {
       tell(new RegistryCommand.Found(settings.founding(), record.founders()));
     }
     if (!isRegistered()) {
-      Contact self = settings.self();
-      tell(new RegistryCommand.RegisterNode(self.id(), self.host(), self.port(), settings.http(), settings.zone(), record.folderId()));
+      maybeRegister();
       return; // a replica belongs to a data folder, so the registry must first know this node's folder
     }
     Reconciliation.plan(settings.self().id(), news, record.replicas()).forEach(this::carryOut);
+  }
+
+  /** Stores only registered addresses. Otherwise a wrong contact would stay after the configuration is corrected. */
+  private void rememberAddresses() {
+    SortedMap<String, String> addresses = new TreeMap<>();
+    registry.currentNodes().forEach(node -> addresses.put(node.id(), node.address()));
+    if (!record.addresses().equals(addresses)) {
+      remember(record.withAddresses(addresses));
+    }
+  }
+
+  private void maybeRegister() {
+    if (!isReadingLevel && identity.mayRegister()) {
+      isReadingLevel = true;
+      context.pipeToSelf(levels.read(Registry.META), (level, failure) -> new LevelRead(failure == null ? level : Optional.empty()));
+    }
+  }
+
+  /** The folder is raised before the node registers. Otherwise an older program could open it with newer data in it. */
+  private void onLevelRead(Optional<Integer> read) {
+    isReadingLevel = false;
+    if (read.isEmpty() || isRegistered() || !identity.mayRegister()) {
+      return;
+    }
+    int level = read.get();
+    Contact self = settings.self();
+    RegistryCommand.RegisterNode node =
+        new RegistryCommand.RegisterNode(self.id(), self.host(), self.port(), settings.http(), settings.zone(), record.folderId());
+    if (level <= Level.HIGHEST) {
+      gate.folder().raiseTo(level);
+    }
+    tell(level == Level.FIRST ? node : new RegistryCommand.JoinNode(node, Level.HIGHEST));
   }
 
   private boolean isRegistered() {
@@ -416,7 +528,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
 
   private void onGetHosted(ActorRef<Hosted> replyTo) {
     replyTo.tell(new Hosted(new TreeSet<>(record.replicas().keySet()), new TreeMap<>(failures), isRegistered(),
-        registry));
+        registry, gate.standing().refusals()));
   }
 
   /** Sends a command without waiting for the reply. If it fails, a later poll sends it again. */
@@ -437,6 +549,8 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
   private void remember(NodeRecord next) {
     disk.write(NodeRecord.CODEC.encode(next));
     record = next;
+    identity.onRecord(next);
+    publishStanding();
   }
 
   private static NodeRecord decode(byte[] bytes) {

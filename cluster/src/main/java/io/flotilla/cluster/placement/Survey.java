@@ -73,11 +73,11 @@ public record Survey(PlacementSettings settings, Registry registry, SortedMap<St
   }
 
   /** The state for operators: {@code active}, {@code silent}, {@code paused}, {@code draining}, {@code drained} or {@code lost}. */
-  public String labelOf(NodeEntry node) {
+  public String labelOf(NodeEntry node, boolean isReachable) {
     if (node.state() == NodeState.DRAINING && registry.groupsOn(node.id()).isEmpty()) {
       return "drained";
     }
-    return node.state() == NodeState.ACTIVE && !answers(node.id()) ? "silent" : node.state().label();
+    return node.state() == NodeState.ACTIVE && !isReachable ? "silent" : node.state().label();
   }
 
   // Groups

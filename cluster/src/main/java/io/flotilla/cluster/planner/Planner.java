@@ -93,6 +93,7 @@ public final class Planner extends AbstractMatchingBehavior<Planner.Command> {
 
   private Planner(ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
     super(context);
+    context.setLoggerName(Planner.class);
     this.timers = timers;
     this.setup = setup;
     this.meta = new RegistryClient(setup.groups());

@@ -83,6 +83,7 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
       case RegistryCommand.Found(var votersByGroup, _) ->
           Stream.concat(votersByGroup.keySet().stream(), votersByGroup.values().stream().flatMap(Collection::stream));
       case RegistryCommand.RegisterNode register -> Stream.of(register.id());
+      case RegistryCommand.JoinNode join -> idsIn(join.node());
       case RegistryCommand.AddGroup add -> Stream.concat(Stream.of(add.id()), add.voters().stream());
       case RegistryCommand.RemoveGroup(var id) -> Stream.of(id);
       case RegistryCommand.SetMembers(var id, var members) -> Stream.concat(Stream.of(id), members.all().stream());
@@ -98,6 +99,7 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
     return switch (command) {
       case RegistryCommand.Found found -> onFound(found);
       case RegistryCommand.RegisterNode register -> onRegisterNode(register);
+      case RegistryCommand.JoinNode join -> onRegisterNode(join.node());
       case RegistryCommand.AddGroup add -> onAddGroup(add);
       case RegistryCommand.RemoveGroup remove -> onRemoveGroup(remove.id());
       case RegistryCommand.SetMembers set -> onSetMembers(set.id(), set.members(), true);

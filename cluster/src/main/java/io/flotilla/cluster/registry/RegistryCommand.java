@@ -1,6 +1,7 @@
 package io.flotilla.cluster.registry;
 
 import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -28,8 +29,12 @@ public sealed interface RegistryCommand {
     }
   }
 
-  /** Records the address and the data folder of a node. */
+  /** Records the address and the data folder of a node. Refused from level 2 on, so that no older program can join. */
   record RegisterNode(String id, String host, int port, Optional<String> http, String zone, String folderId) implements RegistryCommand {}
+
+  /** Registers a node, if its program knows the cluster's level. */
+  @Since(2)
+  record JoinNode(RegisterNode node, int highestLevel) implements RegistryCommand {}
 
   /** Drains, pauses, resumes or removes a node, or marks it as lost. {@code pause} is only used for {@link NodeState#PAUSED}. */
   record SetNodeState(String id, NodeState state, Duration pause) implements RegistryCommand {

@@ -1,6 +1,7 @@
 package io.flotilla.cluster.registry;
 
 import io.flotilla.cluster.registry.RegistryReply.Reason;
+import io.flotilla.codec.Level;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.raft.machine.RecordStateMachine;
 import java.nio.ByteBuffer;
@@ -16,7 +17,18 @@ public final class RegistryStateMachine extends RecordStateMachine<Registry, Reg
 
   @Override
   protected Outcome<Registry, RegistryReply> apply(Registry registry, RegistryCommand command) {
+    if (command instanceof RegistryCommand.RegisterNode node && level() > Level.FIRST) {
+      return tooOld(registry, node.id(), Level.FIRST);
+    }
+    if (command instanceof RegistryCommand.JoinNode(var node, var highestLevel) && highestLevel < level()) {
+      return tooOld(registry, node.id(), highestLevel);
+    }
     return registry.apply(command);
+  }
+
+  private Outcome<Registry, RegistryReply> tooOld(Registry registry, String node, int highestLevel) {
+    return registry.refused(Reason.CONFLICT, "the cluster is at level %d, and %s has asked to join at level %d; an older version cannot join",
+        level(), node, highestLevel);
   }
 
   @Override
@@ -25,7 +37,7 @@ public final class RegistryStateMachine extends RecordStateMachine<Registry, Reg
   }
 
   /** The query for a registry that is newer than the one with this number. An empty query wants any. */
-  static byte[] newerThan(long number) {
+  public static byte[] newerThan(long number) {
     return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
   }
 

@@ -7,12 +7,15 @@ import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.planner.Overview;
 import io.flotilla.cluster.planner.Planner;
 import io.flotilla.cluster.planner.Reporter;
+import io.flotilla.cluster.upgrade.NodeVersion;
+import io.flotilla.cluster.upgrade.Upgrader;
 import io.flotilla.persistence.kryo.RecordModule;
 
 /** Registers the messages about the cluster, between nodes and to clients. Their serialization ids start at 400. */
 public final class ClusterKryo extends RecordModule {
   public ClusterKryo() {
     super(400, ViewProtocol.GetView.class, ClusterView.class, GroupManager.GetOrigin.class, GroupManager.Origin.class,
-        Reporter.GetReport.class, Reporter.Report.class, Planner.GetOverview.class, Overview.class, Samples.GetSamples.class, Samples.OfNode.class);
+        Reporter.GetReport.class, Reporter.Report.class, Planner.GetOverview.class, Overview.class, Samples.GetSamples.class, Samples.OfNode.class,
+        Upgrader.GetVersion.class, Upgrader.RaiseFolder.class, NodeVersion.class);
   }
 }

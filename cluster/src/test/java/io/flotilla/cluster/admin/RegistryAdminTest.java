@@ -9,7 +9,6 @@ import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
-import io.flotilla.cluster.client.ViewProtocol;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.Registry;
@@ -46,6 +45,7 @@ class RegistryAdminTest {
   private RegistryAdmin admin;
   private volatile GroupManager.Hosted hosted;
   private volatile String folderId = "folder-n1";
+  private volatile boolean isReachable;
 
   @BeforeEach
   void start() {
@@ -70,7 +70,7 @@ class RegistryAdminTest {
   private RegistryAdmin admin(GroupClient groups) {
     GroupClient patient = request -> groups.send(request.kind() == GroupRequest.Kind.LONG_QUERY ? request
         : new GroupRequest(request.groupId(), request.kind(), request.payload(), PATIENCE, request.waitsForRoom()));
-    return new RegistryAdmin(asking.system(), meta.directory, meta.actors, patient, "n1", manager, RaftClock.system());
+    return new RegistryAdmin(asking.system(), meta.directory, meta.actors, patient, "n1", manager, _ -> isReachable, RaftClock.system());
   }
 
   @AfterEach
@@ -107,10 +107,10 @@ class RegistryAdminTest {
   }
 
   @Test
-  void aNodeWithoutReplicasIsUpOnlyIfItAnswers() {
+  void aNodeIsUpOnlyIfTheFailureDetectorSaysSo() {
     meta.apply(new RegistryCommand.RegisterNode("n4", "127.0.0.1", meta.contact("n4").port(), Optional.empty(), "", "folder-n4"));
-    awaitWhileTimePasses(admin::nodes, nodes -> assertThat(nodes.getLast().state()).isEqualTo("unreachable"));
-    meta.testKit.spawn(ViewProtocol.serve(meta.directory), ViewProtocol.NAME);
+    assertThat(done(admin.nodes()).getLast().state()).isEqualTo("unreachable");
+    isReachable = true;
     assertThat(done(admin.nodes()).getLast().state()).isEqualTo("up");
   }
 
@@ -205,7 +205,7 @@ class RegistryAdminTest {
   }
 
   private static GroupManager.Hosted hosted(boolean registered, String... groups) {
-    return new GroupManager.Hosted(nodes(groups), new TreeMap<>(), registered, Registry.EMPTY);
+    return new GroupManager.Hosted(nodes(groups), new TreeMap<>(), registered, Registry.EMPTY, List.of());
   }
 
   private static SortedSet<String> nodes(String... nodes) {

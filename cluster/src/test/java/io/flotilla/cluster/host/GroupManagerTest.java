@@ -3,6 +3,7 @@ package io.flotilla.cluster.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.cluster.FakeMeta;
+import io.flotilla.cluster.MemoryFolder;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryFixture;
 import io.flotilla.cluster.registry.RegistryReply;
@@ -101,7 +102,7 @@ class GroupManagerTest {
   @Test
   void aVoterThatLostItsDataIsNotStarted() {
     for (RegistryCommand command : List.of(RegistryFixture.found(),
-        RegistryFixture.register("n1", "the folder that it had"), RegistryFixture.register("n1", "an emptied one"))) {
+        registerHere("the folder that it had"), registerHere("an emptied one"))) {
       meta.apply(command);
     }
     ActorRef<GroupManager.Command> manager = start(new TreeMap<>());
@@ -129,7 +130,12 @@ class GroupManagerTest {
 
   private ActorRef<GroupManager.Command> start(SortedMap<String, SortedSet<String>> founding) {
     return meta.testKit.spawn(GroupManager.create(new GroupManager.Settings(meta.contact("n1"), Optional.of("http://127.0.0.1:8080"),
-        "", founding, Duration.ofMillis(20), "new-folder"), meta.directory, meta.actors, meta.groups, disk, FakeMeta::replica, host.getRef()));
+        "", founding, Duration.ofMillis(20), "new-folder"), meta.directory, meta.actors, meta.groups, disk,
+        new NodeGate(meta.directory, new MemoryFolder()), FakeMeta::replica, host.getRef()));
+  }
+
+  private RegistryCommand registerHere(String folderId) {
+    return new RegistryCommand.RegisterNode("n1", "127.0.0.1", meta.contact("n1").port(), Optional.empty(), "", folderId);
   }
 
   private static SortedMap<String, SortedSet<String>> founding(String... groups) {

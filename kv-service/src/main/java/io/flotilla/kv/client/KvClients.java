@@ -3,14 +3,18 @@ package io.flotilla.kv.client;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.ClusterId;
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.client.ClientGate;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRouter;
+import io.flotilla.cluster.client.Reconnector;
 import io.flotilla.cluster.client.ViewFollower;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.coordination.CoordinationClient;
+import io.flotilla.persistence.kryo.KryoSerializer;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.settings.OldKeys;
 import io.flotilla.tls.RemotingTls;
@@ -30,6 +34,7 @@ public final class KvClients {
   /** The name of every node's actor system. */
   private static final String NODES_SYSTEM = "flotilla";
   private static final String CLIENT_SYSTEM = "flotilla-client";
+  private static final String CLUSTER_ID = "flotilla.kv.client.cluster-id";
 
   private KvClients() {}
 
@@ -66,12 +71,15 @@ public final class KvClients {
     }
     // The client's own settings come first, because the rest of the configuration may be meant for a node.
     Config systemConfig = withDefaults.getConfig("flotilla.kv.client.system").withFallback(RemotingTls.configFor(withDefaults)).withFallback(withDefaults);
+    ClientGate gate = new ClientGate(expectedCluster(withDefaults));
     ClusterDirectory directory = new ClusterDirectory(ClusterView.EMPTY);
     ActorSystem<GroupRouter.Command> system = ActorSystem.create(Behaviors.setup(context -> {
+      KryoSerializer.install(context.getSystem(), gate);
       NodeActors actors = NodeActors.remote(context.getSystem(), NODES_SYSTEM);
       ActorRef<GroupRouter.Command> router = context.spawn(GroupRouter.create(settings.routing(), Optional.empty(), actors), "group-router");
       directory.follow(view -> router.tell(new GroupRouter.UseView(view)));
       context.spawn(ViewFollower.create(actors, addresses, directory, ViewFollower.REFRESH), "view-follower");
+      context.spawn(Reconnector.create(NODES_SYSTEM, addresses, directory), "reconnector");
       return Behaviors.receiveMessage(command -> {
         router.tell(command);
         return Behaviors.same();
@@ -82,6 +90,12 @@ public final class KvClients {
     KvClient store = new ConnectedClient(system, inNode(groups, directory, settings, time, new SecureRandom()));
     return new CoordinationClient(store, groups, directory, time, new SecureRandom(),
         (hub, name) -> system.systemActorOf(hub, name, Props.empty()));
+  }
+
+  private static Optional<ClusterId> expectedCluster(Config config) {
+    String text = config.getString(CLUSTER_ID);
+    return text.isEmpty() ? Optional.empty() : Optional.of(ClusterId.parse(text).orElseThrow(() -> new IllegalArgumentException(
+        "%s = %s: must be empty, or the 16 hexadecimal digits that GET /v1/cluster shows".formatted(CLUSTER_ID, text))));
   }
 
   private static String checked(String contact) {

@@ -3,6 +3,7 @@ package io.flotilla.kv.move;
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryReply;
@@ -61,6 +62,9 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
 
     /** The move has a new stage in the registry, or none if it has ended. */
     record Decided(Optional<Stage> stage) implements Result {}
+
+    /** The new group has at least the level of the former one. */
+    record Leveled() implements Result {}
   }
 
   /** A move in progress on this node. */
@@ -71,6 +75,7 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
     /** The groups whose state may have changed unnoticed, because a reply was lost or another mover has continued. */
     private final Set<String> outdated = new HashSet<>();
     private Optional<String> problem = Optional.empty();
+    private boolean isLeveled;
     private long progressNanos;
     private long copiedBytes;
     /** When the former group stopped serving the range, and for how long no group served it; 0 before that. */
@@ -122,6 +127,7 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
   private final Supplier<ActorRef<RaftPeer.Command>> meta;
   private final RangeClient ranges;
   private final RegistryClient registry;
+  private final LevelClient levels;
   private final RaftClock clock;
   private final MoveEvents events;
   private final TimerScheduler<Command> timers;
@@ -134,11 +140,13 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
   private ShardMover(ActorContext<Command> context, TimerScheduler<Command> timers, ClusterDirectory directory,
       Supplier<ActorRef<RaftPeer.Command>> meta, GroupClient groups, RaftClock clock, long bytesPerSecond, MoveEvents events) {
     super(context);
+    context.setLoggerName(ShardMover.class);
     this.context = context;
     this.directory = directory;
     this.meta = meta;
     this.ranges = new RangeClient(groups);
     this.registry = new RegistryClient(groups);
+    this.levels = new LevelClient(groups);
     this.clock = clock;
     this.events = events;
     this.timers = timers;
@@ -223,13 +231,20 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
     CompletionStage<Optional<Result>> result = switch (action) {
       case Action.Tell(var group, var step) -> ranges.tell(group, new MoveCommand.Advance(move.number(), current.range,
           group.equals(move.from()) ? move.to() : move.from(), step), ACTION_LIMIT).thenApply(reply -> Optional.of(new Result.Told(group, reply)));
-      case Action.Copy _ -> copy(current);
+      case Action.Copy _ -> current.isLeveled ? copy(current) : matchLevels(move);
       case Action.Commit _ -> decide(new RegistryCommand.ShardHandedOver(move.number()), Optional.of(Stage.HANDED_OVER));
       case Action.Cancel(var problem) -> decide(new RegistryCommand.CancelMove(move.number(), problem), Optional.of(Stage.CANCELLED));
       case Action.End _ -> decide(new RegistryCommand.MoveEnded(move.number(), current.copiedBytes, Duration.ofNanos(current.frozenNanos)),
           Optional.empty());
     };
     context.pipeToSelf(result, (known, _) -> new Acted(current, known == null ? Optional.empty() : known));
+  }
+
+  /** Otherwise a group that was just added could get records of a level that it does not accept yet. */
+  private CompletionStage<Optional<Result>> matchLevels(Move move) {
+    return levels.read(move.from()).thenCompose(wanted -> wanted.isEmpty() ? CompletableFuture.completedFuture(Optional.empty())
+        : levels.raise(move.to(), wanted.get())
+            .thenApply(level -> level.filter(reached -> reached >= wanted.get()).map(_ -> new Result.Leveled())));
   }
 
   private CompletionStage<Optional<Result>> copy(Running current) {
@@ -261,6 +276,7 @@ public final class ShardMover extends AbstractMatchingBehavior<ShardMover.Comman
     switch (result.get()) {
       case Result.Told(var group, RangeClient.Told.State(var state)) -> current.onState(group, state, clock.nanos());
       case Result.Told(var group, var _) -> current.problem = Optional.of("%s has no room for more data".formatted(group));
+      case Result.Leveled _ -> current.isLeveled = true;
       case Result.Decided(var stage) -> {
         if (current.move.stage() == Stage.COPYING) {
           current.move = current.move.withStage(stage.orElseThrow(), "");

@@ -1,6 +1,7 @@
 package io.flotilla.kv.store;
 
 import io.flotilla.cluster.sharding.ShardMap;
+import io.flotilla.codec.Level;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.kv.ChangesQuery;
 import io.flotilla.kv.Claim;
@@ -59,6 +60,7 @@ public final class KvStateMachine implements StateMachine {
   private Sessions sessions;
   private Moves moves;
   private Votes votes;
+  private int level = Level.FIRST;
   /** Not a part of the replicated state. */
   private long reportedMillis;
 
@@ -96,10 +98,15 @@ public final class KvStateMachine implements StateMachine {
   }
 
   @Override
+  public void useLevel(int next) {
+    level = next;
+  }
+
+  @Override
   public byte[] apply(long index, long timeMillis, byte[] command) {
     KvCommand decoded;
     try {
-      decoded = KvCommand.CODEC.decode(command);
+      decoded = KvCommand.CODEC.decode(command, level);
     } catch (MalformedException e) {
       return KvResult.CODEC.encode(new Invalid(e.getMessage()));
     }

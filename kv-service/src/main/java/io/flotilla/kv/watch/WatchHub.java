@@ -108,6 +108,7 @@ public final class WatchHub extends AbstractMatchingBehavior<WatchHub.Command> {
   private WatchHub(ActorContext<Command> context, TimerScheduler<Command> timers, GroupClient groups, ClusterDirectory directory, RaftClock clock,
       AtomicInteger parkedQueries) {
     super(context);
+    context.setLoggerName(WatchHub.class);
     this.timers = timers;
     this.groups = groups;
     this.clock = clock;

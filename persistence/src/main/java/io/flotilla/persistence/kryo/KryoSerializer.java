@@ -9,10 +9,14 @@ import com.typesafe.config.Config;
 import java.nio.BufferOverflowException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.serialization.ByteBufferSerializer;
 import org.apache.pekko.serialization.JSerializer;
+import org.apache.pekko.serialization.Serialization;
+import org.apache.pekko.serialization.SerializationExtension;
 
 /**
  * Serializes only the classes that the modules under {@code flotilla.serialization.modules} have registered. Between nodes it writes directly
@@ -36,6 +40,7 @@ public final class KryoSerializer extends JSerializer implements ByteBufferSeria
   private record Instance(StrictKryo kryo, Output heap, ByteBufferOutput wire, BoundedInput input) {}
 
   private final Pool<Instance> pool;
+  private volatile MessageGate gate = MessageGate.OPEN;
 
   /** Called by Pekko. Fails if two modules use the same id. */
   public KryoSerializer(ExtendedActorSystem system) {
@@ -47,6 +52,12 @@ public final class KryoSerializer extends JSerializer implements ByteBufferSeria
       }
     };
     pool.free(pool.obtain()); // finds wrong registrations now, and not at the first message
+  }
+
+  /** From now on, all messages of this serializer between {@code system} and other actor systems pass the gate. */
+  public static void install(ClassicActorSystemProvider system, MessageGate gate) {
+    Serialization serialization = SerializationExtension.get(system);
+    ((KryoSerializer) serialization.serializerByIdentity().apply(IDENTIFIER)).gate = gate;
   }
 
   @Override
@@ -82,6 +93,10 @@ public final class KryoSerializer extends JSerializer implements ByteBufferSeria
     try {
       instance.wire.setBuffer(buffer);
       instance.kryo.writeClassAndObject(instance.wire, object);
+      OptionalLong stamp = gate.stamp();
+      if (stamp.isPresent()) {
+        buffer.putLong(stamp.getAsLong());
+      }
     } catch (KryoException e) {
       throw isOverflow(e) ? (BufferOverflowException) new BufferOverflowException().initCause(e) : e;
     } finally {
@@ -94,15 +109,25 @@ public final class KryoSerializer extends JSerializer implements ByteBufferSeria
   @Override
   public Object fromBinaryJava(byte[] bytes, Class<?> manifest) {
     ByteBuffer buffer = ByteBuffer.wrap(bytes);
-    Object object = fromBinary(buffer, "");
+    Object object = read(buffer);
     if (buffer.hasRemaining()) {
       throw new KryoException("%d bytes are left over after %s".formatted(buffer.remaining(), object.getClass()));
     }
     return object;
   }
 
+  /** Reads from the transport's buffer, and throws if the {@link MessageGate} refuses the message. */
   @Override
   public Object fromBinary(ByteBuffer buffer, String manifest) {
+    Object message = read(buffer);
+    OptionalLong stamp = buffer.remaining() >= Long.BYTES ? OptionalLong.of(buffer.getLong()) : OptionalLong.empty();
+    gate.refusalOf(message, stamp).ifPresent(refusal -> {
+      throw refusal;
+    });
+    return message;
+  }
+
+  private Object read(ByteBuffer buffer) {
     Instance instance = pool.obtain();
     try {
       instance.input.setBuffer(buffer);

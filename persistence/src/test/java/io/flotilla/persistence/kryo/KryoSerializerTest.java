@@ -17,12 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.serialization.SerializationExtension;
 import org.apache.pekko.testkit.javadsl.TestKit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -90,6 +92,31 @@ class KryoSerializerTest {
     direct.flip().position(10);
     assertThat(serializer.fromBinary(direct, "")).isEqualTo(value);
     assertThat(direct.hasRemaining()).isFalse();
+  }
+
+  @Test
+  void aStampTravelsOnlyBetweenSystemsAndIsIgnoredWithoutAGate() {
+    KryoSerializer.install(system, new MessageGate() {
+      @Override
+      public OptionalLong stamp() {
+        return OptionalLong.of(7);
+      }
+
+      @Override
+      public Optional<MessageRefusal> refusalOf(Object message, OptionalLong stamp) {
+        return stamp.equals(stamp()) ? Optional.empty() : Optional.of(MessageRefusal.of("a stranger says " + message));
+      }
+    });
+    KryoSerializer guarded = (KryoSerializer) SerializationExtension.get(system).serializerByIdentity().apply(KryoSerializer.IDENTIFIER);
+    ByteBuffer stamped = ByteBuffer.allocateDirect(100);
+    guarded.toBinary("hello", stamped);
+    stamped.flip();
+
+    assertThat(guarded.fromBinary(stamped.duplicate(), "")).isEqualTo("hello");
+    assertThat(serializer.fromBinary(stamped.duplicate(), "")).isEqualTo("hello");
+    assertThatThrownBy(() -> guarded.fromBinary(ByteBuffer.wrap(serializer.toBinary("hello")), "")).hasMessage("a stranger says hello");
+    assertThat(guarded.toBinary("stored")).isEqualTo(serializer.toBinary("stored"));
+    assertThat(guarded.fromBinary(serializer.toBinary("stored"))).isEqualTo("stored");
   }
 
   @Test

@@ -4,6 +4,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.Contact;
+import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.Reachability;
 import io.flotilla.cluster.access.AccessStateMachine;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.PlacementAdmin;
@@ -14,7 +16,9 @@ import io.flotilla.cluster.client.ViewFollower;
 import io.flotilla.cluster.client.ViewProtocol;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.host.HostCommand;
+import io.flotilla.cluster.host.NodeGate;
 import io.flotilla.cluster.host.ReplicaFactory;
+import io.flotilla.cluster.host.Standing;
 import io.flotilla.cluster.host.Views;
 import io.flotilla.cluster.placement.PlacementSettings;
 import io.flotilla.cluster.planner.Planner;
@@ -22,6 +26,9 @@ import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.planner.Reporter;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.upgrade.UpgradeAdmin;
+import io.flotilla.cluster.upgrade.Upgrader;
+import io.flotilla.cluster.upgrade.Upgrades;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.client.KvClients;
@@ -32,10 +39,13 @@ import io.flotilla.kv.move.MoveEvents;
 import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.kv.move.ShardMover;
 import io.flotilla.kv.transaction.Transactions;
+import io.flotilla.persistence.FolderLevel;
+import io.flotilla.persistence.kryo.MessageGate;
 import io.flotilla.raft.RaftAlgorithm;
 import io.flotilla.raft.actor.NodeBudget;
 import io.flotilla.raft.actor.Pulses;
 import io.flotilla.raft.actor.RaftGroupSettings;
+import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.raft.actor.ReplicaSupervisor;
 import io.flotilla.raft.machine.SectionedStateMachine;
@@ -52,7 +62,6 @@ import io.flotilla.simulation.world.SimulatedStorage;
 import io.flotilla.simulation.world.World;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -64,8 +73,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -73,35 +85,40 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Simulates whole nodes, each with the real {@link GroupManager}, planner, mover, router and store. The laws of Raft are checked in every group.
- * {@link RegistryWatch} and {@link MoveWatch} check the laws that concern several groups.
+ * {@link RegistryWatch}, {@link MoveWatch} and {@link LevelWatch} check the laws that concern several groups.
  * All acknowledged writes are recorded for {@link #expectAllWrites}.
  */
 public final class ClusterSimulation {
-  private static final int FIRST_PORT = 7000;
   private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
   /** The actors and clients of a node since its latest start. */
-  private record Running(ActorRef<GroupManager.Command> manager, GroupClient groups, CoordinationClient store, Services services,
-      ClusterDirectory directory) {}
+  private record Running(ActorRef<GroupManager.Command> manager, GroupClient groups, CoordinationClient store, NodeActors services,
+      ClusterDirectory directory, NodeGate gate) {}
 
   private final World world;
+  private final Machines machines;
   private final RegistryWatch registry;
+  private final LevelWatch levels;
   private final MoveWatch moves;
   private final VoteWatch votes;
   private final LeaseWatch leases = new LeaseWatch();
   private Config config;
   private RaftGroupSettings settings;
   private List<String> zones = List.of("");
-  /** Only the founders. A node must learn the addresses of the others from the cluster. */
-  private final List<Contact> contacts = new ArrayList<>();
-  private final Map<String, Node> byAddress = new HashMap<>();
+  /** A node's configuration names only these. It must learn the addresses of the others from the cluster. */
+  private final SortedSet<String> founders;
+  private final int storeGroups;
   private final Map<String, Running> running = new TreeMap<>();
   private final Map<String, GroupWatch> watches = new TreeMap<>();
   private final Map<String, String> written = new LinkedHashMap<>();
 
-  private ClusterSimulation(World world) {
+  private ClusterSimulation(World world, Machines machines, List<String> founders, int storeGroups) {
     this.world = world;
+    this.machines = machines;
+    this.founders = new TreeSet<>(founders);
+    this.storeGroups = storeGroups;
     registry = new RegistryWatch(world);
+    levels = new LevelWatch(world, registry);
     votes = new VoteWatch(world);
     moves = new MoveWatch(world, registry, votes);
     config = world.kernel().system().settings().config();
@@ -115,18 +132,23 @@ public final class ClusterSimulation {
 
   /** Creates a cluster like {@link #of(World, int, int)}, with this many groups for keys. */
   public static ClusterSimulation of(World world, int initial, int others, int groups) {
-    ClusterSimulation cluster = new ClusterSimulation(world);
-    SortedSet<String> founders = new TreeSet<>();
-    for (int number = 1; number <= initial + others; number++) {
-      String id = "n" + number;
-      Contact contact = new Contact(id, "127.0.0.1", FIRST_PORT + number);
-      if (number <= initial) {
-        cluster.contacts.add(contact);
-        founders.add(id);
-      }
-      cluster.byAddress.put(contact.address(), world.addNode(id, node -> cluster.run(node, contact, founders, groups)));
-    }
+    Machines machines = new Machines();
+    List<String> founders = IntStream.rangeClosed(1, initial).mapToObj(number -> "n" + number).toList();
+    ClusterSimulation cluster = new ClusterSimulation(world, machines, founders, groups);
+    machines.add(world, initial + others, cluster);
     return cluster;
+  }
+
+  /** Creates another cluster in the same network. These machines found it at their next start, so their disks must be empty. */
+  public ClusterSimulation foreign(String... nodes) {
+    ClusterSimulation other = new ClusterSimulation(world, machines, List.of(nodes), storeGroups);
+    other.founders.forEach(node -> other.install(node, Installation.of(node)));
+    return other;
+  }
+
+  /** From its next start, the machine runs this program as a node of this cluster. */
+  public void install(String machine, Installation installation) {
+    machines.assign(machine, this, installation);
   }
 
   /** Changes settings, in the format of {@code application.conf}. Call this before the first node starts. */
@@ -142,28 +164,37 @@ public final class ClusterSimulation {
     return this;
   }
 
-  private void run(Node node, Contact self, SortedSet<String> founders, int storeGroups) {
-    SortedMap<String, SortedSet<String>> founding = new TreeMap<>();
-    if (founders.contains(node.id())) {
-      founding.put(Registry.META, founders);
-      for (int number = 1; number <= storeGroups; number++) {
-        founding.put("g" + number, founders);
-      }
+  /** Starts the program, unless it must refuse the data folder. */
+  void run(Node node, Installation program) {
+    FolderLevel folder = node.disk().folderLevel(program.highestLevel());
+    if (folder.level() > program.highestLevel()) {
+      world.event("%s refuses its data folder", node);
+      return;
     }
+    levels.onStarted(program.id(), folder);
+    Contact machine = Machines.contactOf(node.id());
+    Contact self = new Contact(program.id(), machine.host(), machine.port());
+    List<Contact> contacts = Stream.concat(founders.stream(), program.contacts().stream()).map(Machines::contactOf).toList();
     ClusterDirectory directory = new ClusterDirectory(Views.configured(contacts));
-    Services services = new Services(world, node, byAddress::get);
+    NodeGate gate = new NodeGate(directory, folder);
+    node.guardWith(program.isOfFirstLevel() ? MessageGate.OPEN : gate, (from, message) -> checkSender(from, node, program, message));
+    NodeActors anyActors = new Services(world, node, machines::at);
+    ActorRef<Object> nowhere = world.ref("nowhere", _ -> { });
+    NodeActors services = program.isOfFirstLevel() ? anyActors : anyActors.restrictedTo(gate::mayAsk, nowhere);
     KvSettings kv = KvSettings.from(config);
     PlacementSettings placement = PlacementSettings.from(config);
-    ActorRef<GroupRouter.Command> router = node.spawn(GroupRouter.create(kv.routing(), Optional.of(node.id()), services), "router");
+    ActorRef<GroupRouter.Command> router = node.spawn(GroupRouter.create(kv.routing(), Optional.of(self.id()), services), "router");
     directory.follow(view -> router.tell(new GroupRouter.UseView(view)));
     node.offer(ViewProtocol.NAME, node.spawn(ViewProtocol.serve(directory), ViewProtocol.NAME));
-    node.spawn(ViewFollower.create(services, contacts.stream().map(Contact::address).toList(), directory, ViewFollower.REFRESH), "view-follower");
+    node.spawn(ViewFollower.create(anyActors.restrictedTo(gate::isTrusted, nowhere), contacts.stream().map(Contact::address).toList(),
+        directory, ViewFollower.REFRESH), "view-follower");
     GroupClient groups = GroupClient.of(router);
     NodeBudget budget = new NodeBudget(settings);
-    String zone = zones.get((self.port() - FIRST_PORT - 1) % zones.size());
+    String zone = zones.get((Machines.numberOf(node.id()) - 1) % zones.size());
     ActorRef<GroupManager.Command> manager = node.spawn(GroupManager.create(
-        new GroupManager.Settings(self, Optional.empty(), zone, founding, Duration.ofMillis(250), node.id() + "." + node.incarnation()), directory,
-        services, groups, node.disk().nodeRecord(), replicas(node, directory, budget), world.ref("host", new Host(node)::onCommand)), GroupManager.NAME);
+        new GroupManager.Settings(self, Optional.empty(), zone, founding(self.id()), Duration.ofMillis(250), node.id() + "." + node.incarnation()), directory,
+        anyActors, groups, node.disk().nodeRecord(), gate, replicas(node, program, directory, gate, budget),
+        world.ref("host", new Host(node)::onCommand)), GroupManager.NAME);
     node.offer(GroupManager.NAME, manager);
     node.spawn(ShardMover.create(directory, () -> services.replica(self.address(), Registry.META), groups, node.clock(),
         placement.moveBytesPerSecond(), MoveEvents.NONE), "mover");
@@ -171,31 +202,53 @@ public final class ClusterSimulation {
         () -> node.disk().hasRoom() ? budget.freeStateBytes() : 0, node.clock()).serve(), Reporter.NAME));
     node.offer(Planner.NAME, node.spawn(Planner.create(
         new Planner.Setup(self, placement, directory, services, groups, node.clock(), _ -> { })), Planner.NAME));
+    if (!program.isOfFirstLevel()) {
+      Upgrader.Setup setup = new Upgrader.Setup(self, "simulated", gate, directory, services, upgrades(directory, services, groups));
+      node.offer(Upgrader.NAME, node.spawn(Upgrader.create(setup), Upgrader.NAME));
+    }
     RandomGenerator random = world.newRandom();
     CoordinationClient store =
         new CoordinationClient(KvClients.inNode(groups, directory, kv, node.time(), random), groups, directory, node.time(), random, node::spawn);
-    running.put(node.id(), new Running(manager, groups, store, services, directory));
+    running.put(node.id(), new Running(manager, groups, store, services, directory, gate));
   }
 
-  private ReplicaFactory replicas(Node node, ClusterDirectory directory, NodeBudget budget) {
-    Pulses pulses = new Pulses(node.id(), (to, message) -> send(node, directory, to, Pulses.NAME, message));
+  private SortedMap<String, SortedSet<String>> founding(String node) {
+    SortedMap<String, SortedSet<String>> founding = new TreeMap<>();
+    if (founders.contains(node)) {
+      founding.put(Registry.META, founders);
+      IntStream.rangeClosed(1, storeGroups).forEach(number -> founding.put("g" + number, founders));
+    }
+    return founding;
+  }
+
+  private void checkSender(Node from, Node to, Installation program, Object message) {
+    boolean isForeign = message instanceof RaftPeer.PeerMessage && machines.clusterOf(from) != this;
+    world.check(!isForeign || program.isOfFirstLevel(), "Own cluster", "%s admits %s from %s of another cluster", to, message, from);
+  }
+
+  private ReplicaFactory replicas(Node node, Installation program, ClusterDirectory directory, NodeGate gate, NodeBudget budget) {
+    Function<String, Optional<String>> addresses =
+        to -> directory.latest().addressOf(to).filter(address -> program.isOfFirstLevel() || gate.mayReplicateTo(address));
+    Pulses pulses = new Pulses(node.id(), (to, message) -> send(node, addresses.apply(to), Pulses.NAME, message));
     node.offer(Pulses.NAME, node.spawn(pulses.exchange(settings), Pulses.NAME));
     int incarnation = node.incarnation();
     return (groupId, generation, self, bootstrap) -> {
-      GroupWatch watch = watches.computeIfAbsent(groupId + "/" + generation, _ -> new GroupWatch(world, groupId, Law.all()));
+      String key = groupId + "/" + generation;
+      Supplier<StateMachine> machine = () -> levels.around(machine(node, groupId, generation), key, program, gate.folder());
+      GroupWatch watch = watches.computeIfAbsent(key, _ -> new GroupWatch(world, groupId, Law.all()));
       String persistenceId = ReplicaSpec.persistenceId(groupId, self);
       SimulatedStorage.get(world.kernel().system()).keep(persistenceId, node);
-      return new ReplicaSpec(groupId, self, bootstrap, settings, () -> new WatchedMachine(machine(node, groupId, generation), self, watch), message -> {
+      return new ReplicaSpec(groupId, self, bootstrap, settings, () -> new WatchedMachine(machine.get(), self, watch), message -> {
         if (node.incarnation() == incarnation) {
-          send(node, directory, message.to().node(), Simulation.service(groupId), message);
+          send(node, addresses.apply(message.to().node()), Simulation.service(groupId), message);
         }
       }, node.disk()::read, node.disk()::find, new MemorySnapshotSpool(), node.disk()::hasRoom, budget, Optional.of(pulses), node.clock(),
           world.newRandom(), watch.around(RaftAlgorithm.CORE, self, node.disk().durable(persistenceId)));
     };
   }
 
-  private void send(Node from, ClusterDirectory directory, String to, String service, Object message) {
-    directory.latest().addressOf(to).ifPresent(address -> world.network().send(from, byAddress.get(address), service, message));
+  private void send(Node from, Optional<String> to, String service, Object message) {
+    to.ifPresent(address -> world.network().send(from, machines.at(address), service, message));
   }
 
   private StateMachine machine(Node node, String groupId, long generation) {
@@ -233,6 +286,15 @@ public final class ClusterSimulation {
   /** The latest registry that any replica has reached. A scenario can look at it without sending a message. */
   public Registry registry() {
     return registry.latest();
+  }
+
+  public LevelWatch levels() {
+    return levels;
+  }
+
+  /** What the node knows about its place in a cluster. */
+  public Standing standing(String node) {
+    return running.get(node).gate().standing();
   }
 
   public LeaseWatch leases() {
@@ -295,6 +357,15 @@ public final class ClusterSimulation {
     return new PlacementAdmin(groups(node), planner(node), world.node(node).clock());
   }
 
+  /** The administration of upgrades through this node. */
+  public UpgradeAdmin upgrades(String node) {
+    return upgrades(running.get(node).directory(), running.get(node).services(), groups(node));
+  }
+
+  private Upgrades upgrades(ClusterDirectory directory, NodeActors actors, GroupClient groups) {
+    return new Upgrades(Adapter.toTyped(world.kernel().system()), directory, actors, groups);
+  }
+
   private PlannerClient planner(String node) {
     return PlannerClient.of(Adapter.toTyped(world.kernel().system()), running.get(node).directory(), running.get(node).services());
   }
@@ -318,7 +389,9 @@ public final class ClusterSimulation {
   public ClusterAdmin admin(String node) {
     ActorSystem<?> system = Adapter.toTyped(world.kernel().system());
     Running there = running.get(node);
-    return new RegistryAdmin(system, there.directory(), there.services(), there.groups(), node, there.manager(), world.node(node).clock());
+    Reachability reachability = address -> machines.at(address).isUp() && !world.network().isCut(world.node(node), machines.at(address));
+    return new RegistryAdmin(system, there.directory(), there.services(), there.groups(), node, there.manager(), reachability,
+        world.node(node).clock());
   }
 
   /** Repeats an operator's request until it succeeds. It must succeed within the bound. */

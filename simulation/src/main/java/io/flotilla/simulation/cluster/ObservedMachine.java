@@ -43,4 +43,9 @@ abstract class ObservedMachine implements StateMachine {
   public Optional<Alarm> alarm() {
     return machine.alarm();
   }
+
+  @Override
+  public void useLevel(int level) {
+    machine.useLevel(level);
+  }
 }

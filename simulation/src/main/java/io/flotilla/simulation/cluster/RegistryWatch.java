@@ -4,6 +4,7 @@ import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.cluster.registry.RegistryReply;
 import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.raft.machine.StateMachine;
@@ -27,11 +28,13 @@ final class RegistryWatch {
     return new ObservedMachine(new RegistryStateMachine()) {
       @Override
       public byte[] apply(long index, long timeMillis, byte[] command) {
-        if (index > latestIndex) {
-          latestIndex = index;
+        byte[] reply = super.apply(index, timeMillis, command);
+        // The machine refuses some commands because of its level, which the registry does not know.
+        if (index > latestIndex && RegistryReply.CODEC.decodeTrusted(reply) instanceof RegistryReply.Accepted) {
           onCommand(RegistryCommand.CODEC.decodeTrusted(command));
         }
-        return super.apply(index, timeMillis, command);
+        latestIndex = Math.max(latestIndex, index);
+        return reply;
       }
     };
   }

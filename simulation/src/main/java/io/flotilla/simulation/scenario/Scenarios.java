@@ -13,6 +13,7 @@ public final class Scenarios {
       SnapshotPitfallScenarios.all(), CatchUpScenarios.all(), DiskPitfallScenarios.all(), FullDiskScenarios.all(), LogPitfallScenarios.all(),
       ReadPitfallScenarios.all(),
       StorePitfallScenarios.all(), SessionPitfallScenarios.all(), RouterPitfallScenarios.all(), ClusterScenarios.all(), RestScenarios.all(),
+      IdentityScenarios.all(), UpgradeScenarios.all(),
       ShardScenarios.all(), MoverScenarios.all(), MovePitfallScenarios.all(), ControllerScenarios.all(), PlacementScenarios.all(),
       CoordinationScenarios.all(), TransactionFailures.all(), TransactionScenarios.all(), MapReduceScenarios.all(),
       List.of(AccessScenario.scenario(), Playground.scenario()))

@@ -1,6 +1,7 @@
 package io.flotilla.simulation.world;
 
 import io.flotilla.persistence.DurableRecord;
+import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.StoredContent;
 import io.flotilla.persistence.StreamedSnapshot;
 import io.flotilla.raft.BrokenInvariant;
@@ -44,6 +45,7 @@ public final class Disk {
   private final Deque<Task> tasks = new ArrayDeque<>();
   private DiskConditions conditions = DiskConditions.FAST;
   private Optional<byte[]> nodeRecord = Optional.empty();
+  private Optional<SimulatedFolderLevel> level = Optional.empty();
   private boolean mounted = true;
   private boolean failed;
   private Runnable onFailure = () -> { };
@@ -105,6 +107,31 @@ public final class Disk {
     };
   }
 
+  /** The level of the data folder. If there is no folder yet, a program with this highest level creates it. */
+  public FolderLevel folderLevel(int highestLevel) {
+    level = level.or(() -> Optional.of(new SimulatedFolderLevel(highestLevel)));
+    return level.get();
+  }
+
+  /** Moves the data away, and returns the action that puts it back in place of any later data. The node must not be running. */
+  public Runnable takeOut() {
+    TreeMap<String, JournalRecords> formerJournals = new TreeMap<>(journals);
+    TreeMap<String, TreeMap<Long, SavedSnapshot>> formerSnapshots = new TreeMap<>(snapshots);
+    TreeMap<String, DurableReplica> formerReplicas = new TreeMap<>(replicas);
+    Optional<byte[]> formerRecord = nodeRecord;
+    Optional<SimulatedFolderLevel> formerLevel = level;
+    lose();
+    return () -> {
+      lose();
+      journals.putAll(formerJournals);
+      snapshots.putAll(formerSnapshots);
+      replicas.putAll(formerReplicas);
+      nodeRecord = formerRecord;
+      level = formerLevel;
+      world.event("the earlier data of %s is back", name);
+    };
+  }
+
   /** Deletes everything on the disk. The node must not be running. */
   public void lose() {
     world.event("the data of %s is lost", name);
@@ -112,6 +139,7 @@ public final class Disk {
     snapshots.clear();
     replicas.clear();
     nodeRecord = Optional.empty();
+    level = Optional.empty();
   }
 
   // Power

@@ -4,6 +4,7 @@ import io.flotilla.cluster.client.ViewProtocol;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.planner.Planner;
 import io.flotilla.cluster.planner.Reporter;
+import io.flotilla.cluster.upgrade.Upgrader;
 import io.flotilla.mapreduce.actor.WorkerProtocol;
 import io.flotilla.raft.actor.RaftClientProtocol.Requests;
 import io.flotilla.raft.actor.RaftPeer;
@@ -42,6 +43,8 @@ final class MessageCodec {
       case GroupManager.GetOrigin get -> Optional.of(get.replyTo());
       case Reporter.GetReport get -> Optional.of(get.replyTo());
       case Planner.GetOverview get -> Optional.of(get.replyTo());
+      case Upgrader.GetVersion get -> Optional.of(get.replyTo());
+      case Upgrader.RaiseFolder raise -> Optional.of(raise.replyTo());
       case WorkerProtocol.Announce announce -> Optional.of(announce.coordinator());
       default -> Optional.empty();
     };
@@ -59,6 +62,8 @@ final class MessageCodec {
       case Reporter.GetReport _ -> new Reporter.GetReport(replyTo.unsafeUpcast());
       case Planner.GetOverview _ -> new Planner.GetOverview(replyTo.unsafeUpcast());
       case GroupManager.GetOrigin _ -> new GroupManager.GetOrigin(replyTo.unsafeUpcast());
+      case Upgrader.GetVersion _ -> new Upgrader.GetVersion(replyTo.unsafeUpcast());
+      case Upgrader.RaiseFolder raise -> new Upgrader.RaiseFolder(raise.level(), replyTo.unsafeUpcast());
       case WorkerProtocol.Announce announce ->
           new WorkerProtocol.Announce(announce.epoch(), announce.node(), replyTo.unsafeUpcast());
       default -> throw new IllegalArgumentException("message without a reply address:  " + message);

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -131,6 +132,7 @@ public final class Network {
     }
     LinkConditions link = special.isEmpty() ? conditions : special.getOrDefault(new Link(from, to), conditions);
     byte[] encoded = encoding ? wire.encode(message) : new byte[0];
+    OptionalLong stamp = from.stamp();
     long id = ++messages;
     bytes += encoded.length;
     boolean lost = isCut(from, to) || random.nextDouble() < (reply ? link.replyLoss() : link.requestLoss());
@@ -150,6 +152,8 @@ public final class Network {
         world.observer().onEnded(id, arrives);
         if (!arrives) {
           note(from, to, message, 0, "lost in transit");
+        } else if (!to.admits(from, message, stamp)) {
+          note(from, to, message, 0, "refused");
         } else {
           note(from, to, message, 0, "arrives");
           deliver.accept(encoding ? wire.decode(encoded, message) : message);
@@ -167,7 +171,8 @@ public final class Network {
     return Duration.ofNanos(nanos);
   }
 
-  private boolean isCut(Node from, Node to) {
+  /** Whether messages from one node to the other are lost for certain. */
+  public boolean isCut(Node from, Node to) {
     return (!disconnected.isEmpty() && (disconnected.contains(from) || disconnected.contains(to)))
         || (!cut.isEmpty() && cut.contains(new Link(from, to)));
   }

@@ -1,6 +1,7 @@
 package io.flotilla.simulation.world;
 
 import io.flotilla.cluster.client.ClientTime;
+import io.flotilla.persistence.kryo.MessageGate;
 import io.flotilla.raft.actor.RaftClock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,6 +9,8 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -33,6 +36,8 @@ public final class Node {
   private final List<org.apache.pekko.actor.ActorRef> roots = new ArrayList<>();
   private final Map<String, ActorRef<Object>> services = new HashMap<>();
   private final IdentityHashMap<ActorRef<?>, ActorRef<Object>> returnPaths = new IdentityHashMap<>();
+  private MessageGate gate = MessageGate.OPEN;
+  private BiConsumer<Node, Object> onAdmitted = (_, _) -> { };
   private boolean up;
   private int incarnation;
   private int messagesToCrash = NEVER;
@@ -112,6 +117,12 @@ public final class Node {
     services.put(service, actor.unsafeUpcast());
   }
 
+  /** Lets the node's messages pass this gate. {@code admitted} sees the sender and the message of each that enters. */
+  public void guardWith(MessageGate next, BiConsumer<Node, Object> admitted) {
+    gate = next;
+    onAdmitted = admitted;
+  }
+
   // Start, crash, pause
 
   /** Starts the node's program, with the current content of the disk. */
@@ -182,6 +193,19 @@ public final class Node {
       return true;
     }
     return up && messagesToCrash != 0;
+  }
+
+  OptionalLong stamp() {
+    return gate.stamp();
+  }
+
+  /** Whether the node's gate lets the message enter. */
+  boolean admits(Node from, Object message, OptionalLong stamp) {
+    boolean isAdmitted = gate.refusalOf(message, stamp).isEmpty();
+    if (isAdmitted) {
+      onAdmitted.accept(from, message);
+    }
+    return isAdmitted;
   }
 
   /** Number of the node's messages that the network has delivered twice, or will. */

@@ -1,0 +1,58 @@
+package io.flotilla.cluster.host;
+
+import io.flotilla.cluster.host.GroupManager.Origin;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The origins of the nodes at other addresses. The manager asks all addresses in rounds. Not thread-safe. */
+final class Neighbours {
+  private record Heard(Origin origin, long round) {}
+
+  private final Map<String, Long> firstRounds = new TreeMap<>();
+  private final Map<String, Heard> heard = new TreeMap<>();
+  private long round;
+
+  void nextRound() {
+    round++;
+  }
+
+  /** From now on, these addresses are asked. Forgets all others, and returns the new ones. */
+  List<String> watch(Set<String> addresses) {
+    firstRounds.keySet().retainAll(addresses);
+    heard.keySet().retainAll(addresses);
+    List<String> added = addresses.stream().filter(address -> !firstRounds.containsKey(address)).toList();
+    added.forEach(address -> firstRounds.put(address, round));
+    return added;
+  }
+
+  Set<String> watched() {
+    return firstRounds.keySet();
+  }
+
+  void onOrigin(String address, Origin origin) {
+    if (firstRounds.containsKey(address)) {
+      heard.put(address, new Heard(origin, round));
+    }
+  }
+
+  /** The latest answer of each address that has ever answered. */
+  SortedMap<String, Origin> origins() {
+    SortedMap<String, Origin> origins = new TreeMap<>();
+    heard.forEach((address, answer) -> origins.put(address, answer.origin()));
+    return origins;
+  }
+
+  /** The address's answer within the last {@code rounds} rounds. */
+  Optional<Origin> heardWithin(String address, int rounds) {
+    return Optional.ofNullable(heard.get(address)).filter(answer -> round - answer.round() <= rounds).map(Heard::origin);
+  }
+
+  /** Whether the address has answered, or has had {@code rounds} rounds to do so. */
+  boolean hadItsTime(String address, int rounds) {
+    return heard.containsKey(address) || round - firstRounds.getOrDefault(address, round) > rounds;
+  }
+}

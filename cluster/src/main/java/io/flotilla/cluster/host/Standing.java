@@ -1,0 +1,29 @@
+package io.flotilla.cluster.host;
+
+import io.flotilla.cluster.ClusterId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a node knows about its place in a cluster. Addresses are those of actor systems, as {@code host:port}. Immutable.
+ *
+ * @param clusterId empty until the node has founded a cluster, or has learned the id from another node
+ * @param isFounder whether the node founded the cluster, with its present data folder
+ * @param trusted the addresses whose nodes have shown that they belong to this cluster
+ * @param foreign the addresses whose nodes belong to another cluster
+ * @param peers the trusted addresses that have answered lately. Empty while this node itself is not a member
+ * @param refusals why the node must not serve clients. Empty if it may
+ */
+public record Standing(Optional<ClusterId> clusterId, boolean isFounder, Set<String> trusted, Set<String> foreign,
+    Set<String> peers, List<String> refusals) {
+  /** The standing of a node that has just started. */
+  public static final Standing UNKNOWN = new Standing(Optional.empty(), false, Set.of(), Set.of(), Set.of(), List.of());
+
+  public Standing {
+    trusted = Set.copyOf(trusted);
+    foreign = Set.copyOf(foreign);
+    peers = Set.copyOf(peers);
+    refusals = List.copyOf(refusals);
+  }
+}

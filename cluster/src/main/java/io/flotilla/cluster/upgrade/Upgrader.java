@@ -1,0 +1,154 @@
+package io.flotilla.cluster.upgrade;
+
+import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.Contact;
+import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
+import io.flotilla.cluster.host.NodeGate;
+import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.registry.Registry;
+import io.flotilla.codec.Level;
+import io.flotilla.codec.Since;
+import io.flotilla.persistence.FolderLevel;
+import io.flotilla.raft.actor.RaftPeer;
+import io.flotilla.raft.actor.ReplicaStatus;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractMatchingBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * A node's part in an upgrade. It reports the node's version, and raises its data folder on request. While the node leads
+ * {@code meta}, it also takes the steps that need no operator: it finishes a new cluster, and raises each group that is
+ * below the level of {@code meta}.
+ *
+ * <p>It writes to the disk, so it must run on a dispatcher for blocking work.
+ */
+public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
+  public sealed interface Command {}
+
+  @Since(2)
+  public record GetVersion(ActorRef<NodeVersion> replyTo) implements Command {}
+
+  /** Raises the node's data folder, if its program knows the level. The reply shows the result. */
+  @Since(2)
+  public record RaiseFolder(int level, ActorRef<NodeVersion> replyTo) implements Command {}
+
+  private enum Tick implements Command { INSTANCE }
+
+  private record MetaStatus(ReplicaStatus status) implements Command {}
+
+  /** The registry whose groups all have the highest level now. Empty if some do not. */
+  private record Raised(Optional<Registry> registry) implements Command {}
+
+  /**
+   * The upgrader's collaborators.
+   *
+   * @param version the program's version, for operators
+   */
+  public record Setup(Contact self, String version, NodeGate gate, ClusterDirectory directory, NodeActors actors, Upgrades upgrades) {}
+
+  /** The actor's name under the user guardian. */
+  public static final String NAME = "upgrader";
+
+  private static final Duration TICK = Duration.ofMillis(500);
+
+  private final Setup setup;
+  private final FolderLevel folder;
+  private final ActorRef<ReplicaStatus> statuses;
+  /** All groups of this registry have the highest level. */
+  private Registry raised = Registry.EMPTY;
+  private boolean isRaising;
+
+  private Upgrader(ActorContext<Command> context, Setup setup) {
+    super(context);
+    context.setLoggerName(Upgrader.class);
+    this.setup = setup;
+    this.folder = setup.gate().folder();
+    this.statuses = context.messageAdapter(ReplicaStatus.class, MetaStatus::new);
+    ActorRef<Command> self = context.getSelf();
+    setup.directory().follow(_ -> self.tell(Tick.INSTANCE));
+  }
+
+  public static Behavior<Command> create(Setup setup) {
+    return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+      timers.startTimerWithFixedDelay(Tick.INSTANCE, TICK);
+      return new Upgrader(context, setup);
+    }));
+  }
+
+  @Override
+  public Behavior<Command> onMessage(Command command) {
+    switch (command) {
+      case GetVersion(var replyTo) -> replyTo.tell(version());
+      case RaiseFolder(var level, var replyTo) -> onRaiseFolder(level, replyTo);
+      case Tick _ -> onTick();
+      case MetaStatus(var status) -> onMetaStatus(status);
+      case Raised(var registry) -> {
+        isRaising = false;
+        raised = registry.orElse(raised);
+      }
+    }
+    return this;
+  }
+
+  private NodeVersion version() {
+    boolean hasClusterId = setup.gate().standing().clusterId().isPresent();
+    return new NodeVersion(setup.self().id(), setup.version(), Level.HIGHEST, folder.level(), hasClusterId);
+  }
+
+  private void onRaiseFolder(int level, ActorRef<NodeVersion> replyTo) {
+    if (level > folder.level() && level <= Level.HIGHEST) {
+      try {
+        folder.raiseTo(level);
+        getContext().getLog().info("{} has raised its data folder to level {}", setup.self().id(), level);
+      } catch (UncheckedIOException failed) {
+        getContext().getLog().error("{}: {}", setup.self().id(), failed.getMessage());
+      }
+    }
+    replyTo.tell(version());
+  }
+
+  private void onTick() {
+    boolean mayBeRaised = folder.level() >= Level.HIGHEST || isOfNewCluster();
+    if (mayBeRaised && !isRaising && setup.directory().latest().version() > raised.number()) {
+      setup.actors().replica(setup.self().address(), Registry.META).tell(new RaftPeer.GetStatus(statuses));
+    }
+  }
+
+  /** A cluster that this version has founded has no older version to go back to. */
+  private boolean isOfNewCluster() {
+    return setup.gate().standing().isFounder() && folder.creatorLevel() >= Level.HIGHEST;
+  }
+
+  private void onMetaStatus(ReplicaStatus status) {
+    if (!status.isLeader() || isRaising) {
+      return;
+    }
+    isRaising = true;
+    getContext().pipeToSelf(raise(raised, isOfNewCluster()),
+        (registry, failure) -> new Raised(failure == null ? registry : Optional.empty()));
+  }
+
+  /** Returns the registry if all of its groups have the highest level afterwards. Runs on other threads. */
+  private CompletionStage<Optional<Registry>> raise(Registry before, boolean isNew) {
+    Upgrades upgrades = setup.upgrades();
+    return upgrades.readRegistry().thenCompose(read -> {
+      List<String> added = read.stream().flatMap(registry -> registry.groups().values().stream())
+          .filter(group -> !isIn(before, group)).map(GroupEntry::id).toList();
+      CompletionStage<AdminReply> outcome = isNew && added.contains(Registry.META) ? upgrades.finish() : upgrades.catchUp(added);
+      return outcome.thenApply(reply -> read.filter(_ -> reply instanceof AdminReply.Done));
+    });
+  }
+
+  private static boolean isIn(Registry registry, GroupEntry group) {
+    GroupEntry known = registry.groups().get(group.id());
+    return known != null && known.createdNumber() == group.createdNumber();
+  }
+}

@@ -1,0 +1,151 @@
+package io.flotilla.cluster.upgrade;
+
+import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
+import io.flotilla.cluster.admin.RegistryChanges;
+import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.client.LevelClient;
+import io.flotilla.cluster.host.GroupManager;
+import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.registry.RegistryClient;
+import io.flotilla.cluster.registry.RegistryStateMachine;
+import io.flotilla.codec.Level;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The steps that raise a cluster's level. They keep no state, so any node can repeat them at any time. Thread-safe. */
+public final class Upgrades implements UpgradeAdmin {
+  private static final Duration ASK_LIMIT = Duration.ofSeconds(3);
+  /** The steps start again if the registry changes meanwhile, as it does while replicas or shards move. */
+  private static final int MAX_ATTEMPTS = 20;
+
+  private final ActorSystem<?> system;
+  private final ClusterDirectory directory;
+  private final NodeActors actors;
+  private final RegistryClient meta;
+  private final LevelClient levels;
+
+  public Upgrades(ActorSystem<?> system, ClusterDirectory directory, NodeActors actors, GroupClient groups) {
+    this.system = system;
+    this.directory = directory;
+    this.actors = actors;
+    this.meta = new RegistryClient(groups);
+    this.levels = new LevelClient(groups);
+  }
+
+  @Override
+  public CompletionStage<Optional<UpgradeStatus>> status() {
+    return readRegistry().thenCompose(read -> read.isEmpty() ? CompletableFuture.completedFuture(Optional.empty())
+        : versions(read.get()).thenCombine(askAll(read.get().groups().keySet(), levels::read),
+            (nodes, groups) -> Optional.of(new UpgradeStatus(nodes, groups))));
+  }
+
+  @Override
+  public CompletionStage<AdminReply> finish() {
+    return finish(1);
+  }
+
+  private CompletionStage<AdminReply> finish(int attempt) {
+    return RegistryChanges.with(levels.read(Registry.META), level -> RegistryChanges.with(readRegistry(), registry ->
+        level >= Level.HIGHEST ? raiseGroups(registry.groups().keySet(), level) : checkNodes(registry, attempt)));
+  }
+
+  private CompletionStage<AdminReply> checkNodes(Registry registry, int attempt) {
+    return versions(registry).thenCompose(nodes -> UpgradeStatus.obstacle(nodes)
+        .map(obstacle -> new AdminReply.Conflict(obstacle).now()).orElseGet(() -> raiseFolders(registry, attempt)));
+  }
+
+  private CompletionStage<AdminReply> raiseFolders(Registry registry, int attempt) {
+    return askAll(nodesOf(registry), node -> ask(node, replyTo -> new Upgrader.RaiseFolder(Level.HIGHEST, replyTo))
+        .thenApply(answer -> answer.filter(version -> version.folderLevel() >= Level.HIGHEST)))
+        .thenCompose(nodes -> UpgradeStatus.obstacle(nodes)
+            .map(obstacle -> new AdminReply.Conflict(obstacle).now()).orElseGet(() -> raiseMeta(registry, attempt)));
+  }
+
+  /** If the registry has changed, a node of the older version may have joined since the nodes were asked. */
+  private CompletionStage<AdminReply> raiseMeta(Registry registry, int attempt) {
+    byte[] hasChanged = RegistryStateMachine.newerThan(registry.number());
+    return levels.raiseUnless(Registry.META, Level.HIGHEST, hasChanged).thenCompose(level -> {
+      if (level.isEmpty()) {
+        return AdminReply.of(Optional.empty()).now();
+      }
+      return level.get() >= Level.HIGHEST || attempt < MAX_ATTEMPTS ? finish(attempt + 1)
+          : new AdminReply.Conflict("the nodes and groups keep changing; try again, or run: flotilla balance off").now();
+    });
+  }
+
+  /** Raises these groups, if {@code meta} has the highest level already. */
+  CompletionStage<AdminReply> catchUp(List<String> groups) {
+    if (groups.isEmpty()) {
+      return new AdminReply.Done().now();
+    }
+    return RegistryChanges.with(levels.read(Registry.META), level -> level >= Level.HIGHEST ? raiseGroups(groups, level)
+        : new AdminReply.Conflict("meta is at level " + level).now());
+  }
+
+  private CompletionStage<AdminReply> raiseGroups(Collection<String> groups, int level) {
+    return askAll(groups, group -> levels.raise(group, level)).thenApply(raised -> {
+      List<String> left = groups.stream().filter(group -> raised.get(group).orElse(0) < level).toList();
+      return left.isEmpty() ? new AdminReply.Done()
+          : new AdminReply.InProgress(UpgradeStatus.describeWaiting(left), "cluster/upgrade");
+    });
+  }
+
+  /** The registry, once the cluster is founded. */
+  CompletionStage<Optional<Registry>> readRegistry() {
+    return meta.read(ASK_LIMIT).thenApply(read -> read.filter(registry -> !registry.groups().isEmpty()));
+  }
+
+  /** A founder has replicas before it has registered itself. */
+  private static SortedSet<String> nodesOf(Registry registry) {
+    SortedSet<String> nodes = new TreeSet<>();
+    registry.currentNodes().forEach(node -> nodes.add(node.id()));
+    registry.groups().values().forEach(group -> nodes.addAll(group.replicas().keySet()));
+    return nodes;
+  }
+
+  private CompletionStage<SortedMap<String, Optional<NodeVersion>>> versions(Registry registry) {
+    return askAll(nodesOf(registry), this::versionOf);
+  }
+
+  /** A program of level 1 drops the question for its version, but it answers the one for its origin. */
+  private CompletionStage<Optional<NodeVersion>> versionOf(String node) {
+    CompletionStage<Boolean> runs = this.<GroupManager.Command, GroupManager.Origin>ask(node, GroupManager.NAME,
+        GroupManager.GetOrigin::new).thenApply(Optional::isPresent);
+    return ask(node, Upgrader.GetVersion::new).thenCombine(runs,
+        (version, isRunning) -> version.or(() -> isRunning ? Optional.of(NodeVersion.ofFirstLevel(node)) : Optional.empty()));
+  }
+
+  /** Another node may answer at the address, if nodes have just moved. */
+  private CompletionStage<Optional<NodeVersion>> ask(String node, Function<ActorRef<NodeVersion>, Upgrader.Command> question) {
+    return ask(node, Upgrader.NAME, question).thenApply(answer -> answer.filter(version -> version.node().equals(node)));
+  }
+
+  private <Q, A> CompletionStage<Optional<A>> ask(String node, String actor, Function<ActorRef<A>, Q> question) {
+    return directory.latest().addressOf(node)
+        .map(address -> Asks.maybeAsk(system, actors.<Q>service(address, actor), question, ASK_LIMIT))
+        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+  }
+
+  private static <T> CompletionStage<SortedMap<String, T>> askAll(Collection<String> ids, Function<String, CompletionStage<T>> ask) {
+    return Asks.gather(ids.stream().map(id -> ask.apply(id).thenApply(answer -> Map.entry(id, answer)))).thenApply(answers -> {
+      SortedMap<String, T> byId = new TreeMap<>();
+      answers.forEach(answer -> byId.put(answer.getKey(), answer.getValue()));
+      return byId;
+    });
+  }
+}

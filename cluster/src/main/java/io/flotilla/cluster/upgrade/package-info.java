@@ -1,0 +1,9 @@
+/**
+ * Raises the level of a cluster once all of its nodes run a new version. Start at
+ * {@link io.flotilla.cluster.upgrade.Upgrades}, which has the steps. The {@link io.flotilla.cluster.upgrade.Upgrader} of each
+ * node answers its questions, and takes the steps that need no operator.
+ *
+ * <p>Rules: all data folders are raised before {@code meta}, and {@code meta} before any other group. So data of a level
+ * never reaches a program that cannot read it. Each step may be repeated.
+ */
+package io.flotilla.cluster.upgrade;

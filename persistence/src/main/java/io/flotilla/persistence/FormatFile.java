@@ -1,0 +1,85 @@
+package io.flotilla.persistence;
+
+import io.flotilla.codec.Level;
+import io.flotilla.persistence.DataDirectory.RefusedException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Properties;
+
+/**
+ * The content of the file {@code FORMAT} in a data folder. The format of level 1 is 2, and each level adds one.
+ *
+ * @param creatorLevel see {@link FolderLevel#creatorLevel}
+ */
+record FormatFile(String nodeId, int level, int creatorLevel) {
+  static final String NAME = "FORMAT";
+
+  private static final String FORMAT_KEY = "format";
+  private static final String NODE_ID_KEY = "nodeId";
+  private static final String CREATOR_KEY = "creatorLevel";
+  private static final int FORMAT_BEFORE_LEVELS = 1;
+
+  /** Reads the file of a folder, and refuses a format that this program cannot open. */
+  static FormatFile read(Path folder) throws IOException {
+    Properties marker = new Properties();
+    try (InputStream in = Files.newInputStream(folder.resolve(NAME))) {
+      marker.load(in);
+    } catch (IllegalArgumentException e) {
+      throw new RefusedException(folder, "its file " + NAME + " is damaged: " + e.getMessage());
+    }
+    int format = number(folder, FORMAT_KEY, marker.getProperty(FORMAT_KEY, "(none)"));
+    if (format == FORMAT_BEFORE_LEVELS) {
+      throw new RefusedException(folder, "its format is 1, which must be converted. Stop all nodes, and run: "
+          + "flotilla upgrade FOLDER..., with the data folders of all nodes");
+    }
+    if (format > formatOf(Level.HIGHEST)) {
+      throw new RefusedException(folder, "its format is %d, this program knows only formats up to %d; use a newer version"
+          .formatted(format, formatOf(Level.HIGHEST)));
+    }
+    return new FormatFile(marker.getProperty(NODE_ID_KEY, "(none)"), format - FORMAT_BEFORE_LEVELS,
+        number(folder, CREATOR_KEY, marker.getProperty(CREATOR_KEY, Integer.toString(Level.FIRST))));
+  }
+
+  FormatFile withLevel(int next) {
+    return new FormatFile(nodeId, next, creatorLevel);
+  }
+
+  /** Writes the file atomically. Otherwise a crash could leave half a file, and the folder would be refused as damaged. */
+  void write(Path folder) throws IOException {
+    Properties marker = new Properties();
+    marker.setProperty(FORMAT_KEY, Integer.toString(formatOf(level)));
+    marker.setProperty(NODE_ID_KEY, nodeId);
+    marker.setProperty(CREATOR_KEY, Integer.toString(creatorLevel));
+    Path unfinished = folder.resolve(NAME + ".new");
+    try (OutputStream out = Files.newOutputStream(unfinished)) {
+      marker.store(out, "Flotilla data folder");
+    }
+    sync(unfinished);
+    Files.move(unfinished, folder.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+    sync(folder); // Otherwise a power failure could bring the former level back.
+  }
+
+  private static int formatOf(int level) {
+    return level + FORMAT_BEFORE_LEVELS;
+  }
+
+  private static int number(Path folder, String key, String value) {
+    if (!value.matches("[1-9][0-9]{0,8}")) {
+      throw new RefusedException(folder,
+          "its file %s is damaged: %s is '%s', expected a positive number".formatted(NAME, key, value));
+    }
+    return Integer.parseInt(value);
+  }
+
+  private static void sync(Path path) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
+  }
+}

@@ -1,0 +1,205 @@
+package io.flotilla.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.scenarios.cluster.Await;
+import io.flotilla.scenarios.cluster.Cli;
+import io.flotilla.scenarios.cluster.LocalCluster;
+import io.flotilla.scenarios.cluster.NodeProcess;
+import io.flotilla.scenarios.cluster.Release;
+import io.flotilla.scenarios.traffic.CheckedWork;
+import java.io.File;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three nodes of the release of level 1 get today's version, while a client of that release checks its work. */
+@Tag("slow")
+class RollingUpgradeTest {
+  /** A node that was down needs a snapshot from a node that may have the other version. */
+  private static final String SETTINGS = """
+      flotilla.cluster.groups = 2
+      flotilla.raft { snapshot-after-size = 400 KiB, retain-log-size = 0 }
+      """;
+  private static final int ROUNDS_PER_STEP = 3;
+  private static final int FILLER_BYTES = 500_000;
+
+  @TempDir
+  private Path folder;
+  private Release release;
+  private List<NodeProcess> nodes = List.of();
+  private String config;
+  private Optional<Process> client = Optional.empty();
+
+  @AfterEach
+  void stop() {
+    client.ifPresent(Process::destroyForcibly);
+    nodes.forEach(NodeProcess::close);
+  }
+
+  @Test
+  void noOperationIsLostAndTheOldClientKeepsWorking() throws IOException, InterruptedException {
+    startOldCluster();
+    NodeProcess n1 = nodes.get(0);
+    NodeProcess n2 = nodes.get(1);
+    NodeProcess n3 = nodes.get(2);
+    assertThat(upgrade().err()).contains("run an older version");
+    startOldClient();
+
+    replaceOldProgram(n2);
+    assertThat(upgrade().out()).containsPattern("n1 +older +1").contains("at level 1", "n1 runs an older version");
+    replaceOldProgram(n1);
+    Cli.Result refused = upgrade("finish");
+    assertThat(refused.status()).isEqualTo(1);
+    assertThat(refused.err()).contains("n3 runs an older version; upgrade it, or drain and remove it");
+    n1.awaitStates(Map.of("n1", "up", "n2", "up", "n3", "up"));
+    replaceOldProgram(n3);
+
+    n2.stop();
+    awaitWork();
+    forceSnapshots(n2);
+    n2.start(release, "n2", config);
+    n2.awaitReady();
+    assertThat(n2.log()).contains("installed its leader's snapshot");
+    n1.stop(); // Now the old program is needed for each write, with data that the new one has written.
+    startNewProgram(n1);
+    replaceOldProgram(n2);
+
+    Await.until("the last step is offered", () -> upgrade().out().contains("Next: run: flotilla upgrade finish"));
+    Await.until("finish succeeds", () -> upgrade("finish").out().contains("The cluster is at level 2."));
+    assertThat(n1.json("GET", "/v1/cluster/upgrade", "").findValuesAsText("level")).containsOnly("2");
+    for (NodeProcess node : nodes) { // In the end, the client has no node left that it has not seen stop.
+      node.stop();
+      startNewProgram(node);
+    }
+    verifyClient();
+    Await.until("all replicas are equal", () -> ownRecords(n1).equals(ownRecords(n2)) && ownRecords(n1).equals(ownRecords(n3)));
+    assertThatTheOldProgramIsRefused(n3);
+  }
+
+  private void startOldCluster() throws IOException, InterruptedException {
+    release = Release.ofLevel(1);
+    int port = LocalCluster.freePorts(6);
+    nodes = IntStream.range(0, 3).mapToObj(i -> new NodeProcess(folder, "n" + (i + 1), port + 2 * i)).toList();
+    config = SETTINGS + NodeProcess.listed("initial-nodes", nodes);
+    for (NodeProcess node : nodes) {
+      node.start(release, node.id(), config);
+    }
+    nodes.forEach(NodeProcess::awaitReady);
+    nodes.getFirst().expect("POST", "/v1/shards/s1/split", "{\"at\":\"account/10\"}");
+    Await.until("both groups have accounts",
+        () -> Set.copyOf(nodes.getFirst().json("GET", "/v1/shards", "").findValuesAsText("group")).size() == 2);
+  }
+
+  private void startOldClient() throws IOException {
+    List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "--sun-misc-unsafe-memory-access=allow", "-cp",
+        release.clientClassPath() + File.pathSeparator + CheckedWork.class.getProtectionDomain().getCodeSource().getLocation().getPath(),
+        CheckedWork.class.getName()));
+    nodes.forEach(node -> command.add(node.address()));
+    client = Optional.of(new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(folder.resolve("client.out").toFile()).start());
+    awaitWork();
+  }
+
+  /** The old program must be killed. After SIGTERM it would tell the old client never to use its address again. */
+  private void replaceOldProgram(NodeProcess node) throws IOException {
+    node.kill();
+    startNewProgram(node);
+  }
+
+  private void startNewProgram(NodeProcess node) throws IOException {
+    awaitWork();
+    forceSnapshots(node);
+    node.start(node.id(), config);
+    node.awaitReady();
+    awaitWork();
+  }
+
+  /** Fills the logs with large writes whose condition fails, until the running replicas have taken new snapshots. */
+  private void forceSnapshots(NodeProcess stopped) throws IOException {
+    NodeProcess running = nodes.get(stopped == nodes.getFirst() ? 1 : 0);
+    Map<String, Long> applied = indexes(running, "lastApplied", Math::max);
+    Await.until("new snapshots", () -> {
+      for (String key : List.of("a", "z")) {
+        running.send("PUT", "/v1/kv/%s?version=7".formatted(key), "x".repeat(FILLER_BYTES));
+      }
+      Map<String, Long> snapshots = indexes(running, "snapshotIndex", Math::min);
+      return Stream.of("g1", "g2").allMatch(group -> snapshots.get(group) > applied.getOrDefault(group, 0L));
+    });
+  }
+
+  /** By group, one number from those of the replicas that answer. */
+  private static Map<String, Long> indexes(NodeProcess asked, String field, BinaryOperator<Long> choose) throws IOException {
+    Map<String, Long> byGroup = new TreeMap<>();
+    for (JsonNode group : asked.json("GET", "/v1/groups", "").path("groups")) {
+      group.path("replicas").forEach(replica -> byGroup.merge(group.path("id").asText(), replica.path(field).asLong(), choose));
+    }
+    return byGroup;
+  }
+
+  /** Waits until the client has made further transfers, has counted under its lock, and has seen that in its watch. */
+  private void awaitWork() throws IOException {
+    long wanted = rounds() + ROUNDS_PER_STEP;
+    Await.until("the client advances or fails", () -> rounds() >= wanted || !client.orElseThrow().isAlive());
+    assertThat(client.orElseThrow().isAlive()).as(clientOutput()).isTrue();
+  }
+
+  private long rounds() throws IOException {
+    return clientOutput().lines().filter("round"::equals).count();
+  }
+
+  private String clientOutput() throws IOException {
+    return Files.readString(folder.resolve("client.out"));
+  }
+
+  private void verifyClient() throws IOException {
+    client.orElseThrow().getOutputStream().close();
+    Await.until("the client has checked its work", () -> !client.orElseThrow().isAlive());
+    assertThat(clientOutput()).contains("verified").doesNotContain("failed:");
+  }
+
+  /** The value and the revision of each account and of the counter, as the node's own replicas have them. */
+  private static List<String> ownRecords(NodeProcess node) throws IOException, InterruptedException {
+    List<String> records = new ArrayList<>();
+    for (String key : CheckedWork.keys()) {
+      HttpResponse<String> read = node.send("GET", "/v1/kv/%s?consistency=stale".formatted(URLEncoder.encode(key, StandardCharsets.UTF_8)), "");
+      records.add("%s at %s".formatted(read.body(), read.headers().firstValue("ETag").orElseThrow()));
+    }
+    return records;
+  }
+
+  private void assertThatTheOldProgramIsRefused(NodeProcess node) throws IOException, InterruptedException {
+    node.stop();
+    node.start(release, node.id(), config);
+    assertThat(node.awaitExit()).isEqualTo(1);
+    assertThat(node.log()).contains("its format is 3");
+
+    node.start(release, "empty", config);
+    Await.until("the registry refuses the old node", () -> node.log().contains("an older version cannot join"));
+    node.awaitRefusal();
+  }
+
+  private Cli.Result upgrade(String... subcommand) throws IOException, InterruptedException {
+    String endpoints = nodes.stream().map(NodeProcess::url).collect(Collectors.joining(","));
+    return Cli.run(folder, Stream.of(List.of("upgrade"), List.of(subcommand), List.of("--endpoint", endpoints))
+        .flatMap(List::stream).toArray(String[]::new));
+  }
+}
