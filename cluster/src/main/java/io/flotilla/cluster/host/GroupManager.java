@@ -324,7 +324,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
   }
 
   private void onNeighbourAnswered(String address, Origin origin) {
-    neighbours.onOrigin(address, origin);
+    neighbours.onOrigin(address, origin, gate.cameWithStamp(origin));
     maybeAdoptFounders();
     publishStanding();
   }

@@ -34,7 +34,8 @@ final class IdentityCheck {
   private static final int CONTACT_ROUNDS = 1;
   /** A node takes over an id only after its registered address has been silent for this many rounds. */
   private static final int TAKEOVER_ROUNDS = 5;
-  private static final int PEER_ROUNDS = 2;
+  /** After a longer silence, another process may have the address. */
+  private static final int RECENT_ROUNDS = 2;
   private static final String REMEDY = "Check its data folder, and flotilla.cluster.initial-nodes and contacts";
 
   private final Contact self;
@@ -45,6 +46,8 @@ final class IdentityCheck {
   private Registry registry = Registry.EMPTY;
   private Set<String> registeredFolders = Set.of();
   private boolean hasReadForeignRegistry;
+  /** Why this process has no place in the cluster. It stays so. Otherwise it would take the id as soon as its owner restarts. */
+  private Optional<String> exclusion = Optional.empty();
 
   /**
    * Creates the check of a node that has just started.
@@ -68,7 +71,7 @@ final class IdentityCheck {
   Set<String> addressesToAsk(ClusterView view) {
     Set<String> addresses = new TreeSet<>(configured);
     addresses.addAll(view.addresses().values());
-    otherAddressOfSelf().ifPresent(entry -> addresses.add(entry.address()));
+    rival().ifPresent(entry -> addresses.add(entry.address()));
     addresses.remove(self.address());
     return addresses;
   }
@@ -77,8 +80,11 @@ final class IdentityCheck {
 
   /** Whether a node without a cluster may read a registry. With contacts in two clusters, it could join either. */
   boolean hasChosenCluster() {
-    return !isBlank()
-        || (configured.stream().allMatch(address -> neighbours.hadItsTime(address, CONTACT_ROUNDS)) && contactsById().size() <= 1);
+    return !isBlank() || (haveContactsHadTheirTime() && contactsById().size() <= 1);
+  }
+
+  private boolean haveContactsHadTheirTime() {
+    return configured.stream().allMatch(address -> neighbours.hadItsTime(address, CONTACT_ROUNDS));
   }
 
   /** Accepts the registry if it is that of this node's cluster. The node must not act on any other. */
@@ -117,13 +123,19 @@ final class IdentityCheck {
 
   /** Whether the node may register. Otherwise a second process with its id would cut the running one off. */
   boolean mayRegister() {
-    return otherAddressOfSelf()
-        .map(entry -> neighbours.hadItsTime(entry.address(), TAKEOVER_ROUNDS) && !runsAtItsAddress(entry)).orElse(true);
+    return exclusion().isEmpty() && rival().map(entry -> neighbours.hadItsTime(entry.address(), TAKEOVER_ROUNDS)).orElse(true);
   }
 
-  private Optional<NodeEntry> otherAddressOfSelf() {
+  /** The registry's entry for this node's id, if it has another address and folder, and this folder has no better claim. */
+  private Optional<NodeEntry> rival() {
     return Optional.ofNullable(registry.nodes().get(self.id()))
-        .filter(entry -> entry.state() != NodeState.REMOVED && !entry.address().equals(self.address()));
+        .filter(entry -> entry.state() != NodeState.REMOVED && !entry.address().equals(self.address()))
+        .filter(entry -> !entry.folderId().equals(record.folderId()) && !hasRegisteredReplicas());
+  }
+
+  private boolean hasRegisteredReplicas() {
+    return registry.groups().values().stream().map(group -> group.replicas().get(self.id()))
+        .anyMatch(replica -> replica != null && replica.folderId().equals(record.folderId()));
   }
 
   private boolean runsAtItsAddress(NodeEntry entry) {
@@ -195,22 +207,31 @@ final class IdentityCheck {
         foreign.add(address);
       }
     });
-    Set<String> peers = trusted.stream().filter(address -> isMember() && neighbours.heardWithin(address, PEER_ROUNDS).isPresent())
+    Set<String> recent = trusted.stream().filter(address -> neighbours.heardWithin(address, RECENT_ROUNDS).isPresent())
         .collect(Collectors.toSet());
+    Set<String> unstamped = recent.stream().filter(address -> !neighbours.stamps(address)).collect(Collectors.toSet());
     trusted.add(self.address());
     boolean isFounder = record.folderId().equals(record.founders().get(self.id()));
-    List<String> refusals = Stream.of(removal(), duplicate(), undecidedContacts(), unknownFolder()).flatMap(Optional::stream)
+    List<String> refusals = Stream.of(exclusion(), undecidedContacts(), unknownFolder()).flatMap(Optional::stream)
         .collect(Collectors.toCollection(ArrayList::new));
     foreign.stream().filter(this::isOwnMistake).map(this::wrongContact).forEach(refusals::add);
-    return new Standing(ClusterId.of(record.founders()), isFounder, trusted, foreign, peers, refusals);
+    boolean isConfirmed = !registry.groups().isEmpty() || (refusals.isEmpty() && haveContactsHadTheirTime());
+    return new Standing(ClusterId.of(record.founders()), isFounder, isConfirmed, trusted, unstamped, foreign,
+        isMember() ? recent : Set.of(), refusals);
   }
 
   private boolean isMember() {
     boolean isListed = ownEntry().filter(entry -> entry.address().equals(self.address())).isPresent();
-    return !isRemoved() && (isListed || !record.replicas().isEmpty());
+    return exclusion().isEmpty() && (isListed || !record.replicas().isEmpty());
   }
 
   // Refusals
+
+  /** A reason that is still true is worded again, because the node may have learned the cluster's id meanwhile. */
+  private Optional<String> exclusion() {
+    exclusion = removal().or(this::duplicate).or(() -> exclusion);
+    return exclusion;
+  }
 
   private Optional<NodeEntry> ownEntry() {
     return Optional.ofNullable(registry.nodes().get(self.id())).filter(entry -> entry.folderId().equals(record.folderId()));
@@ -226,8 +247,8 @@ final class IdentityCheck {
   }
 
   private Optional<String> duplicate() {
-    return otherAddressOfSelf().filter(this::runsAtItsAddress).map(entry ->
-        "%s of %s already runs at %s with the data folder %s, and this process has the data folder %s. Give it another id"
+    return rival().filter(this::runsAtItsAddress).map(entry ->
+        "%s of %s already runs at %s with the data folder %s, and this process has the data folder %s. Stop this process"
             .formatted(self.id(), ownCluster(), entry.address(), entry.folderId(), record.folderId()));
   }
 

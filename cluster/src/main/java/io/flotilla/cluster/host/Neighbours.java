@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /** The origins of the nodes at other addresses. The manager asks all addresses in rounds. Not thread-safe. */
 final class Neighbours {
-  private record Heard(Origin origin, long round) {}
+  private record Heard(Origin origin, boolean isStamped, long round) {}
 
   private final Map<String, Long> firstRounds = new TreeMap<>();
   private final Map<String, Heard> heard = new TreeMap<>();
@@ -33,9 +33,9 @@ final class Neighbours {
     return firstRounds.keySet();
   }
 
-  void onOrigin(String address, Origin origin) {
+  void onOrigin(String address, Origin origin, boolean isStamped) {
     if (firstRounds.containsKey(address)) {
-      heard.put(address, new Heard(origin, round));
+      heard.put(address, new Heard(origin, isStamped, round));
     }
   }
 
@@ -49,6 +49,11 @@ final class Neighbours {
   /** The address's answer within the last {@code rounds} rounds. */
   Optional<Origin> heardWithin(String address, int rounds) {
     return Optional.ofNullable(heard.get(address)).filter(answer -> round - answer.round() <= rounds).map(Heard::origin);
+  }
+
+  /** Whether the address's latest answer came with the id of a cluster. */
+  boolean stamps(String address) {
+    return heard.containsKey(address) && heard.get(address).isStamped();
   }
 
   /** Whether the address has answered, or has had {@code rounds} rounds to do so. */

@@ -11,6 +11,8 @@ import io.flotilla.raft.actor.RaftClientProtocol.Requests;
 import io.flotilla.raft.actor.RaftPeer;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Keeps the messages of other clusters away from a node. Each message carries the id of its sender's cluster. Programs
@@ -19,6 +21,8 @@ import java.util.OptionalLong;
 public final class NodeGate implements MessageGate {
   private final ClusterDirectory directory;
   private final FolderLevel folder;
+  /** The data folders whose latest origin came with a stamp. */
+  private final Set<String> stampingFolders = ConcurrentHashMap.newKeySet();
   private volatile Standing standing = Standing.UNKNOWN;
 
   public NodeGate(ClusterDirectory directory, FolderLevel folder) {
@@ -36,6 +40,10 @@ public final class NodeGate implements MessageGate {
 
   void publish(Standing next) {
     standing = next;
+  }
+
+  boolean cameWithStamp(GroupManager.Origin origin) {
+    return stampingFolders.contains(origin.folderId());
   }
 
   /** Whether the node may take views from this address. A view from another cluster would redirect its replicas. */
@@ -61,8 +69,17 @@ public final class NodeGate implements MessageGate {
   @Override
   public Optional<MessageRefusal> refusalOf(Object message, OptionalLong stamp) {
     Optional<ClusterId> own = standing.clusterId();
-    if (isIntroduction(message)) {
+    // Nodes and clients learn from these three messages which cluster is at an address, so any stamp is admitted.
+    if (message instanceof GroupManager.GetOrigin) {
       return Optional.empty();
+    }
+    if (message instanceof GroupManager.Origin origin) {
+      boolean _ = stamp.isPresent() ? stampingFolders.add(origin.folderId()) : stampingFolders.remove(origin.folderId());
+      return Optional.empty();
+    }
+    if (message instanceof ViewProtocol.GetView) {
+      // The view of a refused node could bind a client to the wrong cluster, or send it to a foreign node.
+      return unless(standing.isConfirmed() && standing.refusals().isEmpty(), "this node cannot vouch for its view");
     }
     if (own.isPresent() && stamp.isPresent()) {
       return own.get().value() == stamp.getAsLong() ? Optional.empty()
@@ -72,22 +89,25 @@ public final class NodeGate implements MessageGate {
     return refusalWithoutIds(message, stamp);
   }
 
-  /** Nodes and clients learn from these messages which cluster is at an address. */
-  private static boolean isIntroduction(Object message) {
-    return message instanceof GroupManager.GetOrigin || message instanceof GroupManager.Origin
-        || message instanceof ViewProtocol.GetView;
-  }
-
-  /** Clients of level 1 must keep working, so their requests are admitted at every level. */
   private Optional<MessageRefusal> refusalWithoutIds(Object message, OptionalLong stamp) {
-    if (stamp.isEmpty() && folder.level() > Level.FIRST && !(message instanceof Requests)) {
-      return Optional.of(MessageRefusal.of("refused a message without a cluster's id, because this node is at level " + folder.level()));
+    if (message instanceof Requests) { // Clients of level 1 must keep working, so they need no id at any level.
+      return unless(standing.isConfirmed(), "this node may have the data of another cluster");
+    }
+    if (stamp.isEmpty() && folder.level() > Level.FIRST) {
+      return Optional.of(MessageRefusal.of(
+          "refused a message without a cluster's id, because this node is at level " + folder.level()));
     }
     if (message instanceof RaftPeer.PeerMessage received) {
-      String sender = received.message().from().node();
-      return directory.latest().addressOf(sender).filter(this::isTrusted).isPresent() ? Optional.empty()
-          : Optional.of(MessageRefusal.expected(sender + " has not shown yet that it belongs to this cluster"));
+      // A foreign node may have the name of one of ours. If ours stamps its messages, it has not sent this one.
+      Set<String> senders = stamp.isEmpty() ? standing.unstamped() : standing.trusted();
+      Optional<String> address = directory.latest().addressOf(received.message().from().node());
+      return unless(address.filter(senders::contains).isPresent(), "the sender has not shown that it belongs to this cluster");
     }
     return Optional.empty();
+  }
+
+  /** These refusals also occur while nodes start. If they last, the node's standing says why. */
+  private static Optional<MessageRefusal> unless(boolean isAdmitted, String reason) {
+    return isAdmitted ? Optional.empty() : Optional.of(MessageRefusal.expected(reason));
   }
 }

@@ -10,18 +10,22 @@ import java.util.Set;
  *
  * @param clusterId empty until the node has founded a cluster, or has learned the id from another node
  * @param isFounder whether the node founded the cluster, with its present data folder
+ * @param isConfirmed whether the node has read its cluster's registry, or has asked its contacts and found nothing wrong
  * @param trusted the addresses whose nodes have shown that they belong to this cluster
+ * @param unstamped the trusted addresses that have answered lately, and without the cluster's id
  * @param foreign the addresses whose nodes belong to another cluster
  * @param peers the trusted addresses that have answered lately. Empty while this node itself is not a member
  * @param refusals why the node must not serve clients. Empty if it may
  */
-public record Standing(Optional<ClusterId> clusterId, boolean isFounder, Set<String> trusted, Set<String> foreign,
-    Set<String> peers, List<String> refusals) {
+public record Standing(Optional<ClusterId> clusterId, boolean isFounder, boolean isConfirmed, Set<String> trusted,
+    Set<String> unstamped, Set<String> foreign, Set<String> peers, List<String> refusals) {
   /** The standing of a node that has just started. */
-  public static final Standing UNKNOWN = new Standing(Optional.empty(), false, Set.of(), Set.of(), Set.of(), List.of());
+  public static final Standing UNKNOWN =
+      new Standing(Optional.empty(), false, false, Set.of(), Set.of(), Set.of(), Set.of(), List.of());
 
   public Standing {
     trusted = Set.copyOf(trusted);
+    unstamped = Set.copyOf(unstamped);
     foreign = Set.copyOf(foreign);
     peers = Set.copyOf(peers);
     refusals = List.copyOf(refusals);

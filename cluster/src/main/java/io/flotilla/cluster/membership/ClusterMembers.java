@@ -29,6 +29,7 @@ import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.UniqueAddress;
+import org.slf4j.Logger;
 
 /**
  * Keeps the members of Pekko Cluster equal to the nodes of the cluster. Each node starts a Pekko cluster of its own, and
@@ -98,7 +99,12 @@ public final class ClusterMembers extends AbstractMatchingBehavior<ClusterMember
 
   /** Pekko's remote watcher would block all messages to a removed member. That node could not even learn of its removal. */
   private void preventQuarantines() {
-    cluster.system().actorSelection("/system/remote-watcher").resolveOne(Duration.ofMinutes(1)).thenAccept(cluster::unsubscribe);
+    Logger log = getContext().getLog();
+    cluster.system().actorSelection("/system/remote-watcher").resolveOne(Duration.ofMinutes(1)).thenAccept(cluster::unsubscribe)
+        .exceptionally(failure -> {
+          log.error("Cannot keep Pekko Cluster from cutting off the members that it removes", failure);
+          return null;
+        });
   }
 
   @Override

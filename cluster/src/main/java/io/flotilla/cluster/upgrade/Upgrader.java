@@ -47,6 +47,8 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
   /** The registry whose groups all have the highest level now. Empty if some do not. */
   private record Raised(Optional<Registry> registry) implements Command {}
 
+  private record RaiseFailed(Throwable cause) implements Command {}
+
   /**
    * The upgrader's collaborators.
    *
@@ -94,6 +96,10 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
         isRaising = false;
         raised = registry.orElse(raised);
       }
+      case RaiseFailed(var cause) -> {
+        isRaising = false;
+        getContext().getLog().error("{} cannot raise the levels of the groups", setup.self().id(), cause);
+      }
     }
     return this;
   }
@@ -133,7 +139,7 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
     }
     isRaising = true;
     getContext().pipeToSelf(raise(raised, isOfNewCluster()),
-        (registry, failure) -> new Raised(failure == null ? registry : Optional.empty()));
+        (registry, failure) -> failure == null ? new Raised(registry) : new RaiseFailed(failure));
   }
 
   /** Returns the registry if all of its groups have the highest level afterwards. Runs on other threads. */

@@ -38,8 +38,8 @@ class IdentityCheckTest {
   @Test
   void aNodeWithDataAcceptsOnlyARegistryThatKnowsItsFolder() {
     IdentityCheck check = check(JOINED_UNDER_LEVEL_1, "host:1", "host:9");
-    neighbours.onOrigin("host:9", new Origin("other-n1", OTHER));
-    neighbours.onOrigin("host:1", new Origin("folder-n1", OWN));
+    neighbours.onOrigin("host:9", new Origin("other-n1", OTHER), false);
+    neighbours.onOrigin("host:1", new Origin("folder-n1", OWN), false);
     assertThat(check.standing().trusted()).containsExactlyInAnyOrder("host:1", "host:4");
 
     assertThat(check.accept(OTHER_REGISTRY)).isFalse();
@@ -60,9 +60,9 @@ class IdentityCheckTest {
   @Test
   void aNewNodeJoinsNeitherOfTwoClusters() {
     IdentityCheck check = check(BLANK, "host:1", "host:9");
-    neighbours.onOrigin("host:1", new Origin("folder-n1", OWN));
+    neighbours.onOrigin("host:1", new Origin("folder-n1", OWN), false);
     assertThat(check.hasChosenCluster()).as("before all contacts have answered").isFalse();
-    neighbours.onOrigin("host:9", new Origin("other-n1", OTHER));
+    neighbours.onOrigin("host:9", new Origin("other-n1", OTHER), false);
 
     assertThat(check.hasChosenCluster()).isFalse();
     assertThat(check.standing().refusals()).singleElement().asString().contains(idOf(OWN), idOf(OTHER));
@@ -71,22 +71,63 @@ class IdentityCheckTest {
   @Test
   void aNewNodeDoesNotWaitForeverForADeadContact() {
     IdentityCheck check = check(BLANK, "host:1", "host:9");
-    neighbours.onOrigin("host:1", new Origin("folder-n1", OWN));
+    neighbours.onOrigin("host:1", new Origin("folder-n1", OWN), false);
     passRounds(2);
     assertThat(check.hasChosenCluster()).isTrue();
   }
 
   @Test
-  void anIdIsTakenOverOnlyAfterItsAddressHasBeenSilent() {
-    IdentityCheck check = check(NodeRecord.blank("second"));
-    check.accept(RegistryFixture.after(RegistryFixture.threeNodes(), register("n4", 5, "folder-n4")));
-    neighbours.watch(check.addressesToAsk(ClusterView.EMPTY));
-    assertThat(check.mayRegister()).isFalse();
-    neighbours.onOrigin("host:5", new Origin("folder-n4", OWN));
+  void anIdIsTakenOverOnlyIfItsAddressIsSilent() {
+    IdentityCheck check = checkBesideRegistered("second", "folder-n4");
     passRounds(5);
     assertThat(check.mayRegister()).isFalse();
     passRounds(1);
     assertThat(check.mayRegister()).isTrue();
+  }
+
+  @Test
+  void aRefusedSecondProcessDoesNotTakeOverWhenTheFirstRestarts() {
+    IdentityCheck check = checkBesideRegistered("second", "folder-n4");
+    neighbours.onOrigin("host:5", new Origin("folder-n4", OWN), true);
+    assertThat(check.standing().refusals()).singleElement().asString().contains("already runs at host:5", "folder-n4", "second");
+    passRounds(60);
+    assertThat(check.mayRegister()).isFalse();
+  }
+
+  /** As when a backup of all folders is started at new addresses, while the original cluster runs. */
+  @Test
+  void theRegisteredFolderMayChangeItsAddressAtOnce() {
+    IdentityCheck check = checkBesideRegistered("folder-n4", "folder-n4");
+    assertThat(check.addressesToAsk(ClusterView.EMPTY)).isEmpty();
+    assertThat(check.mayRegister()).isTrue();
+  }
+
+  @Test
+  void theFolderWithTheReplicasGetsItsIdBack() {
+    IdentityCheck check = check(JOINED_UNDER_LEVEL_1);
+    check.accept(RegistryFixture.after(OWN_REGISTRY, new RegistryCommand.SetMembers("g1", Members.ofVoters(List.of("n4"))),
+        register("n4", 5, "second")));
+    assertThat(check.mayRegister()).isTrue();
+  }
+
+  @Test
+  void messagesWithoutAnIdAreTakenOnlyFromANodeThatHasLatelyAnsweredWithoutOne() {
+    IdentityCheck check = check(JOINED_UNDER_LEVEL_1.foundedBy(OWN, List.of()), "host:1", "host:2");
+    neighbours.onOrigin("host:1", new Origin("folder-n1", OWN), false);
+    neighbours.onOrigin("host:2", new Origin("folder-n2", OWN), true);
+    assertThat(check.standing().unstamped()).containsExactly("host:1");
+    passRounds(3);
+    assertThat(check.standing().unstamped()).isEmpty();
+  }
+
+  @Test
+  void aNodeWithoutARegistryIsConfirmedOnlyIfNoContactIsForeign() {
+    IdentityCheck check = check(JOINED_UNDER_LEVEL_1.foundedBy(OWN, List.of()), "host:1");
+    assertThat(check.standing().isConfirmed()).isFalse();
+    neighbours.onOrigin("host:1", new Origin("other-n1", OTHER), true);
+    assertThat(check.standing().isConfirmed()).isFalse();
+    neighbours.onOrigin("host:1", new Origin("folder-n1", OWN), true);
+    assertThat(check.standing().isConfirmed()).isTrue();
   }
 
   @Test
@@ -103,12 +144,20 @@ class IdentityCheckTest {
     check.accept(replaced);
     assertThat(check.foundersToAdopt()).isEmpty();
 
-    neighbours.onOrigin("host:5", new Origin("folder-n5", UNKNOWN));
+    neighbours.onOrigin("host:5", new Origin("folder-n5", UNKNOWN), false);
     assertThat(check.foundersToAdopt()).contains(new TreeMap<>(Map.of("n4", "folder-n4")));
   }
 
   private IdentityCheck check(NodeRecord record, String... contacts) {
     IdentityCheck check = new IdentityCheck(SELF, List.of(contacts), record, neighbours);
+    neighbours.watch(check.addressesToAsk(ClusterView.EMPTY));
+    return check;
+  }
+
+  /** The check of a process whose id is registered at another address. */
+  private IdentityCheck checkBesideRegistered(String ownFolder, String registeredFolder) {
+    IdentityCheck check = check(NodeRecord.blank(ownFolder));
+    check.accept(RegistryFixture.after(RegistryFixture.threeNodes(), register("n4", 5, registeredFolder)));
     neighbours.watch(check.addressesToAsk(ClusterView.EMPTY));
     return check;
   }

@@ -221,9 +221,11 @@ public final class ClusterSimulation {
     return founding;
   }
 
-  private void checkSender(Node from, Node to, Installation program, Object message) {
+  /** A real program of level 1 would admit a foreign leader and damage its own data. No law could hold then, so it is spared here. */
+  private boolean checkSender(Node from, Node to, Installation program, Object message) {
     boolean isForeign = message instanceof RaftPeer.PeerMessage && machines.clusterOf(from) != this;
     world.check(!isForeign || program.isOfFirstLevel(), "Own cluster", "%s admits %s from %s of another cluster", to, message, from);
+    return !isForeign;
   }
 
   private ReplicaFactory replicas(Node node, Installation program, ClusterDirectory directory, NodeGate gate, NodeBudget budget) {

@@ -10,7 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -37,7 +37,7 @@ public final class Node {
   private final Map<String, ActorRef<Object>> services = new HashMap<>();
   private final IdentityHashMap<ActorRef<?>, ActorRef<Object>> returnPaths = new IdentityHashMap<>();
   private MessageGate gate = MessageGate.OPEN;
-  private BiConsumer<Node, Object> onAdmitted = (_, _) -> { };
+  private BiPredicate<Node, Object> behindGate = (_, _) -> true;
   private boolean up;
   private int incarnation;
   private int messagesToCrash = NEVER;
@@ -117,10 +117,10 @@ public final class Node {
     services.put(service, actor.unsafeUpcast());
   }
 
-  /** Lets the node's messages pass this gate. {@code admitted} sees the sender and the message of each that enters. */
-  public void guardWith(MessageGate next, BiConsumer<Node, Object> admitted) {
+  /** Lets the node's messages pass this gate. {@code behind} gets each admitted message with its sender, and may still drop it. */
+  public void guardWith(MessageGate next, BiPredicate<Node, Object> behind) {
     gate = next;
-    onAdmitted = admitted;
+    behindGate = behind;
   }
 
   // Start, crash, pause
@@ -201,11 +201,7 @@ public final class Node {
 
   /** Whether the node's gate lets the message enter. */
   boolean admits(Node from, Object message, OptionalLong stamp) {
-    boolean isAdmitted = gate.refusalOf(message, stamp).isEmpty();
-    if (isAdmitted) {
-      onAdmitted.accept(from, message);
-    }
-    return isAdmitted;
+    return gate.refusalOf(message, stamp).isEmpty() && behindGate.test(from, message);
   }
 
   /** Number of the node's messages that the network has delivered twice, or will. */
