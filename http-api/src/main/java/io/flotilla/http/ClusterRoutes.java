@@ -19,7 +19,7 @@ import org.apache.pekko.http.javadsl.model.headers.Location;
 final class ClusterRoutes {
   // The responses. See Json.write.
 
-  private record Cluster(Optional<String> id, List<NodeView> nodes, List<GroupView> groups) {}
+  private record Cluster(List<NodeView> nodes, List<GroupView> groups, Optional<String> id) {}
 
   private record Groups(List<GroupView> groups) {}
 
@@ -44,7 +44,7 @@ final class ClusterRoutes {
   CompletionStage<HttpResponse> cluster(Call call) {
     call.query();
     return admin.nodes().thenCombine(admin.groups(),
-        (nodes, groups) -> Answers.json(new Cluster(standing.get().clusterId().map(ClusterId::toString), nodes, groups)));
+        (nodes, groups) -> Answers.json(new Cluster(nodes, groups, standing.get().clusterId().map(ClusterId::toString))));
   }
 
   CompletionStage<HttpResponse> groups(Call call) {

@@ -2,10 +2,14 @@ package io.flotilla.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.cluster.ClusterId;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.admin.ClusterAdmin.Readiness;
+import io.flotilla.cluster.host.Standing;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,6 +45,19 @@ class ClusterRoutesTest {
         .startsWith("{\"nodes\":[{\"id\":\"n1\",\"address\":\"127.0.0.1:7001\",\"http\":\"http://127.0.0.1:8080\",\"state\":\"up\","
             + "\"groups\":[\"g1\",\"meta\"],\"shards\":16,\"neededBy\":[]}")
         .contains("\"http\":null,\"state\":\"unreachable\"", "\"groups\":[{\"id\":\"g1\"");
+  }
+
+  @Test
+  void aRefusedNodeShowsItsClusterButServesNoKeys() {
+    server.cluster.standing = new Standing(Optional.of(new ClusterId(0xab)), false, true, Set.of(), Set.of(), Set.of(), Set.of(),
+        List.of("n1 was removed"));
+    try {
+      assertThat(server.get("/v1/cluster").body()).endsWith("\"id\":\"00000000000000ab\"}");
+      assertThat(server.get("/v1/kv/key?consistency=stale").statusCode()).isEqualTo(503);
+      assertThat(server.get("/v1/kv/key").body()).contains("n1 was removed", "not-applied");
+    } finally {
+      server.cluster.standing = Standing.UNKNOWN;
+    }
   }
 
   @Test
