@@ -2,6 +2,7 @@ package io.flotilla.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.simulation.scenario.Players;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.ScenarioRun;
 import io.flotilla.simulation.scenario.Swarm;
@@ -11,6 +12,8 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -50,8 +53,9 @@ class SwarmTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @MethodSource("runs")
+  @Execution(ExecutionMode.CONCURRENT)
   void allLawsHold(Scenario scenario, long seed) {
-    ScenarioRun run = ScenarioRun.play(scenario, seed);
+    ScenarioRun run = Players.play(scenario, seed);
     assertThat(run.failure()).as(run.toString()).isEmpty();
   }
 }

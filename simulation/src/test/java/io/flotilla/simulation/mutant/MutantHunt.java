@@ -1,5 +1,6 @@
 package io.flotilla.simulation.mutant;
 
+import io.flotilla.simulation.kernel.Kernel;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.ScenarioRun;
 import java.io.BufferedReader;
@@ -7,12 +8,17 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.lang.instrument.UnmodifiableClassException;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 
 /**
  * Reads names of mutants from standard input, plays the scenario of each until a law is broken, and prints the {@link Finding}.
  * This is a separate program, because mutants replace classes of its JVM.
  */
 public final class MutantHunt {
+  private static final Executor PLAYER = Executors.newSingleThreadExecutor(Kernel.threads());
+
   private MutantHunt() {}
 
   public static void main(String[] args) {
@@ -49,7 +55,7 @@ public final class MutantHunt {
     for (int i = 0; i < mutant.seeds(); i++) {
       // Starts at the first seed, and continues with seed 1 after the last one. So the first seed changes only the order of the runs.
       long seed = 1 + (mutant.firstSeed() - 1 + i) % mutant.seeds();
-      ScenarioRun run = ScenarioRun.play(scenario, seed);
+      ScenarioRun run = CompletableFuture.supplyAsync(() -> ScenarioRun.play(scenario, seed), PLAYER).join();
       if (run.failure().isPresent()) {
         ScenarioRun.Failure failure = run.failure().get();
         return new Finding(failure.law(), seed, i + 1, String.valueOf(failure.cause().getMessage()).lines().findFirst().orElse(""));

@@ -6,6 +6,8 @@ import java.util.Locale;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,8 +27,9 @@ class ScenariosTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @MethodSource("runs")
+  @Execution(ExecutionMode.CONCURRENT)
   void allLawsHold(Scenario scenario, long seed) {
-    ScenarioRun run = ScenarioRun.play(scenario, seed);
+    ScenarioRun run = Players.play(scenario, seed);
     assertThat(run.failure()).as(run.toString()).isEmpty();
   }
 
