@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** Finds the encoded types in the compiled code, so that nobody can forget to list a new one. */
+/** Finds the encoded types in the compiled code, so that a new one cannot be forgotten. */
 final class EncodedTypes {
   /**
    * These never reach another version. A node starts its children from its own jars, and deletes its files of map output
