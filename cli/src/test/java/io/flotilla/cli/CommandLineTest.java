@@ -49,20 +49,13 @@ class CommandLineTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "up --nodes 0", "up --nodes ten", "up --heap huge", "up --heap 63m", "up --heap 1k", "up --http-port 0",
       "up --groups 513", "xyzzy", "kv", "kv put onlykey", "kv cas k v", "kv cas k v --if-version x", "kv cas k v --if-version=-1",
-      "kv delete k --if-revision=-1", "kv scan --limit 0", "kv get k --endpoint nonsense",
+      "kv delete k --if-revision=-1", "node --id n1 -Dflotila.insecure=on", "kv scan --limit 0", "kv get k --endpoint nonsense",
       "kv get k --endpoint ftp://h", "kv get k --timeout 0", "kv get k --timeout soon", "bench --endpoint nonsense",
       "bench --connections 0", "kv cas k v --version 3", "groups members g1", "status --no-such", "kv get", "down --no-such",
       "kv get k --endpoint http://127.0.0.1:99999", "up -Dflotila.raft.heartbeat-interval=1s", "up -Dflotilla.node.id=n9"})
   void wrongUsageGivesStatus2AndPrintsTheUsage(String line) {
     assertThat(flotilla.run(line.isEmpty() ? new String[0] : line.split(" "))).isEqualTo(2);
     assertThat(flotilla.err()).contains("Usage:");
-  }
-
-  /** The node's own main class prints its usage, and does so to the JVM's standard error. */
-  @Test
-  void wrongUsageOfANodeGivesStatus2() {
-    assertThat(flotilla.run("node", "--id", "n1", "-Dflotila.insecure=on")).isEqualTo(2);
-    assertThat(flotilla.err()).as("the arguments have reached the node").isEmpty();
   }
 
   @ParameterizedTest
