@@ -37,7 +37,7 @@ class RollingUpgradeTest {
   /** A node that was down needs a snapshot from a node that may have the other version. */
   private static final String SETTINGS = """
       flotilla.cluster.groups = 2
-      flotilla.raft { snapshot-after-size = 400 KiB, retain-log-size = 0 }
+      flotilla.raft { snapshot-after-size = 400 KiB, retain-log-size = 0, log-cache-size = 0 }
       """;
   private static final int ROUNDS_PER_STEP = 3;
   private static final int FILLER_BYTES = 500_000;

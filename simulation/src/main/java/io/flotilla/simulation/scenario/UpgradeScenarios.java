@@ -29,7 +29,10 @@ final class UpgradeScenarios {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final List<String> THREE = List.of("n1", "n2", "n3");
   /** A node that is down for one batch of writes needs a snapshot from a node of the other version. */
-  private static final String MANY_SNAPSHOTS = "flotilla.raft { snapshot-after-entries = 5, retain-log-size = 0 }";
+  private static final String MANY_SNAPSHOTS =
+      "flotilla { raft { snapshot-after-entries = 5, retain-log-size = 0, log-cache-size = 0 }, kv.history-size = 0 }";
+  /** A replica takes a snapshot only once its log is as large as its state. */
+  private static final String FILLER = "x".repeat(8_000);
   private static final int WRITES = 12;
   private static final String LAW = "Levels";
 
@@ -50,13 +53,14 @@ final class UpgradeScenarios {
     restart(world, cluster, "n2", Level.HIGHEST);
     expectConflict(world, cluster, "n3 runs an older version");
     restart(world, cluster, "n3", Level.HIGHEST);
+    world.advance(Duration.ofSeconds(5));
+    require(cluster.levels().of(Registry.META) == Level.FIRST, LAW, "the level has risen without the operator");
     restart(world, cluster, "n2", Level.FIRST);
     cluster.expectAllWrites("n2", LIMIT);
     world.node("n2").crash();
     expectConflict(world, cluster, "n2 does not answer");
     world.node("n2").start();
     restart(world, cluster, "n2", Level.HIGHEST);
-    require(cluster.levels().of(Registry.META) == Level.FIRST, LAW, "the level has risen without the operator");
 
     cluster.expectDone(LIMIT, () -> cluster.upgrades("n1").finish());
     expectAllRaised(world, cluster);
@@ -104,17 +108,21 @@ final class UpgradeScenarios {
     cluster.expectAllWrites("n1", LIMIT);
   }
 
-  /** A new cluster needs no operator. A shard moves to a group that has just been added, and may not be raised yet. */
+  /** A new cluster needs no operator. A shard moves to a new group while the upgrader still waits for a dead one. */
   private static void newClusterAndNewGroup(World world) {
-    ClusterSimulation cluster = ClusterSimulation.of(world, 3, 0).config("flotilla.cluster.balance = off");
+    ClusterSimulation cluster = ClusterSimulation.of(world, 3, 1).config("flotilla.cluster.balance = off");
     world.nodes().forEach(Node::start);
     write(cluster, "n1", "first");
     expectAllRaised(world, cluster);
     RegistryClient meta = new RegistryClient(cluster.groups("n1"));
-    meta.execute(new RegistryCommand.AddGroup("g2", new TreeSet<>(THREE), "request", false), LIMIT);
-    world.kernel().await(meta.execute(new RegistryCommand.MoveShard("s1", "g2", true), LIMIT));
+    require(world.kernel().until(() -> cluster.registry().nodes().containsKey("n4"), LIMIT), "Progress", "n4 does not join");
+    world.advance(Duration.ofSeconds(1));
+    world.node("n4").crash();
+    world.kernel().await(meta.execute(new RegistryCommand.AddGroup("g3", new TreeSet<>(List.of("n4")), "request", true), LIMIT));
+    world.advance(Duration.ofMillis(100));
+    cluster.expectDone(LIMIT, () -> cluster.admin("n1").addGroup("g2", new TreeSet<>(THREE)));
     cluster.expectDone(LIMIT, () -> cluster.shards("n1").move("s1", "g2"));
-    cluster.expectDone(LIMIT, () -> cluster.admin("n1").addGroup("g3", new TreeSet<>(THREE)));
+    world.node("n4").start();
     expectAllRaised(world, cluster);
     cluster.expectAllWrites("n2", LIMIT);
   }
@@ -143,7 +151,10 @@ final class UpgradeScenarios {
   }
 
   private static void write(ClusterSimulation cluster, String node, String prefix) {
-    IntStream.range(0, WRITES).forEach(number -> cluster.put(node, prefix + "/" + number, prefix));
+    IntStream.range(0, WRITES).forEach(number -> {
+      cluster.put(node, prefix + "/" + number, prefix);
+      cluster.put(node, "filler", FILLER);
+    });
   }
 
   /** Registers n4 as a program of level 1 does. */
