@@ -43,8 +43,10 @@ public interface ClusterAdmin {
    * @param state {@code up} or {@code unreachable}, according to the failure detector of this node
    * @param shards the number of shards in the groups of its replicas
    * @param neededBy the groups that have no majority without it now
+   * @param zone empty if it has none
    */
-  record NodeView(String id, String address, Optional<String> http, String state, List<String> groups, int shards, List<String> neededBy) {}
+  record NodeView(String id, String address, Optional<String> http, String state, List<String> groups, int shards, List<String> neededBy,
+      String zone) {}
 
   /** One group. {@code leader} is empty if no leader is known. {@code pinned}: an operator has chosen its members. */
   record GroupView(String id, Optional<String> leader, long term, List<String> voters, List<String> learners,

@@ -296,7 +296,7 @@ public final class RegistryAdmin implements ClusterAdmin {
       String state = reachability.isReachable(addressOf(node)) ? "up" : "unreachable";
       return new NodeView(node.id(), addressOf(node), node.http(), state, groups,
           groups.stream().mapToInt(registry.shards()::countOf).sum(),
-          tolerances.stream().filter(group -> group.needs(node.id())).map(Tolerance::group).toList());
+          tolerances.stream().filter(group -> group.needs(node.id())).map(Tolerance::group).toList(), node.zone());
     }).toList();
   }
 
