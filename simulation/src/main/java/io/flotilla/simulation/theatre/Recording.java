@@ -9,6 +9,8 @@ import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.RaftState;
 import io.flotilla.raft.actor.RaftPeer;
+import io.flotilla.simulation.linearizability.Call;
+import io.flotilla.simulation.linearizability.Outcome;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.ScenarioRun;
 import io.flotilla.simulation.world.Node;
@@ -82,7 +84,7 @@ public final class Recording implements Observer {
   public void onSent(long id, Node from, Node to, String service, Object message) {
     Object content = message instanceof RaftPeer.PeerMessage raft ? raft.message() : message;
     add(fields("type", "send", "id", id, "from", from.id(), "to", to.id(), "service", service, "message", content.getClass().getSimpleName(),
-        "text", textOf(content)));
+        "text", textOf(content), "description", Messages.describe(content)));
   }
 
   @Override
@@ -92,12 +94,13 @@ public final class Recording implements Observer {
 
   @Override
   public void onEvent(String text) {
-    add(fields("type", "fault", "text", text));
+    add(fields("type", "fault", "text", text, "description", Sentences.ofEvent(text)));
   }
 
   @Override
   public void onClient(String client, String key, Object call, Object outcome) {
-    add(fields("type", "client", "text", "%s: %s of %s ends as %s".formatted(client, call.getClass().getSimpleName(), key, textOf(outcome))));
+    String text = "%s: %s of %s ends as %s".formatted(client, call.getClass().getSimpleName(), key, textOf(outcome));
+    add(fields("type", "client", "text", text, "description", Sentences.ofCall(client, key, (Call) call, (Outcome) outcome)));
   }
 
   @Override
@@ -114,7 +117,7 @@ public final class Recording implements Observer {
     if (before == null || same < log.lastIndex() || !before.fields.equals(fields)) {
       boolean continues = before != null && before.log.covers(same) && before.log.termAt(same) == log.termAt(same);
       fields.put("log", fields("from", same + 1, "continues", continues, "entries", LongStream.rangeClosed(same + 1, log.lastIndex()).mapToObj(log::entry)
-          .map(entry -> fields("term", entry.term(), "text", describe(entry))).toList()));
+          .map(entry -> fields("term", entry.term(), "text", describe(entry), "description", Payloads.entry(entry))).toList()));
       add(fields);
     }
   }

@@ -52,7 +52,8 @@ public final class ReadableText {
         .collect(Collectors.joining(", ", one.getClass().getSimpleName() + "[", "]"));
   }
 
-  private static Object valueOf(Record one, RecordComponent component) {
+  /** The value of a component, even if the record's class is private. */
+  public static Object valueOf(Record one, RecordComponent component) {
     try {
       component.getAccessor().setAccessible(true);   // messages that an actor sends to itself are private classes
       return component.getAccessor().invoke(one);

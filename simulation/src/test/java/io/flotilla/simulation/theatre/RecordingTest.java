@@ -6,16 +6,40 @@ import io.flotilla.simulation.scenario.ScenarioRun;
 import io.flotilla.simulation.scenario.Scenarios;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordingTest {
+  private static final Pattern JAVA_OR_HEX = Pattern.compile("\\w\\[|\\w=|[a-z][A-Z]|[0-9a-f]{12}");
+
   @ParameterizedTest
   @ValueSource(strings = {"PLAY", "TF4", "SWARM1"})
   void recordingDoesNotChangeARun(String id) {
     assertThat(record(id, "").getLast()).containsEntry("outcome", "held")
         .containsEntry("hash", Long.toHexString(ScenarioRun.play(Scenarios.find(id).orElseThrow(), 1).traceHash()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      PLAY   | a write (put x = "1")
+      TF4    | move shard: shard s6, group g2
+      SWARM1 | The disk of n1 has enough space, and a write takes up to 0.2 ms.
+      """)
+  void eachTextHasADescriptionWithoutJavaNotationOrHex(String id, String example) {
+    List<String> descriptions = record(id, "").stream().flatMap(RecordingTest::withItsEntries)
+        .filter(line -> line.containsKey("text")).map(line -> (String) line.get("description")).distinct().toList();
+
+    assertThat(descriptions).doesNotContainNull().noneMatch(JAVA_OR_HEX.asPredicate())
+        .anyMatch(text -> text.contains(example));
+  }
+
+  private static Stream<Map<?, ?>> withItsEntries(Map<String, Object> line) {
+    return line.get("log") instanceof Map<?, ?> log ? ((List<?>) log.get("entries")).stream().map(entry -> (Map<?, ?>) entry)
+        : Stream.of(line);
   }
 
   @Test
