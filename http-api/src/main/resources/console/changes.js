@@ -1,8 +1,7 @@
 // Follows the changes of a key or a prefix.
 
 import { get, query } from './api.js';
-import { html, marked, note, table } from './dom.js';
-import { visible } from './format.js';
+import { badge, card, empty, keyText, note, table } from './widgets.js';
 
 const MAX_ROWS = 10;
 /** With more text than this between two readings, the stream pauses. Otherwise a busy prefix would freeze the page. */
@@ -18,7 +17,8 @@ export function follow(topic, { refresh, signal }) {
   let rows = [];
   const onChange = ({ data }) => {
     const { revision, changes } = JSON.parse(data);
-    rows = [...changes.map(({ key, version, reason }) => ({ revision, key, version, reason })), ...rows].slice(0, MAX_ROWS);
+    const added = changes.map(({ key, version, reason }) => ({ revision, key, version, reason }));
+    rows = [...added, ...rows].slice(0, MAX_ROWS);
     characters += data.length;
     clearTimeout(timer);
     if (characters > MAX_CHARACTERS) stream.close();
@@ -36,9 +36,12 @@ export function follow(topic, { refresh, signal }) {
       stream = new EventSource(`/v1/watch?${query(topic)}`);
       stream.addEventListener('change', onChange);
     }
-    return html.section(html.h2('Live changes'),
-      table(['Revision', 'Key', 'Change'], rows.map(({ revision, key, version, reason }) =>
-        [revision, marked('key', visible(key)), version ? `version ${version}` : `deleted (${reason})`]), 'None yet.'),
+    return card({ title: 'Live changes' },
+      table(['Revision', 'Key', 'Change'], rows.map(changeRow),
+        empty('No changes yet', 'They appear here as they happen.')),
       hasGaps && note('The stream was interrupted or too fast, so changes may be missing.'));
   };
 }
+
+const changeRow = ({ revision, key, version, reason }) =>
+  [revision, keyText(key), version ? badge('accent', `version ${version}`) : badge('warning', `deleted (${reason})`)];

@@ -1,52 +1,81 @@
-// The charts of the nodes' samples.
+// The charts of the nodes' load.
 
-import { html, svg } from './dom.js';
-import { bytes, count, some } from './format.js';
+import { choice } from './controls.js';
+import { html } from './dom.js';
+import { bytes, duration, rounded } from './format.js';
+import { timeChart } from './time-chart.js';
+import { heading } from './widgets.js';
 
-const WIDTH = 280;
-const HEIGHT = 80;
 const SAMPLE_MILLIS = 5000;
-const MAX_LINES = 8;
-const STYLES = ['accent', 'accent dashed', 'accent dotted', '', 'dashed', 'dotted', 'quiet', 'quiet dashed'];
+const MIN_SLOTS = 12;
+const MAX_SLOTS = 180;
+const ALL_NODES = 'All nodes';
+const LOW_DISK_SHARE = 0.1;
 
 const FIGURES = [
-  { title: 'HTTP requests for keys, per second', valueOf: sample => sample.requestsPerSecond, format: count },
-  { title: 'Their latency, 99th percentile', valueOf: sample => sample.p99Millis, format: millis => millis ? `${millis.toFixed(1)} ms` : 'no requests' },
-  { title: 'Heap in use', valueOf: sample => sample.heap.usedBytes, limitOf: sample => sample.heap.maxBytes, format: bytes },
-  { title: 'Free disk', valueOf: sample => sample.disk.freeBytes, limitOf: sample => sample.disk.totalBytes, format: bytes, isLowBad: true },
+  { title: 'HTTP requests for keys, per second', valueOf: sample => sample.requestsPerSecond, format: rounded },
+  {
+    title: 'Their latency, 99th percentile',
+    valueOf: sample => sample.p99Millis,
+    format: duration,
+    ifZero: 'no requests',
+  },
+  {
+    title: 'Heap in use',
+    valueOf: sample => sample.heap.usedBytes,
+    format: bytes,
+    thresholdOf: samples => ({ name: 'Limit', value: Math.min(...samples.map(({ heap }) => heap.maxBytes)) }),
+  },
+  {
+    title: 'Free disk',
+    valueOf: sample => sample.disk.freeBytes,
+    format: bytes,
+    thresholdOf: samples =>
+      ({ name: 'Low', value: LOW_DISK_SHARE * Math.min(...samples.map(({ disk }) => disk.totalBytes)), isFloor: true }),
+  },
 ];
 
-export function charts(nodes) {
-  const all = nodes.flatMap(node => node.samples);
-  const end = Math.max(...all.map(sample => sample.timeMillis));
-  const minutes = Math.max(1, Math.ceil((end - Math.min(...all.map(sample => sample.timeMillis))) / 60_000));
-  const x = time => WIDTH * (1 - (end - time) / (minutes * 60_000));
-  const silent = nodes.filter(node => !node.answered).map(node => node.id);
-  return [html.h2(minutes === 1 ? 'The last minute' : `The last ${minutes} minutes`),
-    nodes.length > MAX_LINES && silent.length > 0 && html.p({ class: 'failure' }, `The charts leave out ${some(silent)}: no answer.`),
-    html.div({ class: 'charts' }, FIGURES.map(figure => chart(figure, linesOf(figure, nodes), all, x)))];
+/** @type {(refresh: () => void) => (nodes: import('./nodes.js').ClusterNode[]) => import('./dom.js').Content} */
+export function charts(refresh) {
+  let chosen = ALL_NODES;
+  const onchange = event => {
+    chosen = event.target.value;
+    refresh();
+  };
+  return nodes => {
+    const one = nodes.find(node => node.id === chosen);
+    const slots = slotsOf(nodes);
+    const tools = choice('Show', 'node', [ALL_NODES, ...nodes.map(node => node.id)], chosen, { onchange });
+    return slots.length > 0 && [heading('h2', { title: 'Load', tools }),
+      html.div({ class: 'columns level' }, FIGURES.map(figure => chart(figure, one ? [one] : nodes, slots)))];
+  };
 }
 
-function linesOf(figure, nodes) {
-  if (nodes.length <= MAX_LINES) {
-    return nodes.map(node => ({ name: node.id, points: node.samples.map(sample => [sample.timeMillis, figure.valueOf(sample)]) }));
-  }
-  const moments = [...Map.groupBy(nodes.flatMap(node => node.samples), sample => sample.timeMillis - sample.timeMillis % SAMPLE_MILLIS)]
-    .map(([time, samples]) => [time, samples.map(figure.valueOf).sort((a, b) => a - b)]).sort(([a], [b]) => a - b);
-  const line = (name, pick) => ({ name, points: moments.slice(0, -1).map(([time, values]) => [time, pick(values)]) });
-  return [line('median', values => values[values.length >> 1]), line('worst', values => values.at(figure.isLowBad ? 0 : -1))];
+/** Nodes take their samples at different moments. The charts put each into the nearest slot of a common time axis. */
+const slotOf = sample => Math.round(sample.timeMillis / SAMPLE_MILLIS);
+
+function slotsOf(nodes) {
+  const ends = nodes.flatMap(({ load: { samples } }) => [samples[0], samples.at(-1)]).filter(Boolean).map(slotOf);
+  if (ends.length === 0) return [];
+  const last = Math.max(...ends);
+  const span = Math.min(MAX_SLOTS, Math.max(MIN_SLOTS, last - Math.min(...ends)));
+  return Array.from({ length: span + 1 }, (_, i) => last - span + i);
 }
 
-function chart({ title, valueOf, limitOf, format }, lines, all, x) {
-  const top = Math.max(1, ...all.map(limitOf ?? valueOf));
-  const limits = limitOf ? [...new Set(all.map(limitOf))] : [];
-  const y = value => HEIGHT - 2 - (HEIGHT - 20) * value / top;
-  return html.figure(html.figcaption(title),
-    svg.svg({ class: 'plot', width: WIDTH, height: HEIGHT, role: 'img', 'aria-label': title },
-      svg.text({ class: 'quiet', x: 4, y: 13 }, limitOf ? `limit ${limits.map(format).join(', ')}` : `0 to ${format(top)}`),
-      limits.map(limit => svg.path({ class: 'stroke warning', d: `M0 ${y(limit)}H${WIDTH}` })),
-      lines.map(({ points }, i) => svg.polyline({ class: `stroke ${STYLES[i]}`, points: points.map(([time, value]) => `${x(time)},${y(value)}`).join(' ') }))),
-    svg.svg({ width: WIDTH, height: 8 + 16 * Math.ceil(lines.length / 2) }, lines.map(({ name, points }, i) =>
-      svg.g({ transform: `translate(${i % 2 * WIDTH / 2} ${16 + 16 * (i >> 1)})` }, svg.path({ class: `stroke ${STYLES[i]}`, d: 'M0 -4H20' }),
-        svg.text({ x: 24 }, `${name}: ${points.length ? format(points.at(-1)[1]) : 'no answer'}`)))));
+function chart({ title, valueOf, format, ifZero, thresholdOf }, nodes, slots) {
+  const latest = nodes.map(node => node.load.samples.at(-1)).filter(Boolean);
+  const threshold = latest.length > 0 ? thresholdOf?.(latest) : undefined;
+  const lines = nodes.map(({ id, colour, load: { samples, current } }) =>
+    ({ name: id, colour, values: valuesOf(samples, valueOf, slots), current: current && valueOf(current) }));
+  const tools = threshold && html.small({ class: 'threshold warning' }, `${threshold.name}: ${bytes(threshold.value)}`);
+  const times = slots.map(slot => slot * SAMPLE_MILLIS);
+  return html.section({ class: 'card stack' }, heading('h3', { title, tools }),
+    timeChart(title, { times, lines, format, ifZero, threshold, isBinary: format === bytes }));
+}
+
+/** The samples drift, so they sometimes skip one slot. Only a longer silence interrupts the line. */
+function valuesOf(samples, valueOf, slots) {
+  const values = new Map(samples.map(sample => [slotOf(sample), valueOf(sample)]));
+  const isSkipped = slot => values.has(slot - 1) && values.has(slot + 1);
+  return slots.map(slot => values.get(isSkipped(slot) && !values.has(slot) ? slot - 1 : slot) ?? null);
 }

@@ -1,20 +1,56 @@
-// Numbers, keys and values as text.
+// Numbers, times, ids, keys and values as text.
 
 const MAX_KEY_LENGTH = 200;
 const MAX_JSON_DEPTH = 20;
+const MAX_NAMES = 5;
+const BYTE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
+const UNIT_MILLIS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
 export const count = number => Math.round(number).toLocaleString('en');
 
+export const plural = (number, one, many = `${one}s`) => `${count(number)} ${number === 1 ? one : many}`;
+
+/** At most one decimal, and none from 100 on. */
+export const rounded = number => number.toLocaleString('en', { maximumFractionDigits: number < 100 ? 1 : 0 });
+
 export function bytes(number) {
   if (number == null) return 'unknown';
-  const power = Math.min(4, Math.floor(Math.log2(Math.max(1, number)) / 10));
-  return power === 0 ? `${number} B` : `${(number / 1024 ** power).toFixed(1)} ${'KMGT'[power - 1]}iB`;
+  const power = Math.min(BYTE_UNITS.length - 1, Math.floor(Math.log2(Math.max(1, number)) / 10));
+  return `${rounded(number / 1024 ** power)} ${BYTE_UNITS[power]}`;
 }
 
-export const some = names => names.length > 4 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ');
+/** In the two largest units, such as 19 min 36 s. */
+export function duration(millis) {
+  if (millis < 1000) return `${rounded(millis)} ms`;
+  if (millis < 10_000) return `${rounded(millis / 1000)} s`;
+  const seconds = Math.round(millis / 1000);
+  const parts = [[Math.floor(seconds / 86_400), 'd'], [Math.floor(seconds / 3600) % 24, 'h'],
+    [Math.floor(seconds / 60) % 60, 'min'], [seconds % 60, 's']];
+  const first = parts.findIndex(([amount]) => amount > 0);
+  return parts.slice(first, first + 2).filter(([amount]) => amount > 0).flat().join(' ');
+}
 
-/** A time of the API, such as 59500ms, in whole seconds. */
-export const seconds = time => time.endsWith('ms') ? `${Math.ceil(parseInt(time) / 1000)}s` : time;
+/** Reads a time of the API, such as 59500ms or 20m. */
+export function millisOf(time) {
+  const [, amount, unit] = time.match(/^(\d+)(\w+)$/);
+  return amount * UNIT_MILLIS[unit];
+}
+
+/** The local time of day, such as 14:05:09. */
+export const timeOfDay = millis => new Date(millis).toLocaleTimeString('en-GB');
+
+/** Orders ids by their numbers, so that n2 comes before n10. */
+export const byNumber = new Intl.Collator('en', { numeric: true }).compare;
+export const sortedById = items => items.toSorted((a, b) => byNumber(a.id, b.id));
+
+/** Such as "a, b and c", or "a, b, c and 5 more". */
+export function some(names, conjunction = 'and') {
+  const shown = names.length > MAX_NAMES
+    ? [...names.slice(0, MAX_NAMES - 1), `${names.length - MAX_NAMES + 1} more`] : names;
+  return shown.length > 1 ? `${shown.slice(0, -1).join(', ')} ${conjunction} ${shown.at(-1)}` : shown.join('');
+}
+
+export const someIds = (ids, conjunction) => some(ids.toSorted(byNumber), conjunction);
 
 /** Shows control characters as escapes. Otherwise two keys could look alike, or one could reverse the text around it. */
 export const visible = key => (key.length > MAX_KEY_LENGTH ? `${key.slice(0, MAX_KEY_LENGTH)}…` : key)
@@ -23,10 +59,11 @@ export const visible = key => (key.length > MAX_KEY_LENGTH ? `${key.slice(0, MAX
 /** The value as text, or null if a text field would change or hide some of its bytes. */
 export function textOf(value) {
   const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(value);
-  return /[\0-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069\ufffd]/.test(text) ? null : text;
+  return /(?![\t\n])[\p{Cc}\u202a-\u202e\u2066-\u2069\ufffd]/u.test(text) ? null : text;
 }
 
-export const hexOf = value => Array.from(value, (byte, i) => byte.toString(16).padStart(2, '0') + (i % 16 === 15 ? '\n' : ' ')).join('');
+export const hexOf = value =>
+  Array.from(value, (byte, i) => byte.toString(16).padStart(2, '0') + (i % 16 === 15 ? '\n' : ' ')).join('');
 
 export function fromHex(text) {
   const digits = text.replace(/\s/g, '');

@@ -1,24 +1,47 @@
 // MapReduce jobs and their progress.
 
 import { get, send } from './api.js';
-import { action, ask, html, marked, note, table } from './dom.js';
-import { count, some, visible } from './format.js';
+import { action } from './controls.js';
+import { ask } from './dialog.js';
+import { html } from './dom.js';
+import { bytes, count, duration, some, visible } from './format.js';
+import { badge, empty, facts, heading, keyText, long, marked, numeric, progress, table } from './widgets.js';
+
+const TONES = { succeeded: 'good', failed: 'failure', cancelled: 'quiet' };
+const EXAMPLE = "./flotilla mr run wordcount --input 'docs/*.md' --output words";
 
 export function jobs() {
   return async () => {
     const all = (await get('mapreduce/jobs')).jobs.sort((a, b) => Date.parse(b.submitted) - Date.parse(a.submitted));
-    return [html.h1('Jobs'), all.length ? all.map(section) : note("None yet. Try: ./flotilla mr run wordcount --input 'docs/*.md' --output words")];
+    return [heading('h1', { title: 'Jobs', about: 'MapReduce jobs, the newest first.' }),
+      all.length ? all.map(jobCard) : html.div({ class: 'card' }, empty('No jobs yet', ['Try ', html.code(EXAMPLE)]))];
   };
 }
 
-function section(job) {
-  const cancel = () => ask(`Cancel ${job.id}: its output so far is deleted`, 'Cancel the job', () => send('DELETE', `mapreduce/jobs/${job.id}`));
-  return html.section(html.h2(`${job.id}: ${visible(job.job)}, `, marked(job.state === 'failed' ? 'failure' : 'accent', job.state)),
-    note(`From ${some(job.input.map(visible))} to ${visible(job.output)}, submitted ${new Date(job.submitted).toLocaleString()}`),
-    table(['Phase', 'Progress', 'Tasks done', 'Running', 'Retries'], ['map', 'reduce'].map(name => phaseRow(name, job[name]))),
-    html.details(html.summary('Counters'), table(['Counter', 'Value'], Object.entries(job.counters).map(([name, value]) => [name, count(value)]), 'None.')),
-    job.failure && html.pre({ class: 'failure' }, job.failure), !job.ended && action('Cancel', job.id, cancel));
+function jobCard(job) {
+  const cancel = () => ask(`Cancel ${job.id}: its output so far is deleted`, 'Cancel the job',
+    () => send('DELETE', `mapreduce/jobs/${job.id}`));
+  const tone = TONES[job.state] ?? 'accent';
+  const title = [`${job.id}: ${visible(job.job)} `, badge(tone, job.state)];
+  const elapsed = (job.ended ? Date.parse(job.ended) : Date.now()) - Date.parse(job.submitted);
+  return html.section({ class: 'card stack', 'aria-label': job.id },
+    heading('h2', { title, tools: !job.ended && action('Cancel', job.id, cancel) }),
+    facts({
+      Input: marked('key', some(job.input.map(visible))),
+      Output: keyText(job.output),
+      Submitted: new Date(job.submitted).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'medium' }),
+      [job.ended ? 'Took' : 'Running for']: duration(Math.max(0, elapsed)),
+    }),
+    html.div({ class: 'phases' },
+      table(['Phase', long('Progress'), numeric('Tasks done'), numeric('Running'), numeric('Retries')],
+        [phaseRow('Map', job.map, tone), phaseRow('Reduce', job.reduce, tone)])),
+    job.failure && html.pre({ class: 'failure', tabindex: 0 }, job.failure),
+    html.details(html.summary('Counters'),
+      table(['Counter', numeric('Value')], Object.entries(job.counters).map(counterRow), empty('No counters yet'))));
 }
 
-const phaseRow = (name, phase) => [name, [html.progress({ value: phase.fraction, 'aria-label': name }), ` ${Math.floor(100 * phase.fraction)} %`],
-  `${phase.done} of ${phase.tasks}`, phase.inProgress, phase.retries];
+const phaseRow = (name, phase, tone) => [name,
+  html.div({ class: tone }, progress(name, phase.fraction, `${Math.floor(100 * phase.fraction)} %`)),
+  `${count(phase.done)} of ${count(phase.tasks)}`, count(phase.inProgress), count(phase.retries)];
+
+const counterRow = ([name, value]) => [keyText(name), name.endsWith('.bytes') ? bytes(value) : count(value)];

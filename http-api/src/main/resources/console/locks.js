@@ -1,41 +1,57 @@
 // Who holds which lock, and which transactions keep keys locked.
 
-import { get, homePrefix, link, query } from './api.js';
-import { field, form, html, marked, note, orProblem, table } from './dom.js';
-import { seconds, some, textOf, visible } from './format.js';
+import { get, link, query } from './api.js';
+import { prefixSearch } from './controls.js';
+import { html } from './dom.js';
+import { count, duration, some, someIds, textOf, visible } from './format.js';
+import { timeLeft } from './leases.js';
+import { mayOperate, mayRead, mayReadKeys, prefixLinks, readablePrefixes } from './rights.js';
+import { card, empty, heading, keyText, long, marked, note, notice, orProblem, table } from './widgets.js';
 
 /** The time left of each shown holder costs a request. */
 const MAX_LOCKS = 20;
 const MAX_HOLDERS = 3;
 
 export function locks({ parameters, session }) {
-  const prefix = parameters.get('prefix') ?? homePrefix(session);
-  return async () => {
-    const [held, undecided] = await Promise.all([lockTable(prefix, parameters.get('cursor')), transactionTable()].map(orProblem));
-    return [html.h1('Locks'),
-      form(values => location.hash = link('locks', values), html.div({ class: 'row' }, field('Prefix', 'prefix', { value: prefix }), html.button('Find'))),
-      html.div(held), html.h2('Undecided transactions'), undecided];
-  };
+  return async () => [heading('h1', { title: 'Locks', about: 'Who holds each lock, and who waits for it.' }),
+    await Promise.all([mayReadKeys(session) && lockCard(parameters, session), mayOperate(session) && transactionCard()])];
+}
+
+async function lockCard(parameters, session) {
+  const prefix = parameters.get('prefix') ?? readablePrefixes(session)[0];
+  const list = mayRead(session, prefix) ? await orProblem(lockTable(prefix, parameters.get('cursor')))
+    : empty('You may not read all locks with this prefix');
+  return html.section({ class: 'card stack' }, prefixSearch('locks', prefix), prefixLinks(session, 'locks'), list);
 }
 
 async function lockTable(prefix, cursor) {
   const page = await get(`locks?${query({ prefix, cursor, limit: MAX_LOCKS })}`);
-  const rows = await Promise.all(page.items.map(async lock => [marked('key', visible(lock.name)), `${lock.holders.length} of ${lock.permits}`,
-    await Promise.all(lock.holders.slice(0, MAX_HOLDERS).map(holderLine)), lock.waiting ? `${lock.waiting}: ${some(lock.queue.map(nameOf))}` : 'empty']));
-  return [table(['Lock', 'Permits taken', 'First holders', 'Queue'], rows, 'No lock is held.'),
-    page.cursor && note(html.a({ href: link('locks', { prefix, cursor: page.cursor }) }, 'Next page'))];
+  const rows = await Promise.all(page.items.map(lockRow));
+  return [table(['Lock', long('Permits taken'), long('First holders'), long('Queue')], rows, empty('No lock is held')),
+    page.cursor && html.p(html.a({ href: link('locks', { prefix, cursor: page.cursor }) }, 'Next page'))];
 }
 
-const nameOf = ({ value, lease }) => visible(textOf(Uint8Array.from(atob(value), character => character.charCodeAt(0))) || `lease …${lease.slice(-6)}`);
+const lockRow = async ({ name, holders, permits, waiting, queue }) => [keyText(name), `${holders.length} of ${permits}`,
+  await Promise.all(holders.slice(0, MAX_HOLDERS).map(holderLine)),
+  waiting ? html.p(`${count(waiting)} waiting: ${some(queue.map(nameOf))}`) : note('empty')];
 
-async function holderLine(holder) {
-  const left = await get(`leases/${holder.lease}`).then(lease => seconds(lease.left), () => 'unknown');
-  return html.p(`${nameOf(holder)}, token ${holder.token}, time left: ${left}`);
+function nameOf({ value, lease }) {
+  const text = textOf(Uint8Array.from(atob(value), character => character.charCodeAt(0)));
+  return visible(text || `lease …${lease.slice(-6)}`);
 }
+
+const holderLine = async holder =>
+  html.p(nameOf(holder), marked('quiet', `, token ${holder.token}, time left: ${await timeLeft(holder.lease)}`));
+
+const transactionCard = async () => card(
+  { title: 'Undecided transactions', about: 'Their keys stay locked until they commit or abort.' },
+  await orProblem(transactionTable()));
 
 async function transactionTable() {
   const { transactions, silentGroups } = await get('transactions');
-  return [table(['Transaction', 'Age', 'Keys', 'Waits for'], transactions.map(({ id, ageMillis, keys, waitingFor }) =>
-    [id, seconds(`${ageMillis}ms`), marked('key', some(keys.map(visible))), some(waitingFor)]), 'None.'),
-  silentGroups.length > 0 && html.p({ class: 'failure' }, `No answer from ${some(silentGroups)}.`)];
+  const row = ({ id, ageMillis, keys, waitingFor }) =>
+    [keyText(id), duration(ageMillis), someIds(waitingFor), marked('key', some(keys.map(visible)))];
+  return [table(['Transaction', 'Age', 'Waits for', long('Keys')], transactions.map(row),
+    empty('No transaction is undecided')),
+    silentGroups.length > 0 && notice('failure', html.p(`No answer from ${someIds(silentGroups)}.`))];
 }

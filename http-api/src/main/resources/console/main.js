@@ -1,21 +1,33 @@
-// The frame of the console: login, navigation and polling.
+// The frame of the console: navigation and polling.
 //
-// A screen is a function of { parameters, session, refresh, signal }. It returns a function that reads the data and returns the content.
-// The signal ends when the user leaves the screen.
+// A screen is a function of { parameters, session, refresh, signal }. It returns a function that reads the data and
+// returns the content. The signal ends when the user leaves the screen.
 
-import { get, request, send } from './api.js';
-import { button, field, form, html, note, show } from './dom.js';
+import { get, send } from './api.js';
+import { button } from './controls.js';
+import { html, show } from './dom.js';
+import { sortedById } from './format.js';
 import { jobs } from './jobs.js';
 import { keys } from './keys.js';
 import { locks } from './locks.js';
+import { login } from './login.js';
 import { overview } from './overview.js';
+import { mayOperate, mayReadKeys, mayRunJobs } from './rights.js';
 import { shards } from './shards.js';
 import { theatre } from './theatre.js';
+import { empty, notice, problem } from './widgets.js';
 
 const POLL_MILLIS = 2000;
 const LATE_MILLIS = 4000;
-const [header, problem, main] = ['header', '#problem', 'main'].map(selector => document.querySelector(selector));
-const titleOf = name => name[0].toUpperCase() + name.slice(1);
+const SCREENS = [
+  { name: 'overview', title: 'Overview', open: overview, isFor: () => true },
+  { name: 'keys', title: 'Keys', open: keys, isFor: mayReadKeys },
+  { name: 'shards', title: 'Shards', open: shards, isFor: mayOperate },
+  { name: 'jobs', title: 'Jobs', open: jobs, isFor: mayRunJobs },
+  { name: 'locks', title: 'Locks', open: locks, isFor: session => mayReadKeys(session) || mayOperate(session) },
+  { name: 'theatre', title: 'Theatre', open: theatre, isFor: () => true },
+];
+const [header, alert, main] = ['#top', '#problem', 'main'].map(selector => document.querySelector(selector));
 
 let session;
 let nodes = [];
@@ -24,7 +36,7 @@ let current = new AbortController();
 async function start() {
   try {
     session = await get('session');
-    if (!session.scenarios) get('cluster').then(cluster => nodes = cluster.nodes, onFailure);
+    if (!session.scenarios) get('cluster').then(cluster => nodes = sortedById(cluster.nodes), onFailure);
     navigate();
   } catch (error) {
     onFailure(error);
@@ -35,17 +47,26 @@ async function start() {
 function navigate() {
   if (!session) return;
   const [, wanted, parameters] = location.hash.match(/^#?(\w*)\??(.*)/);
-  const screens = session.scenarios ? { theatre } : { overview, keys, shards, jobs, locks, theatre };
-  const name = Object.hasOwn(screens, wanted) ? wanted : Object.keys(screens)[0];
-  document.title = `${titleOf(name)} · Flotilla`;
-  show(header, html.strong('Flotilla'),
-    html.nav(Object.keys(screens).map(each => html.a({ href: `#${each}`, 'aria-current': each === name && 'page' }, titleOf(each)))),
+  const existing = SCREENS.filter(screen => !session.scenarios || screen.open === theatre);
+  const screen = existing.find(each => each.name === wanted) ?? existing[0];
+  const tab = ({ name, title }) => html.a({ href: `#${name}`, 'aria-current': name === screen.name && 'page' }, title);
+  showFrame(screen.title, html.nav({ 'aria-label': 'Screens' }, existing.filter(each => each.isFor(session)).map(tab)),
     session.accessControl && button(`Log out ${session.name}`, () => send('DELETE', 'session').then(showLogin, onFailure)));
-  show(main, note('Loading…'));
+  show(main, empty('Loading…'));
   main.focus({ preventScroll: true });
   current.abort();
   current = new AbortController();
-  run(screens[name], new URLSearchParams(parameters), current.signal);
+  if (screen.isFor(session)) run(screen.open, new URLSearchParams(parameters), current.signal);
+  else onContent(notPermitted(screen));
+}
+
+const notPermitted = ({ title }) => notice('quiet', html.h1(title),
+  html.p(`The name ${session.name} has no permission for this screen. An administrator can grant it.`));
+
+function showFrame(title, ...tools) {
+  document.title = `${title} · Flotilla`;
+  const logo = html.img({ src: '/console/icon.svg', alt: '', width: 22, height: 22 });
+  show(header, html.strong({ class: 'brand' }, logo, 'Flotilla'), tools);
 }
 
 /** Reads one answer at a time. Otherwise a slow answer could replace a newer one. */
@@ -71,35 +92,36 @@ function run(screen, parameters, signal) {
 }
 
 function onContent(content) {
-  show(problem);
+  show(alert);
   show(main, content);
 }
 
 function onLate() {
-  if (!session.scenarios) show(problem, html.p(`Waiting for ${location.host}. This page may be outdated.`, linksToOthers()));
+  if (session.scenarios) return;
+  show(alert, notice('warning', html.strong(`Waiting for ${location.host}`), html.p('This page may be outdated.'),
+    linksToOthers()));
 }
 
-const linksToOthers = () => nodes.filter(node => node.http && node.http !== location.origin)
-  .map(node => [' ', html.a({ href: `${node.http}/${location.hash}` }, `Open ${node.id}`)]);
+const linksToOthers = () => html.p({ class: 'row' }, nodes.filter(node => node.http && node.http !== location.origin)
+  .map(node => html.a({ href: `${node.http}/${location.hash}` }, `Open ${node.id}`)));
 
 /** Removes the old figures, because they may no longer be true. */
 function onFailure(error) {
   if (error.status === 401) return showLogin();
   if (error.status === undefined) console.error(error);
-  show(problem, html.p(error.message, error.status === 0 && linksToOthers()));
+  show(alert, problem(error, error.status === 0 && linksToOthers()));
   show(main);
 }
 
 function showLogin() {
   current.abort();
   session = undefined;
-  const logIn = ({ token }) => request('session', { method: 'POST', headers: { Authorization: `Bearer ${encodeURIComponent(token.trim())}` } })
-    .then(start, error => show(problem, html.p(error.status === 401 ? 'This token is not valid.' : error.message)));
-  show(header, html.strong('Flotilla'));
-  onContent([html.h1('Log in'), form(logIn, html.div({ class: 'row' }, field('Token', 'token', { type: 'password', required: true }), html.button('Log in'))),
-    note('An administrator creates one with: flotilla access token NAME')]);
+  showFrame('Log in');
+  show(alert);
+  main.replaceChildren(login(start));
   main.querySelector('input').focus();
 }
 
 addEventListener('hashchange', navigate);
+showFrame('Console');
 start();

@@ -1,67 +1,78 @@
-// Which nodes may fail now, who leads, and how busy the nodes are. None of its requests needs a majority.
+// Which nodes may fail now, who leads, and how busy the nodes are. It works without a majority.
 
-import { get, send } from './api.js';
+import { get } from './api.js';
 import { charts } from './charts.js';
-import { action, ask, choice, html, marked, note, table } from './dom.js';
-import { count, some } from './format.js';
+import { colourAt } from './colours.js';
+import { html } from './dom.js';
+import { count, rounded, sortedById, timeOfDay } from './format.js';
+import { isUp, nodeCards } from './nodes.js';
+import { replicaGrid, withHealth } from './replicas.js';
+import { readSamples } from './samples.js';
+import { verdict } from './verdict.js';
+import { card, empty, figures, marked, note } from './widgets.js';
 
 const MAX_CHANGES = 8;
+const PLACEMENT_WAIT_MILLIS = 1000;
 
-export function overview({ session }) {
-  let before;
-  let changes = [];
+export function overview({ session, refresh }) {
+  const readPlacement = placementReader();
+  const changesOf = changeLog();
+  const chartsOf = charts(refresh);
+  let groups = [];
   return async () => {
-    const [cluster, samples] = await Promise.all([get('cluster'), get('nodes/samples')]);
-    const facts = factsOf(cluster);
-    const news = before ? facts.filter(fact => !before.includes(fact)) : [];
-    changes = [...news.map(fact => `${new Date().toLocaleTimeString()}: ${fact}`), ...changes].slice(0, MAX_CHANGES);
-    before = facts;
-    return [html.div({ role: 'status' }, verdict(cluster)),
-      table(['Node', 'State', 'Replicas', 'Leads', 'May it fail now?'], cluster.nodes.map(node => nodeRow(node, cluster.groups)), ''),
-      cluster.id && note(`Cluster ${cluster.id}`),
-      charts(samples.nodes),
-      html.h2('Changes since you opened this page'), changes.length ? html.ul(changes.map(change => html.li(change))) : note('None.'),
-      html.h2('Groups'),
-      table(['Group', 'Leader', 'Term', 'Committed', 'Replicas', ''], cluster.groups.toSorted(byUrgency).map(group => groupRow(group, session)), '')];
+    const [cluster, samples, placement] = await Promise.all([get('cluster'), readSamples(), readPlacement()]);
+    const nodes = sortedById(cluster.nodes).map((node, i) => ({
+      ...node,
+      colour: colourAt(i),
+      load: samples.get(node.id) ?? { samples: [] },
+      placement: placement.find(each => each.id === node.id),
+    }));
+    groups = withHealth(sortedById(cluster.groups), groups);
+    return [html.div({ role: 'status' }, verdict(nodes, groups)), groups.length > 0 && [
+      summary(nodes, groups), nodeCards(nodes, groups, session),
+      html.div({ class: 'columns level replicas-and-changes' },
+        replicaGrid(nodes, groups, session), changesOf(nodes, groups)),
+      chartsOf(nodes), cluster.id && note('Cluster ', marked('key', cluster.id))]];
   };
 }
 
-const isUp = node => node.state === 'up';
-const stateOf = node => isUp(node) ? 'is up' : 'does not answer';
-const byUrgency = (a, b) => !b.leader - !a.leader || a.id.localeCompare(b.id, 'en', { numeric: true });
-
-const factsOf = ({ nodes, groups }) => [...nodes.map(node => `${node.id} ${stateOf(node)}`),
-  ...groups.map(group => group.leader ? `${group.leader} leads ${group.id} in term ${group.term}` : `${group.id} has no leader`)];
-
-function verdict({ nodes, groups }) {
-  const leaderless = groups.filter(group => !group.leader).map(group => group.id);
-  const needed = nodes.filter(node => isUp(node) && node.neededBy.length);
-  if (!groups.length) return html.h1({ class: 'warning' }, 'This node has not heard from the cluster yet');
-  if (leaderless.length) return html.h1({ class: 'failure' }, `No leader for ${some(leaderless)}`);
-  if (!needed.length) return html.h1('You can lose any one node');
-  const endangered = [...new Set(needed.flatMap(node => node.neededBy))];
-  return html.h1({ class: 'warning' }, `Do not stop ${needed.map(node => node.id).join(' or ')}: ${some(endangered)} would lose the majority`);
+/** Only the leader of meta knows which nodes drain. The overview does not wait long for it, and works without it. */
+function placementReader() {
+  let latest = [];
+  let reading;
+  return async () => {
+    reading ??= get('nodes').then(({ nodes }) => latest = nodes, () => latest = []).finally(() => reading = undefined);
+    await Promise.race([reading, new Promise(resolve => setTimeout(resolve, PLACEMENT_WAIT_MILLIS))]);
+    return latest;
+  };
 }
 
-function nodeRow(node, groups) {
-  return [node.http ? html.a({ href: node.http }, node.id) : node.id, isUp(node) ? 'up' : marked('failure', stateOf(node)), node.groups.length,
-    some(groups.filter(group => group.leader === node.id).map(group => group.id)) || '–',
-    node.neededBy.length ? marked('warning', `no, needed by ${some(node.neededBy)}`) : isUp(node) ? 'yes' : '–'];
+function summary(nodes, groups) {
+  const share = (all, isGood, tone) => {
+    const good = all.filter(isGood).length;
+    return [marked(good < all.length && tone, count(good)), html.small(` of ${count(all.length)}`)];
+  };
+  const rate = nodes.reduce((sum, { load }) => sum + (load.current?.requestsPerSecond ?? 0), 0);
+  return figures({
+    'Nodes up': share(nodes, isUp, 'failure'),
+    'Groups with a leader': share(groups, group => group.leader, 'failure'),
+    'Replicas up to date': share(groups.flatMap(group => group.members), member => member.isUpToDate, 'warning'),
+    'Requests per second': rounded(rate),
+  });
 }
 
-function groupRow(group, session) {
-  const committed = Math.max(...group.replicas.map(replica => replica.commitIndex));
-  const others = group.voters.filter(node => node !== group.leader);
-  const transfer = () => ask(`Transfer the leadership of ${group.id}`, 'Transfer', node => send('POST', `groups/${group.id}/leader`, node),
-    note('Writes pause for a moment.'), choice('To', 'node', others));
-  return [group.id, group.leader ?? marked('failure', 'none'), ...group.replicas.length ? [group.term, count(committed)] : ['unknown', 'unknown'],
-    [...group.voters, ...group.learners].map((node, i) => [i > 0 && ', ', replicaText(node, group, committed)]),
-    (session.operate || session.admin) && group.leader && others.length > 0 && action('Transfer', group.id, transfer)];
-}
-
-function replicaText(node, group, committed) {
-  const replica = group.replicas.find(each => each.node === node);
-  if (!replica) return marked('failure', `${node} does not answer`);
-  const lag = committed - replica.lastApplied;
-  return `${node} ${group.learners.includes(node) ? 'learner' : replica.role}${lag > 0 ? ` (${count(lag)} behind)` : ''}`;
+/** Returns a function that compares the cluster with its previous state, and lists the latest differences. */
+function changeLog() {
+  let before;
+  let changes = [];
+  const item = ({ time, fact }) => html.li(html.time(time), html.span(fact));
+  return (nodes, groups) => {
+    const facts = [...nodes.map(node => `${node.id} ${isUp(node) ? 'is up' : 'does not answer'}`),
+      ...groups.map(({ id, leader, term }) => leader ? `${leader} leads ${id} in term ${term}` : `${id} has no leader`)];
+    const news = facts.filter(fact => before && !before.has(fact));
+    changes = [...news.map(fact => ({ time: timeOfDay(Date.now()), fact })), ...changes].slice(0, MAX_CHANGES);
+    before = new Set(facts);
+    return card({ title: 'Changes', about: 'Since you opened this page.' }, changes.length > 0
+      ? html.ol({ class: 'feed' }, changes.map(item)) : empty('No changes yet', 'Elections and failures appear here.'));
+  };
 }

@@ -1,30 +1,44 @@
 // The state of a recorded run at any of its steps. Recording.java writes the records.
 
+import { byNumber } from './format.js';
+
 export class Replay {
   constructor(text) {
-    [this.run, ...this.records] = text.trim().split('\n').map(line => JSON.parse(line));
+    [this.run, ...this.records] = text.trim().split('\n').map(parse);
     this.end = this.records.at(-1);
-    if (this.run.type !== 'run' || this.end?.type !== 'end') throw new Error('it must begin with a record "run" and end with a record "end"');
+    if (this.run.type !== 'run' || this.end?.type !== 'end') {
+      throw new Error('A trace must begin with a record "run" and end with a record "end".');
+    }
     const ofType = (...types) => this.records.filter(record => types.includes(record.type));
     this.sends = new Map(ofType('send').map(send => [send.id, send]));
     this.endNanos = new Map(ofType('arrive', 'lose').reverse().map(({ id, nanos }) => [id, nanos]));
-    this.groups = [...new Set(ofType('replica').map(replica => replica.group))].sort();
-    this.elections = [...Map.groupBy(ofType('replica').filter(({ role }) => role === 'leader'), ({ group, term }) => `${group} ${term}`).values()]
-      .map(([first]) => first);
+    this.groups = [...new Set(ofType('replica').map(replica => replica.group))].sort(byNumber);
+    const leaders = ofType('replica').filter(({ role }) => role === 'leader');
+    this.elections = [...Map.groupBy(leaders, ({ group, term }) => `${group} ${term}`).values()].map(([first]) => first);
+    for (const states of Map.groupBy(ofType('replica'), ({ group, node }) => `${group} ${node}`).values()) {
+      states.forEach((state, i) => state.before = states[i - 1]);
+    }
     this.faults = ofType('fault').filter(({ text }) => /^(crash|cut|disconnect|pause) /.test(text));
     const active = new Set(this.records.flatMap(({ from, to, node }) => [from, to, node]));
-    this.run.nodes = this.run.nodes.filter(node => active.has(node));
+    this.run.nodes = this.run.nodes.filter(node => active.has(node)).sort(byNumber);
+    // A client has no replica, and gets only replies. These name no service.
+    const serving = new Set(this.records.map(({ node, service, to }) => service ? to : node));
+    this.servers = this.run.nodes.filter(node => serving.has(node));
+    this.clients = this.run.nodes.filter(node => !serving.has(node));
     this.#rewind();
   }
 
   #rewind() {
-    Object.assign(this, { position: 0, nanos: 0, step: 0, inFlight: new Map(), replicas: new Map(), states: new Map(), cut: new Set() });
+    Object.assign(this, { position: 0, nanos: 0, step: 0 },
+      { inFlight: new Map(), replicas: new Map(), states: new Map(), cut: new Set() });
   }
 
   /** Applies all records whose `step` or `nanos` is at most the value. To go back, it starts from the beginning. */
   seek(field, value) {
     if (value < this[field]) this.#rewind();
-    while (this.position < this.records.length && this.records[this.position][field] <= value) this.#apply(this.records[this.position++]);
+    while (this.position < this.records.length && this.records[this.position][field] <= value) {
+      this.#apply(this.records[this.position++]);
+    }
     if (field === 'nanos') this.nanos = Math.min(value, this.end.nanos);
   }
 
@@ -34,6 +48,12 @@ export class Replay {
 
   back() {
     this.seek('step', Math.max(0, this.step - 1));
+  }
+
+  /** The node's role in the group, which is empty without a replica. If the node is not up: `down` or `paused`. */
+  roleOf(node, group) {
+    const state = this.states.get(node) ?? 'down';
+    return state === 'up' ? this.replicas.get(`${group} ${node}`)?.role ?? '' : state;
   }
 
   isCut(from, to) {
@@ -59,9 +79,19 @@ export class Replay {
   #onFault(verb, ...nodes) {
     const state = { start: 'up', crash: 'down', pause: 'paused', resume: 'up' }[verb];
     if (state && (verb === 'start' || this.states.get(nodes[0]) !== 'down')) this.states.set(nodes[0], state);
-    if (verb === 'crash') [...this.replicas.values()].filter(({ node }) => node === nodes[0]).forEach(replica => replica.role = 'stopped');
+    if (verb === 'crash') {
+      [...this.replicas.values()].filter(({ node }) => node === nodes[0]).forEach(replica => replica.role = 'stopped');
+    }
     if (verb === 'cut' || verb === 'disconnect') this.cut.add(nodes.join(' '));
     if (verb === 'repair' || verb === 'reconnect') this.cut.delete(nodes.join(' '));
     if (verb === 'heal') this.cut.clear();
+  }
+}
+
+function parse(line, index) {
+  try {
+    return JSON.parse(line) ?? {};
+  } catch (cause) {
+    throw new Error(`Line ${index + 1} is not JSON. A trace is the output of simulate --trace --json.`, { cause });
   }
 }

@@ -27,6 +27,23 @@ final class Browser implements AutoCloseable {
   private static final int DESKTOP_WIDTH = 1200;
   private static final int PHONE_WIDTH = 375;
   private static final int HEIGHT = 860;
+  /** Finds texts of which an element shows only a part. It ignores texts that are entirely hidden, or only for screen readers. */
+  private static final String CLIPPED_TEXTS = """
+      const clipped = [];
+      const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+      while (texts.nextNode()) {
+        const range = new Range();
+        range.selectNode(texts.currentNode);
+        const text = range.getBoundingClientRect();
+        for (let parent = texts.currentNode.parentElement; parent && !parent.matches('.spoken'); parent = parent.parentElement) {
+          const box = parent.getBoundingClientRect();
+          const isShown = text.width > 0 && text.top < box.bottom - 1;
+          const sticksOut = text.left < box.left - 1 || text.right > box.right + 1;
+          if (isShown && sticksOut && getComputedStyle(parent).overflowX !== 'visible') clipped.push(texts.currentNode.data);
+          if (!isShown) break;
+        }
+      }
+      return clipped;""";
 
   final ChromeDriver driver;
 
@@ -40,8 +57,15 @@ final class Browser implements AutoCloseable {
     emulate(DESKTOP_WIDTH, "light");
   }
 
+  /** The visible text of the page, on one line. */
   String text() {
-    return driver.findElement(By.tagName("body")).getText();
+    return textOf("body");
+  }
+
+  /** The visible texts of all elements that match a CSS selector, on one line. */
+  String textOf(String selector) {
+    return ((String) driver.executeScript("return [...document.querySelectorAll(arguments[0])].map(each => each.innerText).join(' ')", selector))
+        .replaceAll("\\s+", " ");
   }
 
   void awaitText(String wanted) {
@@ -72,7 +96,7 @@ final class Browser implements AutoCloseable {
     new Actions(driver).sendKeys(keys).perform();
   }
 
-  /** Checks the screen on a dark phone and on a light desktop. With {@code -Dscreenshots=FOLDER}, also saves the pictures. */
+  /** Checks that the screen fits a dark phone and a light desktop. With {@code -Dscreenshots=FOLDER}, also saves the pictures. */
   void check(String name) throws IOException {
     look(PHONE_WIDTH, "dark", name + "-phone");
     look(DESKTOP_WIDTH, "light", name);
@@ -82,14 +106,23 @@ final class Browser implements AutoCloseable {
   private void look(int width, String scheme, String name) throws IOException {
     emulate(width, scheme);
     if (System.getProperty("screenshots") != null) {
+      resize(width, (Long) driver.executeScript("return document.documentElement.scrollHeight"));
       Files.write(Path.of(System.getProperty("screenshots"), name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
+      resize(width, HEIGHT);
     }
     assertThat((Long) driver.executeScript("return document.documentElement.scrollWidth")).as("the width of " + name).isLessThanOrEqualTo(width);
+    assertThat((List<?>) driver.executeScript(CLIPPED_TEXTS)).as("the clipped texts of " + name).isEmpty();
   }
 
   private void emulate(int width, String scheme) {
-    driver.executeCdpCommand("Emulation.setDeviceMetricsOverride", Map.of("width", width, "height", HEIGHT, "deviceScaleFactor", 1, "mobile", false));
     driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+    resize(width, HEIGHT);
+  }
+
+  /** Waits for two frames, because the charts follow a new size only in the next one. */
+  private void resize(int width, long height) {
+    driver.executeCdpCommand("Emulation.setDeviceMetricsOverride", Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+    driver.executeAsyncScript("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
   }
 
   /** Includes violations of the security policy. Leaves out failed requests to the API, which the tests cause on purpose. */

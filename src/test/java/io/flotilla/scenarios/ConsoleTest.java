@@ -13,6 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,6 +26,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
@@ -38,35 +42,78 @@ class ConsoleTest {
   @AutoClose
   private LocalCluster cluster;
   private Path folder;
+  private String adminToken;
 
   @BeforeAll
   void logIn(@TempDir Path temporary) throws Exception {
     folder = temporary;
     browser = new Browser();
     cluster = LocalCluster.start(folder.resolve(".flotilla"), 3, "flotilla.access=on", "flotilla.cluster.balance=off", "flotilla.kv.move-rate=1MiB",
-        LocalCluster.PATIENT);
-    String token = Cli.run(folder, "access", "add", "alice", "--admin", "--token").out().strip();
+        LocalCluster.PATIENT, "--zones=zone-a,zone-b,zone-c");
+    adminToken = Cli.run(folder, "access", "add", "alice", "--admin", "--token").out().strip();
     open("");
     browser.awaitText("Log in");
-    browser.type(token, "x", Keys.ENTER);
+    browser.type(adminToken, "x", Keys.ENTER);
     browser.awaitText("This token is not valid");
+    browser.check("login");
     browser.type(Keys.BACK_SPACE, Keys.ENTER);
     browser.awaitText("Log out alice");
-    assertThat(browser.driver.getCurrentUrl() + browser.driver.getPageSource()).doesNotContain(token);
-    assertThat(cluster.folder().resolve("logs/n1.log")).content().contains("POST /v1/session").doesNotContain(token);
+    assertThat(browser.driver.getCurrentUrl() + browser.driver.getPageSource()).doesNotContain(adminToken);
+    assertThat(cluster.folder().resolve("logs/n1.log")).content().contains("POST /v1/session").doesNotContain(adminToken);
   }
 
   @Test
   @Order(0)
   void aButtonKeepsTheFocusWhenAnotherAppearsBeforeIt() {
     assertThat(browser.driver.executeScript("""
-        return import('/console/dom.js').then(({ action, show }) => {
+        return Promise.all([import('/console/dom.js'), import('/console/controls.js')]).then(([{ show }, { action }]) => {
           const main = document.querySelector('main');
           show(main, false, action('Split', 's1'));
           main.lastChild.focus();
           show(main, action('Move', 's1'), action('Split', 's1'));
           return document.activeElement.ariaLabel;
         });""")).isEqualTo("Split s1");
+  }
+
+  @ParameterizedTest
+  @Order(0)
+  @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+      duration(1176000)               | 19 min 36 s
+      duration(3599600)               | 1 h
+      duration(millisOf('36h'))       | 1 d 12 h
+      duration(4.26)                  | 4.3 ms
+      bytes(1023)                     | 1,023 B
+      bytes(1.5 * 2 ** 30)            | 1.5 GiB
+      someIds(['n10', 'n9', 'n1'])    | n1, n9 and n10
+      """)
+  void timesSizesAndIdsAreWrittenForPeople(String call, String text) {
+    assertThat(browser.driver.executeScript(
+        "return import('/console/format.js').then(({ bytes, duration, millisOf, someIds }) => %s)".formatted(call))).isEqualTo(text);
+  }
+
+  @Test
+  @Order(0)
+  void aLargeClusterFitsAPhone() throws IOException {
+    open("theatre");
+    browser.driver.executeScript(Files.readString(Path.of("src/test/resources/console/large-cluster.js")));
+    try {
+      browser.press("Overview");
+      browser.awaitText("n7 and n10 do not answer");
+      assertThat(browser.textOf(".zones h3, .node .name")).containsSubsequence("a 2 of 4 up n1 n4 n7 n10", "b 4 of 4 up n2 n5 n8 n11");
+      assertThat(browser.textOf(".replicas tbody th")).isEqualTo("g1 g2 g3 g4 g5 g6 g7 g8 g9 g10 g11 g12");
+      assertThat(browser.textOf(".replicas tbody tr:nth-child(5) .mark")).isEqualTo("no answer leader 5,000 behind");
+      assertThat(browser.driver.executeScript("return new Set(document.querySelector('time-chart').model.lines.map(line => line.colour)).size"))
+          .isEqualTo(12L);
+      browser.check("large-overview");
+
+      browser.press("Shards");
+      browser.press("Show all 128 shards");
+      browser.awaitText("s128 key-128");
+      assertThat(browser.text()).containsSubsequence("s9 key-9", "s10 key-10", "s100 key-100");
+      browser.check("large-shards");
+    } finally {
+      browser.driver.navigate().refresh();
+    }
   }
 
   @Test
@@ -86,7 +133,8 @@ class ConsoleTest {
     browser.press("Save");
     browser.awaitText("config/limits version 3");
 
-    browser.awaitText("Version 3, 15 B, time left");
+    browser.awaitText("Version 3 Size 15 B Time left");
+    Await.until("the time left is in minutes", () -> browser.text().matches(".*Time left \\d+ min.*"));
     browser.check("keys");
   }
 
@@ -146,7 +194,7 @@ class ConsoleTest {
     cluster.expect(202, "POST", "/v1/locks/backup", "{'ttl':'1h','value':'aG9zdC0y'}");
     open("locks");
     browser.awaitText("host-1, token");
-    browser.awaitText("1: host-2");
+    browser.awaitText("1 waiting: host-2");
     browser.check("locks");
   }
 
@@ -166,6 +214,30 @@ class ConsoleTest {
   }
 
   @Test
+  @Order(5)
+  void aNameSeesOnlyWhatItMayUse() throws IOException {
+    cluster.expect(200, "PUT", "/v1/access/shop", "{'read':['config/'],'write':['orders/']}");
+    cluster.expect(200, "PUT", "/v1/kv/config%2Fshop", "open");
+    changeName("shop", cluster.expect(201, "POST", "/v1/access/shop/tokens", "").path("token").asText());
+    try {
+      assertThat(browser.textOf("nav a")).isEqualTo("Overview Keys Locks Theatre");
+      browser.press("Keys");
+      browser.press("config/shop");
+      browser.awaitText("read only");
+      assertThat(browser.textOf("main button")).doesNotContain("Edit", "Delete");
+      browser.check("few-rights");
+      Map.of("overview", "Nodes by zone", "locks", "No lock is held", "keys?prefix=", "You may not read all keys",
+          "jobs", "Jobs The name shop has no permission", "shards", "Shards The name shop has no permission").forEach((screen, text) -> {
+            open(screen);
+            browser.awaitText(text);
+            assertThat(browser.text()).doesNotContain("lacks the permission", "Not permitted", "Drain", "transactions");
+          });
+    } finally {
+      changeName("alice", adminToken);
+    }
+  }
+
+  @Test
   @Order(6)
   void aNodeOpensATraceFile() throws Exception {
     String trace = Cli.run(folder, "simulate", "--scenario", "RL1", "--seeds", "7..7", "--trace", "--json").out();
@@ -180,12 +252,21 @@ class ConsoleTest {
   void theOverviewFollowsTheDeathsOfNodes() throws IOException {
     open("overview");
     browser.awaitText("You can lose any one node");
+    browser.press("Drain");
+    browser.press("Drain");
+    browser.awaitText("n3 cannot be drained");
+    browser.press("Close");
     Await.until("n2 leads", () -> cluster.sendJson("n1", "POST", "/v1/groups/g1/leader", "{\"node\":\"n2\"}").statusCode() == 200);
     cluster.kill("n2");
     browser.awaitText("Do not stop n1 or n3");
-    List.of("n2 does not answer", "n2: no answer", "leads g1 in term").forEach(browser::awaitText);
+    List.of("n2 does not answer", "zone-b 0 of 1 up", "n2 no answer", "leads g1 in term").forEach(browser::awaitText);
+    Await.until("the headline names n2", () -> browser.textOf("h1").equals("n2 does not answer"));
     assertThat(cluster.expect(200, "GET", "/v1/cluster", "").at("/nodes/0/neededBy")).isNotEmpty();
     browser.check("overview");
+    browser.driver.navigate().refresh();
+    browser.awaitText("n2 no answer");
+    assertThat((List<?>) browser.driver.executeScript("return document.querySelector('time-chart').model.lines[1].values"))
+        .as("the history of n2").anyMatch(Objects::nonNull);
     cluster.restart("n2");
     browser.awaitText("You can lose any one node");
     cluster.suspend("n1");
@@ -216,20 +297,30 @@ class ConsoleTest {
 
       browser.driver.findElement(By.cssSelector("[aria-label='Fault at n2']")).click();
       browser.press("Inject");
-      browser.awaitText("crash n2");
+      browser.awaitText("n2 crashes.");
       browser.type(Keys.SPACE);
-      Await.until("time passes", () -> !browser.text().contains("crash n2"));
+      Await.until("time passes", () -> !browser.text().contains("n2 crashes."));
       browser.type(Keys.SPACE);
       while (browser.driver.findElements(By.className("message")).size() < 3) {
         browser.type(Keys.RIGHT);
       }
       String events = browser.text().substring(browser.text().indexOf("Hash of the run"));
+      assertThat(browser.textOf(".events")).containsPattern("n\\d sends ").doesNotContain("[", "term=");
+      assertThat(browser.driver.findElements(By.cssSelector(".stage .server circle"))).hasSize(5);
+      assertThat(browser.driver.findElements(By.cssSelector(".stage .client rect"))).hasSize(2);
       browser.check("theatre");
       browser.driver.navigate().refresh();
       browser.awaitText(events);
     } finally {
       theatre.destroyForcibly();
     }
+  }
+
+  private void changeName(String name, String token) {
+    browser.press(browser.textOf("#top button"));
+    browser.awaitText("Log in");
+    browser.type(token, Keys.ENTER);
+    browser.awaitText("Log out " + name);
   }
 
   private void open(String screen) {

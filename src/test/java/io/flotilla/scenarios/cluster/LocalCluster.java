@@ -50,10 +50,10 @@ public final class LocalCluster implements AutoCloseable {
     this.folder = folder;
   }
 
-  /** Starts this many nodes and waits until all groups have leaders. {@code settings} are configuration keys and values. */
+  /** Starts this many nodes and waits until all groups have leaders. {@code settings} are configuration keys and values, or options of {@code up}. */
   public static LocalCluster start(Path folder, int size, String... settings) {
     List<String> options = new ArrayList<>(List.of("--http-port", Integer.toString(freePorts(size + 2)), "--heap", "256m"));
-    Arrays.stream(settings).forEach(setting -> options.add("-D" + setting));
+    Arrays.stream(settings).forEach(setting -> options.add(setting.startsWith("--") ? setting : "-D" + setting));
     LocalCluster cluster = new LocalCluster(folder);
     cluster.up(size, options);
     return cluster;

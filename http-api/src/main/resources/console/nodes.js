@@ -1,0 +1,79 @@
+// A card for each node, by zone.
+
+import { send } from './api.js';
+import { action } from './controls.js';
+import { ask } from './dialog.js';
+import { classes, html } from './dom.js';
+import { byNumber, bytes, count, duration, plural, someIds, visible } from './format.js';
+import { mayOperate } from './rights.js';
+import { badge, card, facts, note, swatch } from './widgets.js';
+
+/**
+ * A node of /v1/cluster, with what else the overview knows about it.
+ * @typedef {object} ClusterNode
+ * @property {string} id
+ * @property {string} zone empty if it has none
+ * @property {string} state
+ * @property {?string} http
+ * @property {string[]} groups
+ * @property {string[]} neededBy
+ * @property {string} colour
+ * @property {import('./samples.js').Load} load
+ * @property {{ state: string, waiting: string[] }} [placement] from /v1/nodes, which needs a leader of meta
+ */
+
+const RESUMABLE = ['draining', 'drained', 'paused'];
+
+/** @type {(node: ClusterNode) => boolean} */
+export const isUp = node => node.state === 'up';
+
+/** @type {(nodes: ClusterNode[]) => [string, ClusterNode[]][]} */
+export const byZone = nodes => [...Map.groupBy(nodes, node => node.zone)].sort(([a], [b]) => byNumber(a, b));
+
+export const hasZones = nodes => nodes.some(node => node.zone);
+export const zoneName = zone => zone ? visible(zone) : 'No zone';
+
+/** @type {(nodes: ClusterNode[], groups: object[], session: import('./rights.js').Session) => HTMLElement} */
+export function nodeCards(nodes, groups, session) {
+  const zone = ([name, members]) => {
+    const up = members.filter(isUp).length;
+    const tally = html.small({ class: up < members.length ? 'failure' : 'quiet' }, `${up} of ${members.length} up`);
+    return html.section({ class: 'stack' }, hasZones(nodes) && html.h3(zoneName(name), ' ', tally),
+      html.div({ class: 'nodes' }, members.map(node => nodeCard(node, groups, session))));
+  };
+  return card({ title: hasZones(nodes) ? 'Nodes by zone' : 'Nodes' },
+    html.div({ class: 'zones' }, byZone(nodes).map(zone)));
+}
+
+function nodeCard(node, groups, session) {
+  const { id, placement, load: { current } } = node;
+  const isSpecial = placement && !['active', 'silent'].includes(placement.state);
+  const name = html.span({ class: 'name' }, isUp(node) && node.http ? html.a({ href: node.http }, id) : id);
+  const isNeeded = isUp(node) && node.neededBy.length > 0;
+  return html.article({ class: classes('node', !isUp(node) && 'dead'), 'aria-label': `Node ${id}` },
+    html.div({ class: 'row' }, swatch(node.colour), name,
+      isUp(node) ? badge('good', 'up') : badge('failure', 'does not answer'),
+      isSpecial && badge('warning', placement.state),
+      mayOperate(session) && placement && (RESUMABLE.includes(placement.state) ? resumeButton(node) : drainButton(node))),
+    facts({
+      Replicas: count(node.groups.length),
+      Leads: count(groups.filter(group => group.leader === id).length),
+      Heap: current ? bytes(current.heap.usedBytes) : '–',
+      'Free disk': current ? bytes(current.disk.freeBytes) : '–',
+    }),
+    isNeeded && html.p({ class: 'warning' }, `Do not stop: needed by ${someIds(node.neededBy)}`),
+    (isSpecial || !isUp(node)) && placement?.waiting.length > 0 && waitingSteps(id, placement.waiting));
+}
+
+/** The planner begins a step with its subject, and gives times in seconds. */
+function waitingSteps(id, [first, ...others]) {
+  const step = first.replace(`${id}: `, '').replace(/\b(\d+) s\b/g, (_, seconds) => duration(1000 * seconds));
+  return note(`Next: ${step}`, others.length > 0 && `, and ${plural(others.length, 'more step')}`);
+}
+
+const drainButton = ({ id, groups }) => action('Drain', id, () =>
+  ask(`Drain ${id}`, 'Drain', () => send('POST', `nodes/${id}/drain?wait=0s`),
+    html.p(`The cluster moves ${plural(groups.length, 'replica')} away from ${id}, and places no new ones there.`)));
+
+const resumeButton = ({ id }) => action('Resume', id, () =>
+  ask(`Resume ${id}`, 'Resume', () => send('POST', `nodes/${id}/resume`), html.p(`${id} takes replicas again.`)));

@@ -1,0 +1,111 @@
+// The grid of groups and nodes, with a mark for each replica.
+
+import { send } from './api.js';
+import { button, choice } from './controls.js';
+import { ask, inform } from './dialog.js';
+import { classes, html } from './dom.js';
+import { byNumber, count } from './format.js';
+import { icon } from './icons.js';
+import { byZone, hasZones, isUp, zoneName } from './nodes.js';
+import { mayOperate } from './rights.js';
+import { badge, card, legend, marked, note, numeric, table } from './widgets.js';
+
+/**
+ * @typedef {{ node: string, health: keyof MARKS, text: string, isUpToDate: boolean, replica?: object }} Member
+ * @typedef {{ id: string, leader: ?string, term: number, committed?: number, members: Member[] }} Group
+ */
+
+const MARKS = {
+  leader: { tone: 'accent', picture: 'star', name: 'leader' },
+  follower: { tone: 'quiet', picture: 'dot', name: 'follower' },
+  learner: { tone: 'quiet', picture: 'ring', name: 'learner' },
+  lagging: { tone: 'warning', picture: 'behind', name: 'lagging' },
+  unsettled: { tone: 'warning', picture: 'question', name: 'candidate or recovering' },
+  dead: { tone: 'failure', picture: 'cross', name: 'no answer' },
+};
+/** Replicas answer at slightly different times, so a busy group always shows a smaller lag. */
+const MAX_NORMAL_LAG = 1000;
+/** With more nodes, the marks have no room for their text. */
+const MAX_ROOMY_NODES = 5;
+const MAX_SHORT_ID = 4;
+
+/**
+ * Judges each replica. One lags if it is far behind, or has not applied what was committed at the previous reading.
+ * @type {(groups: object[], previous: Group[]) => Group[]}
+ */
+export function withHealth(groups, previous) {
+  const committedBefore = new Map(previous.map(group => [group.id, group.committed]));
+  return groups.map(group => {
+    const committed = group.replicas.length ? Math.max(...group.replicas.map(each => each.commitIndex)) : undefined;
+    const due = Math.max(Math.min(committedBefore.get(group.id) ?? 0, committed), committed - MAX_NORMAL_LAG);
+    const members = [...group.voters, ...group.learners].sort(byNumber).map(node => {
+      const replica = group.replicas.find(each => each.node === node);
+      const [health, text = MARKS[health].name] = healthOf(replica, group, committed, due);
+      return { node, replica, health, text, isUpToDate: ['leader', 'follower', 'learner'].includes(health) };
+    });
+    return { ...group, committed, members };
+  });
+}
+
+function healthOf(replica, group, committed, due) {
+  if (!replica) return ['dead'];
+  if (replica.role === 'stopped') return ['dead', 'stopped'];
+  if (replica.node === group.leader) return ['leader'];
+  if (replica.role !== 'follower') return ['unsettled', replica.role === 'leader' ? 'former leader' : replica.role];
+  if (replica.lastApplied < due) return ['lagging', `${count(committed - replica.lastApplied)} behind`];
+  return [group.learners.includes(replica.node) ? 'learner' : 'follower'];
+}
+
+/** @type {(nodes: import('./nodes.js').ClusterNode[], groups: Group[], session: object) => HTMLElement} */
+export function replicaGrid(nodes, groups, session) {
+  const zones = byZone(nodes);
+  const columns = zones.flatMap(([, members]) => members.map((node, i) => ({ node, edge: i === 0 && 'first-of-zone' })));
+  const isRoomy = nodes.length <= MAX_ROOMY_NODES;
+  const hasLongIds = nodes.some(node => node.id.length > MAX_SHORT_ID);
+  const leaderlessFirst = groups.toSorted((a, b) => !b.leader - !a.leader);
+  const about = `Select a group to see its indexes${mayOperate(session) ? ' or to change its leader' : ''}.`;
+  const grid = html.table({ class: classes('replicas', isRoomy && 'roomy', hasLongIds && 'long-ids') },
+    html.thead(hasZones(nodes) && zoneRow(zones), nodeRow(columns)),
+    html.tbody(leaderlessFirst.map(group => groupRow(group, columns, session))));
+  return card({ title: 'Replicas', about },
+    html.div({ class: 'scroller', role: 'region', 'aria-label': 'Groups and nodes', tabindex: 0 }, grid),
+    legend(Object.entries(MARKS).map(([health, { name }]) => [mark(health), name])));
+}
+
+const zoneRow = zones => html.tr(html.td(), zones.map(([zone, members]) =>
+  html.th({ class: 'zone first-of-zone', colspan: members.length }, zoneName(zone))));
+
+const nodeRow = columns => html.tr(html.th({ class: 'group' }, 'Group'),
+  columns.map(({ node, edge }) =>
+    html.th({ class: classes('node-id', edge, !isUp(node) && 'failure'), scope: 'col' }, html.span(node.id))),
+  html.th({ class: 'number first-of-zone' }, 'Term'), html.th({ class: 'number' }, 'Committed'));
+
+function groupRow(group, columns, session) {
+  const cell = ({ node, edge }) => {
+    const member = group.members.find(each => each.node === node.id);
+    return html.td({ class: edge, title: member && `${group.id} on ${node.id}: ${member.text}` },
+      member && mark(member.health, member.text));
+  };
+  const open = button(group.id, () => showGroup(group, session), { class: 'plain', 'aria-label': `Group ${group.id}` });
+  const isKnown = group.committed !== undefined;
+  return html.tr(
+    html.th({ class: 'group', scope: 'row' }, open, !group.leader && html.small({ class: 'failure' }, 'no leader')),
+    columns.map(cell), html.td({ class: 'number first-of-zone' }, isKnown ? count(group.term) : '–'),
+    html.td({ class: 'number' }, isKnown ? count(group.committed) : '–'));
+}
+
+const mark = (health, text) =>
+  marked(`mark ${MARKS[health].tone}`, icon(MARKS[health].picture), text && marked('spoken', text));
+
+function showGroup(group, session) {
+  const row = ({ node, health, text, replica }) => [node, badge(MARKS[health].tone, text),
+    ...['term', 'commitIndex', 'lastApplied', 'snapshotIndex'].map(name => replica ? count(replica[name]) : '–')];
+  const details = table(['Node', 'State', ...['Term', 'Committed', 'Applied', 'Snapshot'].map(numeric)],
+    group.members.map(row));
+  const successors = group.members.filter(({ health }) => health !== 'leader' && health !== 'dead')
+    .map(member => member.node).filter(node => group.voters.includes(node));
+  const mayTransfer = mayOperate(session) && group.leader && successors.length > 0;
+  if (!mayTransfer) return inform(`Group ${group.id}`, details);
+  ask(`Group ${group.id}`, 'Transfer', node => send('POST', `groups/${group.id}/leader`, node), details,
+    choice('Transfer the leadership to', 'node', successors), note('Writes pause for a moment.'));
+}

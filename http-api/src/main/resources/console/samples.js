@@ -1,0 +1,52 @@
+// The recent load of the nodes. A node's samples end with its process, so the browser tab keeps its own copy.
+
+import { get } from './api.js';
+
+/**
+ * @typedef {object} Sample
+ * @property {number} timeMillis by the node's clock
+ * @property {number} requestsPerSecond
+ * @property {number} p99Millis
+ * @property {{ usedBytes: number, maxBytes: number }} heap
+ * @property {{ freeBytes: number, totalBytes: number }} disk
+ *
+ * @typedef {{ samples: Sample[], current?: Sample }} Load `current` is missing if the node has not answered
+ */
+
+const KEPT_MILLIS = 15 * 60_000;
+const STORAGE_KEY = 'flotilla-samples';
+
+/** @type {Map<string, Sample[]>} */
+let kept = new Map(withStorage(storage => JSON.parse(storage.getItem(STORAGE_KEY))));
+
+addEventListener('pagehide', () => withStorage(storage => storage.setItem(STORAGE_KEY, JSON.stringify([...kept]))));
+
+/** The storage may be full or forbidden. Then a reload loses the samples, and nothing else. */
+function withStorage(use) {
+  try {
+    return use(sessionStorage);
+  } catch {
+    return undefined;
+  }
+}
+
+const lastTimeOf = samples => samples.at(-1)?.timeMillis ?? 0;
+
+/** Fetches the new samples, and returns all of them by node. @returns {Promise<Map<string, Load>>} */
+export async function readSamples() {
+  const after = kept.size > 0 ? Math.min(...[...kept.values()].map(lastTimeOf)) : 0;
+  const { nodes } = await get(`nodes/samples?after=${after}`);
+  const merged = nodes.map(({ id, samples }) => {
+    const old = kept.get(id) ?? [];
+    return [id, [...old, ...samples.filter(sample => sample.timeMillis > lastTimeOf(old))]];
+  });
+  const now = Math.max(...merged.map(([, samples]) => lastTimeOf(samples)));
+  const answered = new Set(nodes.filter(node => node.answered).map(node => node.id));
+  kept = new Map(merged.map(([id, samples]) => {
+    // Samples age by their own node's clock while it answers. Otherwise one wrong clock would erase all others.
+    const end = answered.has(id) ? lastTimeOf(samples) : now;
+    return [id, samples.filter(sample => sample.timeMillis > end - KEPT_MILLIS)];
+  }));
+  return new Map([...kept].map(([id, samples]) =>
+    [id, { samples, current: answered.has(id) ? samples.at(-1) : undefined }]));
+}

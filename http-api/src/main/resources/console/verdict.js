@@ -1,0 +1,35 @@
+// The headline of the overview: what is wrong, and whether another node may fail.
+
+import { html } from './dom.js';
+import { someIds } from './format.js';
+import { isUp } from './nodes.js';
+import { notice } from './widgets.js';
+
+const idsOf = items => items.map(item => item.id);
+
+/** @type {(nodes: import('./nodes.js').ClusterNode[], groups: import('./replicas.js').Group[]) => HTMLElement} */
+export function verdict(nodes, groups) {
+  const [tone, headline, ...details] = judge(nodes, groups);
+  return notice(tone, html.h1(headline), details.map(detail => html.p(`${detail}.`)));
+}
+
+/** Returns a tone and the findings, the most important one first. */
+function judge(nodes, groups) {
+  if (groups.length === 0) {
+    return ['warning', 'This node has not heard from the cluster yet', 'It may have just started, or be cut off'];
+  }
+  const dead = idsOf(nodes.filter(node => !isUp(node)));
+  const deaths = dead.length > 0 ? [`${someIds(dead)} ${dead.length === 1 ? 'does' : 'do'} not answer`] : [];
+  const leaderless = idsOf(groups.filter(group => !group.leader));
+  if (leaderless.length > 0) {
+    return ['failure', ...deaths, `No leader for ${someIds(leaderless)}`, 'A group without a leader accepts no writes'];
+  }
+  const needed = nodes.filter(node => isUp(node) && node.neededBy.length > 0);
+  if (needed.length > 0) {
+    const endangered = [...new Set(needed.flatMap(node => node.neededBy))];
+    const advice = `Do not stop ${someIds(idsOf(needed), 'or')}: ${someIds(endangered)} would lose the majority`;
+    return ['warning', ...deaths, advice];
+  }
+  if (dead.length > 0) return ['warning', ...deaths, 'Each group keeps its majority even if one more node fails'];
+  return ['good', 'You can lose any one node', 'All nodes answer, and each group has a leader'];
+}
