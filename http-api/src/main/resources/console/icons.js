@@ -13,6 +13,7 @@ const OUTLINES = {
   ring: circle(4),
   behind: 'M7.5 4l-4 4 4 4M12.5 4l-4 4 4 4',
   question: 'M5.5 5.5a2.5 2.5 0 1 1 3.7 2.2C8.4 8.2 8 8.6 8 9.8M8 12.5v.1',
+  plus: 'M8 4v8M4 8h8',
   folder: 'M2 3.5h4l1.5 2H14v7H2z',
   file: 'M4 2h5l3 3v9H4zM9 2v3h3',
 };

@@ -24,7 +24,7 @@ export function overview({ session, refresh }) {
     const nodes = sortedById(cluster.nodes).map((node, i) => ({
       ...node,
       colour: colourAt(i),
-      load: samples.get(node.id) ?? { samples: [] },
+      load: { samples: [], ...samples.get(node.id), ...!isUp(node) && { current: undefined } },
       placement: placement.find(each => each.id === node.id),
     }));
     groups = withHealth(sortedById(cluster.groups), groups);

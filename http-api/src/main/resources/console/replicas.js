@@ -19,6 +19,7 @@ const MARKS = {
   leader: { tone: 'accent', picture: 'star', name: 'leader' },
   follower: { tone: 'quiet', picture: 'dot', name: 'follower' },
   learner: { tone: 'quiet', picture: 'ring', name: 'learner' },
+  planned: { tone: 'quiet', picture: 'plus', name: 'being added' },
   lagging: { tone: 'warning', picture: 'behind', name: 'lagging' },
   unsettled: { tone: 'warning', picture: 'question', name: 'candidate or recovering' },
   dead: { tone: 'failure', picture: 'cross', name: 'no answer' },
@@ -82,7 +83,9 @@ const nodeRow = columns => html.tr(html.th({ class: 'group' }, 'Group'),
 
 function groupRow(group, columns, session) {
   const cell = ({ node, edge }) => {
-    const member = group.members.find(each => each.node === node.id);
+    // A node also lists the groups of which it is getting a replica.
+    const member = group.members.find(each => each.node === node.id)
+      ?? (node.groups.includes(group.id) && { health: 'planned', text: MARKS.planned.name });
     return html.td({ class: edge, title: member && `${group.id} on ${node.id}: ${member.text}` },
       member && mark(member.health, member.text));
   };

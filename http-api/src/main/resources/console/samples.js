@@ -10,10 +10,12 @@ import { get } from './api.js';
  * @property {{ usedBytes: number, maxBytes: number }} heap
  * @property {{ freeBytes: number, totalBytes: number }} disk
  *
- * @typedef {{ samples: Sample[], current?: Sample }} Load `current` is missing if the node has not answered
+ * @typedef {{ samples: Sample[], current?: Sample }} Load `current` is missing if the node has been silent for a while
  */
 
 const KEPT_MILLIS = 15 * 60_000;
+/** A busy node may answer too late once. Its latest sample still counts as current for this long. */
+const CURRENT_MILLIS = 15_000;
 const STORAGE_KEY = 'flotilla-samples';
 
 /** @type {Map<string, Sample[]>} */
@@ -47,6 +49,8 @@ export async function readSamples() {
     const end = answered.has(id) ? lastTimeOf(samples) : now;
     return [id, samples.filter(sample => sample.timeMillis > end - KEPT_MILLIS)];
   }));
-  return new Map([...kept].map(([id, samples]) =>
-    [id, { samples, current: answered.has(id) ? samples.at(-1) : undefined }]));
+  return new Map([...kept].map(([id, samples]) => {
+    const isCurrent = answered.has(id) || lastTimeOf(samples) > now - CURRENT_MILLIS;
+    return [id, { samples, current: isCurrent ? samples.at(-1) : undefined }];
+  }));
 }

@@ -16,6 +16,7 @@ import { legend, marked, swatch } from './widgets.js';
  */
 
 const POWERS_OF_TWO = Array.from({ length: 51 }, (_, power) => 2 ** power);
+const DECIMAL_STEPS = Array.from({ length: 10 }, (_, power) => [1, 2, 5].map(digit => digit * 10 ** power / 10)).flat();
 const TIME_STEPS = [15, 30, 60, 120, 300, 600].map(seconds => 1000 * seconds);
 const HEADROOM = 1.12;
 const DARK_THEME = matchMedia('(prefers-color-scheme: dark)');
@@ -93,7 +94,7 @@ customElements.define('time-chart', class extends HTMLElement {
     const times = (_, ticks, axis, space, step) => ticks.map(tick => timeOfDay(tick).slice(0, step < 60_000 ? 8 : 5));
     const values = (_, ticks) => ticks.map(tick => this.#model.format(tick));
     return [{ ...common, size: 24, space: 70, incrs: TIME_STEPS, values: times },
-      { ...common, size: 62, space: 28, values, ...this.#model.isBinary && { incrs: POWERS_OF_TWO } }];
+      { ...common, size: 62, space: 28, values, incrs: this.#model.isBinary ? POWERS_OF_TWO : DECIMAL_STEPS }];
   }
 
   /** Draws a dashed line, and shades its bad side. */

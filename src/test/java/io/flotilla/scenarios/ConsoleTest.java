@@ -252,10 +252,6 @@ class ConsoleTest {
   void theOverviewFollowsTheDeathsOfNodes() throws IOException {
     open("overview");
     browser.awaitText("You can lose any one node");
-    browser.press("Drain");
-    browser.press("Drain");
-    browser.awaitText("n3 cannot be drained");
-    browser.press("Close");
     Await.until("n2 leads", () -> cluster.sendJson("n1", "POST", "/v1/groups/g1/leader", "{\"node\":\"n2\"}").statusCode() == 200);
     cluster.kill("n2");
     browser.awaitText("Do not stop n1 or n3");
@@ -269,6 +265,10 @@ class ConsoleTest {
         .as("the history of n2").anyMatch(Objects::nonNull);
     cluster.restart("n2");
     browser.awaitText("You can lose any one node");
+    browser.press("Drain");
+    browser.press("Drain");
+    browser.awaitText("n3 cannot be drained");
+    browser.press("Close");
     cluster.suspend("n1");
     try {
       browser.awaitText("This page may be outdated");
