@@ -1,6 +1,7 @@
 package io.flotilla.persistence;
 
 import io.flotilla.codec.Level;
+import io.flotilla.os.PrivateFolders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -12,7 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A node's data folder, locked by this process. The file {@code FORMAT} contains the node's id and the format version. A lock on the file
@@ -23,7 +28,10 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
   /** The format of a new folder, which is that of level 1. {@link #raiseTo} changes it. */
   public static final int FORMAT_VERSION = 2;
 
+  private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
   private static final String LOCK_FILE = "LOCK";
+  /** What a node creates, replaces and deletes in its folder, apart from the database. */
+  private static final List<String> OWN_NAMES = List.of("reserve", "spool", "mapreduce", "mapreduce-jobs", "access-token");
   private static final int MAX_HOLDER_BYTES = 64;
 
   /** This process must not use the folder. The message gives the folder, the expected value and the actual one. */
@@ -48,7 +56,7 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
   }
 
   /**
-   * Locks the folder, and creates it if it does not exist.
+   * Locks the folder. Creates it if it does not exist, so that only its owner can enter it.
    *
    * @throws RefusedException the folder belongs to another node, has another format, is damaged, or is locked by another process. Nothing in it
    *     was changed, but a missing file {@code LOCK} was created
@@ -56,8 +64,11 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
    */
   public static DataDirectory open(Path path, String nodeId) {
     try {
-      Files.createDirectories(path);
-      return lock(path, nodeId);
+      PrivateFolders.create(path);
+      refuseForeignFiles(path);
+      DataDirectory opened = lock(path, nodeId);
+      PrivateFolders.warningFor(path).ifPresent(warning -> LOG.warn("{}", warning));
+      return opened;
     } catch (IOException e) {
       throw new UncheckedIOException("The data folder " + path + " cannot be used: " + e, e);
     }
@@ -101,6 +112,22 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
     } catch (IOException e) {
       throw new UncheckedIOException("The lock on " + path + " cannot be released: " + e, e);
     }
+  }
+
+  /** A new folder may have other files, such as {@code lost+found}, but none that the node would later replace or delete. */
+  private static void refuseForeignFiles(Path path) {
+    if (Files.exists(path.resolve(FormatFile.NAME)) || Files.exists(path.resolve("rocksdb"))) {
+      return;
+    }
+    OWN_NAMES.stream().filter(name -> isInUse(path.resolve(name))).findFirst().ifPresent(name -> {
+      throw new RefusedException(path, "it belongs to no node yet, and a node would replace the '%s' in it".formatted(name));
+    });
+  }
+
+  /** An empty folder may be the mount point of another disk. */
+  private static boolean isInUse(Path file) {
+    String[] content = file.toFile().list();
+    return content == null ? Files.exists(file) : Stream.of(content).anyMatch(name -> !name.equals("lost+found"));
   }
 
   private static FormatFile readOrMark(Path path, String nodeId) throws IOException {

@@ -2,6 +2,7 @@ package io.flotilla.settings;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import io.flotilla.os.UserPaths;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,8 +57,21 @@ public final class SettingsReader {
     return read(key, root::getString, _ -> true, "a text");
   }
 
+  /** A path as {@link UserPaths} reads it. */
+  public Path path(String key) {
+    return pathOf(prefix + key, text(key));
+  }
+
+  private static Path pathOf(String key, String text) {
+    try {
+      return UserPaths.of(text);
+    } catch (IllegalArgumentException refused) {
+      throw new IllegalArgumentException(key + " = " + refused.getMessage(), refused);
+    }
+  }
+
   public List<Path> absolutePaths(String key) {
-    return read(key, path -> texts(path).stream().map(Path::of).map(Path::normalize).toList(),
+    return read(key, path -> texts(path).stream().map(text -> pathOf(path, text)).map(Path::normalize).toList(),
         paths -> paths.stream().allMatch(Path::isAbsolute), "a list of absolute paths, such as /data/in,/data/out");
   }
 

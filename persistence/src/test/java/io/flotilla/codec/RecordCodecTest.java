@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -83,5 +84,27 @@ class RecordCodecTest {
   @Test
   void unsortedCollectionsAreRefused() {
     assertThatThrownBy(() -> RecordCodec.of(Unsorted.class)).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("java.util.Set");
+  }
+
+  /** Whatever a client sends, the codec refuses it or reads a value that it can write again. */
+  @Test
+  void randomDamageIsMalformedOrAValue() {
+    Random random = new Random(1);
+    int values = 0;
+    for (int run = 0; run < 50_000; run++) {
+      byte[] bytes = CODEC.encode(EXAMPLE);
+      bytes = random.nextInt(4) > 0 ? bytes : Arrays.copyOf(bytes, 1 + random.nextInt(2 * bytes.length));
+      for (int changes = 1 + random.nextInt(4); changes > 0; changes--) {
+        bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
+      }
+      try {
+        Everything value = CODEC.decode(bytes);
+        assertThat(CODEC.decodeTrusted(CODEC.encode(value))).isEqualTo(value);
+        values++;
+      } catch (MalformedException refused) {
+        assertThat(refused.getMessage()).isNotEmpty();
+      }
+    }
+    assertThat(values).isBetween(1_000, 49_000);
   }
 }

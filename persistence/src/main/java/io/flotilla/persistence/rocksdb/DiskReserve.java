@@ -1,5 +1,6 @@
 package io.flotilla.persistence.rocksdb;
 
+import io.flotilla.os.PrivateFolders;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -50,7 +51,7 @@ final class DiskReserve {
   static DiskReserve open(PersistenceSettings settings) {
     File folder = settings.directory().toFile();
     try {
-      Files.createDirectories(settings.directory());
+      PrivateFolders.create(settings.directory());
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot use the folder " + folder + ": " + e, e);
     }

@@ -1,17 +1,13 @@
 package io.flotilla.persistence.rocksdb;
 
+import io.flotilla.os.LibraryFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
-/**
- * Loads RocksDB's native library. RocksDB's own loader extracts it into the folder of temporary files, and deletes it only when the JVM exits
- * normally. So each killed node would leave 15 MB behind. A loaded library no longer needs its file, so this class deletes the file immediately.
- */
+/** Loads RocksDB's native library, from a {@link LibraryFolder}. */
 final class NativeLibrary {
   private static boolean loaded;
 
@@ -20,32 +16,19 @@ final class NativeLibrary {
   /**
    * Loads the library, unless it is already loaded.
    *
-   * @throws UncheckedIOException the folder of temporary files ({@code java.io.tmpdir}) cannot be used
+   * @param fallback is used if the folder of temporary files allows no programs
+   * @throws UncheckedIOException no folder can be used
    */
-  static synchronized void load() {
+  static synchronized void load(Path fallback) {
     if (loaded) {
       return;
     }
-    try {
-      Path folder = Files.createTempDirectory("flotilla-rocksdb");
-      NativeLibraryLoader.getInstance().loadLibrary(folder.toString());
-      delete(folder);
+    try (LibraryFolder folder = LibraryFolder.create(fallback)) {
+      NativeLibraryLoader.getInstance().loadLibrary(folder.path().toString());
     } catch (IOException e) {
-      throw new UncheckedIOException("Cannot write RocksDB's native library to the folder of temporary files (java.io.tmpdir = %s): %s"
-          .formatted(System.getProperty("java.io.tmpdir"), e.getMessage()), e);
+      throw new UncheckedIOException("Cannot load RocksDB: " + e.getMessage(), e);
     }
     RocksDB.loadLibrary();   // sees that it is already loaded
     loaded = true;
-  }
-
-  private static void delete(Path folder) {
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
-      for (Path file : files) {
-        Files.delete(file);
-      }
-      Files.delete(folder);
-    } catch (IOException _) {
-      // Some systems cannot delete the file of a loaded library. The loader deletes it when the JVM exits normally.
-    }
   }
 }

@@ -39,6 +39,6 @@ public record PersistenceSettings(Path directory, boolean fsync, long memtableBy
     if (directory.isBlank()) {
       throw new IllegalArgumentException(AREA + ".directory is not set: it must name the folder for the node's data");
     }
-    return Path.of(directory).toAbsolutePath();
+    return reader.path("directory").toAbsolutePath();
   }
 }

@@ -1,10 +1,10 @@
 package io.flotilla.persistence.rocksdb;
 
+import io.flotilla.os.PrivateFolders;
 import io.flotilla.persistence.CorruptedDataException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -81,11 +81,12 @@ final class RocksDatabase implements AutoCloseable {
 
   private static RocksDatabase open(PersistenceSettings settings, boolean readOnly) {
     Path directory = settings.directory().resolve("rocksdb");
-    NativeLibrary.load();
+    NativeLibrary.load(settings.directory());
     RocksOptions options = new RocksOptions(settings);
     boolean opened = false;
     try {
-      Files.createDirectories(directory);
+      PrivateFolders.create(settings.directory());
+      PrivateFolders.create(directory);
       DatabaseCheck.verify(directory, options);
       List<ColumnFamilyHandle> families = new ArrayList<>();
       List<ColumnFamilyDescriptor> descriptors = List.of(

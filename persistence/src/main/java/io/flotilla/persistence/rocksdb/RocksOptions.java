@@ -1,5 +1,6 @@
 package io.flotilla.persistence.rocksdb;
 
+import io.flotilla.os.OpenFiles;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -54,7 +55,7 @@ final class RocksOptions implements AutoCloseable {
         .setRecycleLogFileNum(MEMTABLES)
         .setMaxTotalWalSize((MEMTABLES + 1) * settings.memtableBytes())
         .setMaxBackgroundJobs(2)
-        .setMaxOpenFiles(MAX_OPEN_FILES)
+        .setMaxOpenFiles(Math.min(MAX_OPEN_FILES, OpenFiles.ofProcess().forDatabase()))
         .setStatsDumpPeriodSec(0)
         .setMaxManifestFileSize(1 << 20)
         // There is only one writer at a time, so spinning for others would waste CPU time.

@@ -1,0 +1,43 @@
+package io.flotilla.os;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+
+/**
+ * Divides the process's limit of open files ({@code ulimit -n}). The database and the tasks have a share that no connection
+ * can take. Otherwise idle clients could keep the node from opening a file, and so from writing.
+ */
+public record OpenFiles(long limit) {
+  /** For the JVM's own files and its jars, and for the files of tasks. */
+  private static final int FIXED = 256;
+  private static final int MIN_SHARE = 16;
+  private static final int MAX_SHARE = 10_000_000;
+
+  /** The limit of this process. The JVM has raised it to the hard limit. */
+  public static OpenFiles ofProcess() {
+    return new OpenFiles(ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+        && unix.getMaxFileDescriptorCount() > 0 ? unix.getMaxFileDescriptorCount() : Integer.MAX_VALUE);
+  }
+
+  public int forDatabase() {
+    return share(20);
+  }
+
+  public int forHttp() {
+    return share(44);
+  }
+
+  /** For connections from other nodes and Java clients. As many again remain for the connections to them. */
+  public int forRemoting() {
+    return share(14);
+  }
+
+  /** For connections that fetch map output. As many again remain for the files that they read. */
+  public int forShuffle() {
+    return share(4);
+  }
+
+  private int share(int percent) {
+    return Math.clamp((Math.min(limit, Integer.MAX_VALUE) - FIXED) * percent / 100, MIN_SHARE, MAX_SHARE);
+  }
+}
