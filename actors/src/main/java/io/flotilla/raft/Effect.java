@@ -23,14 +23,16 @@ public sealed interface Effect {
    * Send the chunk of the saved snapshot that begins at {@code offset}, with the group's term and time. If that snapshot no longer exists, do
    * nothing: the core will ask again.
    */
-  record SendSnapshotChunk(PeerId to, long term, long timeMillis, long lastIncludedIndex, long offset) implements Effect {}
+  record SendSnapshotChunk(PeerId to, long term, long timeMillis, long lastIncludedIndex, long offset, long maxBytes) implements Effect {}
 
   /**
-   * Read the entries after {@code prevLogIndex} from the journal and send as many as fit in one {@link RaftMessage.AppendEntries}. The other
-   * components are fields of that message. Answered by {@link Input.StoredEntriesSent}. If the journal no longer has the entries, do nothing:
+   * Read the entries after {@code prevLogIndex} from the journal and send up to {@code maxBytes} of them in one
+   * {@link RaftMessage.AppendEntries}. The other components are fields of that message.
+   * Answered by {@link Input.StoredEntriesSent}. If the journal no longer has the entries, do nothing:
    * the core will ask again.
    */
-  record SendStoredEntries(PeerId to, long term, long prevLogIndex, long leaderCommit, long round, long timeMillis) implements Effect {}
+  record SendStoredEntries(PeerId to, long term, long prevLogIndex, long leaderCommit, long round, long timeMillis, long maxBytes)
+      implements Effect {}
 
   /** Start or restart the timer. Its delay is random in [{@code min}, {@code max}), or exactly {@code min} if they are equal. */
   record SetTimer(Timer timer, Duration min, Duration max) implements Effect {}

@@ -46,6 +46,9 @@ public sealed interface Input {
   /** The entries that {@link Effect.SendStoredEntries} asked for were sent, up to {@code lastIndex}. */
   record StoredEntriesSent(PeerId to, long term, long prevLogIndex, long lastIndex) implements Input {}
 
+  /** A message for {@link Effect.SendStoredEntries} or {@link Effect.SendSnapshotChunk} was sent. It reaches up to {@code lastIndex}. */
+  record BytesSent(PeerId to, long term, long lastIndex, long bytes) implements Input {}
+
   /** A chunk from {@link Effect.StoreSnapshotChunk} is stored. */
   record SnapshotChunkStored(long lastIncludedIndex, long nextOffset) implements Input {}
 

@@ -1,6 +1,7 @@
 package io.flotilla.raft;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 
 /** One entry of the replicated log (§5.3). A payload must not be changed once it is in an entry. */
@@ -62,4 +63,13 @@ public sealed interface LogEntry {
 
   /** The size of an entry's index, term, time and framing, and of the objects that hold it in memory. */
   int OVERHEAD_BYTES = 32;
+
+  /** The sum of {@link #sizeBytes}. */
+  static long sizeOf(List<LogEntry> entries) {
+    long bytes = 0;
+    for (LogEntry entry : entries) {
+      bytes += entry.sizeBytes();
+    }
+    return bytes;
+  }
 }

@@ -24,9 +24,10 @@ import java.util.List;
  * @param lastHeardNanos when the follower last answered anything
  * @param lastAdvancedNanos when {@code matchIndex} last rose, or when the leader last sent something to a follower that had answered everything.
  *     A long silence after that means that a message was lost
+ * @param pace limits the unanswered bytes in every mode
  */
 public record Progress(long matchIndex, long nextIndex, Mode mode, long acknowledgedRound, long lastHeardNanos,
-    long lastAdvancedNanos) {
+    long lastAdvancedNanos, Pace pace) {
 
   /** How the leader sends to a follower. */
   public sealed interface Mode {
@@ -65,7 +66,7 @@ public record Progress(long matchIndex, long nextIndex, Mode mode, long acknowle
 
   /** A follower about which a new leader knows nothing (Figure 2: {@code nextIndex} is the leader's last index plus one). */
   static Progress unknown(long nextIndex, long nowNanos) {
-    return new Progress(0, nextIndex, new Mode.Probing(false), 0, nowNanos, nowNanos);
+    return new Progress(0, nextIndex, new Mode.Probing(false), 0, nowNanos, nowNanos, Pace.FIRST);
   }
 
   /** Whether the follower has unanswered appends in normal replication. */
@@ -74,20 +75,24 @@ public record Progress(long matchIndex, long nextIndex, Mode mode, long acknowle
   }
 
   private Progress withMode(Mode newMode) {
-    return new Progress(matchIndex, nextIndex, newMode, acknowledgedRound, lastHeardNanos, lastAdvancedNanos);
+    return new Progress(matchIndex, nextIndex, newMode, acknowledgedRound, lastHeardNanos, lastAdvancedNanos, pace);
   }
 
   private Progress withNextIndex(long index) {
-    return new Progress(matchIndex, index, mode, acknowledgedRound, lastHeardNanos, lastAdvancedNanos);
+    return new Progress(matchIndex, index, mode, acknowledgedRound, lastHeardNanos, lastAdvancedNanos, pace);
   }
 
   private Progress withLastAdvanced(long nowNanos) {
-    return new Progress(matchIndex, nextIndex, mode, acknowledgedRound, lastHeardNanos, nowNanos);
+    return new Progress(matchIndex, nextIndex, mode, acknowledgedRound, lastHeardNanos, nowNanos, pace);
+  }
+
+  Progress withPace(Pace newPace) {
+    return new Progress(matchIndex, nextIndex, mode, acknowledgedRound, lastHeardNanos, lastAdvancedNanos, newPace);
   }
 
   /** The follower answered, which confirms the leadership of this term as of {@code round}. */
   Progress heard(long round, long nowNanos) {
-    return new Progress(matchIndex, nextIndex, mode, Math.max(acknowledgedRound, round), nowNanos, lastAdvancedNanos);
+    return new Progress(matchIndex, nextIndex, mode, Math.max(acknowledgedRound, round), nowNanos, lastAdvancedNanos, pace);
   }
 
   /** The follower holds the log at least up to {@code index}. Answers may arrive late and out of order. */
@@ -102,7 +107,7 @@ public record Progress(long matchIndex, long nextIndex, Mode mode, long acknowle
         index >= snapshotting.lastIncludedIndex ? new Mode.Replicating(List.of()) : snapshotting;
     };
     return new Progress(match, Math.max(nextIndex, match + 1), next, acknowledgedRound, lastHeardNanos,
-        match > matchIndex ? nowNanos : lastAdvancedNanos);
+        match > matchIndex ? nowNanos : lastAdvancedNanos, pace);
   }
 
   private static List<Long> after(long match, List<Long> inFlight) {
@@ -111,7 +116,7 @@ public record Progress(long matchIndex, long nextIndex, Mode mode, long acknowle
 
   /** Searches again for where the logs meet, starting at {@code index}. */
   Progress probing(long index) {
-    return withNextIndex(Math.max(index, matchIndex + 1)).withMode(new Mode.Probing(false));
+    return withNextIndex(Math.max(index, matchIndex + 1)).withMode(new Mode.Probing(false)).withPace(pace.withoutFlights());
   }
 
   /** Entries up to {@code lastIndex} were sent; {@code lastIndex} is {@code nextIndex - 1} if there were none. */
@@ -145,6 +150,6 @@ public record Progress(long matchIndex, long nextIndex, Mode mode, long acknowle
 
   /** The chunk at {@code offset} of that snapshot was sent. */
   Progress sentChunk(long lastIncludedIndex, long offset, long nowNanos) {
-    return withMode(new Mode.Snapshotting(lastIncludedIndex, offset)).withLastAdvanced(nowNanos);
+    return withMode(new Mode.Snapshotting(lastIncludedIndex, offset)).withLastAdvanced(nowNanos).withPace(pace.withoutFlights());
   }
 }

@@ -79,6 +79,7 @@ final class Replication {
       case Progress.Mode.Probing(var awaitingAnswer) when awaitingAnswer -> Step.to(state);
       case Progress.Mode.Probing _ when compacted -> sendFromDisk(state, peer, progress, nowNanos);
       case Progress.Mode.Probing _ -> sendAppend(state, peer, progress, nowNanos);
+      case Progress.Mode.Replicating _, Progress.Mode.ReadingJournal _ when !progress.pace().hasRoom(state.settings()) -> Step.to(state);
       case Progress.Mode.Replicating _ when compacted -> sendFromDisk(state, peer, progress, nowNanos);
       case Progress.Mode.ReadingJournal(var inFlight, var reading) -> readOn(state, peer, progress, inFlight, reading, nowNanos);
       case Progress.Mode.Replicating(var inFlight) ->
@@ -90,10 +91,12 @@ final class Replication {
 
   private static Step sendAppend(RaftState state, PeerId peer, Progress progress, long nowNanos) {
     List<LogEntry> entries = state.log().batch(progress.nextIndex(), state.settings().maxAppendEntries(),
-        state.settings().maxAppendBytes());
+        Math.min(state.settings().maxAppendBytes(), progress.pace().appendBytes(state.settings())));
     long prevLogIndex = progress.nextIndex() - 1;
     Progress sent = progress.sent(prevLogIndex + entries.size(), nowNanos);
-    return Step.to(withFollower(state, peer, sent), appendEntries(state, peer, prevLogIndex, entries));
+    Progress paced = entries.isEmpty() ? sent
+        : sent.withPace(sent.pace().sent(entries.getLast().index(), LogEntry.sizeOf(entries), nowNanos));
+    return Step.to(withFollower(state, peer, paced), appendEntries(state, peer, prevLogIndex, entries));
   }
 
   private static Effect.Send appendEntries(RaftState state, PeerId peer, long prevLogIndex, List<LogEntry> entries) {
@@ -114,7 +117,7 @@ final class Replication {
     boolean probing = progress.mode() instanceof Progress.Mode.Probing;
     return Step.to(withFollower(state, peer, probing ? progress.sent(prevLogIndex, nowNanos) : progress.reading(nowNanos)),
         new Effect.SendStoredEntries(peer, state.currentTerm(), prevLogIndex, state.commitIndex(), leader(state).reads().round(),
-            state.time().millis()));
+            state.time().millis(), progress.pace().appendBytes(state.settings())));
   }
 
   /**
@@ -142,7 +145,16 @@ final class Replication {
   private static Step sendChunk(RaftState state, PeerId peer, Progress progress, long lastIncludedIndex, long offset,
       long nowNanos) {
     return Step.to(withFollower(state, peer, progress.sentChunk(lastIncludedIndex, offset, nowNanos)),
-        new Effect.SendSnapshotChunk(peer, state.currentTerm(), state.time().millis(), lastIncludedIndex, offset));
+        new Effect.SendSnapshotChunk(peer, state.currentTerm(), state.time().millis(), lastIncludedIndex, offset,
+            progress.pace().chunkBytes(state.settings())));
+  }
+
+  /** The size of a message from the disk is known only once it has been read. */
+  static Step onBytesSent(RaftState state, Input.BytesSent sent, long nowNanos) {
+    return Step.to(progress(state, sent.to())
+        .filter(progress -> sent.term() == state.currentTerm() && sent.lastIndex() > progress.matchIndex())
+        .map(progress -> withFollower(state, sent.to(), progress.withPace(progress.pace().sent(sent.lastIndex(), sent.bytes(), nowNanos))))
+        .orElse(state));
   }
 
   // Heartbeats
@@ -186,14 +198,16 @@ final class Replication {
     return step;
   }
 
-  private static Step resend(RaftState state, PeerId peer, Progress progress, long nowNanos) {
-    boolean silent = nowNanos - progress.lastAdvancedNanos() >= state.settings().electionTimeoutMin().toNanos();
+  private static Step resend(RaftState state, PeerId peer, Progress before, long nowNanos) {
+    long overdueNanos = nowNanos - before.lastAdvancedNanos() - before.pace().extraNanos();
+    Progress progress = before.withPace(before.pace().timedOut()); // used only if something is sent again
+    boolean silent = overdueNanos >= state.settings().electionTimeoutMin().toNanos();
     boolean heardSince = progress.lastHeardNanos() > progress.lastAdvancedNanos();   // a follower that does not answer gets only heartbeats
-    boolean longSilent = nowNanos - progress.lastAdvancedNanos() >= state.settings().electionTimeoutMax().toNanos();
+    boolean longSilent = overdueNanos >= state.settings().electionTimeoutMax().toNanos();
     return switch (progress.mode()) {
       case Progress.Mode.Probing(var awaitingAnswer) when !awaitingAnswer || (silent && heardSince) ->
         sendTo(withFollower(state, peer, progress.probing(progress.nextIndex())), peer, nowNanos);
-      case Progress.Mode.Replicating(var inFlight) when silent && !inFlight.isEmpty() ->
+      case Progress.Mode.Replicating(var inFlight) when silent && !(inFlight.isEmpty() && before.pace().flights().isEmpty()) ->
         sendTo(withFollower(state, peer, progress.probing(progress.matchIndex() + 1)), peer, nowNanos);
       case Progress.Mode.ReadingJournal _ when longSilent && heardSince ->   // large messages take longer
         sendTo(withFollower(state, peer, progress.probing(progress.matchIndex() + 1)), peer, nowNanos);
@@ -212,8 +226,9 @@ final class Replication {
     if (known.isEmpty()) {
       return Step.to(state);
     }
+    Pace pace = known.get().pace().answered(accepted.matchIndex(), nowNanos, state.settings());
     Progress progress = outOfSnapshot(state.log(),
-        known.get().heard(accepted.round(), nowNanos).matched(accepted.matchIndex(), nowNanos));
+        known.get().withPace(pace).heard(accepted.round(), nowNanos).matched(accepted.matchIndex(), nowNanos));
     return Step.to(withFollower(state, accepted.followerId(), progress))
         .then(next -> Reads.maybeConfirm(next, nowNanos))
         .then(next -> maybeCommit(next, nowNanos))
@@ -273,8 +288,9 @@ final class Replication {
     boolean next = progress.mode() instanceof Progress.Mode.Snapshotting snapshot
         && snapshot.lastIncludedIndex() == accepted.lastIncludedIndex()
         && snapshot.nextOffset() != accepted.nextOffset();   // otherwise the answer is repeated, and that chunk is already sent
+    Progress paced = progress.withPace(progress.pace().answered(accepted.lastIncludedIndex(), nowNanos, state.settings()));
     return next
-        ? sendChunk(state, accepted.followerId(), progress, accepted.lastIncludedIndex(), accepted.nextOffset(), nowNanos)
+        ? sendChunk(state, accepted.followerId(), paced, accepted.lastIncludedIndex(), accepted.nextOffset(), nowNanos)
         : Step.to(withFollower(state, accepted.followerId(), progress));
   }
 

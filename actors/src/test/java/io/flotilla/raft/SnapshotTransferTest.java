@@ -43,7 +43,7 @@ class SnapshotTransferTest {
     state = step(state, new Input.SnapshotSaved(4, 4)).next();
     assertThat(state.log().baseIndex()).isEqualTo(3);
     Step asked = receive(state, new RaftMessage.AppendRefused(2, N2, 3, 0, 1, 0));
-    assertThat(asked.effects()).contains(new Effect.SendSnapshotChunk(N2, 2, 0, 4, 0));
+    assertThat(asked.effects()).contains(new Effect.SendSnapshotChunk(N2, 2, 0, 4, 0, Pace.FIRST.chunkBytes(asked.next().settings())));
     return asked.next();
   }
 }

@@ -4,9 +4,12 @@ import java.io.Console;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import me.tongfei.progressbar.ConsoleProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarStyle;
+import org.jline.utils.WCWidth;
 
 /** The terminal in which a command runs. */
 public final class Terminal {
@@ -14,12 +17,26 @@ public final class Terminal {
 
   private Terminal() {}
 
-  /** Whether standard output is a terminal, and not a pipe or a file. */
+  /** Whether standard input and output are a terminal, and not a pipe or a file. */
   // Error Prone assumes JDK 22, where the console is never null. In JDK 25 it is null again if there is no terminal.
   @SuppressWarnings("SystemConsoleNull")
   public static boolean isThere() {
     Console console = System.console();
     return console != null && console.isTerminal();
+  }
+
+  /** The same, but also if standard input is redirected. Linux shows the device of standard output as a link. */
+  public static boolean showsOutput() {
+    try {
+      return isThere() || Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString().matches("/dev/(pts/|tty).*");
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /** The columns that a terminal needs for the text. An accent needs none, and a Chinese character two. */
+  public static int widthOf(String text) {
+    return text.codePoints().map(codePoint -> Math.max(0, WCWidth.wcwidth(codePoint))).sum();
   }
 
   /** Creates a progress bar on standard error, as wide as the terminal. It is not started yet. */

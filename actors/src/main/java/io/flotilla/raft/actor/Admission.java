@@ -6,21 +6,32 @@ import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Role;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
+import io.flotilla.raft.machine.CommandCheck;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Decides which commands to refuse: those that are too large, and those for which the disks or the memory have no room. Not thread-safe. */
+/** Decides which commands to refuse: those that are too large or malformed, and those for which there is no room. Not thread-safe. */
 final class Admission {
+  private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
+
   private final ReplicaSpec replica;
   private final NodeBudget.Share budget;
 
   /** The members of the group whose disks have no room for more data, as far as this replica knows. */
   private final Set<PeerId> full = new HashSet<>();
+  private CommandCheck check = CommandCheck.NONE;
 
   Admission(ReplicaSpec replica, NodeBudget.Share budget) {
     this.replica = replica;
     this.budget = budget;
+  }
+
+  /** The state machine's check changes with the group's level. */
+  void use(CommandCheck latest) {
+    check = latest;
   }
 
   /** Called for each message from a member. Each message says whether the member's disk has room. */
@@ -53,7 +64,17 @@ final class Admission {
     if (!propose.reclaims() && !budget.hasRoomForState(WaitingProposals.costOf(propose))) {
       return Optional.of(new Reply.Overloaded(propose.requestId(), true));
     }
-    return Optional.empty();
+    return maybeRefuseMalformed(propose);
+  }
+
+  /** The client gets what it would get if the command were applied: a reply of the state machine, or an error if that throws. */
+  private Optional<Reply> maybeRefuseMalformed(Request.Propose propose) {
+    try {
+      return check.refusalOf(propose.command()).map(refusal -> new Reply.Applied(propose.requestId(), 0, refusal));
+    } catch (RuntimeException failure) {
+      LOG.error("{} refuses a command, because its check failed", replica, failure);
+      return Optional.of(new Reply.Failed(propose.requestId()));
+    }
   }
 
   /**

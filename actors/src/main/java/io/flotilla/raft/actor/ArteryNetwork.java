@@ -45,17 +45,22 @@ public final class ArteryNetwork implements Network {
   /** A message to a peer without a known address is lost, like any message that the network drops. */
   @Override
   public void send(RaftPeer.PeerMessage message) {
-    addresses.apply(message.to()).ifPresent(address -> receiver(address, message.message()).tell(message));
+    addresses.apply(message.to()).ifPresent(address -> receiver(address, isLarge(message.message())).tell(message));
   }
 
-  private ActorRef<RaftPeer.Command> receiver(String address, RaftMessage message) {
-    return resolver.resolveActorRef(isLarge(message) ? RaftPaths.bulk(address, groupId) : RaftPaths.replica(address, groupId));
+  @Override
+  public void sendInBulk(RaftPeer.PeerMessage message) {
+    addresses.apply(message.to()).ifPresent(address -> receiver(address, true).tell(message));
+  }
+
+  private ActorRef<RaftPeer.Command> receiver(String address, boolean inBulk) {
+    return resolver.resolveActorRef(inBulk ? RaftPaths.bulk(address, groupId) : RaftPaths.replica(address, groupId));
   }
 
   private boolean isLarge(RaftMessage message) {
     return switch (message) {
       case RaftMessage.InstallSnapshot _ -> true;
-      case RaftMessage.AppendEntries append -> append.entries().stream().mapToLong(LogEntry::sizeBytes).sum() > maxOrdinaryBytes;
+      case RaftMessage.AppendEntries append -> LogEntry.sizeOf(append.entries()) > maxOrdinaryBytes;
       case RaftMessage.PreVote _, RaftMessage.PreVoteGranted _, RaftMessage.PreVoteRefused _, RaftMessage.RequestVote _,
           RaftMessage.VoteGranted _, RaftMessage.VoteRefused _, RaftMessage.AppendAccepted _, RaftMessage.AppendRefused _,
           RaftMessage.SnapshotChunkAccepted _, RaftMessage.TimeoutNow _ -> false;

@@ -4,4 +4,9 @@ package io.flotilla.raft.actor;
 public interface Network {
   /** Sends a message without waiting for its delivery. Never blocks, and does not throw if the peer is unreachable. */
   void send(RaftPeer.PeerMessage message);
+
+  /** Like {@link #send}, but apart from the other messages, so that heartbeats do not wait behind it. */
+  default void sendInBulk(RaftPeer.PeerMessage message) {
+    send(message);
+  }
 }

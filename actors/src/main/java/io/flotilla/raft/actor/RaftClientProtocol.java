@@ -67,7 +67,10 @@ public final class RaftClientProtocol {
   public sealed interface Reply {
     long requestId();
 
-    /** The command was committed and applied at {@code index}. The state machine returned {@code result}. */
+    /**
+     * The command was committed and applied at {@code index}. The state machine returned {@code result}. The index is 0 if the state machine's
+     * check refused the command before it reached the log.
+     */
     record Applied(long requestId, long index, byte[] result) implements Reply {}
 
     /** The state machine's answer to a query. */

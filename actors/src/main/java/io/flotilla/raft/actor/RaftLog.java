@@ -328,7 +328,7 @@ final class RaftLog extends AbstractPersistentActor {
 
   private void onReadEntries(Effect.SendStoredEntries wanted) {
     long prevLogIndex = wanted.prevLogIndex();
-    long minBytes = replica.settings().catchUpMessageBytes();
+    long minBytes = Math.min(replica.settings().catchUpMessageBytes(), wanted.maxBytes());
     boolean isInJournal = prevLogIndex >= journalIndex.firstIndex();
     EntryLog beginning = isInJournal ? EntryLog.empty(Membership.NONE) : savedEntries();
     if (!isInJournal && !beginning.covers(prevLogIndex)) {

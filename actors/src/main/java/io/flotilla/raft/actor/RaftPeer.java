@@ -6,6 +6,7 @@ import io.flotilla.raft.Effect;
 import io.flotilla.raft.Input;
 import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.PeerId;
+import io.flotilla.raft.Progress;
 import io.flotilla.raft.RaftCore;
 import io.flotilla.raft.RaftMessage;
 import io.flotilla.raft.RaftState;
@@ -139,7 +140,10 @@ public final class RaftPeer {
         machine.tell(new StateMachineActor.Restore(recovered.log().baseIndex(), recovered.state()));
         yield recovering(Optional.of(recovered));
       }
-      case StateMachineActor.StateRestored _ -> onRecovered(found.orElseThrow());
+      case StateMachineActor.StateRestored restored -> {
+        admission.use(restored.check());
+        yield onRecovered(found.orElseThrow());
+      }
       case Command early -> {
         refuse(early, replica, "recovering", context.getLog());
         yield Behaviors.same();
@@ -166,7 +170,7 @@ public final class RaftPeer {
       case StateMachineActor.Progressed progressed   -> onProgressed(state, progressed);
       case StateMachineActor.SnapshotTaken taken     -> snapshotCycle.onTaken(state, taken);
       case StateMachineActor.StateRestored _         -> onStateRestored(state);
-      case SnapshotTransfers.ChunkRead read          -> onChunkRead(read);
+      case SnapshotTransfers.ChunkRead read          -> onChunkRead(state, read);
       case SnapshotTransfers.ChunkReadFailed failed  -> onChunkReadFailed(state, failed);
       case SnapshotTransfers.ChunkStored stored      ->
           advance(state, new Input.SnapshotChunkStored(stored.lastIncludedIndex(), stored.nextOffset()));
@@ -210,7 +214,7 @@ public final class RaftPeer {
   private void carryOut(RaftState next, Effect effect) {
     switch (effect) {
       case Effect.Persist persist -> writeQueue.write(persist);
-      case Effect.Send(var to, var message) -> send(to, message);
+      case Effect.Send(var to, var message) -> send(to, message, isSlow(next, to, message));
       case Effect.SendSnapshotChunk chunk -> snapshots.read(replica.self(), chunk);
       case Effect.SendStoredEntries stored -> log.tell(new RaftLog.Command.ReadEntries(stored));
       case Effect.SetTimer(var timer, var min, var max) ->
@@ -229,8 +233,22 @@ public final class RaftPeer {
     }
   }
 
-  private void send(PeerId to, RaftMessage message) {
-    replica.network().send(new PeerMessage(to, message, replica.hasRoom().getAsBoolean()));
+  private void send(PeerId to, RaftMessage message, boolean inBulk) {
+    PeerMessage addressed = new PeerMessage(to, message, replica.hasRoom().getAsBoolean());
+    if (inBulk) {
+      replica.network().sendInBulk(addressed);
+    } else {
+      replica.network().send(addressed);
+    }
+  }
+
+  /** Whether this is one entry that alone fills the follower's window. No later append can overtake it, because they all wait for its answer. */
+  private static boolean isSlow(RaftState state, PeerId to, RaftMessage message) {
+    if (!(message instanceof RaftMessage.AppendEntries append && append.entries().size() == 1 && state.role() instanceof Role.Leader leader)) {
+      return false;
+    }
+    Progress progress = leader.followers().get(to);
+    return progress != null && append.entries().getFirst().sizeBytes() > progress.pace().windowBytes(state.settings());
   }
 
   private Duration draw(Duration min, Duration max) {
@@ -382,6 +400,7 @@ public final class RaftPeer {
 
   private Behavior<Command> onProgressed(RaftState state, StateMachineActor.Progressed progressed) {
     alarm = progressed.alarm();
+    admission.use(progressed.check());
     stateSizeBytes = progressed.stateSizeBytes();
     proposals.onApplied(progressed.lastApplied());
     budget.use(stateSizeBytes, proposals.inFlightBytes());
@@ -398,15 +417,17 @@ public final class RaftPeer {
   private Behavior<Command> onEntriesRead(RaftState state, RaftLog.EntriesRead read) {
     Effect.SendStoredEntries wanted = read.wanted();
     send(wanted.to(), new RaftMessage.AppendEntries(wanted.term(), replica.self(), wanted.prevLogIndex(), read.prevLogTerm(), read.entries(),
-        wanted.leaderCommit(), wanted.round(), wanted.timeMillis()));
-    return advance(state, new Input.StoredEntriesSent(wanted.to(), wanted.term(), wanted.prevLogIndex(),
-        wanted.prevLogIndex() + read.entries().size()));
+        wanted.leaderCommit(), wanted.round(), wanted.timeMillis()), true);
+    long lastIndex = wanted.prevLogIndex() + read.entries().size();
+    RaftState next = step(state, new Input.BytesSent(wanted.to(), wanted.term(), lastIndex, LogEntry.sizeOf(read.entries())));
+    return advance(next, new Input.StoredEntriesSent(wanted.to(), wanted.term(), wanted.prevLogIndex(), lastIndex));
   }
 
-  private Behavior<Command> onChunkRead(SnapshotTransfers.ChunkRead read) {
+  private Behavior<Command> onChunkRead(RaftState state, SnapshotTransfers.ChunkRead read) {
     snapshots.onRead(read.to());
-    read.chunk().ifPresent(chunk -> send(read.to(), chunk));
-    return Behaviors.same();
+    read.chunk().ifPresent(chunk -> send(read.to(), chunk, true));
+    return read.chunk().map(chunk -> advance(state, new Input.BytesSent(read.to(), chunk.term(), chunk.lastIncludedIndex(), chunk.data().length)))
+        .orElseGet(Behaviors::same);
   }
 
   private Behavior<Command> onChunkReadFailed(RaftState state, SnapshotTransfers.ChunkReadFailed failed) {

@@ -1,6 +1,10 @@
 package io.flotilla.raft.actor;
 
+import io.flotilla.raft.machine.UnknownEntryException;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -36,7 +40,7 @@ public final class ReplicaSupervisor {
   /** The replica and its children have stopped. */
   public record Stopped(String groupId) {}
 
-  /** The replica has failed too often. It stays stopped until {@link Start}. */
+  /** The replica has failed too often, or at an entry that it cannot know. It stays stopped until {@link Start}. */
   public record Failed(String groupId, Throwable cause) {}
 
   private enum Restart implements Command { INSTANCE }
@@ -141,6 +145,13 @@ public final class ReplicaSupervisor {
     RaftGroupSettings settings = replica.settings();
     Duration ran = Duration.ofNanos(replica.clock().nanos() - startedNanos);
     int inARow = ran.compareTo(settings.restartBackoffMax().multipliedBy(STABLE_AFTER_BACKOFFS)) > 0 ? 0 : restarts;
+    Optional<Throwable> unknown = Stream.iterate(cause, Objects::nonNull, Throwable::getCause)
+        .filter(UnknownEntryException.class::isInstance).findFirst();
+    if (unknown.isPresent()) { // A restart would find the same entry.
+      context.getLog().error("{} stays stopped: {}", replica, unknown.get().getMessage());
+      failures.tell(new Failed(replica.groupId(), unknown.get()));
+      return stopped();
+    }
     if (inARow >= settings.maxRestarts()) {
       context.getLog().error("{} failed after {} restarts and stays stopped", replica, inARow, cause);
       failures.tell(new Failed(replica.groupId(), cause));

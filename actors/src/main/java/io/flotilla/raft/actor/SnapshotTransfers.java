@@ -96,7 +96,7 @@ final class SnapshotTransfers {
     if (snapshot == null || !reading.add(effect.to())) {
       return;
     }
-    context.pipeToSelf(inBackground(() -> chunk(snapshot, effect.offset())),
+    context.pipeToSelf(inBackground(() -> chunk(snapshot, effect.offset(), effect.maxBytes())),
         (chunk, failure) -> failure != null
             ? new ChunkReadFailed(effect.to(), failure)
             : new ChunkRead(effect.to(), chunk.map(read -> new InstallSnapshot(effect.term(), self,
@@ -138,14 +138,14 @@ final class SnapshotTransfers {
     return CompletableFuture.supplyAsync(work, blocking);
   }
 
-  private Optional<Chunk> chunk(SavedSnapshot snapshot, long offset) {
+  private Optional<Chunk> chunk(SavedSnapshot snapshot, long offset, long maxBytes) {
     try {
       Optional<StoredContent> content = replica.snapshotArchive().find(replica.persistenceId(), snapshot.sequenceNr());
       if (content.isEmpty() || offset > content.get().sizeBytes()) {
         return Optional.empty();
       }
       try (InputStream in = content.get().open(offset)) {
-        byte[] data = in.readNBytes(replica.settings().catchUpMessageBytes());
+        byte[] data = in.readNBytes((int) Math.min(replica.settings().catchUpMessageBytes(), maxBytes));
         return Optional.of(new Chunk(data, offset + data.length == content.get().sizeBytes()));
       }
     } catch (IOException unreadable) {

@@ -7,7 +7,9 @@ import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.actor.RaftClientProtocol.Replies;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
+import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.UnknownEntryException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -34,8 +36,8 @@ import org.slf4j.LoggerFactory;
  * Owns a replica's {@link StateMachine}. It applies committed entries, answers queries, and replies directly to the clients. A reply through the
  * peer would cost another hop.
  *
- * <p>If the state machine throws an exception at a command, the command has no effect, and its client gets an error. So no command can stop a
- * group.
+ * <p>If the state machine throws an exception at a command, the command has no effect, and its client gets an error. So no client can stop a
+ * group. Only an {@link UnknownEntryException} stops the replica.
  */
 final class StateMachineActor {
   sealed interface Command {}
@@ -78,12 +80,13 @@ final class StateMachineActor {
   sealed interface Report extends RaftPeer.Command {}
 
   /** One report may cover many commands. {@code answeredReads} counts the reads answered since the previous report. */
-  record Progressed(long lastApplied, long stateSizeBytes, long answeredReads, Optional<StateMachine.Alarm> alarm) implements Report {}
+  record Progressed(long lastApplied, long stateSizeBytes, long answeredReads, Optional<StateMachine.Alarm> alarm, CommandCheck check)
+      implements Report {}
 
   record SnapshotTaken(long lastIncludedIndex, SnapshotContent content) implements Report {}
 
   /** The state machine has the state as of {@code lastIncludedIndex}. */
-  record StateRestored(long lastIncludedIndex) implements Report {}
+  record StateRestored(long lastIncludedIndex, CommandCheck check) implements Report {}
 
   private static final Logger LOG = LoggerFactory.getLogger(StateMachineActor.class);
 
@@ -173,7 +176,7 @@ final class StateMachineActor {
   }
 
   private Behavior<Command> onRestored(long lastIncludedIndex, Progress progress) {
-    peer.tell(new StateRestored(lastIncludedIndex));
+    peer.tell(new StateRestored(lastIncludedIndex, machine.commandCheck()));
     answerParked();
     return stash.unstashAll(running(reportLater(new Progress(lastIncludedIndex, progress.answeredReads(), progress.reportDue()))));
   }
@@ -204,6 +207,8 @@ final class StateMachineActor {
   private Optional<byte[]> apply(LogEntry.Command command) {
     try {
       return Optional.of(machine.apply(command.index(), command.timeMillis(), command.payload()));
+    } catch (UnknownEntryException unknown) {
+      throw unknown;
     } catch (RuntimeException | AssertionError | StackOverflowError bug) { // Other errors, such as a full heap, are local. They end the process.
       LOG.error("{} t{}: the command at index {} failed and has no effect", replica, command.term(), command.index(), bug);
       return Optional.empty();
@@ -280,7 +285,7 @@ final class StateMachineActor {
   }
 
   private Behavior<Command> onReportProgress(Progress progress) {
-    peer.tell(new Progressed(progress.lastApplied(), machine.sizeBytes(), progress.answeredReads(), machine.alarm()));
+    peer.tell(new Progressed(progress.lastApplied(), machine.sizeBytes(), progress.answeredReads(), machine.alarm(), machine.commandCheck()));
     return running(new Progress(progress.lastApplied(), 0, false));
   }
 }

@@ -31,21 +31,34 @@ public final class LeveledStateMachine implements StateMachine {
     if (!LevelProtocol.isTagged(command)) {
       return machine.apply(index, timeMillis, command);
     }
-    decode(command).filter(this::isAllowed).ifPresent(raise -> changeTo(raise.level()));
+    decode(command).ifPresentOrElse(this::maybeRaise,
+        () -> UnknownEntryException.throwUnlessUnchecked(index, level, "it raises the group to a level that is unknown here"));
     return LevelProtocol.reply(level);
   }
 
+  /** The reply to a refused raise shows its sender that the level has not changed. */
+  @Override
+  public CommandCheck commandCheck() {
+    CommandCheck inner = machine.commandCheck();
+    byte[] unchanged = LevelProtocol.reply(level);
+    return command -> LevelProtocol.isTagged(command)
+        ? Optional.of(unchanged).filter(_ -> decode(command).isEmpty()) : inner.refusalOf(command);
+  }
+
+  /** Empty if the command is malformed, or if this program does not know the level. */
   private static Optional<RaiseLevel> decode(byte[] command) {
     try {
-      return Optional.of(RaiseLevel.CODEC.decode(Arrays.copyOfRange(command, 1, command.length)));
+      return Optional.of(RaiseLevel.CODEC.decode(Arrays.copyOfRange(command, 1, command.length)))
+          .filter(raise -> raise.level() <= Level.HIGHEST);
     } catch (MalformedException _) {
-      return Optional.empty(); // The reply shows the sender that the level has not changed.
+      return Optional.empty();
     }
   }
 
-  private boolean isAllowed(RaiseLevel raise) {
-    boolean isKnownAndHigher = raise.level() > level && raise.level() <= Level.HIGHEST;
-    return isKnownAndHigher && raise.unless().flatMap(machine::query).isEmpty();
+  private void maybeRaise(RaiseLevel raise) {
+    if (raise.level() > level && raise.unless().flatMap(machine::query).isEmpty()) {
+      changeTo(raise.level());
+    }
   }
 
   private void changeTo(int next) {

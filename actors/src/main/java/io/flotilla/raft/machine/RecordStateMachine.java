@@ -36,7 +36,7 @@ public abstract class RecordStateMachine<S, C, R> implements StateMachine {
 
   protected abstract Outcome<S, R> apply(S current, C command);
 
-  /** The reply to a command that cannot be decoded. */
+  /** The reply to a command that cannot be decoded. Called by any thread, so it must not use the state. */
   protected abstract R refuse(MalformedException malformed);
 
   /** The approximate size of the state in memory, in bytes. */
@@ -63,6 +63,7 @@ public abstract class RecordStateMachine<S, C, R> implements StateMachine {
     try {
       decoded = commands.decode(command, level);
     } catch (MalformedException malformed) {
+      UnknownEntryException.throwUnlessUnchecked(index, level, malformed.getMessage());
       return replies.encode(refuse(malformed));
     }
     Outcome<S, R> outcome = apply(state, decoded);
@@ -70,6 +71,11 @@ public abstract class RecordStateMachine<S, C, R> implements StateMachine {
     state = outcome.next(); // last, so that a command that throws changes nothing
     encoded = Optional.empty();
     return reply;
+  }
+
+  @Override
+  public final CommandCheck commandCheck() {
+    return new CodecCheck(commands, level, malformed -> replies.encode(refuse(malformed)));
   }
 
   @Override

@@ -56,6 +56,15 @@ public final class SectionedStateMachine implements StateMachine {
   }
 
   @Override
+  public CommandCheck commandCheck() {
+    CommandCheck ofBase = base.commandCheck();
+    Map<Byte, CommandCheck> byTag = new TreeMap<>();
+    sections.forEach((tag, section) -> byTag.put(tag, section.commandCheck()));
+    return command -> command.length > 0 && byTag.containsKey(command[0])
+        ? byTag.get(command[0]).refusalOf(untagged(command)) : ofBase.refusalOf(command);
+  }
+
+  @Override
   public Optional<byte[]> query(byte[] query) {
     return section(query).map(section -> section.query(untagged(query))).orElseGet(() -> base.query(query));
   }

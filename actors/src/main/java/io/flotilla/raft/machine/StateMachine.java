@@ -64,4 +64,12 @@ public interface StateMachine {
    * in a program of this level. Called by {@link LeveledStateMachine}, at the same place in the log on every replica.
    */
   default void useLevel(int level) {}
+
+  /**
+   * The check for new commands at the current level. The leader answers those that it refuses, and does not append them. So if {@link #apply}
+   * cannot decode a command, it may throw an {@link UnknownEntryException}, which stops the replica. This call must be quick.
+   */
+  default CommandCheck commandCheck() {
+    return CommandCheck.NONE;
+  }
 }

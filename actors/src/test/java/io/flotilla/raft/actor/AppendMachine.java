@@ -2,15 +2,19 @@ package io.flotilla.raft.actor;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.flotilla.codec.Level;
 import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.UnknownEntryException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 
 /**
  * A state machine that appends each command and a semicolon to one text. It throws an exception at the command and the query {@code boom},
- * and an error at the command {@code crash}. The query {@code until x} waits for x in the text.
+ * and an error at the command {@code crash}. The query {@code until x} waits for x in the text. It cannot decode the commands
+ * {@code malformed} and {@code of a later version}, but its check finds only the first.
  */
 final class AppendMachine implements StateMachine {
   private static final String BOOM = "boom";
@@ -28,8 +32,16 @@ final class AppendMachine implements StateMachine {
     if (text.equals(CRASH)) {
       throw new StackOverflowError(CRASH);
     }
+    if (text.equals("malformed") || text.equals("of a later version")) {
+      UnknownEntryException.throwUnlessUnchecked(index, Level.HIGHEST, text);
+    }
     applied.append(text).append(';');
     return ("applied " + text).getBytes(UTF_8);
+  }
+
+  @Override
+  public CommandCheck commandCheck() {
+    return command -> Optional.of("refused".getBytes(UTF_8)).filter(_ -> new String(command, UTF_8).equals("malformed"));
   }
 
   @Override

@@ -50,6 +50,25 @@ class ReplicaSupervisorTest {
   }
 
   @Test
+  void aMalformedCommandOfAClientNeverGetsIntoTheLog() {
+    TestCluster cluster = cluster().start("n1");
+    long lastIndex = cluster.status(cluster.leader()).lastIndex();
+
+    assertThat(cluster.ask(N1, List.of(cluster.propose("malformed")))).extracting(TestCluster::text).containsExactly("refused");
+    assertThat(cluster.status(N1).lastIndex()).isEqualTo(lastIndex);
+  }
+
+  @Test
+  void anEntryThatTheReplicaCannotKnowStopsItWithTheReason() {
+    TestCluster cluster = cluster().start("n1");
+
+    cluster.send(cluster.leader(), new Requests(List.of(cluster.propose("of a later version")), cluster.clientProbe().getRef()));
+
+    assertThat(cluster.awaitFailure().cause()).hasMessageContaining("cannot read the entry at index").hasMessageContaining("of a later version");
+    assertThat(cluster.status(N1).role()).isEqualTo("stopped");
+  }
+
+  @Test
   void committedEntriesReachEveryReplica() {
     TestCluster cluster = cluster().start("n1", "n2", "n3");
 

@@ -1,0 +1,30 @@
+package io.flotilla.raft.machine;
+
+import io.flotilla.codec.Level;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A committed entry cannot be decoded, although its leader has checked it. So another version wrote it, and other replicas may have
+ * applied it. This replica must stop. Otherwise it would silently lose a write.
+ */
+public final class UnknownEntryException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+  private static final Logger LOG = LoggerFactory.getLogger(UnknownEntryException.class);
+
+  private UnknownEntryException(long index, int level, String reason) {
+    super("this version cannot read the entry at index %d of level %d (%s); start the version that the other nodes run"
+        .formatted(index, level, reason));
+  }
+
+  /**
+   * Handles an entry that cannot be decoded. Returns only at level 1, whose leaders may have appended any bytes of a client. There the entry
+   * must have no effect, as on the replicas of that level.
+   */
+  public static void throwUnlessUnchecked(long index, int level, String reason) {
+    if (level > Level.FIRST) {
+      throw new UnknownEntryException(index, level, reason);
+    }
+    LOG.warn("The entry at index {} cannot be decoded and has no effect: {}", index, reason);
+  }
+}
