@@ -22,6 +22,15 @@ groups:
         for: 15m
         labels: { severity: warning }
         annotations: { summary: "{{ $labels.node }} will have no room for more data within four hours. Add a node or delete keys." }
+      - alert: FlotillaCertificateExpires
+        expr: flotilla_tls_certificate_expiry_seconds - time() < 14 * 24 * 3600
+        for: 1h
+        labels: { severity: warning }
+        annotations: { summary: "The {{ $labels.port }} certificate of {{ $labels.instance }} expires within 14 days. Replace its files." }
+      - alert: FlotillaCertificateHasExpired
+        expr: flotilla_tls_certificate_expiry_seconds < time()
+        labels: { severity: critical }
+        annotations: { summary: "The {{ $labels.port }} certificate of {{ $labels.instance }} has expired, so new connections fail." }
       - alert: FlotillaChangeIsStuck
         expr: max(flotilla_balance_waiting) > 0
         for: 3h

@@ -8,7 +8,11 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -84,6 +88,24 @@ public record KeyStores(Optional<Store> own, Optional<Store> trusted) {
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(own.map(KeyStores::keys).orElse(null), trusted.map(KeyStores::trust).orElse(null), null);
     return context;
+  }
+
+  /** The certificates of the own key. */
+  List<X509Certificate> chain() {
+    return own.map(KeyStores::chainIn).orElse(List.of());
+  }
+
+  private static List<X509Certificate> chainIn(Store file) {
+    try {
+      KeyStore store = file.open();
+      List<X509Certificate> all = new ArrayList<>();
+      for (String alias : Collections.list(store.aliases())) {
+        Stream.ofNullable(store.getCertificateChain(alias)).flatMap(Arrays::stream).map(X509Certificate.class::cast).forEach(all::add);
+      }
+      return all;
+    } catch (GeneralSecurityException | IOException e) {
+      throw unusable(file, e);
+    }
   }
 
   private static KeyManager[] keys(Store file) {

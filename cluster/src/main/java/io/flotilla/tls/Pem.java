@@ -1,9 +1,11 @@
 package io.flotilla.tls;
 
+import io.flotilla.text.RawText;
+import io.flotilla.text.TextFile;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -19,22 +21,56 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The content of a PEM file. All methods throw an {@link IllegalArgumentException} that names the file. */
+/**
+ * The content of a PEM file. It may have certificates and a key in any order, with other text between them. All methods throw an
+ * {@link IllegalArgumentException} that names the file.
+ */
 record Pem(String path, String text) {
-  private static final Pattern KEY = Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]+)-----END PRIVATE KEY-----");
+  private static final Pattern CERTIFICATE = Pattern.compile("-----BEGIN (?:X509 )?CERTIFICATE-----([^-]+)-----END");
+  private static final Pattern KEY = Pattern.compile("-----BEGIN (RSA |EC |)PRIVATE KEY-----([^-]+)-----END \\1PRIVATE KEY-----");
 
   static Pem read(String path) {
     try {
-      return new Pem(path, path.isEmpty() ? "" : Files.readString(Path.of(path), StandardCharsets.ISO_8859_1));
-    } catch (IOException e) {
+      return new Pem(path, path.isEmpty() ? "" : textOf(Path.of(path)));
+    } catch (FileSystemException e) {
       throw new IllegalArgumentException("%s: must be a readable PEM file (%s)".formatted(path, e.getClass().getSimpleName()), e);
+    } catch (IOException e) {
+      throw new IllegalArgumentException("%s: must be a readable PEM file (%s)".formatted(path, e.getMessage()), e);
+    }
+  }
+
+  /** A certificate in DER is binary, and begins with a long sequence. */
+  private static String textOf(Path file) throws IOException {
+    byte[] bytes = TextFile.bytesOf(file);
+    boolean isDer = bytes.length > 1 && bytes[0] == '0' && bytes[1] < 0;
+    return isDer ? RawText.of(bytes) : TextFile.decode(file, bytes);
+  }
+
+  /** Without blocks of certificates, the JDK gets the whole file, because it also reads DER and PKCS #7. */
+  private byte[] encodedCertificates() throws CertificateException {
+    List<String> blocks = CERTIFICATE.matcher(text).results().map(block -> block.group(1)).toList();
+    if (!blocks.isEmpty() && blocks.size() != text.split("CERTIFICATE-----", -1).length / 2) {
+      throw new CertificateException("one is cut off");
+    }
+    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    for (String block : blocks) {
+      all.writeBytes(decode(block));
+    }
+    return blocks.isEmpty() ? RawText.bytesOf(text) : all.toByteArray();
+  }
+
+  private byte[] decode(String block) {
+    try {
+      return Base64.getMimeDecoder().decode(block);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("%s: a block is not base64 (%s)".formatted(path, e.getMessage()), e);
     }
   }
 
   List<X509Certificate> certificates() {
     try {
       List<X509Certificate> all = CertificateFactory.getInstance("X.509")
-          .generateCertificates(new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1))).stream().map(X509Certificate.class::cast).toList();
+          .generateCertificates(new ByteArrayInputStream(encodedCertificates())).stream().map(X509Certificate.class::cast).toList();
       if (all.isEmpty()) {
         throw new CertificateException("it has none");
       }
@@ -47,11 +83,14 @@ record Pem(String path, String text) {
   PrivateKey keyOf(X509Certificate certificate) {
     Matcher block = KEY.matcher(text);
     if (!block.find()) {
-      throw new IllegalArgumentException("%s: must have a whole block 'BEGIN PRIVATE KEY'; 'openssl pkey' converts other forms".formatted(path));
+      throw new IllegalArgumentException(text.contains("ENCRYPTED")
+          ? "%s: the key must not be encrypted; 'openssl pkey' removes the password".formatted(path)
+          : "%s: must have a whole block 'BEGIN PRIVATE KEY', 'BEGIN RSA PRIVATE KEY' or 'BEGIN EC PRIVATE KEY'".formatted(path));
     }
     String algorithm = certificate.getPublicKey().getAlgorithm();
+    byte[] encoded = block.group(1).isEmpty() ? decode(block.group(2)) : Der.pkcs8(decode(block.group(2)), certificate.getPublicKey());
     try {
-      PrivateKey key = KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(block.group(1))));
+      PrivateKey key = KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(encoded));
       Signature proof = Signature.getInstance(Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA").getOrDefault(algorithm, algorithm));
       proof.initSign(key);
       byte[] signed = proof.sign();

@@ -5,8 +5,10 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -28,13 +30,36 @@ public final class TlsFiles {
   private final TlsSettings settings;
   private Contents contents;
   private SSLContext context;
+  private List<X509Certificate> chain;
   private long lookedNanos = System.nanoTime();
 
   /** Throws an {@link IllegalArgumentException} that names the file if one cannot be used. */
   public TlsFiles(TlsSettings settings) {
     this.settings = settings;
     contents = read();
+    use();
+  }
+
+  private void use() {
     context = build();
+    chain = settings.keyStores().map(KeyStores::chain).orElseGet(this::chainOfPem);
+  }
+
+  /** The own certificate, followed by those of its authorities as far as they are known. Empty without a certificate. */
+  synchronized List<X509Certificate> chain() {
+    var _ = context();
+    return chain;
+  }
+
+  /** A bundle may have many authorities, and a renewed one beside the former. Only the newest issuer counts. */
+  private List<X509Certificate> chainOfPem() {
+    if (settings.certificate().isEmpty()) {
+      return List.of();
+    }
+    List<X509Certificate> own = contents.certificate.certificates();
+    Stream<X509Certificate> trusted = settings.authorities().isEmpty() ? Stream.empty() : contents.authorities.certificates().stream();
+    return Stream.concat(own.stream(), trusted.filter(authority -> authority.getSubjectX500Principal().equals(own.getLast().getIssuerX500Principal()))
+        .max(Comparator.comparing(authority -> authority.getNotAfter().toInstant())).stream()).toList();
   }
 
   /** If changed files cannot be used, the former ones stay in use. So key and certificate need not be replaced in one step. */
@@ -45,7 +70,7 @@ public final class TlsFiles {
         Contents former = contents;
         contents = read();
         if (!contents.equals(former)) {
-          context = build();
+          use();
           LOG.info("New connections use the changed files of {}", settings.certificate());
         }
       } catch (IllegalArgumentException unusable) {

@@ -1,8 +1,8 @@
 package io.flotilla.tls;
 
 import com.typesafe.config.Config;
+import io.flotilla.os.UserPaths;
 import io.flotilla.settings.SettingsReader;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -53,7 +53,7 @@ public record TlsSettings(String certificate, String key, String authorities, bo
 
   /** The JVMs of jobs run in other folders. */
   static String absolute(String path) {
-    return path.isEmpty() ? path : Path.of(path).toAbsolutePath().toString();
+    return path.isEmpty() ? path : UserPaths.of(path).toAbsolutePath().toString();
   }
 
   public TlsSettings withoutKey() {

@@ -1,5 +1,6 @@
 package io.flotilla.cluster.access;
 
+import io.flotilla.cluster.Background;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
@@ -33,8 +34,10 @@ public final class AccessClient {
 
   /** Keeps the copy up to date until the actor system stops. */
   public void follow(ClientTime time) {
-    readNewerThan(copy.map(AccessList::number).orElse(-1L))
-        .thenCompose(news -> time.after(news.isPresent() ? Duration.ZERO : ClientTime.RETRY_PAUSE)).thenRun(() -> follow(time));
+    CompletionStage<Optional<AccessList>> read = readNewerThan(copy.map(AccessList::number).orElse(-1L));
+    Background.watch("The copying of the access list", read);
+    read.handle((news, failure) -> failure == null && news.isPresent() ? Duration.ZERO : ClientTime.RETRY_PAUSE)
+        .thenCompose(time::after).thenRun(() -> follow(time));
   }
 
   /** Empty if {@code meta} does not answer. */

@@ -1,26 +1,31 @@
 package io.flotilla.cluster.admin;
 
 import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.Background;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.NodeActors;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** The recent load of all nodes. Each node keeps its own samples in memory. Thread-safe. */
+/** The recent load of all nodes. Each node keeps its own samples in memory, and a copy of the others', which outlasts their processes. Thread-safe. */
 public final class Samples {
   /** The actor's name under the user guardian. */
   public static final String NAME = "samples";
 
   private static final Duration INTERVAL = Duration.ofSeconds(5);
   private static final long KEPT = Duration.ofMinutes(15).dividedBy(INTERVAL);
+  private static final Duration OVERLAP = INTERVAL.multipliedBy(3);
   private static final Duration ASK_LIMIT = Duration.ofMillis(500);
 
   /** Rate and latency are those of HTTP requests for keys. The time is that of the node's wall clock. */
@@ -41,6 +46,7 @@ public final class Samples {
   private final ActorSystem<?> system;
   private final ClusterDirectory directory;
   private final NodeActors actors;
+  private final Map<String, List<Sample>> copies = new ConcurrentHashMap<>();
 
   public Samples(ActorSystem<?> system, ClusterDirectory directory, NodeActors actors) {
     this.system = system;
@@ -55,7 +61,11 @@ public final class Samples {
       timers.startTimerWithFixedDelay(Tick.INSTANCE, INTERVAL);
       return Behaviors.receiveMessage(command -> {
         switch (command) {
-          case Tick _ -> kept.add(measure.get());
+          case Tick _ -> {
+            Sample now = measure.get();
+            kept.removeIf(sample -> sample.timeMillis >= now.timeMillis); // The clock was set back.
+            kept.add(now);
+          }
           case GetSamples(var after, var replyTo) -> replyTo.tell(new OfNode(node, true, kept.stream().filter(sample -> sample.timeMillis > after).toList()));
         }
         if (kept.size() > KEPT) {
@@ -66,9 +76,37 @@ public final class Samples {
     });
   }
 
+  /** Copies the new samples of all nodes at an interval. */
+  public void startCopying() {
+    system.scheduler().scheduleWithFixedDelay(INTERVAL, INTERVAL.multipliedBy(2),
+        () -> Background.watch("The copying of samples", copy()), system.executionContext());
+  }
+
+  /** The samples of each node. Those of a node that does not answer end when it last did. */
   public CompletionStage<List<OfNode>> after(long millis) {
-    return Asks.gather(directory.latest().addresses().entrySet().stream().map(node ->
-        Asks.<Command, OfNode>maybeAsk(system, actors.service(node.getValue(), NAME), replyTo -> new GetSamples(millis, replyTo), ASK_LIMIT)
-            .thenApply(answer -> answer.orElse(new OfNode(node.getKey(), false, List.of())))));
+    return copy().thenApply(nodes -> nodes.stream()
+        .map(node -> new OfNode(node.id, node.answered, node.samples.stream().filter(sample -> sample.timeMillis > millis).toList())).toList());
+  }
+
+  private CompletionStage<List<OfNode>> copy() {
+    Map<String, String> addresses = directory.latest().addresses();
+    copies.keySet().retainAll(addresses.keySet());
+    return Asks.gather(addresses.entrySet().stream().map(node -> {
+      // A copy may end in the future, if the node's clock was wrong.
+      long afterMillis = Math.min(lastMillisOf(copies.getOrDefault(node.getKey(), List.of())), System.currentTimeMillis() - OVERLAP.toMillis());
+      return Asks.<Command, OfNode>maybeAsk(system, actors.service(node.getValue(), NAME), replyTo -> new GetSamples(afterMillis, replyTo), ASK_LIMIT)
+          .thenApply(answer -> new OfNode(node.getKey(), answer.isPresent(),
+              copies.merge(node.getKey(), answer.map(OfNode::samples).orElse(List.of()), Samples::joined)));
+    }));
+  }
+
+  private static List<Sample> joined(List<Sample> copy, List<Sample> answer) {
+    long firstMillis = answer.isEmpty() ? Long.MAX_VALUE : answer.getFirst().timeMillis;
+    List<Sample> all = Stream.concat(copy.stream().filter(sample -> sample.timeMillis < firstMillis), answer.stream()).toList();
+    return all.subList((int) Math.max(0, all.size() - KEPT), all.size());
+  }
+
+  private static long lastMillisOf(List<Sample> samples) {
+    return samples.isEmpty() ? 0 : samples.getLast().timeMillis;
   }
 }

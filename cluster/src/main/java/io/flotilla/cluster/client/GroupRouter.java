@@ -61,6 +61,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
 
   /** The router measures all timeouts in ticks. */
   private static final Duration TICK = Duration.ofMillis(25);
+  private static final int MAX_DOUBLINGS = 4;
 
   private final TimerScheduler<Command> timers;
   private final RoutingSettings settings;
@@ -136,6 +137,11 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
       promise.complete(new GroupReply.NotApplied(Reason.NO_LEADER));
       return;
     }
+    long maxBytes = request.isCommand() ? settings.maxCommandBytes() : settings.maxMessageBytes();
+    if (request.payload().length > maxBytes) {
+      promise.complete(new GroupReply.TooLarge(maxBytes));
+      return;
+    }
     GroupState group = groups.computeIfAbsent(request.groupId(), _ -> newGroup());
     PendingRequest taken = new PendingRequest(request, group, tick + ticks(request.limit()), promise);
     requests.add(taken);
@@ -169,7 +175,9 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     long id = nextId++;
     GroupRequest request = pending.request;
     attempts.put(id, new Attempt(pending, target, tick));
-    pending.delivery = pending.delivery.onSent(id, tick + (request.isStale() ? silenceTicks : attemptTicks));
+    // A large request may only be slow, and a copy would queue up behind it. So each of its attempts gets twice the time of the one before.
+    int doublings = Outbox.isLarge(request.payload().length) ? Math.min(pending.delivery.attempts() + 1, MAX_DOUBLINGS) : 0;
+    pending.delivery = pending.delivery.onSent(id, tick + ((request.isStale() ? silenceTicks : attemptTicks) << doublings));
     pending.group.outboxes().get(target).add(request.toReplica(id, longQueryMillis, pending.delivery.attempts() == 1), request.payload().length);
   }
 

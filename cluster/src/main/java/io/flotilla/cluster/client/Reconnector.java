@@ -2,8 +2,6 @@ package io.flotilla.cluster.client;
 
 import io.flotilla.cluster.ClusterDirectory;
 import java.time.Duration;
-import java.util.List;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -25,13 +23,13 @@ public final class Reconnector {
    * Creates the actor.
    *
    * @param systemName the name of every node's actor system
-   * @param contacts addresses as {@code host:port}, in addition to those in the directory
+   * @param contacts in addition to the nodes in the directory
    */
-  public static Behavior<Tick> create(String systemName, List<String> contacts, ClusterDirectory directory) {
+  public static Behavior<Tick> create(String systemName, Contacts contacts, ClusterDirectory directory) {
     return Behaviors.withTimers(timers -> {
       timers.startTimerWithFixedDelay(Tick.INSTANCE, INTERVAL);
       return Behaviors.receive((context, _) -> {
-        Stream.concat(contacts.stream(), directory.latest().addresses().values().stream()).distinct().forEach(address ->
+        contacts.togetherWith(directory.latest()).forEach(address ->
             context.getSystem().classicSystem().actorSelection("pekko://%s@%s/user".formatted(systemName, address))
                 .tell(new Identify(address), org.apache.pekko.actor.ActorRef.noSender()));
         return Behaviors.same();

@@ -4,15 +4,14 @@ import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.NodeActors;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Gets newer views from other nodes. An external client has no other source. A node needs them if {@code meta} has moved to nodes that it does not
@@ -35,15 +34,18 @@ public final class ViewFollower {
   public static final Duration REFRESH = Duration.ofSeconds(2);
   private static final Duration SOON = Duration.ofMillis(20);
   private static final Duration FIRST_ANSWER_PAUSE = Duration.ofMillis(200);
+  private static final int ROUNDS_BEFORE_ALIASES = 8;
+  private static final int ROUNDS_BEFORE_WARNING = 22;
+  private static final Logger LOG = LoggerFactory.getLogger(ViewFollower.class);
 
   private final NodeActors actors;
   private final TimerScheduler<Command> timers;
-  private final List<String> contacts;
+  private final Contacts contacts;
   private final ClusterDirectory directory;
   private final Duration refresh;
   private final ActorRef<ClusterView> replyTo;
 
-  private ViewFollower(ActorContext<Command> context, TimerScheduler<Command> timers, NodeActors actors, List<String> contacts,
+  private ViewFollower(ActorContext<Command> context, TimerScheduler<Command> timers, NodeActors actors, Contacts contacts,
       ClusterDirectory directory, Duration refresh) {
     this.actors = actors;
     this.timers = timers;
@@ -62,17 +64,34 @@ public final class ViewFollower {
    * @param refresh interval between two questions
    */
   public static Behavior<Command> create(NodeActors actors, List<String> contacts, ClusterDirectory directory, Duration refresh) {
-    return Behaviors.setup(context -> Behaviors.withTimers(timers ->
-        new ViewFollower(context, timers, actors, contacts, directory, refresh).searching()));
+    return create(actors, Contacts.of(contacts), directory, refresh);
   }
 
-  private Behavior<Command> searching() {
-    contacts.forEach(this::ask);
+  /** The same with other spellings of the contacts. They are asked only while no contact has answered. */
+  public static Behavior<Command> create(NodeActors actors, Contacts contacts, ClusterDirectory directory, Duration refresh) {
+    return Behaviors.setup(context -> Behaviors.withTimers(timers ->
+        new ViewFollower(context, timers, actors, contacts, directory, refresh).start()));
+  }
+
+  private Behavior<Command> start() {
+    contacts.given().forEach(this::ask);
     timers.startTimerWithFixedDelay(Ask.INSTANCE, FIRST_ANSWER_PAUSE);
+    return searching(1);
+  }
+
+  /** The aliases come late, because a node logs a warning for each address that is not its own. */
+  private Behavior<Command> searching(int rounds) {
     return Behaviors.receiveMessage(command -> switch (command) {
       case Ask _ -> {
-        contacts.forEach(this::ask);
-        yield Behaviors.same();
+        contacts.given().forEach(this::ask);
+        if (rounds >= ROUNDS_BEFORE_ALIASES) {
+          contacts.allAliases().forEach(this::ask);
+        }
+        if (rounds == ROUNDS_BEFORE_WARNING) {
+          LOG.warn("No node answers at {}. A contact must have the node's flotilla.remoting.host, spelled in the same way, and its "
+              + "flotilla.remoting.port. The node must be able to connect back, and both must use TLS or neither", contacts.given());
+        }
+        yield searching(rounds + 1);
       }
       case AskSoon _ -> Behaviors.same();
       case Heard(ClusterView view) -> {
@@ -102,9 +121,7 @@ public final class ViewFollower {
     if (view.version() > directory.latest().version()) {
       directory.publish(view);
     }
-    Set<String> nodes = new LinkedHashSet<>(directory.latest().addresses().values());
-    nodes.addAll(contacts);
-    return following(new ArrayList<>(nodes), next);
+    return following(contacts.togetherWith(directory.latest()), next);
   }
 
   private void ask(String address) {

@@ -5,7 +5,9 @@ import io.flotilla.cluster.placement.PlanStep.Subject;
 import io.flotilla.cluster.registry.NodeEntry;
 import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.text.Times;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,10 +24,10 @@ final class NodePlan {
     Action activate = new Action.Execute(new RegistryCommand.SetNodeState(id, NodeState.ACTIVE));
     return switch (node.state()) {
       case ACTIVE -> survey.answers(id) ? Optional.empty()
-          : step(id, "replace its replicas", "silent for %d s".formatted(survey.silenceOf(id).toSeconds()), repair(survey, id));
+          : step(id, "replace its replicas", "silent for " + Times.of(survey.silenceOf(id)), repair(survey, id));
       case LOST -> survey.answers(id) ? step(id, "use it again", "it answers again", activate) : Optional.empty();
       case PAUSED -> step(id, "use it again", "its pause ends", survey.endedPauses().contains(id) ? activate
-          : new Action.Waiting("its pause of %d s has not ended".formatted(node.pause().toSeconds())));
+          : new Action.Waiting("its pause of %s has not ended".formatted(Times.of(node.pause()))));
       case DRAINING, REMOVED -> Optional.empty();
     };
   }
@@ -33,15 +35,17 @@ final class NodePlan {
   /** If several nodes are silent, the network is the likely cause. Copying all their data would only add load. */
   private static Action repair(Survey survey, String node) {
     Duration repairAfter = survey.settings().repairAfter();
-    List<String> silent = survey.registry().nodes().keySet().stream().filter(id -> survey.isIn(id, NodeState.ACTIVE) && !survey.answers(id)).toList();
+    List<String> silent = survey.registry().nodes().keySet().stream().filter(id -> survey.isIn(id, NodeState.ACTIVE) && !survey.answers(id))
+        .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())).toList();
     if (repairAfter.isZero()) {
       return new Action.Waiting("automatic repair is off; if the node is dead, drain it");
     }
     if (silent.size() > 1) {
-      return new Action.Waiting("%s are silent at the same time; if they are dead, drain them".formatted(String.join(" and ", silent)));
+      return new Action.Waiting("%s and %s are silent at the same time; if they are dead, drain them"
+          .formatted(String.join(", ", silent.subList(0, silent.size() - 1)), silent.getLast()));
     }
     Duration left = repairAfter.minus(survey.silenceOf(node));
-    return left.isPositive() ? new Action.Waiting("repair-after ends in %d s".formatted(left.toSeconds()))
+    return left.isPositive() ? new Action.Waiting("repair-after ends in " + Times.of(left))
         : new Action.Execute(new RegistryCommand.SetNodeState(node, NodeState.LOST));
   }
 

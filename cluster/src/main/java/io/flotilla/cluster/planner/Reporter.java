@@ -1,6 +1,7 @@
 package io.flotilla.cluster.planner;
 
 import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.Background;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.Contact;
@@ -59,8 +60,9 @@ public final class Reporter {
   public Behavior<GetReport> serve() {
     return Behaviors.receive((context, request) -> {
       ClusterView view = directory.latest();
-      var _ = replicas(context.getSystem(), view).thenCompose(replicas -> shards(view, replicas).thenAccept(shards -> request.replyTo()
-          .tell(new Report(self.id(), new NodeReport(freeBytes.getAsLong(), Duration.ofNanos(clock.nanos() - startedNanos), replicas), shards))));
+      Background.watch("The report to the planner", replicas(context.getSystem(), view).thenCompose(replicas -> shards(view, replicas)
+          .thenAccept(shards -> request.replyTo().tell(
+              new Report(self.id(), new NodeReport(freeBytes.getAsLong(), Duration.ofNanos(clock.nanos() - startedNanos), replicas), shards)))));
       return Behaviors.same();
     });
   }

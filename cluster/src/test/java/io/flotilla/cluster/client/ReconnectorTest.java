@@ -25,7 +25,7 @@ class ReconnectorTest {
       List<String> contacts = List.of("127.0.0.1:" + port);
       ClusterDirectory directory = new ClusterDirectory(ClusterView.EMPTY);
       client.spawn(ViewFollower.create(NodeActors.remote(client.system(), NODES), contacts, directory, Duration.ofMillis(100)));
-      client.spawn(Reconnector.create(NODES, contacts, directory));
+      client.spawn(Reconnector.create(NODES, Contacts.of(contacts), directory));
       awaitVersion(client, directory, 1);
 
       node.shutdownTestKit();

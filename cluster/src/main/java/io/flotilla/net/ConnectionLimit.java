@@ -1,0 +1,120 @@
+package io.flotilla.net;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Limits the connections of one port. At the limit, the oldest connection that is not in use makes room for a new one. If all are in use, the new
+ * one is closed, unless it comes from a favoured machine. So idle connections can neither displace a client nor lock it out. Thread-safe.
+ */
+public final class ConnectionLimit {
+  private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimit.class);
+
+  /** The place of one connection. */
+  public final class Place {
+    private final InetSocketAddress peer;
+    private final Runnable close;
+    private volatile long heardNanos = nanos.getAsLong();
+    private volatile boolean isInUse;
+    private boolean isHandedOver;
+
+    private Place(InetSocketAddress peer, Runnable close) {
+      this.peer = peer;
+      this.close = close;
+    }
+
+    /** The connection has received bytes, so it is in use. */
+    public void onHeard() {
+      heardNanos = nanos.getAsLong();
+      isInUse = true;
+    }
+
+    /** The connection is closed. May be called more than once. */
+    public void release() {
+      remove(this);
+    }
+  }
+
+  private final String setting;
+  private final IntSupplier max;
+  private final LongSupplier nanos;
+  private final Predicate<InetAddress> isFavoured;
+  /** Oldest first. */
+  private final SequencedSet<Place> all = new LinkedHashSet<>();
+  /** Oldest first. Those that have come into use meanwhile are removed only when they reach the front. */
+  private final SequencedSet<Place> maybeUnused = new LinkedHashSet<>();
+  private final Map<InetSocketAddress, Place> byPeer = new HashMap<>();
+
+  /** {@code setting} names the limit in the log. */
+  public ConnectionLimit(String setting, IntSupplier max, LongSupplier nanos) {
+    this(setting, max, nanos, _ -> false);
+  }
+
+  /** A connection from a favoured machine displaces the newest one from another machine, even if that is in use. */
+  ConnectionLimit(String setting, IntSupplier max, LongSupplier nanos, Predicate<InetAddress> isFavoured) {
+    this.setting = setting;
+    this.max = max;
+    this.nanos = nanos;
+    this.isFavoured = isFavoured;
+  }
+
+  /** Counts a new connection. Above the limit, calls {@code close} of this connection or another one. It must not block. */
+  public synchronized Place admit(InetSocketAddress peer, Runnable close) {
+    Place place = new Place(peer, close);
+    all.add(place);
+    maybeUnused.add(place);
+    byPeer.put(peer, place);
+    int limit = max.getAsInt();
+    if (all.size() > limit) {
+      LOG.warn("The limit of {} connections is reached ({}), so idle or new ones are closed", limit, setting);
+      evict(victimOf(place));
+    }
+    return place;
+  }
+
+  private Place victimOf(Place newest) {
+    while (maybeUnused.getFirst().isInUse) { // This ends at the newest, which cannot be in use yet.
+      maybeUnused.removeFirst();
+    }
+    if (!maybeUnused.getFirst().equals(newest) || !isFavoured.test(newest.peer.getAddress())) {
+      return maybeUnused.getFirst();
+    }
+    return all.reversed().stream().filter(place -> !isFavoured.test(place.peer.getAddress())).findFirst().orElse(newest);
+  }
+
+  /** The connection from this peer is in use, and the port's own protocol closes it if it goes silent. */
+  public synchronized void handOver(InetSocketAddress peer) {
+    Place place = byPeer.get(peer);
+    if (place != null) {
+      place.isInUse = true;
+      place.isHandedOver = true;
+    }
+  }
+
+  /** Closes the connections that were not heard for this long. */
+  public synchronized void closeSilent(Duration limit) {
+    long nowNanos = nanos.getAsLong();
+    all.stream().filter(place -> !place.isHandedOver && nowNanos - place.heardNanos >= limit.toNanos()).toList().forEach(this::evict);
+  }
+
+  private void evict(Place place) {
+    remove(place);
+    place.close.run();
+  }
+
+  private synchronized void remove(Place place) {
+    all.remove(place);
+    maybeUnused.remove(place);
+    byPeer.remove(place.peer, place);
+  }
+}

@@ -1,0 +1,116 @@
+package io.flotilla.net;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.Identify;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.pattern.Patterns;
+import org.apache.pekko.remote.RemoteActorRefProvider;
+import org.apache.pekko.remote.RemoteWatcher;
+import org.apache.pekko.remote.artery.ArteryTransport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import scala.jdk.javaapi.CollectionConverters;
+
+/**
+ * Replaces outgoing connections that have gone silent, for example after a firewall has forgotten them. Remoting only writes to them, and
+ * the kernel gives up after 15 minutes. This actor asks each connected system questions that Pekko itself answers, so they need no new
+ * messages. The actor system must have a {@link TcpTap}.
+ */
+public final class LinkWatch {
+  /** The actor's messages. */
+  public sealed interface Command {}
+
+  private enum Tick implements Command { INSTANCE }
+
+  private record Answered(Address address) implements Command {}
+
+  public static final String NAME = "link-watch";
+
+  private static final Logger LOG = LoggerFactory.getLogger(LinkWatch.class);
+  private static final int PROBES_PER_TIMEOUT = 5;
+
+  private final ActorContext<Command> context;
+  private final ExtendedActorSystem system;
+  private final Sockets sockets;
+  private final Duration timeout;
+  /** The number of probes since the last answer. */
+  private final Map<Address, Integer> unanswered = new HashMap<>();
+
+  private LinkWatch(ActorContext<Command> context) {
+    this.context = context;
+    this.system = (ExtendedActorSystem) context.getSystem().classicSystem();
+    this.sockets = Sockets.of(system);
+    this.timeout = RemotingLimits.from(system.settings().config()).silenceTimeout();
+  }
+
+  public static Behavior<Command> create() {
+    return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+      LinkWatch watch = new LinkWatch(context);
+      timers.startTimerWithFixedDelay(Tick.INSTANCE, watch.timeout.dividedBy(PROBES_PER_TIMEOUT));
+      return Behaviors.receiveMessage(watch::onCommand);
+    }));
+  }
+
+  private Behavior<Command> onCommand(Command command) {
+    switch (command) {
+      case Tick _ -> onTick();
+      case Answered(var address) -> unanswered.remove(address);
+    }
+    return Behaviors.same();
+  }
+
+  private void onTick() {
+    Set<String> connected = sockets.destinations();
+    ArteryTransport transport = (ArteryTransport) ((RemoteActorRefProvider) system.provider()).transport();
+    List<Address> addresses = CollectionConverters.asJava(transport.remoteAddresses()).stream()
+        .filter(address -> connected.contains(destinationOf(address))).toList();
+    sockets.favour(addresses.stream().filter(this::isNode).map(LinkWatch::destinationOf).collect(Collectors.toSet()));
+    unanswered.keySet().retainAll(addresses);
+    for (Address address : addresses) {
+      if (unanswered.merge(address, 1, Integer::sum) > PROBES_PER_TIMEOUT) {
+        LOG.warn("{} has not answered for {} s, so the connections to it are replaced", destinationOf(address), timeout.toSeconds());
+        unanswered.remove(address);
+        sockets.reset(destinationOf(address));
+      } else {
+        probe(address);
+      }
+    }
+  }
+
+  /** Between nodes, each of remoting's three lanes has a connection of its own. A client seldom uses more than one. */
+  private void probe(Address address) {
+    CompletionStage<?> answered = identify(address + "/user/" + NAME);
+    if (isNode(address)) {
+      CompletionStage<?> control = Patterns.ask(system.actorSelection(address + "/system/remote-watcher"),
+          RemoteWatcher.ArteryHeartbeat$.MODULE$, timeout);
+      answered = answered.thenCombine(identify(address + "/user/" + NAME + "/bulk"), (_, _) -> true).thenCombine(control, (_, _) -> true);
+    }
+    ActorRef<Command> self = context.getSelf();
+    answered.thenRun(() -> self.tell(new Answered(address)));
+  }
+
+  /** Whether both ends are nodes. */
+  private boolean isNode(Address address) {
+    return address.system().equals(system.name());
+  }
+
+  /** Pekko answers even if there is no such actor. */
+  private CompletionStage<?> identify(String path) {
+    return Patterns.ask(system.provider().resolveActorRef(path), new Identify(NAME), timeout);
+  }
+
+  private static String destinationOf(Address address) {
+    return address.getHost().orElse("") + ":" + address.getPort().orElse(0);
+  }
+}
