@@ -8,12 +8,17 @@ import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.client.ClientGate;
 import io.flotilla.cluster.client.ClientTime;
+import io.flotilla.cluster.client.Contacts;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRouter;
 import io.flotilla.cluster.client.Reconnector;
 import io.flotilla.cluster.client.ViewFollower;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.coordination.CoordinationClient;
+import io.flotilla.net.Hosts;
+import io.flotilla.net.LinkWatch;
+import io.flotilla.net.RemotingLimits;
+import io.flotilla.net.TcpTap;
 import io.flotilla.persistence.kryo.KryoSerializer;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.settings.OldKeys;
@@ -21,9 +26,11 @@ import io.flotilla.tls.RemotingTls;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
@@ -35,6 +42,8 @@ public final class KvClients {
   private static final String NODES_SYSTEM = "flotilla";
   private static final String CLIENT_SYSTEM = "flotilla-client";
   private static final String CLUSTER_ID = "flotilla.kv.client.cluster-id";
+  private static final String SYSTEM = "flotilla.kv.client.system";
+  private static final String OWN_HOST = "pekko.remote.artery.canonical.hostname";
 
   private KvClients() {}
 
@@ -65,21 +74,24 @@ public final class KvClients {
     Config withDefaults = OldKeys.translate(
         config.withFallback(ConfigFactory.defaultOverrides()).withFallback(ConfigFactory.defaultReference()).resolve());
     KvSettings settings = KvSettings.from(withDefaults);
-    List<String> addresses = contacts.stream().map(KvClients::checked).toList();
-    if (addresses.isEmpty()) {
+    List<Endpoint> nodes = contacts.stream().map(Endpoint::parse).toList();
+    Contacts addresses = new Contacts(nodes.stream().map(Endpoint::address).toList(),
+        nodes.stream().distinct().collect(Collectors.toMap(Endpoint::address, Endpoint::aliases)));
+    if (nodes.isEmpty()) {
       throw new IllegalArgumentException("a client needs at least one contact in the form host:port");
     }
-    // The client's own settings come first, because the rest of the configuration may be meant for a node.
-    Config systemConfig = withDefaults.getConfig("flotilla.kv.client.system").withFallback(RemotingTls.configFor(withDefaults)).withFallback(withDefaults);
+    Config systemConfig = systemConfig(withDefaults);
     ClientGate gate = new ClientGate(expectedCluster(withDefaults));
     ClusterDirectory directory = new ClusterDirectory(ClusterView.EMPTY);
     ActorSystem<GroupRouter.Command> system = ActorSystem.create(Behaviors.setup(context -> {
       KryoSerializer.install(context.getSystem(), gate);
       NodeActors actors = NodeActors.remote(context.getSystem(), NODES_SYSTEM);
-      ActorRef<GroupRouter.Command> router = context.spawn(GroupRouter.create(settings.routing(), Optional.empty(), actors), "group-router");
+      ActorRef<GroupRouter.Command> router = context.spawn(
+          GroupRouter.create(settings.routing().limitedBy(systemConfig, Long.MAX_VALUE), Optional.empty(), actors), "group-router");
       directory.follow(view -> router.tell(new GroupRouter.UseView(view)));
       context.spawn(ViewFollower.create(actors, addresses, directory, ViewFollower.REFRESH), "view-follower");
       context.spawn(Reconnector.create(NODES_SYSTEM, addresses, directory), "reconnector");
+      context.spawn(LinkWatch.create(), LinkWatch.NAME);
       return Behaviors.receiveMessage(command -> {
         router.tell(command);
         return Behaviors.same();
@@ -98,11 +110,32 @@ public final class KvClients {
         "%s = %s: must be empty, or the 16 hexadecimal digits that GET /v1/cluster shows".formatted(CLUSTER_ID, text))));
   }
 
-  private static String checked(String contact) {
-    int colon = contact.lastIndexOf(':');
-    if (colon < 1 || !contact.substring(colon + 1).matches("[0-9]{1,5}")) {
-      throw new IllegalArgumentException("a contact must be host:port, not '%s'".formatted(contact));
+  /** The client's own settings come first, because the rest of the configuration may be meant for a node. */
+  private static Config systemConfig(Config config) {
+    var _ = RemotingLimits.from(config); // A wrong value must fail here, and not inside the actor system.
+    Config own = config.getConfig(SYSTEM);
+    String host = own.getString(OWN_HOST);
+    // Pekko replaces a value such as <getHostAddress>.
+    return ConfigFactory.parseMap(Map.of(OWN_HOST, host.startsWith("<") ? host : Hosts.checked(SYSTEM + "." + OWN_HOST, host)))
+        .withFallback(own).withFallback(RemotingTls.configFor(config)).withFallback(TcpTap.CONFIG).withFallback(config);
+  }
+
+  /** The address of a node's actor system. */
+  private record Endpoint(String host, String port) {
+    static Endpoint parse(String contact) {
+      int colon = contact.lastIndexOf(':');
+      if (colon < 1 || !contact.substring(colon + 1).matches("[0-9]{1,5}") || contact.contains("/")) {
+        throw new IllegalArgumentException("a contact must be host:port, not '%s'".formatted(contact));
+      }
+      return new Endpoint(Hosts.checked("the host of a contact", contact.substring(0, colon)), contact.substring(colon + 1));
     }
-    return contact;
+
+    String address() {
+      return host + ":" + port;
+    }
+
+    List<String> aliases() {
+      return Hosts.aliasesOf(host).stream().map(alias -> alias + ":" + port).toList();
+    }
   }
 }

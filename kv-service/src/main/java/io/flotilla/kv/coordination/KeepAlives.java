@@ -1,5 +1,6 @@
 package io.flotilla.kv.coordination;
 
+import io.flotilla.cluster.Background;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.sharding.ShardMap;
@@ -38,7 +39,7 @@ final class KeepAlives {
     Waiting waiting = new Waiting(lease, new CompletableFuture<>());
     collected.add(waiting);
     if (collected.size() == 1) {
-      time.after(WINDOW).thenRun(this::flush);
+      Background.watch("The renewal of leases", time.after(WINDOW).thenRun(this::flush));
     }
     return waiting.promise;
   }

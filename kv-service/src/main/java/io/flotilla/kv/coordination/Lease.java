@@ -1,5 +1,6 @@
 package io.flotilla.kv.coordination;
 
+import io.flotilla.cluster.Background;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
@@ -84,7 +85,7 @@ public final class Lease implements AutoCloseable {
 
   private void onRenewed(long sentNanos) {
     validUntilNanos = sentNanos + trustedPartOf(granted.ttl()).toNanos();
-    time.after(time.until(sentNanos + granted.ttl().toNanos() / 3)).thenRun(this::renew);
+    Background.watch("The renewal of a lease", time.after(time.until(sentNanos + granted.ttl().toNanos() / 3)).thenRun(this::renew));
   }
 
   private void renew() {
@@ -92,7 +93,7 @@ public final class Lease implements AutoCloseable {
       return;
     }
     long sentNanos = time.nanos();
-    client.keepAlive(id()).thenAccept(reply -> {
+    Background.watch("The renewal of a lease", client.keepAlive(id()).thenAccept(reply -> {
       if (reply instanceof KvReply.Granted) {
         onRenewed(sentNanos);
       } else if (reply instanceof KvReply.NoLease) {
@@ -100,12 +101,12 @@ public final class Lease implements AutoCloseable {
       } else {
         renew();
       }
-    });
+    }));
   }
 
   private void giveUpIfLate() {
     if (isValid()) {
-      time.after(time.until(validUntilNanos)).thenRun(this::giveUpIfLate);
+      Background.watch("The check of a lease", time.after(time.until(validUntilNanos)).thenRun(this::giveUpIfLate));
     } else {
       giveUp();
     }

@@ -27,7 +27,10 @@ import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.VoteQuery;
 import io.flotilla.kv.WriteCommand;
 import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.raft.machine.CodecCheck;
+import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.UnknownEntryException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -103,12 +106,22 @@ public final class KvStateMachine implements StateMachine {
   }
 
   @Override
+  public CommandCheck commandCheck() {
+    return new CodecCheck(KvCommand.CODEC, level, KvStateMachine::refusalOf);
+  }
+
+  private static byte[] refusalOf(MalformedException malformed) {
+    return KvResult.CODEC.encode(new Invalid(malformed.getMessage()));
+  }
+
+  @Override
   public byte[] apply(long index, long timeMillis, byte[] command) {
     KvCommand decoded;
     try {
       decoded = KvCommand.CODEC.decode(command, level);
     } catch (MalformedException e) {
-      return KvResult.CODEC.encode(new Invalid(e.getMessage()));
+      UnknownEntryException.throwUnlessUnchecked(index, level, e.getMessage());
+      return refusalOf(e);
     }
     store.revisions.setTime(timeMillis);
     store.keyLocks.expire();
@@ -174,7 +187,7 @@ public final class KvStateMachine implements StateMachine {
     try {
       decoded = KvQuery.CODEC.decode(query);
     } catch (MalformedException e) {
-      return Optional.of(KvResult.CODEC.encode(new Invalid(e.getMessage())));
+      return Optional.of(refusalOf(e));
     }
     return switch (decoded) {
       case KvRequest.Read read -> Optional.of(KvResult.CODEC.encode(read(read, Optional.empty())));

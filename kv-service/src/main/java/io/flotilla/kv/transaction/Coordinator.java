@@ -1,6 +1,7 @@
 package io.flotilla.kv.transaction;
 
 import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.Background;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.DelayingClient;
@@ -55,7 +56,7 @@ public final class Coordinator {
   private CompletionStage<KvResult> finish(List<Part> parts, List<Optional<Vote>> all) {
     return switch (Decision.of(all)) {
       case Decision.Commit(var reply) -> {
-        votes.commit(parts, reply);
+        Background.watch("The second phase of a transaction", votes.commit(parts, reply));
         yield CompletableFuture.completedFuture(reply);
       }
       case Decision.Abort(var cause) -> votes.abort(

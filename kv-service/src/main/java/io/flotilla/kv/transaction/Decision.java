@@ -23,7 +23,11 @@ sealed interface Decision {
   /** A vote is missing. It may be a yes, so the transaction may be committed. */
   record Unknown() implements Decision {}
 
-  /** A vote is empty if its group has not answered. */
+  /**
+   * Decides for any votes, and never throws. Otherwise the keys would stay locked, because each resolver would fail alike.
+   *
+   * @param votes a vote is empty if its group has not answered
+   */
   static Decision of(List<Optional<Vote>> votes) {
     List<Findings> findings = new ArrayList<>();
     List<KvResult> causes = new ArrayList<>();
@@ -39,7 +43,30 @@ sealed interface Decision {
     if (!causes.isEmpty()) {
       return new Abort(causes.stream().filter(cause -> !(cause instanceof KvResult.Busy)).findFirst().orElse(causes.getFirst()));
     }
-    return findings.size() == votes.size() ? new Commit(replyOf(findings)) : new Unknown();
+    if (findings.size() < votes.size()) {
+      return new Unknown();
+    }
+    return new Commit(fitTogether(findings) ? replyOf(findings) : new KvReply.Failed());
+  }
+
+  /** Only a faulty client can prepare parts that do not belong to one batch. */
+  private static boolean fitTogether(List<Findings> parts) {
+    return parts.stream().map(part -> part.otherwise().isPresent()).distinct().count() == 1 && parts.stream().allMatch(part ->
+        part.failedCheck().stream().allMatch(check -> isIndexOf(check.index(), part.positions().checks()))
+            && (part.failedCheck().isPresent() || fits(part.then(), part.positions().operations()))
+            && part.otherwise().stream().allMatch(reply -> fits(reply, part.positions().otherwise())));
+  }
+
+  private static boolean fits(KvReply reply, List<Integer> at) {
+    return switch (reply) {
+      case KvReply.BatchApplied applied -> applied.replies().size() == at.size();
+      case KvReply.ConditionFailed failed -> isIndexOf(failed.failedWrite(), at);
+      default -> true;
+    };
+  }
+
+  private static boolean isIndexOf(int index, List<Integer> positions) {
+    return index >= 0 && index < positions.size();
   }
 
   private static KvReply replyOf(List<Findings> parts) {
@@ -58,6 +85,7 @@ sealed interface Decision {
       switch (checksHeld ? part.then() : part.otherwise().orElseThrow()) {
         case KvReply.BatchApplied(_, var replies) -> IntStream.range(0, at.size()).forEach(i -> results.put(at.get(i), replies.get(i)));
         case KvReply.ConditionFailed(var version, var revision, var i) -> refusals.put(at.get(i), new KvReply.ConditionFailed(version, revision, at.get(i)));
+        case KvReply _ when at.isEmpty() -> { } // The part's other branch has read too much, but this one has nothing to refuse.
         case KvReply refusal -> refusals.put(at.getLast(), refusal);
       }
     }

@@ -1,6 +1,7 @@
 package io.flotilla.kv.transaction;
 
 import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.Background;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.DelayingClient;
@@ -46,8 +47,10 @@ public final class Resolver {
 
   /** Tries once to finish the transactions with overdue votes in this group. */
   public void wake(String group) {
-    overdueIn(group).thenAccept(overdue -> overdue.orElse(List.of()).stream().filter(vote -> inProgress.add(vote.transaction()))
-        .forEach(vote -> resolve(vote.parts()).whenComplete((_, _) -> inProgress.remove(vote.transaction()))));
+    Background.watch("The search for overdue votes in " + group, overdueIn(group).thenAccept(overdue -> overdue.orElse(List.of()).stream()
+        .filter(vote -> inProgress.add(vote.transaction()))
+        .forEach(vote -> Background.watch("The resolution of transaction " + vote.transaction(),
+            resolve(vote.parts()).whenComplete((_, _) -> inProgress.remove(vote.transaction()))))));
   }
 
   private CompletionStage<?> resolve(List<Part> parts) {

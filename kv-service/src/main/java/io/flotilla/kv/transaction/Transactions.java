@@ -39,9 +39,15 @@ public final class Transactions {
   public <T> Outcome<T> run(Function<Transaction, T> function) {
     long startedNanos = clock.nanos();
     Claim claim = new Claim(new UUID(random.nextLong(), random.nextLong()), 0, true);
+    Reservations reservations = new Reservations(store, directory, claim.owner());
     Optional<Outcome<T>> outcome = runOnce(function, store::execute);
-    while (outcome.isEmpty() && clock.nanos() - startedNanos < LIMIT.toNanos()) {
-      outcome = runOnce(function, batch -> store.execute(batch, claim.olderBy(TimeUnit.NANOSECONDS.toMillis(clock.nanos() - startedNanos))));
+    try {
+      while (outcome.isEmpty() && clock.nanos() - startedNanos < LIMIT.toNanos()) {
+        outcome = runOnce(function, batch -> store.execute(batch, claim.olderBy(TimeUnit.NANOSECONDS.toMillis(clock.nanos() - startedNanos)))
+            .thenApply(reply -> reservations.onAnswered(batch, reply)));
+      }
+    } finally {
+      reservations.end();
     }
     return outcome.orElseGet(() -> new Outcome.Unavailable<>(KvReply.Reason.LOCKED));
   }

@@ -1,6 +1,7 @@
 package io.flotilla.kv.transaction;
 
 import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.Background;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.DelayingClient;
@@ -97,7 +98,7 @@ final class VoteClient {
     boolean isFirst = toForget.isEmpty();
     parts.forEach(part -> toForget.computeIfAbsent(part.group(), _ -> new ArrayList<>()).add(part));
     if (isFirst) {
-      time.after(FORGET_WINDOW).thenRun(this::forget);
+      Background.watch("The end of committed transactions", time.after(FORGET_WINDOW).thenRun(this::forget));
     }
   }
 
