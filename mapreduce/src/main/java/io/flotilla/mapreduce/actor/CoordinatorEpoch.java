@@ -151,7 +151,7 @@ final class CoordinatorEpoch {
       case JobChange.TaskDone(var task, var how, _, _) -> events.taskDone(task.phase(), how.millis(), how.counters());
       case JobChange.AttemptFailed(var attempt, _, _, _) -> events.attemptFailed(attempt.task().phase());
       case JobChange.MapsLost(var attempts, _) -> events.mapOutputsLost(attempts.size());
-      case JobChange.Ended(var jobId, _, _) -> state.jobs().find(jobId).ifPresent(this::reportEnd);
+      case JobChange.Ended(var jobId, _, _) -> state.jobs().find(jobId).filter(job -> !job.isRefused()).ifPresent(this::reportEnd);
       case JobChange.Submitted _, JobChange.SplitsAdded _, JobChange.PlanCompleted _, JobChange.RecordSkipped _, JobChange.Decided _ -> { }
     }
   }

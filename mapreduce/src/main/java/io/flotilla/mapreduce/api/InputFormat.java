@@ -6,18 +6,20 @@ package io.flotilla.mapreduce.api;
  */
 public sealed interface InputFormat<K1, V1> {
   /**
-   * Each line is a record. The key is the offset of its first byte. The value is the text without the final {@code \n}, but including a
-   * {@code \r} before it. Malformed UTF-8 becomes U+FFFD, and {@link io.flotilla.mapreduce.job.Counters#MALFORMED_RECORDS} counts such lines.
-   * Files may be cut anywhere. A line belongs to the split in which it begins.
+   * Each line is a record. The key is the offset of its first byte in the text. The value is the line without its end, which is LF, CR LF or CR.
+   * Malformed UTF-8 becomes U+FFFD, and {@link io.flotilla.mapreduce.job.Counters#MALFORMED_RECORDS} counts such lines.
+   *
+   * <p>Files in UTF-8 may be cut anywhere, and a line belongs to the split in which it begins. Files in gzip, bzip2, xz or zstd, and UTF-16 or
+   * UTF-32 with a byte order mark, are decoded, and each is read by one task. Archives are refused.
    */
   record Lines() implements InputFormat<Long, String> {}
 
-  /** Like {@link Lines}, but the value is the line's bytes. UTF-8 is neither decoded nor checked. */
+  /** Like {@link Lines}, but the value is the line's bytes. Malformed UTF-8 is counted, and stays as it is. */
   record RawLines() implements InputFormat<Long, Bytes> {}
 
   /**
-   * Each file or value is a record, and its name is the key. Files are never cut, and may have at most
-   * {@code flotilla.mapreduce.max-record-size}.
+   * Each file or value is a record, and its name is the key. The value is the stored bytes, even of a compressed file. Files are
+   * never cut, and may have at most {@code flotilla.mapreduce.max-record-size}.
    */
   record WholeFiles() implements InputFormat<String, Bytes> {}
 

@@ -115,7 +115,6 @@ public final class InvertedIndex implements Job<Long, Bytes, Bytes, byte[], Byte
           context.emit(word, fileBytes);
         }
       }
-      WordCount.countMalformed(words, context);
     }
 
     private void forget() {

@@ -7,11 +7,9 @@ import io.flotilla.mapreduce.api.Combiner;
 import io.flotilla.mapreduce.api.InputFormat;
 import io.flotilla.mapreduce.api.Job;
 import io.flotilla.mapreduce.api.LongCombiner;
-import io.flotilla.mapreduce.api.MapContext;
 import io.flotilla.mapreduce.api.Mapper;
 import io.flotilla.mapreduce.api.OutputFormat;
 import io.flotilla.mapreduce.api.Reducer;
-import io.flotilla.mapreduce.job.Counters;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -38,7 +36,6 @@ public final class WordCount implements Job<Long, Bytes, Bytes, Long, Bytes, Lon
       while (words.next()) {
         context.emit(words.word(), ONE);
       }
-      countMalformed(words, context);
     };
   }
 
@@ -71,11 +68,5 @@ public final class WordCount implements Job<Long, Bytes, Bytes, Long, Bytes, Lon
   @Override
   public OutputFormat<Bytes, Long> output() {
     return OutputFormat.text();
-  }
-
-  static void countMalformed(Words words, MapContext<?, ?> context) {
-    if (words.malformed()) {
-      context.count(Counters.MALFORMED_RECORDS, 1);
-    }
   }
 }

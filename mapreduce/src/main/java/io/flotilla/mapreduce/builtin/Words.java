@@ -1,26 +1,29 @@
 package io.flotilla.mapreduce.builtin;
 
 import io.flotilla.mapreduce.api.Bytes;
+import io.flotilla.text.Utf8;
+import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 
 /**
- * Finds the words in a UTF-8 text. A word is a maximal sequence of Unicode letters, and keeps its case. Works on the bytes, and decodes only
- * letters outside ASCII. Malformed bytes separate words, as U+FFFD would.
+ * Finds the words in a UTF-8 text. A word begins with a Unicode letter, continues with letters and their combining marks, and
+ * keeps its case. Works on the bytes, and decodes only what is outside ASCII. Malformed bytes separate words, as U+FFFD would.
  */
 final class Words {
-  /** Returned for a byte that does not begin a well-formed sequence. */
-  private static final int MALFORMED = -1;
+  /** Persian and the scripts of India use these two between the letters of a word. */
+  private static final int NON_JOINER = 0x200C;
+  private static final int JOINER = 0x200D;
 
   private final Bytes word = new Bytes();
   private byte[] text = {};
   private int at;
   private int end;
-  private boolean malformed;
+  private boolean hasMarks;
 
   void read(Bytes line) {
     text = line.array();
     at = line.from();
     end = at + line.length();
-    malformed = false;
   }
 
   /** Moves to the next word. Returns false if there is none. */
@@ -30,23 +33,28 @@ final class Words {
       at = end;
       return false;
     }
+    hasMarks = false;
     at = skip(true, first);
     word.set(text, first, at - first);
+    if (hasMarks) {
+      compose();
+    }
     return true;
   }
 
-  /** The current word, as a view of the line's bytes. Valid until the next call of {@link #next}. */
+  /** The current word. Valid until the next call of {@link #next}. */
   Bytes word() {
     return word;
   }
 
-  /** Whether malformed UTF-8 was found in the line so far. */
-  boolean malformed() {
-    return malformed;
+  /** An accent may be saved as a part of its letter or as a mark. Both spellings are the same word (Unicode's form NFC). */
+  private void compose() {
+    byte[] composed = Normalizer.normalize(word.toString(), Normalizer.Form.NFC).getBytes(StandardCharsets.UTF_8);
+    word.set(composed, 0, composed.length);
   }
 
-  /** Returns the end of the sequence of letters, or of other characters, that begins at {@code from}. */
-  private int skip(boolean letters, int from) {
+  /** Returns the end of the word, or of the other characters, that begin at {@code from}. */
+  private int skip(boolean inWord, int from) {
     byte[] bytes = text;
     int limit = end;
     int i = from;
@@ -54,42 +62,30 @@ final class Words {
       byte b = bytes[i];
       if (b >= 0) {
         int lower = (b | 0x20) - 'a';
-        if ((lower >= 0 && lower < 26) != letters) {
+        if ((lower >= 0 && lower < 26) != inWord) {
           return i;
         }
         i++;
       } else {
-        int codePoint = decode(i);
-        if ((codePoint != MALFORMED && Character.isLetter(codePoint)) != letters) {
+        int codePoint = Utf8.codePointAt(bytes, i, limit);
+        int next = i + Utf8.sizeOf(codePoint);
+        boolean belongs = Character.isLetter(codePoint) || (inWord && continuesWord(codePoint, next));
+        if (belongs != inWord) {
           return i;
         }
-        malformed |= codePoint == MALFORMED;
-        i += codePoint == MALFORMED ? 1 : codePoint < 0x800 ? 2 : codePoint < 0x10000 ? 3 : 4;
+        i = next;
       }
     }
     return limit;
   }
 
-  /** Decodes a code point of two to four bytes. Overlong forms, surrogates and truncated sequences are malformed (RFC 3629 §4). */
-  private int decode(int from) {
-    int lead = text[from] & 0xFF;
-    if (lead < 0xC2 || lead > 0xF4) {
-      return MALFORMED;
+  private boolean continuesWord(int codePoint, int next) {
+    if (codePoint == NON_JOINER || codePoint == JOINER) {
+      return next < end && Character.isLetter(Utf8.codePointAt(text, next, end));
     }
-    int size = lead < 0xE0 ? 2 : lead < 0xF0 ? 3 : 4;
-    if (end - from < size) {
-      return MALFORMED;
-    }
-    int codePoint = lead & (0x7F >> size);
-    for (int i = 1; i < size; i++) {
-      int next = text[from + i];
-      if ((next & 0xC0) != 0x80) {
-        return MALFORMED;
-      }
-      codePoint = (codePoint << 6) | (next & 0x3F);
-    }
-    boolean overlong = (size == 3 && codePoint < 0x800) || (size == 4 && codePoint < 0x10000);
-    boolean surrogate = codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE;
-    return overlong || surrogate || codePoint > Character.MAX_CODE_POINT ? MALFORMED : codePoint;
+    int type = Character.getType(codePoint);
+    boolean isMark = type == Character.NON_SPACING_MARK || type == Character.COMBINING_SPACING_MARK || type == Character.ENCLOSING_MARK;
+    hasMarks |= isMark;
+    return isMark;
   }
 }

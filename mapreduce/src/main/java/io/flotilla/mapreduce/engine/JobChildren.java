@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.KvClient;
 import io.flotilla.mapreduce.io.Folders;
+import io.flotilla.mapreduce.io.RecordReader;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.settings.SettingsReader;
@@ -112,13 +113,20 @@ final class JobChildren {
     Files.move(next, copy, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** The class path contains only the classes that a child needs, and then the job's jar. The other classes of the node are not on it. */
+  /**
+   * The class path contains only the classes that a child needs, and the job's jar. The libraries for compressed input come last, so that a
+   * job keeps its own versions of them.
+   */
   private List<String> command() {
-    String classPath = Stream.of(ChildMain.class, KvClient.class, KeyRange.class, SettingsReader.class, Config.class, Logger.class)
-        .map(JobChildren::location).distinct().collect(Collectors.joining(File.pathSeparator)) + File.pathSeparator + folder.resolve(JAR);
+    Stream<String> own = Stream.of(ChildMain.class, KvClient.class, KeyRange.class, SettingsReader.class, Config.class, Logger.class)
+        .map(JobChildren::location);
+    Stream<String> libraries = RecordReader.libraries().stream().map(JobChildren::location);
+    String classPath = Stream.of(own, Stream.of(folder.resolve(JAR).toString()), libraries).flatMap(part -> part).distinct()
+        .collect(Collectors.joining(File.pathSeparator));
     return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xmx" + environment.settings().childHeapBytes(), "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Djava.awt.headless=true",
-        "-Dslf4j.internal.verbosity=ERROR", "-cp", classPath, ChildMain.class.getName());
+        "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"), "--enable-native-access=ALL-UNNAMED",
+        "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8", "-Dslf4j.internal.verbosity=ERROR", "-cp", classPath, ChildMain.class.getName());
   }
 
   private static String location(Class<?> type) {

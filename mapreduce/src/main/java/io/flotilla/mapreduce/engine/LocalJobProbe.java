@@ -8,6 +8,7 @@ import io.flotilla.mapreduce.api.MapContext;
 import io.flotilla.mapreduce.api.Mapper;
 import io.flotilla.mapreduce.io.RecordReader;
 import io.flotilla.mapreduce.io.RecordStore;
+import io.flotilla.mapreduce.io.UnreadableInputException;
 import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.JobProbe;
 import io.flotilla.mapreduce.job.JobRefusedException;
@@ -58,6 +59,8 @@ public final class LocalJobProbe implements JobProbe {
         for (int i = 0; i < recordsPerRange && reader.next(); i++) {
           mapper.map(reader.key(), reader.value(), context);
         }
+      } catch (UnreadableInputException e) {
+        throw JobRefusedException.invalid(e.getMessage());
       } catch (Exception | LinkageError | StackOverflowError e) {
         throw JobRefusedException.invalid("job %s cannot be sampled for its total order: %s".formatted(spec.job(), JobCodeException.describe(e)));
       }

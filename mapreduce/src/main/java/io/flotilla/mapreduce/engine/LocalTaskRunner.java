@@ -1,7 +1,9 @@
 package io.flotilla.mapreduce.engine;
 
+import io.flotilla.cluster.Background;
 import io.flotilla.mapreduce.builtin.Jobs;
 import io.flotilla.mapreduce.job.AttemptId;
+import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.mapreduce.job.TaskOutcome;
 import io.flotilla.mapreduce.job.TaskProgress;
 import io.flotilla.mapreduce.job.TaskRunner;
@@ -9,6 +11,7 @@ import io.flotilla.mapreduce.job.TaskWork;
 import io.flotilla.mapreduce.shuffle.SegmentServer;
 import io.flotilla.tls.TlsFiles;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +19,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +42,7 @@ public final class LocalTaskRunner implements TaskRunner {
     this.server = server;
     this.execution = new TaskExecution(environment, loader);
     long tickMillis = AttemptControl.tickMillis(environment.settings().taskTimeout());
-    var _ = clock.scheduleWithFixedDelay(this::tick, tickMillis, tickMillis, TimeUnit.MILLISECONDS);
+    Background.repeat("The check of running tasks", clock, Duration.ofMillis(tickMillis), this::tick);
   }
 
   /**
@@ -55,8 +57,9 @@ public final class LocalTaskRunner implements TaskRunner {
   /** Like {@link #start(TaskEnvironment)}, but loads jobs in another way. Their code must not harm this JVM. */
   static LocalTaskRunner start(TaskEnvironment environment, TaskExecution.JobLoader loader) throws IOException {
     environment.folder().clear();
+    MapReduceSettings settings = environment.settings();
     return new LocalTaskRunner(environment, loader,
-        SegmentServer.start(environment.folder(), environment.settings().shuffleHost(), environment.settings().tls().map(TlsFiles::new)));
+        SegmentServer.start(environment.folder(), settings.shuffleHost(), settings.shufflePort(), settings.tls().map(TlsFiles::new)));
   }
 
   @Override
@@ -81,7 +84,8 @@ public final class LocalTaskRunner implements TaskRunner {
     ofJob.forEach(attempt -> attempt.end(new TaskOutcome.Cancelled()));
     CompletableFuture<?>[] threads = ofJob.stream().map(attempt -> attempt.left).toArray(CompletableFuture[]::new);
     // Wait until the threads have ended. Otherwise they could write new files.
-    var _ = CompletableFuture.allOf(threads).thenRunAsync(() -> environment.folder().removeJob(jobId));
+    Background.watch("The removal of a job's files",
+        CompletableFuture.allOf(threads).thenRunAsync(() -> environment.folder().removeJob(jobId)));
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.flotilla.mapreduce.api.MapContext;
 import io.flotilla.mapreduce.api.Mapper;
 import io.flotilla.mapreduce.io.OversizedRecordException;
 import io.flotilla.mapreduce.io.RecordReader;
+import io.flotilla.mapreduce.io.UnreadableInputException;
 import io.flotilla.mapreduce.job.Counters;
 import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.RecordPosition;
@@ -82,7 +83,7 @@ final class MapTask<K1, V1, K2, V2> implements AttemptControl.Source {
   private boolean next() throws IOException {
     try {
       return reader.next();
-    } catch (FileSystemException | OversizedRecordException e) {
+    } catch (FileSystemException | OversizedRecordException | UnreadableInputException e) {
       throw e;
     } catch (IOException e) {
       throw new IOException("%s cannot be read: %s".formatted(reader.source(), e.getMessage()), e);
@@ -100,7 +101,7 @@ final class MapTask<K1, V1, K2, V2> implements AttemptControl.Source {
   /** Reading counts for 90% of the work, and the final sort for the rest. */
   @Override
   public double fraction() {
-    return totalBytes == 0 ? 0 : 0.9 * reader.bytesRead() / totalBytes;
+    return totalBytes == 0 ? 0 : 0.9 * reader.storedBytesRead() / totalBytes;
   }
 
   @Override

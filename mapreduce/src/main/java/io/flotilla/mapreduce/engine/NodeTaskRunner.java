@@ -1,5 +1,6 @@
 package io.flotilla.mapreduce.engine;
 
+import io.flotilla.cluster.Background;
 import io.flotilla.kv.KvClient;
 import io.flotilla.mapreduce.io.Folders;
 import io.flotilla.mapreduce.job.AttemptId;
@@ -63,19 +64,24 @@ public final class NodeTaskRunner implements TaskRunner {
     this.environment = environment;
     this.folder = folder;
     Folders.remove(folder.resolve(JobChildren.RUNNING));
-    var _ = clock.scheduleWithFixedDelay(() -> jobs.values().forEach(JobChildren::look), LOOK_INTERVAL.toMillis(), LOOK_INTERVAL.toMillis(),
-        TimeUnit.MILLISECONDS);
+    Background.repeat("The check of jobs' JVMs", clock, LOOK_INTERVAL, () -> jobs.values().forEach(JobChildren::look));
   }
 
   @Override
   public CompletionStage<TaskOutcome> run(TaskWork work, Consumer<TaskProgress> progress) {
-    if (!work.spec().needsChild()) {
+    if (!work.spec().needsChild() && !readsXz(work)) {
       return builtIn.run(work, progress);
     }
     Attempt attempt = new Attempt(work, progress);
     attempts.put(work.id(), attempt);
     threads.execute(attempt::carryOut);
     return attempt.outcome;
+  }
+
+  /** The dictionaries of several such files could fill the node's heap. The name must do here, because this thread must not block. */
+  private static boolean readsXz(TaskWork work) {
+    return work instanceof TaskWork.MapWork map
+        && map.split().ranges().stream().anyMatch(range -> range instanceof InputRange.FileRange file && file.path().endsWith(".xz"));
   }
 
   @Override

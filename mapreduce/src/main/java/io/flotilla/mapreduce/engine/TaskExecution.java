@@ -2,6 +2,7 @@ package io.flotilla.mapreduce.engine;
 
 import io.flotilla.mapreduce.api.Job;
 import io.flotilla.mapreduce.io.OversizedRecordException;
+import io.flotilla.mapreduce.io.UnreadableInputException;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.RecordPosition;
@@ -56,6 +57,7 @@ public final class TaskExecution {
       case JobRefusedException e -> new TaskOutcome.Failed(e.getMessage(), Optional.empty(), true);
       case JobCodeException e -> new TaskOutcome.Failed(e.getMessage(), e.position(), e.isLasting());
       case OversizedRecordException e -> new TaskOutcome.Failed(e.getMessage(), Optional.of(e.position()), true);
+      case UnreadableInputException e -> failed(e.getMessage(), true);
       case UncheckedIOException e -> outcomeOf(e.getCause(), control);
       case NoSuchFileException e -> failed("file %s no longer exists".formatted(e.getFile()), true);
       case AccessDeniedException e -> failed("%s cannot be accessed".formatted(e.getFile()), true);

@@ -6,8 +6,8 @@ import java.io.InputStream;
  * A file or value that is being read.
  *
  * @param source a path, or {@code kv:KEY}
- * @param bytes begin one byte before {@code firstByte}, or with the document's first byte
- * @param firstByte where the range begins
+ * @param offset the position of the first of the {@code bytes} in the document
+ * @param beginsMidway whether the bytes begin one byte before the range. That byte shows whether a line begins with the range
  * @param endByte records that begin here or later belong to another range
  */
-record Document(String source, InputStream bytes, long firstByte, long endByte) {}
+record Document(String source, InputStream bytes, long offset, boolean beginsMidway, long endByte) {}

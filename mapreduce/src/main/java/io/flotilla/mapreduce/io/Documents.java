@@ -2,11 +2,14 @@ package io.flotilla.mapreduce.io;
 
 import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.JobSpec;
+import io.flotilla.os.Locales;
+import io.flotilla.text.FileKind;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Collections;
@@ -18,51 +21,109 @@ import java.util.Optional;
 final class Documents implements AutoCloseable {
   private final Iterator<InputRange> ranges;
   private final Optional<RecordStore> store;
+  private final boolean asText;
+  private final Path scratch;
   private Iterator<RecordStore.Item> items = Collections.emptyIterator();
-  private Optional<InputStream> open = Optional.empty();
+  private Optional<OpenFile> file = Optional.empty();
+  private Optional<Document> current = Optional.empty();
+  private String source = "";
+  private long closedBytes;
 
-  Documents(List<InputRange> ranges, Optional<RecordStore> store) {
+  private record OpenFile(InputRange.FileRange range, FileChannel channel) {}
+
+  /**
+   * Opens nothing yet.
+   *
+   * @param asText whether documents are decoded by {@link TextStream}. Otherwise they are read as they are stored
+   * @param scratch see {@link Decompressors#open}
+   */
+  Documents(List<InputRange> ranges, Optional<RecordStore> store, boolean asText, Path scratch) {
     this.ranges = ranges.iterator();
     this.store = store;
+    this.asText = asText;
+    this.scratch = scratch;
   }
 
   /** Opens the next document and closes the current one. */
   Optional<Document> next() throws IOException {
     close();
-    while (!items.hasNext() && ranges.hasNext()) {
-      switch (ranges.next()) {
-        case InputRange.FileRange file -> {
-          return Optional.of(open(file));
+    while (current.isEmpty() && (items.hasNext() || ranges.hasNext())) {
+      if (items.hasNext()) {
+        current = Optional.of(open(items.next()));
+      } else {
+        switch (ranges.next()) {
+          case InputRange.FileRange range -> current = Optional.of(open(range));
+          case InputRange.KeyRange range -> items = store().scan(range.firstKey(), range.beforeKey());
         }
-        case InputRange.KeyRange range -> items = store().scan(range.firstKey(), range.beforeKey());
       }
     }
-    return items.hasNext() ? Optional.of(open(items.next())) : Optional.empty();
+    return current;
   }
 
-  /** Opens a file one byte before the range. This byte shows whether a line begins exactly at the range's first byte. */
-  private Document open(InputRange.FileRange file) throws IOException {
-    FileChannel channel = FileChannel.open(Path.of(file.path()), StandardOpenOption.READ);
-    InputStream stream = Channels.newInputStream(channel);
-    open = Optional.of(stream);
-    long from = Math.max(0, file.firstByte() - 1);
-    channel.position(from);
-    return new Document(file.path(), stream, file.firstByte(), file.firstByte() + file.lengthBytes());
+  /** A file that cannot be cut belongs to its first range as a whole. Its other ranges are empty. */
+  private Document open(InputRange.FileRange range) throws IOException {
+    source = range.path();
+    FileChannel channel = FileChannel.open(pathOf(range), StandardOpenOption.READ);
+    file = Optional.of(new OpenFile(range, channel));
+    InputStream stored = Channels.newInputStream(channel);
+    boolean canBeCut = TextStream.canBeCut(FileKind.of(stored.readNBytes(FileKind.HEAD_BYTES)));
+    long endByte = range.firstByte() + range.lengthBytes();
+    channel.position(Math.max(0, range.firstByte() - 1));
+    if (range.firstByte() > 0) {
+      return new Document(source, canBeCut ? stored : InputStream.nullInputStream(), range.firstByte() - 1, true, endByte);
+    }
+    return whole(stored, canBeCut ? endByte : Long.MAX_VALUE);
   }
 
-  private static Document open(RecordStore.Item item) {
-    return new Document(JobSpec.STORE + item.key(), new ByteArrayInputStream(item.value()), 0, item.value().length);
+  private static Path pathOf(InputRange.FileRange range) throws UnreadableInputException {
+    try {
+      return Path.of(range.path());
+    } catch (InvalidPathException _) {
+      throw new UnreadableInputException(range.path(), new FileKind.Unreadable("not readable on this node", Locales.ruleForNames()));
+    }
+  }
+
+  private Document open(RecordStore.Item item) throws IOException {
+    source = JobSpec.STORE + item.key();
+    return whole(new ByteArrayInputStream(item.value()), Long.MAX_VALUE);
+  }
+
+  /** The first line begins with its byte order mark, so it belongs to the first range, even if that ends within the mark. */
+  private Document whole(InputStream stored, long endByte) throws IOException {
+    TextStream text = asText ? TextStream.of(source, stored, scratch) : new TextStream(stored, 0);
+    return new Document(source, text.bytes(), text.offset(), false, endByte == 0 ? 0 : Math.max(endByte, text.offset() + 1));
   }
 
   private RecordStore store() throws IOException {
     return store.orElseThrow(() -> new IOException("the store cannot be reached from here"));
   }
 
+  /** The document that was opened last, or that could not be opened. */
+  String source() {
+    return source;
+  }
+
+  /** How many bytes of the files' ranges have been read so far, as they are stored. */
+  long storedBytesRead() {
+    try {
+      return file.isEmpty() ? closedBytes
+          : closedBytes + Math.clamp(file.get().channel.position() - file.get().range.firstByte(), 0, file.get().range.lengthBytes());
+    } catch (IOException _) {
+      return closedBytes; // The attempt was interrupted, which closes the channel.
+    }
+  }
+
   @Override
   public void close() throws IOException {
-    if (open.isPresent()) {
-      open.get().close();
-      open = Optional.empty();
+    Optional<OpenFile> closing = file;
+    Optional<Document> decoded = current;
+    file = Optional.empty();
+    current = Optional.empty();
+    closedBytes += closing.map(open -> open.range.lengthBytes()).orElse(0L);
+    try (FileChannel _ = closing.map(OpenFile::channel).orElse(null)) {
+      if (decoded.isPresent()) {
+        decoded.get().bytes().close();
+      }
     }
   }
 }

@@ -8,12 +8,16 @@ import io.flotilla.mapreduce.job.JobProbe;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.MapReduceSettings;
+import io.flotilla.text.FileKind;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -109,12 +113,31 @@ public final class FileJobPlanner implements JobPlanner {
       }
     }
     if (!globs.isEmpty()) {
-      List<Globs.InputFile> files = Globs.find(globs);
-      splits.addAll(traits.cutsFiles()
-          ? FileSplits.cutting(files, settings.minSplitBytes(), settings.maxSplitBytes(), Math.max(1, slots))
-          : FileSplits.whole(files, Math.max(1, slots)));
+      splits.addAll(fileSplits(Globs.find(globs), traits, Math.max(1, slots)));
     }
     return splits;
+  }
+
+  private List<InputSplit> fileSplits(List<Globs.InputFile> files, JobProbe.Traits traits, int slots) throws IOException, JobRefusedException {
+    List<Globs.InputFile> toCut = new ArrayList<>();
+    List<Globs.InputFile> whole = new ArrayList<>();
+    for (Globs.InputFile file : files) {
+      (traits.cutsFiles() && canBeCut(file) ? toCut : whole).add(file);
+    }
+    // Whole files come first, because their tasks may take longest.
+    return Stream.concat(FileSplits.whole(whole, slots).stream(),
+        FileSplits.cutting(toCut, settings.minSplitBytes(), settings.maxSplitBytes(), slots).stream()).toList();
+  }
+
+  /** Refuses a file that is not text. What a compressed file contains shows only when a task reads it. */
+  private static boolean canBeCut(Globs.InputFile file) throws IOException, JobRefusedException {
+    try (InputStream in = Files.newInputStream(Path.of(file.path()))) {
+      FileKind kind = FileKind.of(in.readNBytes(FileKind.HEAD_BYTES));
+      if (kind instanceof FileKind.Unreadable unreadable) {
+        throw JobRefusedException.invalid(new UnreadableInputException(file.path(), unreadable).getMessage());
+      }
+      return TextStream.canBeCut(kind);
+    }
   }
 
   private List<InputSplit> keySplits(String prefix, int slots) throws IOException, JobRefusedException {

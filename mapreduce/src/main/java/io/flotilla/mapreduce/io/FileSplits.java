@@ -26,6 +26,9 @@ final class FileSplits {
 
   /** Returns splits for files that may be cut. */
   static List<InputSplit> cutting(List<InputFile> files, long minBytes, long maxBytes, int slots) {
+    if (files.isEmpty()) {
+      return List.of();
+    }
     long total = total(files);
     long goal = Math.clamp(Math.ceilDiv(total, (long) slots * TASKS_PER_SLOT), minBytes, maxBytes);
     return pack(files, Math.ceilDiv(total, Math.max(Math.ceilDiv(total, goal), slots)), true);

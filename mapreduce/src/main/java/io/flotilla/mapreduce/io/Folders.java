@@ -1,6 +1,7 @@
 package io.flotilla.mapreduce.io;
 
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -11,6 +12,15 @@ import java.nio.file.attribute.BasicFileAttributes;
 /** Removes folders. Other threads or nodes may remove them, or write into them, at the same time. */
 public final class Folders {
   private Folders() {}
+
+  /** Removes a folder, unless it has content. */
+  static void removeIfEmpty(Path folder) throws IOException {
+    try {
+      Files.deleteIfExists(folder);
+    } catch (DirectoryNotEmptyException _) {
+      // The content belongs to somebody else.
+    }
+  }
 
   /** Removes a folder and its content, if it exists. */
   public static void remove(Path folder) throws IOException {

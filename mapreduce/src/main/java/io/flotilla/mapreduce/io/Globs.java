@@ -1,8 +1,8 @@
 package io.flotilla.mapreduce.io;
 
 import io.flotilla.mapreduce.job.JobRefusedException;
+import io.flotilla.os.Locales;
 import java.io.IOException;
-import java.nio.file.FileSystems;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -12,17 +12,17 @@ import java.nio.file.PathMatcher;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.PatternSyntaxException;
 
-/**
- * Finds the files that match globs, and their sizes. Uses the {@code glob:} syntax of {@link FileSystems#getDefault}: {@code *}, {@code ?},
- * {@code [a-z]} and {@code {a,b}} match within one name, {@code **} also matches across folders, and {@code \} escapes a special character.
- * Globs match files, but not folders.
- */
+/** Finds the files that match globs, and their sizes. {@link GlobPattern} has the syntax. Globs match files, but not folders. */
 final class Globs {
   private static final String SPECIAL = "*?[{\\";
 
@@ -53,7 +53,8 @@ final class Globs {
       throw JobRefusedException.invalid("the input \"%s\" must be an absolute path that is the same on all nodes, or kv:PREFIX"
           .formatted(glob));
     }
-    return isPlain(glob) ? single(pathOf(glob)) : walk(glob);
+    Path normal = pathOf(glob); // No path of a walk has doubled slashes, "." or "..".
+    return isPlain(normal.toString()) ? single(normal) : walk(normal.toString());
   }
 
   private static boolean isPlain(String glob) {
@@ -74,18 +75,38 @@ final class Globs {
   private static SortedMap<String, InputFile> walk(String glob) throws JobRefusedException {
     PathMatcher matcher;
     try {
-      matcher = FileSystems.getDefault().getPathMatcher("glob:" + glob);
+      Predicate<String> pattern = GlobPattern.of(glob).asMatchPredicate();
+      matcher = path -> pattern.test(path.toString());
     } catch (PatternSyntaxException e) {
       throw JobRefusedException.invalid("the input \"%s\" is not a valid glob: %s".formatted(glob, e.getDescription()));
     }
     Path root = root(glob);
     SortedMap<String, InputFile> found = new TreeMap<>();
     if (Files.isDirectory(root)) {
-      for (Path path : matches(root, matcher, depth(glob, root))) {
+      List<Path> matches = matches(root, matcher, depth(glob, root));
+      for (Path path : glob.contains("**") ? onceEach(matches) : matches) {
         add(path, found);
       }
     }
     return found;
+  }
+
+  /** A link such as {@code latest} leads to a folder that the walk may also reach by its own name. That name is preferred. */
+  private static Collection<Path> onceEach(List<Path> files) {
+    Map<Path, Path> byPlace = new HashMap<>();
+    for (Path file : files.stream().sorted().toList()) {
+      Path place = placeOf(file);
+      byPlace.merge(place, file, (first, later) -> later.equals(place) ? later : first);
+    }
+    return byPlace.values();
+  }
+
+  private static Path placeOf(Path file) {
+    try {
+      return file.getParent().toRealPath().resolve(file.getFileName());
+    } catch (IOException _) {
+      return file; // The later check reports the error.
+    }
   }
 
   /** Returns the folder above the first name that contains a special character. */
@@ -132,6 +153,9 @@ final class Globs {
   }
 
   private static void add(Path path, SortedMap<String, InputFile> found) throws JobRefusedException {
+    if (!pathOf(path.toString()).equals(path)) { // A plan keeps the name as text.
+      throw JobRefusedException.invalid("the input %s cannot be read: %s".formatted(path, Locales.ruleForNames()));
+    }
     try {
       if (!Files.isRegularFile(path)) {
         throw JobRefusedException.invalid("the input %s is not a regular file".formatted(path));
@@ -149,7 +173,7 @@ final class Globs {
     try {
       return Path.of(text).normalize();
     } catch (InvalidPathException e) {
-      throw JobRefusedException.invalid("\"%s\" is not a valid path: %s".formatted(text, e.getReason()));
+      throw JobRefusedException.invalid("\"%s\" is not a valid path: %s".formatted(text, Locales.ruleForNames()));
     }
   }
 }

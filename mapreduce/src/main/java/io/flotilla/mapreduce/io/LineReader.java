@@ -4,20 +4,19 @@ import io.flotilla.mapreduce.job.MapReduceSettings;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Reads lines. The key of a line is the offset of its first byte. */
+/**
+ * Reads lines. The key of a line is the offset of its first byte in the text. A file is divided among ranges only at line feeds, because
+ * during an upgrade an older node may read the next range.
+ */
 final class LineReader<V> extends RecordReader<Long, V> {
   private final LineValue<V> values;
   private final LineScanner scanner;
   private long endByte;
+  private long malformedRecords;
 
   /** Converts a line to a value. */
   interface LineValue<V> {
     V of(byte[] array, int from, int length);
-
-    /** Number of malformed lines so far. */
-    default long malformed() {
-      return 0;
-    }
   }
 
   LineReader(Documents documents, MapReduceSettings settings, LineValue<V> values) {
@@ -29,7 +28,7 @@ final class LineReader<V> extends RecordReader<Long, V> {
   @Override
   public boolean next() throws IOException {
     while (true) {
-      while (scanner.offset() >= endByte || !scanner.next()) {
+      while ((scanner.offset() >= endByte && !scanner.isAfterLoneReturn()) || !scanner.next()) {
         if (!nextDocument()) {
           return false;
         }
@@ -39,6 +38,7 @@ final class LineReader<V> extends RecordReader<Long, V> {
       if (!scanner.isTooLong()) {
         key = offsetBytes;
         value = values.of(scanner.array(), scanner.lineFrom(), scanner.lineLength());
+        malformedRecords += scanner.isUtf8() ? 0 : 1;
         return true;
       }
       skipOversized("line");
@@ -51,20 +51,18 @@ final class LineReader<V> extends RecordReader<Long, V> {
       return false;
     }
     Document opened = next.get();
-    source = opened.source();
     endByte = opened.endByte();
-    boolean midway = opened.firstByte() > 0;
-    scanner.read(opened.bytes(), midway ? opened.firstByte() - 1 : 0);
-    if (midway) {
-      // The line that began before this range belongs to the previous range. If the byte before the range is a newline, this skips only that
-      // byte.
-      scanner.skipLine();
+    scanner.read(opened.bytes(), opened.offset());
+    if (opened.beginsMidway()) {
+      // The line that began before this range belongs to the previous range. If the byte before the range ends a line, this skips only that
+      // end.
+      scanner.skipPastLineFeed();
     }
     return true;
   }
 
   @Override
   public long malformedRecords() {
-    return values.malformed();
+    return malformedRecords;
   }
 }

@@ -1,5 +1,6 @@
 package io.flotilla.mapreduce.io;
 
+import io.flotilla.text.Utf8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
@@ -7,12 +8,13 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/** Finds lines in a stream. Its buffer grows up to the maximum length of a line. */
+/** Finds lines in a stream. A line ends with LF, CR LF or CR. The buffer grows up to the maximum length of a line. */
 final class LineScanner {
   private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final int FIRST_BYTES = 128 * 1024;
   private static final long ONES = 0x0101010101010101L;
-  private static final long NEWLINES = '\n' * ONES;
+  private static final long LINE_FEEDS = '\n' * ONES;
+  private static final long RETURNS = '\r' * ONES;
 
   private final int maxLineBytes;
   private byte[] buffer = new byte[FIRST_BYTES];
@@ -26,6 +28,7 @@ final class LineScanner {
   private int lineLength;
   private long lineOffset;
   private boolean tooLong;
+  private boolean afterLoneReturn;
 
   LineScanner(int maxLineBytes) {
     this.maxLineBytes = maxLineBytes;
@@ -38,51 +41,75 @@ final class LineScanner {
     at = 0;
     end = 0;
     atEnd = false;
+    afterLoneReturn = false;
   }
 
-  /** Moves to the next line. Returns false if there is none. The last line may lack the final {@code \n}. */
+  /** Moves to the next line. Returns false if there is none. The last line may lack its end. */
   boolean next() throws IOException {
     lineOffset = offset();
-    tooLong = false;
-    int scanned = 0;
+    int length = 0;
     while (true) {
-      int newline = indexOfNewline(at + scanned);
-      if (newline < end) {
-        return line(newline, newline + 1);
-      }
-      scanned = end - at;
-      if (scanned > maxLineBytes) {
+      length = indexOfLineEnd(at + length) - at;
+      if (length > maxLineBytes) {
         tooLong = true;
         skipLine();
         return true;
       }
+      if (at + length < end) {
+        return line(length, sizeOfLineEnd(length));
+      }
       if (!fill()) {
-        return scanned > 0 && line(end, end);
+        return length > 0 && line(length, 0);
       }
     }
   }
 
-  private boolean line(int lineEnd, int nextFrom) {
+  private boolean line(int length, int endBytes) {
     lineFrom = at;
-    lineLength = lineEnd - at;
-    tooLong = lineLength > maxLineBytes;
-    at = nextFrom;
+    lineLength = length;
+    tooLong = false;
+    at += length + endBytes;
     return true;
   }
 
-  /** Skips everything up to and including the next {@code \n}. */
-  void skipLine() throws IOException {
-    while (true) {
-      int newline = indexOfNewline(at);
-      if (newline < end) {
-        at = newline + 1;
-        return;
-      }
-      at = end;
-      if (!fill()) {
-        return;
-      }
+  /** The end that follows the next {@code length} bytes. It may have to read the byte after a CR. */
+  private int sizeOfLineEnd(int length) throws IOException {
+    afterLoneReturn = false;
+    if (buffer[at + length] == '\n') {
+      return 1;
     }
+    boolean hasNextByte = at + length + 1 < end || fill();
+    afterLoneReturn = !hasNextByte || buffer[at + length + 1] != '\n';
+    return afterLoneReturn ? 1 : 2;
+  }
+
+  /** Whether the last line ended with a CR alone. */
+  boolean isAfterLoneReturn() {
+    return afterLoneReturn;
+  }
+
+  /** Skips everything up to and including the next LF. */
+  void skipPastLineFeed() throws IOException {
+    do {
+      skipLine();
+    } while (afterLoneReturn);
+  }
+
+  /** Skips everything up to and including the next end of a line. */
+  private void skipLine() throws IOException {
+    afterLoneReturn = false;
+    do {
+      at = indexOfLineEnd(at);
+    } while (at == end && fill());
+    if (at < end) {
+      int endBytes = sizeOfLineEnd(0);
+      at += endBytes;
+    }
+  }
+
+  /** Whether the line is well-formed. */
+  boolean isUtf8() {
+    return Utf8.firstMalformed(buffer, lineFrom, lineFrom + lineLength) == lineFrom + lineLength;
   }
 
   byte[] array() {
@@ -124,28 +151,34 @@ final class LineScanner {
     } else if (end == buffer.length) {
       buffer = Arrays.copyOf(buffer, (int) Math.min(maxLineBytes + 2L, buffer.length * 2L));
     }
-    int count = stream.read(buffer, end, buffer.length - end);
-    atEnd = count < 0;
-    end += Math.max(0, count);
+    int count = stream.readNBytes(buffer, end, buffer.length - end);
+    atEnd = count == 0;
+    end += count;
     return !atEnd;
   }
 
   /**
-   * Returns the position of the next newline, or {@link #end} if there is none. Checks eight bytes at a time: the XOR turns a newline into zero.
+   * Returns the position of the next LF or CR, or {@link #end} if there is none. Checks eight bytes at a time: the XOR turns the wanted byte
+   * into zero.
    */
-  private int indexOfNewline(int from) {
+  private int indexOfLineEnd(int from) {
     byte[] bytes = buffer;
     int i = from;
     for (; i + Long.BYTES <= end; i += Long.BYTES) {
-      long differing = (long) LONGS.get(bytes, i) ^ NEWLINES;
-      long zeros = (differing - ONES) & ~differing & (ONES << 7);
-      if (zeros != 0) {
-        return i + Long.numberOfTrailingZeros(zeros) / Byte.SIZE;
+      long eight = (long) LONGS.get(bytes, i);
+      long found = zerosOf(eight ^ LINE_FEEDS) | zerosOf(eight ^ RETURNS);
+      if (found != 0) {
+        return i + Long.numberOfTrailingZeros(found) / Byte.SIZE;
       }
     }
-    while (i < end && bytes[i] != '\n') {
+    while (i < end && bytes[i] != '\n' && bytes[i] != '\r') {
       i++;
     }
     return i;
+  }
+
+  /** The lowest set bit of the result is in the first byte that is zero. */
+  private static long zerosOf(long eight) {
+    return (eight - ONES) & ~eight & (ONES << 7);
   }
 }

@@ -82,11 +82,12 @@ public record OutputFolder(Path path) implements JobOutput {
     if (isOurs(jobId)) {
       // The parts go first. Otherwise an interrupted abort could leave parts in a folder without an owner.
       for (String name : Objects.requireNonNullElse(path.toFile().list(), new String[0])) {
-        if (!name.equals(TEMPORARY)) {
-          Folders.remove(path.resolve(name));
+        if (name.equals(SUCCESS) || name.matches("part-r-\\d{5}")) {
+          Files.deleteIfExists(path.resolve(name));
         }
       }
-      Folders.remove(path);
+      Folders.remove(path.resolve(TEMPORARY));
+      Folders.removeIfEmpty(path);
     }
   }
 

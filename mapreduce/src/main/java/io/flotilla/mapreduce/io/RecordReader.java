@@ -6,6 +6,8 @@ import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.mapreduce.job.MapReduceSettings.OversizedRecords;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,7 +17,6 @@ public abstract class RecordReader<K, V> implements AutoCloseable {
   final Documents documents;
   K key;
   V value;
-  String source = "";
   long offsetBytes;
   long bytesRead;
   private final OversizedRecords oversizedRecords;
@@ -34,15 +35,21 @@ public abstract class RecordReader<K, V> implements AutoCloseable {
    */
   public static <K, V> RecordReader<K, V> open(InputFormat<K, V> format, List<InputRange> ranges, MapReduceSettings settings,
       Optional<RecordStore> store) {
-    Documents documents = new Documents(ranges, store);
+    Documents documents = new Documents(ranges, store, format.cutsFiles(), Path.of(settings.directory()));
     RecordReader<?, ?> reader = switch (format) {
-      case InputFormat.Lines _ -> new LineReader<>(documents, settings, new DecodedLine());
+      case InputFormat.Lines _ -> new LineReader<>(documents, settings,
+          (array, from, length) -> new String(array, from, length, StandardCharsets.UTF_8));
       case InputFormat.RawLines _ -> new LineReader<>(documents, settings, new Bytes()::set);
       case InputFormat.WholeFiles _ -> new WholeFileReader(documents, settings);
     };
     @SuppressWarnings("unchecked")   // each format's reader returns the types that the format declares
     RecordReader<K, V> typed = (RecordReader<K, V>) reader;
     return typed;
+  }
+
+  /** One class of each library that reading may need. */
+  public static List<Class<?>> libraries() {
+    return Decompressors.LIBRARIES;
   }
 
   /**
@@ -56,7 +63,7 @@ public abstract class RecordReader<K, V> implements AutoCloseable {
   /** Skips the record at the current position, which is too large, or fails, as configured. */
   final void skipOversized(String what) throws OversizedRecordException {
     if (oversizedRecords == OversizedRecords.FAIL) {
-      throw new OversizedRecordException(what, source, offsetBytes, maxRecordBytes);
+      throw new OversizedRecordException(what, source(), offsetBytes, maxRecordBytes);
     }
     skippedRecords++;
   }
@@ -72,7 +79,7 @@ public abstract class RecordReader<K, V> implements AutoCloseable {
 
   /** Source of the current record: the path of a file, or {@code kv:KEY}. */
   public final String source() {
-    return source;
+    return documents.source();
   }
 
   /** Offset of the current record in its source. */
@@ -80,7 +87,12 @@ public abstract class RecordReader<K, V> implements AutoCloseable {
     return offsetBytes;
   }
 
-  /** Number of bytes read so far. The caller compares it with the length of the ranges. */
+  /** How many bytes of the files' ranges have been read so far. A compressed file has fewer than its text. */
+  public final long storedBytesRead() {
+    return documents.storedBytesRead();
+  }
+
+  /** Size of the records so far, with the ends of their lines. */
   public final long bytesRead() {
     return bytesRead;
   }
@@ -90,7 +102,7 @@ public abstract class RecordReader<K, V> implements AutoCloseable {
     return skippedRecords;
   }
 
-  /** Number of records so far that contain malformed UTF-8. Always 0 for formats that do not decode text. */
+  /** Number of records so far that contain malformed UTF-8. Always 0 for whole files. */
   public long malformedRecords() {
     return 0;
   }

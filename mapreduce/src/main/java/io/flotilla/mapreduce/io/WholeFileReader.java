@@ -15,8 +15,7 @@ final class WholeFileReader extends RecordReader<String, Bytes> {
   @Override
   public boolean next() throws IOException {
     for (Optional<Document> next = documents.next(); next.isPresent(); next = documents.next()) {
-      source = next.get().source();
-      key = source;
+      key = source();
       byte[] content = next.get().bytes().readNBytes(maxRecordBytes + 1);
       if (content.length <= maxRecordBytes) {
         bytesRead += content.length;

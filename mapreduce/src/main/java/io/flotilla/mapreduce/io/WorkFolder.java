@@ -2,10 +2,15 @@ package io.flotilla.mapreduce.io;
 
 import io.flotilla.mapreduce.job.AttemptId;
 import io.flotilla.mapreduce.job.TaskId;
+import io.flotilla.os.PrivateFolders;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,6 +18,16 @@ import org.slf4j.LoggerFactory;
 public record WorkFolder(Path root) {
   private static final Logger LOG = LoggerFactory.getLogger(WorkFolder.class);
   private static final Pattern JOB_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
+  private static final Pattern OWN_JOB = Pattern.compile("job-\\d+");
+  private static final Pattern OWN_ATTEMPT = Pattern.compile("[mr]-\\d{5,}-\\d+");
+
+  /**
+   * The folder of a node within a configured one, which may have other files and may be shared with other nodes. Its name depends on the
+   * node's data folder, because the nodes of two clusters can have the same id.
+   */
+  public static WorkFolder within(Path configured, String node, Path dataFolder) {
+    return new WorkFolder(configured.resolve("flotilla-%s-%08x".formatted(node, dataFolder.toAbsolutePath().toString().hashCode())));
+  }
 
   /** Returns the folder for an attempt's files. Creates it if necessary. */
   public Path scratch(AttemptId attempt) throws IOException {
@@ -41,10 +56,26 @@ public record WorkFolder(Path root) {
     }
   }
 
-  /** Removes files left by an earlier run of this node, and creates the folder if necessary. */
+  /**
+   * Removes the attempts' files that an earlier run of this node has left, and creates the folder if necessary. Files with other names stay.
+   */
   public void clear() throws IOException {
-    Folders.remove(root);
-    Files.createDirectories(root);
+    PrivateFolders.create(root);
+    for (Path job : foldersIn(root, OWN_JOB)) {
+      for (Path attempt : foldersIn(job, OWN_ATTEMPT)) {
+        Folders.remove(attempt);
+      }
+      Folders.removeIfEmpty(job);
+    }
+  }
+
+  private static List<Path> foldersIn(Path parent, Pattern name) throws IOException {
+    try (Stream<Path> files = Files.list(parent)) {
+      return files.filter(file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS))
+          .filter(folder -> name.matcher(folder.getFileName().toString()).matches()).toList();
+    } catch (NoSuchFileException _) {
+      return List.of(); // Its job has just ended.
+    }
   }
 
   private Path attemptFolder(AttemptId attempt) {

@@ -25,7 +25,7 @@ public record Counters(SortedMap<String, Long> values) {
   public static final String REDUCE_OUTPUT_BYTES = "reduce.output.bytes";
   /** Records that were skipped: bad records (§4.6), and records larger than {@code flotilla.mapreduce.max-record-size}. */
   public static final String SKIPPED_RECORDS = "skipped.records";
-  /** Input records that contain malformed UTF-8, which is read as U+FFFD. */
+  /** Lines of the input that contain malformed UTF-8. */
   public static final String MALFORMED_RECORDS = "malformed.records";
 
   public Counters {

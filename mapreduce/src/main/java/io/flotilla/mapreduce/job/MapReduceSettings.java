@@ -14,12 +14,13 @@ import java.util.Optional;
  * @param directory empty: in the node's data folder
  * @param fixedSlots how many attempts this node runs at once; empty: see {@link #slots}
  * @param shuffleHost address on which this node serves its map output
+ * @param shufflePort 0: any free port
  * @param childHeapBytes maximum heap of each JVM that runs a user's job
  */
 public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defaultReducers, int maxRecordBytes,
     OversizedRecords oversizedRecords, int sortBufferBytes, int mergeFactor, Duration taskTimeout, String directory,
-    Optional<Integer> fixedSlots, Duration heartbeatInterval, Scheduling scheduling, String shuffleHost, Optional<TlsSettings> tls,
-    long childHeapBytes) {
+    Optional<Integer> fixedSlots, Duration heartbeatInterval, Scheduling scheduling, String shuffleHost, int shufflePort,
+    Optional<TlsSettings> tls, long childHeapBytes) {
   private static final String BLOCK = "flotilla.mapreduce";
   /** Number of missed heartbeats after which a worker or a coordinator is suspected to be dead. */
   private static final int SUSPECT_HEARTBEATS = 3;
@@ -76,11 +77,12 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
         (int) reader.size("sort-buffer", 2, 1024 * MIB),
         reader.integer("merge-factor", 2, 1000),
         reader.duration("task-timeout", Duration.ofMillis(100), Duration.ofDays(1)),
-        reader.anyText("directory"),
+        reader.anyText("directory").isEmpty() ? "" : reader.path("directory").toAbsolutePath().toString(),
         reader.isAuto("slots") ? Optional.empty() : Optional.of(reader.integer("slots", 1, 1000)),
         heartbeatInterval,
         scheduling(reader, heartbeatInterval),
         reader.anyText("shuffle.host"),
+        reader.integer("shuffle.port", 0, SettingsReader.MAX_PORT),
         TlsSettings.ofRemoting(config),
         reader.size("child.heap", 8 * MIB, Long.MAX_VALUE));
   }
@@ -101,7 +103,7 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
   /** The settings for a JVM that runs users' code. It must not get the password of the node's key store. */
   public MapReduceSettings withoutTlsKey() {
     return new MapReduceSettings(minSplitBytes, maxSplitBytes, defaultReducers, maxRecordBytes, oversizedRecords,
-        sortBufferBytes, mergeFactor, taskTimeout, directory, fixedSlots, heartbeatInterval, scheduling, shuffleHost,
+        sortBufferBytes, mergeFactor, taskTimeout, directory, fixedSlots, heartbeatInterval, scheduling, shuffleHost, shufflePort,
         tls.map(TlsSettings::withoutKey), childHeapBytes);
   }
 

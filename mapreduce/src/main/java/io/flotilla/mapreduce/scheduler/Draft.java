@@ -131,7 +131,9 @@ final class Draft {
 
   /** Records that all work for the job is finished. */
   void end(JobRecord job) {
-    change(new JobChange.Ended(job.id(), now.wallMillis(), REMEMBERED_JOBS));
+    // Refused jobs come on top. Otherwise they would displace the jobs that users see.
+    int refused = (int) Math.min(REMEMBERED_JOBS, jobs.jobs().values().stream().filter(JobRecord::isRefused).count());
+    change(new JobChange.Ended(job.id(), now.wallMillis(), REMEMBERED_JOBS + refused));
     started.remove(job.number());
     prepared.remove(job.number());
     workers.keySet().forEach(node -> effect(new SchedulerEffect.Forget(node, job.id())));

@@ -32,6 +32,15 @@ public record JobRecord(long number, String requestId, JobSpec spec, long submit
     return stage instanceof Stage.Ended;
   }
 
+  /** Whether its submission was refused. Such a job is never shown. It is kept only to refuse a retry of the request alike. */
+  public boolean isRefused() {
+    return switch (stage) {
+      case Stage.Ending ending -> ending.result().refusal().isPresent();
+      case Stage.Ended ended -> ended.result().refusal().isPresent();
+      case Stage.Planning _, Stage.Running _ -> false;
+    };
+  }
+
   JobRecord withStage(Stage next) {
     return new JobRecord(number, requestId, spec, submittedMillis, next);
   }

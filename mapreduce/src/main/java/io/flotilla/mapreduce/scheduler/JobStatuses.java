@@ -21,8 +21,8 @@ public final class JobStatuses {
 
   /** Returns all jobs, newest first. Their descriptions are shortened, so that the list fits into one message. */
   public static List<JobStatus> all(SchedulerState state) {
-    return state.jobs().jobs().values().stream().sorted(Comparator.comparingLong(job -> -job.number()))
-        .map(job -> of(state, job.inBrief())).toList();
+    return state.jobs().jobs().values().stream().filter(job -> !job.isRefused())
+        .sorted(Comparator.comparingLong(job -> -job.number())).map(job -> of(state, job.inBrief())).toList();
   }
 
   /** Returns one job, including its attempts in progress. */

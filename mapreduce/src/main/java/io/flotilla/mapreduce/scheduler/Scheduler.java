@@ -73,12 +73,13 @@ public final class Scheduler {
   private static void onCancel(Draft draft, long client, String jobId) {
     draft.jobs().find(jobId).filter(job -> job.stage() instanceof Stage.Planning || job.stage() instanceof Stage.Running)
         .ifPresent(_ -> draft.decide(jobId, JobResult.CANCELLED));
-    draft.jobs().find(jobId).ifPresentOrElse(job -> draft.waiting.add(new Waiting.Cancellation(client, job.number(), draft.now.millis())),
+    draft.jobs().find(jobId).filter(job -> !job.isRefused()).ifPresentOrElse(
+        job -> draft.waiting.add(new Waiting.Cancellation(client, job.number(), draft.now.millis())),
         () -> answerWith(draft, client, jobId));
   }
 
   private static void answerWith(Draft draft, long client, String jobId) {
-    draft.effect(new SchedulerEffect.Reply(client, draft.jobs().find(jobId)
+    draft.effect(new SchedulerEffect.Reply(client, draft.jobs().find(jobId).filter(job -> !job.isRefused())
         .<JobReply>map(job -> new JobReply.Found(JobStatuses.of(draft.done().next(), job)))
         .orElseGet(() -> new JobReply.NotFound("no job %s".formatted(jobId)))));
   }
@@ -135,8 +136,13 @@ public final class Scheduler {
     notBusy(draft, jobId);
     // A late report may have shown that an earlier coordinator created the output location.
     if (draft.jobs().find(jobId).filter(job -> draft.prepared.contains(job.number())).isEmpty()) {
-      draft.decide(jobId, JobResult.refused(reason, why));
+      draft.decide(jobId, isUnanswered(draft, jobId) ? JobResult.refused(reason, why) : JobResult.failed(why));
     }
+  }
+
+  /** Once a client may have got the job's id, the job is no longer refused, but fails. So the client can still find the reason. */
+  private static boolean isUnanswered(Draft draft, String jobId) {
+    return draft.waiting.stream().anyMatch(waiting -> waiting instanceof Waiting.Submission && JobRecord.id(waiting.jobNumber()).equals(jobId));
   }
 
   private static void onOutputCommitted(Draft draft, String jobId, Optional<String> failure) {

@@ -4,6 +4,8 @@ import io.flotilla.cluster.access.Secrets;
 import io.flotilla.mapreduce.io.WorkFolder;
 import io.flotilla.mapreduce.job.MapOutput;
 import io.flotilla.mapreduce.sort.SegmentFile;
+import io.flotilla.net.ConnectionLimit;
+import io.flotilla.os.OpenFiles;
 import io.flotilla.tls.TlsFiles;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -21,9 +23,11 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,8 +37,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class SegmentServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentServer.class);
-  /** Without these limits, strangers could use up the node's file descriptors. */
-  private static final int MAX_CONNECTIONS = 512;
+  /** A connection with TLS needs about a twentieth of this. */
+  private static final int HEAP_BYTES_PER_CONNECTION = 2 << 20;
+  private static final Duration AFTER_FAILED_ACCEPT = Duration.ofMillis(100);
   private static final int SILENCE_MILLIS = 30_000;
   private static final int STEP_BYTES = 1024 * 1024;
 
@@ -43,28 +48,42 @@ public final class SegmentServer implements AutoCloseable {
   private final Optional<TlsFiles> tls;
   private final String secret = Secrets.create();
   private final Set<SocketChannel> connections = ConcurrentHashMap.newKeySet();
+  private final ConnectionLimit limit;
+
+  /** Waits for the next connection of a channel. */
+  interface Acceptor {
+    SocketChannel accept(ServerSocketChannel server) throws IOException;
+  }
 
   private SegmentServer(WorkFolder folder, ServerSocketChannel server, Optional<TlsFiles> tls) {
     this.tls = tls;
     this.folder = folder;
     this.server = server;
+    int max = Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_CONNECTION, 1, OpenFiles.ofProcess().forShuffle());
+    this.limit = new ConnectionLimit("the port for map output", () -> max, System::nanoTime);
   }
 
   /**
-   * Listens on a free port.
+   * Starts to listen.
    *
-   * @throws IOException if the host is not an address of this machine
+   * @param port 0: any free port
+   * @throws IOException if the host is not an address of this machine, or the port is in use
    */
-  public static SegmentServer start(WorkFolder folder, String host, Optional<TlsFiles> tls) throws IOException {
+  public static SegmentServer start(WorkFolder folder, String host, int port, Optional<TlsFiles> tls) throws IOException {
+    return start(folder, new InetSocketAddress(host, port), tls, ServerSocketChannel::accept);
+  }
+
+  static SegmentServer start(WorkFolder folder, InetSocketAddress address, Optional<TlsFiles> tls, Acceptor acceptor) throws IOException {
     ServerSocketChannel channel = ServerSocketChannel.open();
     try {
-      channel.bind(new InetSocketAddress(host, 0));
+      channel.bind(address);
     } catch (IOException | RuntimeException e) {
       channel.close();
-      throw new IOException("flotilla.mapreduce.shuffle.host: cannot listen on %s: %s".formatted(host, e), e);
+      throw new IOException("flotilla.mapreduce.shuffle.host: cannot listen on %s, port %d: %s"
+          .formatted(address.getHostString(), address.getPort(), e), e);
     }
     SegmentServer started = new SegmentServer(folder, channel, tls);
-    Thread.ofVirtual().name("shuffle-accept").start(started::accept);
+    Thread.ofVirtual().name("shuffle-accept").start(() -> started.accept(acceptor));
     return started;
   }
 
@@ -84,25 +103,32 @@ public final class SegmentServer implements AutoCloseable {
     }
   }
 
-  private void accept() {
-    try {
-      while (true) {
-        SocketChannel connection = server.accept();
-        if (connections.size() >= MAX_CONNECTIONS) {
-          connection.close();
-          continue;
-        }
+  /** An accept can fail for a moment, for example if the process has no file left. */
+  private void accept(Acceptor acceptor) {
+    while (server.isOpen()) {
+      try {
+        SocketChannel connection = acceptor.accept(server);
         connections.add(connection);
-        Thread.ofVirtual().name("shuffle-serve").start(() -> serve(connection));
+        ConnectionLimit.Place place = limit.admit((InetSocketAddress) connection.socket().getRemoteSocketAddress(), () -> close(connection));
+        Thread.ofVirtual().name("shuffle-serve").start(() -> serve(connection, place));
+      } catch (ClosedChannelException _) {
+        // The node is stopping.
+      } catch (IOException e) {
+        LOG.warn("Cannot accept a connection for map output, and will try again: {}", e.toString());
+        LockSupport.parkNanos(AFTER_FAILED_ACCEPT.toNanos());
       }
-    } catch (ClosedChannelException _) {
-      // The node is stopping.
-    } catch (IOException e) {
-      LOG.error("The shuffle accepts no more connections: reduce tasks on other nodes cannot fetch from this node", e);
     }
   }
 
-  private void serve(SocketChannel connection) {
+  private static void close(SocketChannel connection) {
+    try {
+      connection.close();
+    } catch (IOException e) {
+      LOG.debug("A shuffle connection broke", e);
+    }
+  }
+
+  private void serve(SocketChannel connection, ConnectionLimit.Place place) {
     try (connection) {
       Socket socket = tls.isPresent() ? tls.get().context().getSocketFactory().createSocket(connection.socket(), null, true) : connection.socket();
       socket.setSoTimeout(SILENCE_MILLIS);
@@ -110,9 +136,10 @@ public final class SegmentServer implements AutoCloseable {
       WritableByteChannel out = tls.isPresent() ? Channels.newChannel(socket.getOutputStream()) : connection;
       DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), 512));
       if (in.readLong() != SegmentProtocol.MAGIC) {
-        LOG.warn("Closed a connection from {}: it does not use the shuffle protocol", connection.getRemoteAddress());
+        LOG.warn("Closed a connection from {}: it does not use the shuffle protocol", socket.getInetAddress());
         return;
       }
+      place.onHeard();
       while (true) {
         answer(SegmentProtocol.Request.readFrom(in), out);
       }
@@ -122,6 +149,7 @@ public final class SegmentServer implements AutoCloseable {
       LOG.debug("A shuffle connection broke", e);
     } finally {
       connections.remove(connection);
+      place.release();
     }
   }
 

@@ -7,6 +7,7 @@ import io.flotilla.mapreduce.api.Bytes;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -94,6 +95,7 @@ class JobsTest {
   }
 
   private static List<String> reference(byte[] bytes) {
-    return Pattern.compile("\\p{L}+").matcher(new String(bytes, StandardCharsets.UTF_8)).results().map(match -> match.group()).toList();
+    return Pattern.compile("\\p{L}[\\p{L}\\p{M}]*").matcher(new String(bytes, StandardCharsets.UTF_8)).results()
+        .map(match -> Normalizer.normalize(match.group(), Normalizer.Form.NFC)).toList();
   }
 }

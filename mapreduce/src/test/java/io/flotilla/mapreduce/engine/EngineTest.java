@@ -1,6 +1,7 @@
 package io.flotilla.mapreduce.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.flotilla.mapreduce.io.MemoryStore;
 import io.flotilla.mapreduce.job.Counters;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -129,9 +131,11 @@ class EngineTest {
     write(1);
     run("wordcount", Map.of(), TINY);
     assertThat(folder.resolve("out").toFile().list()).containsExactlyInAnyOrder("_SUCCESS", "part-r-00000", "part-r-00001", "part-r-00002");
-    try (Stream<Path> work = Files.walk(folder.resolve("work"))) {
-      assertThat(work.filter(Files::isRegularFile)).isEmpty();
-    }
+    assertTimeoutPreemptively(Duration.ofMinutes(1), () -> { // The nodes remove their files in the background.
+      while (Stream.of("n0", "n1").anyMatch(node -> folder.resolve("work").resolve(node).toFile().list().length > 0)) {
+        Thread.sleep(10);
+      }
+    });
   }
 
   @Test

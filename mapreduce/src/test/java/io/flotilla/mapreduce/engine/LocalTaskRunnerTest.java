@@ -279,8 +279,8 @@ class LocalTaskRunnerTest {
 
   @Test
   void filesFromAnEarlierRunAreRemovedAtTheStart() throws Exception {
-    Files.createDirectories(work.root().resolve("old/m-00000-1"));
-    Files.writeString(work.root().resolve("old/m-00000-1/output"), "x");
+    Files.createDirectories(work.root().resolve("job-7/m-00000-1"));
+    Files.writeString(work.root().resolve("job-7/m-00000-1/output"), "x");
     start(new LineCount());
     assertThat(work.root()).isEmptyDirectory();
   }

@@ -20,7 +20,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,8 +40,9 @@ class FileJobPlannerTest {
 
   @BeforeEach
   void createInput() throws IOException {
-    Files.createDirectories(folder.resolve("in/deep/er"));
-    for (String name : List.of("in/a.txt", "in/b.txt", "in/c.log", "in/deep/d.txt", "in/deep/er/e.txt", "in/[odd].txt")) {
+    for (String name : List.of("in/a.txt", "in/b.txt", "in/c.log", "in/deep/d.txt", "in/deep/er/e.txt", "in/[odd].txt",
+        "in/.a.txt.swp", "in/.old/f.txt", "days/08", "days/9", "days/10", "days/11")) {
+      Files.createDirectories(folder.resolve(name).getParent());
       Files.writeString(folder.resolve(name), name + "\n");
     }
     MapReduceSettings settings = TestSettings.with();
@@ -50,7 +55,17 @@ class FileJobPlannerTest {
       "in/*.txt          | [odd].txt a.txt b.txt",
       "in/?.{txt,log}    | a.txt b.txt c.log",
       "in/**.txt         | [odd].txt a.txt b.txt d.txt e.txt",
-      "in/**/*.txt       | d.txt e.txt",
+      "in/**/*.txt       | [odd].txt a.txt b.txt d.txt e.txt",
+      "in/**/er/**/e.txt | e.txt",
+      "in/*              | [odd].txt a.txt b.txt c.log",
+      "in/.*             | .a.txt.swp",
+      "in/.old/*         | f.txt",
+      "in/*/../a.txt     | a.txt",
+      "in/[!a].*         | b.txt c.log",
+      "in/[^a-b].*       | c.log",
+      "in/[[:alpha:]].log | c.log",
+      "in//./{a,{b,c}}.* | a.txt b.txt c.log",
+      "days/{08..10}     | 08 10",
       "in/*/[d-f].txt    | d.txt",
       "in/deep/../a.txt  | a.txt",
       "in/\\[odd].txt    | [odd].txt",
@@ -58,6 +73,33 @@ class FileJobPlannerTest {
   void aGlobMatchesFiles(String glob, String names) throws Exception {
     List<Globs.InputFile> files = Globs.find(List.of(folder + "/" + glob));
     assertThat(files.stream().map(file -> Path.of(file.path()).getFileName().toString())).containsExactly(names.split(" "));
+  }
+
+  @Test
+  void aRandomGlobIsRefusedOrNeverMatchesAHiddenNameByAWildcard() {
+    Random random = new Random(1);
+    String alphabet = "**??[]{},!^-\\/a1:";
+    int valid = 0;
+    for (int run = 0; run < 20_000; run++) {
+      String glob = "/" + random.ints(random.nextInt(9), 0, alphabet.length()).mapToObj(i -> alphabet.substring(i, i + 1)).collect(Collectors.joining());
+      try {
+        Pattern pattern = GlobPattern.of(glob);
+        assertThat(List.of("/.a", "/a/.a", "/.a/a")).as(glob).noneMatch(pattern.asMatchPredicate());
+        valid++;
+      } catch (PatternSyntaxException refused) {
+        assertThat(refused.getDescription()).isNotEmpty();
+      }
+    }
+    assertThat(valid).isGreaterThan(5_000);
+  }
+
+  @Test
+  void aFolderThatALinkAlsoLeadsToIsReadOnce() throws Exception {
+    List<Globs.InputFile> before = Globs.find(List.of(folder + "/in/**/*.txt"));
+    Files.createSymbolicLink(folder.resolve("in/a-link"), Path.of(Globs.find(List.of(folder + "/in/*/d.txt")).getFirst().path()).getParent());
+
+    assertThat(Globs.find(List.of(folder + "/in/**/*.txt"))).extracting(file -> Path.of(file.path()).getFileName())
+        .containsExactlyInAnyOrderElementsOf(before.stream().map(file -> Path.of(file.path()).getFileName()).toList());
   }
 
   @Test

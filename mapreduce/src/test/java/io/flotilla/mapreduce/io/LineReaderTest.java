@@ -8,6 +8,7 @@ import io.flotilla.mapreduce.api.InputFormat;
 import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.MapReduceSettings.OversizedRecords;
 import io.flotilla.mapreduce.job.TestSettings;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,7 +28,8 @@ class LineReaderTest {
   private Path folder;
 
   @ParameterizedTest(name = "\"{0}\"")
-  @ValueSource(strings = {"", "\\n", "a", "a\\n", "\\n\\n", "a\\nb", "one\\n\\ntwo\\nthree\\n", "\\nx", "x\\r\\ny\\r\\n", "long line here\\nb\\nc"})
+  @ValueSource(strings = {"", "\\n", "a", "a\\n", "\\n\\n", "a\\nb", "one\\n\\ntwo\\nthree\\n", "\\nx", "x\\r\\ny\\r\\n", "long line here\\nb\\nc",
+      "a\\rb\\r\\r\\n\\n\\rc\\r"})
   void eachLineIsReadOnceWhereverTheFileIsSplit(String escaped) throws Exception {
     byte[] content = escaped.replace("\\n", "\n").replace("\\r", "\r").getBytes(StandardCharsets.UTF_8);
     Path file = Files.write(folder.resolve("file"), content);
@@ -60,6 +62,27 @@ class LineReaderTest {
       from = to;
     }
     assertThat(lines).isEqualTo(reference(content));
+  }
+
+  /** Some files are long enough to have a CR as the last byte in the reader's buffer. */
+  @Test
+  void randomBytesWithAnyLineEndsAreReadOnceWhereverTheyAreSplit() throws Exception {
+    Random random = new Random(1);
+    byte[] alphabet = {'a', 'b', '\n', '\r', '\r', (byte) 0xC3, (byte) 0xA4};
+    for (int run = 0; run < 300; run++) {
+      ByteArrayOutputStream text = new ByteArrayOutputStream();
+      text.writeBytes((random.nextBoolean() ? "\uFEFF" : "").getBytes(StandardCharsets.UTF_8));
+      text.writeBytes("x".repeat(run % 10 == 0 ? 128 * 1024 - 10 : 0).getBytes(StandardCharsets.UTF_8));
+      random.ints(random.nextInt(30), 0, alphabet.length).forEach(letter -> text.write(alphabet[letter]));
+      byte[] content = text.toByteArray();
+      Path file = Files.write(folder.resolve("file"), content);
+      int cut = random.nextInt(Math.max(0, content.length - 30), content.length + 1);
+
+      List<String> lines = new ArrayList<>(read(file, 0, cut));
+      lines.addAll(cut == content.length ? List.of() : read(file, cut, content.length));
+
+      assertThat(lines).as("run %d, cut at %d", run, cut).isEqualTo(reference(content));
+    }
   }
 
   @Test
@@ -119,11 +142,11 @@ class LineReaderTest {
   /** The slow and obvious version. */
   private static List<String> reference(byte[] content) {
     List<String> lines = new ArrayList<>();
-    int from = 0;
+    int from = new String(content, StandardCharsets.UTF_8).startsWith("\uFEFF") ? 3 : 0;
     for (int i = 0; i < content.length; i++) {
-      if (content[i] == '\n') {
+      if (i >= from && (content[i] == '\n' || content[i] == '\r')) {
         lines.add(from + ":" + new String(content, from, i - from, StandardCharsets.UTF_8));
-        from = i + 1;
+        from = i + (content[i] == '\r' && i + 1 < content.length && content[i + 1] == '\n' ? 2 : 1);
       }
     }
     if (from < content.length) {

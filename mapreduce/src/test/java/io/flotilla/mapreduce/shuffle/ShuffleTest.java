@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,12 +42,29 @@ class ShuffleTest {
   @BeforeEach
   void startServer() throws IOException {
     remote = new WorkFolder(folder.resolve("remote"));
-    server = SegmentServer.start(remote, "127.0.0.1", Optional.empty());
+    server = SegmentServer.start(remote, "127.0.0.1", 0, Optional.empty());
   }
 
   @AfterEach
   void stopServer() throws IOException {
     server.close();
+  }
+
+  @Test
+  void theServerContinuesAfterAFailedAccept() throws Exception {
+    AtomicBoolean hasFailed = new AtomicBoolean();
+    server.close();
+    server = SegmentServer.start(remote, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), channel -> {
+      if (!hasFailed.getAndSet(true)) {
+        throw new IOException("Too many open files");
+      }
+      return channel.accept();
+    });
+
+    try (Shuffle shuffle = shuffle()) {
+      shuffle.fetch(List.of(write(0, 10, 1)), () -> {});
+      assertThat(shuffle.segments()).hasSize(1);
+    }
   }
 
   @ParameterizedTest(name = "values of {0} bytes")

@@ -1,0 +1,105 @@
+package io.flotilla.mapreduce.io;
+
+import io.flotilla.text.FileKind;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PushbackInputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.apache.commons.io.input.ReaderInputStream;
+
+/**
+ * The text of a whole document as UTF-8, whichever compression and encoding it has.
+ *
+ * @param offset where {@code bytes} begins in the text: after a byte order mark of UTF-8, and otherwise at 0
+ */
+record TextStream(InputStream bytes, long offset) {
+  /** A file that was compressed again by a download or a backup has two. A crafted file could have any number. */
+  private static final int MAX_COMPRESSIONS = 3;
+
+  /** Opens a library's stream. */
+  private interface Decoder {
+    InputStream open() throws IOException;
+  }
+
+  /** Whether a reader can begin in the middle of such a file. */
+  static boolean canBeCut(FileKind kind) {
+    return kind instanceof FileKind.Text text && text.charset().equals(StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Opens the text.
+   *
+   * @param scratch see {@link Decompressors#open}
+   * @throws UnreadableInputException now or during a later read
+   */
+  static TextStream of(String source, InputStream stored, Path scratch) throws IOException {
+    return of(source, stored, scratch, 0);
+  }
+
+  private static TextStream of(String source, InputStream stored, Path scratch, int compressions) throws IOException {
+    PushbackInputStream in = new PushbackInputStream(stored, FileKind.HEAD_BYTES);
+    byte[] head = in.readNBytes(FileKind.HEAD_BYTES);
+    in.unread(head);
+    return switch (FileKind.of(head)) {
+      case FileKind.Unreadable kind -> throw new UnreadableInputException(source, kind);
+      case FileKind.Compressed _ when compressions == MAX_COMPRESSIONS -> throw new UnreadableInputException(source,
+          new FileKind.Unreadable("compressed more than %d times".formatted(MAX_COMPRESSIONS), "unpack it first"));
+      case FileKind.Compressed kind ->
+          of(source, new Decoded(source, kind, () -> Decompressors.open(kind.compression(), in, scratch)), scratch, compressions + 1);
+      case FileKind.Text kind -> {
+        in.skipNBytes(kind.markBytes());
+        yield canBeCut(kind) ? new TextStream(in, kind.markBytes())
+            : new TextStream(new Decoded(source, kind, () -> asUtf8(in, kind.charset())), 0);
+      }
+    };
+  }
+
+  private static InputStream asUtf8(InputStream in, Charset charset) throws IOException {
+    return ReaderInputStream.builder().setReader(new InputStreamReader(in, charset.newDecoder()))
+        .setCharset(StandardCharsets.UTF_8).get();
+  }
+
+  /** Names the file if its content cannot be decoded. Some libraries report damage by unchecked exceptions. */
+  private static final class Decoded extends InputStream {
+    private final String source;
+    private final FileKind kind;
+    private final InputStream in;
+
+    Decoded(String source, FileKind kind, Decoder decoder) throws UnreadableInputException {
+      this.source = source;
+      this.kind = kind;
+      try {
+        this.in = decoder.open();
+      } catch (IOException | RuntimeException e) {
+        throw damaged(e);
+      }
+    }
+
+    @Override
+    public int read() throws IOException {
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+    }
+
+    @Override
+    public int read(byte[] bytes, int from, int length) throws IOException {
+      try {
+        return in.read(bytes, from, length);
+      } catch (IOException | RuntimeException e) {
+        throw damaged(e);
+      }
+    }
+
+    private UnreadableInputException damaged(Exception failure) {
+      return failure instanceof UnreadableInputException known ? known : new UnreadableInputException(source, kind, failure);
+    }
+
+    @Override
+    public void close() throws IOException {
+      in.close();
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package io.flotilla.mapreduce.io;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.flotilla.mapreduce.api.Bytes;
+import io.flotilla.mapreduce.api.InputFormat;
+import io.flotilla.mapreduce.builtin.Jobs;
+import io.flotilla.mapreduce.engine.LocalJobProbe;
+import io.flotilla.mapreduce.job.InputSplit;
+import io.flotilla.mapreduce.job.JobRefusedException;
+import io.flotilla.mapreduce.job.JobSpec;
+import io.flotilla.mapreduce.job.MapReduceSettings;
+import io.flotilla.mapreduce.job.TestSettings;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Files as people save them. Unless its name says otherwise, each has the same three lines. */
+class InputFilesTest {
+  private static final Path INPUTS = Path.of("src/test/resources/inputs").toAbsolutePath();
+  private static final MapReduceSettings TINY_SPLITS = TestSettings.with("split-size.min = 5", "split-size.max = 5");
+
+  @TempDir
+  private Path folder;
+  private long malformed;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"plain.txt", "bom.txt", "crlf.txt", "lone-cr.txt", "utf-16.txt", "two-members.txt.gz", "text.bz2", "text.xz", "text.zst"})
+  void theLinesAreTheSameInEveryForm(String name) throws Exception {
+    assertThat(linesOf(INPUTS.resolve(name))).containsExactly("pear tree", "apple pie", "pear jam");
+    assertThat(malformed).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"text.bz2", "text.xz", "text.zst"})
+  void allMembersOfAFileAreRead(String name) throws Exception {
+    Path twice = Files.copy(INPUTS.resolve(name), folder.resolve(name));
+    Files.write(twice, Files.readAllBytes(twice), StandardOpenOption.APPEND);
+
+    assertThat(linesOf(twice)).hasSize(6);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"two-members.txt.gz, gzip", "text.bz2, bzip2", "text.xz, xz", "text.zst, zstd", "utf-16.txt, UTF-16"})
+  void aCutOffFileIsRefusedByName(String name, String kind) throws Exception {
+    byte[] whole = Files.readAllBytes(INPUTS.resolve(name));
+    for (int length : List.of(7, whole.length - 5, whole.length - 1)) {
+      Path cut = Files.write(folder.resolve(name), Arrays.copyOf(whole, length));
+
+      assertThatThrownBy(() -> linesOf(cut)).as("%d bytes", length).isInstanceOf(UnreadableInputException.class)
+          .hasMessageContainingAll(cut.toString(), kind, "cut off");
+    }
+  }
+
+  @Test
+  void anArchiveIsRefusedByNameEvenIfItIsCompressed() throws Exception {
+    Path archive = folder.resolve("books.tar.gz");
+    try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(archive))) {
+      out.write(("book.txt" + "\0".repeat(249) + "ustar" + "\0".repeat(250)).getBytes(StandardCharsets.US_ASCII));
+    }
+
+    assertThatThrownBy(() -> linesOf(archive)).hasMessageContainingAll(archive.toString(), "tar archive");
+    assertThatThrownBy(() -> linesOf(INPUTS.resolve("text.zip"))).isInstanceOf(JobRefusedException.class).hasMessageContainingAll("text.zip", "zip archive");
+  }
+
+  @Test
+  void linesThatAreNotUtf8AreCounted() throws Exception {
+    assertThat(linesOf(INPUTS.resolve("latin-1.txt"))).hasSize(2);
+    assertThat(malformed).isEqualTo(2);
+  }
+
+  /** Plans a job, and reads all its splits as the built-in jobs do. */
+  private List<String> linesOf(Path file) throws IOException, JobRefusedException {
+    FileJobPlanner planner = new FileJobPlanner(TINY_SPLITS, new LocalJobProbe(TINY_SPLITS, Optional.empty(), Jobs::builtIn), Optional.empty(), new MemoryStore());
+    JobSpec spec = new JobSpec("sort", List.of(file.toString()), folder.resolve("out").toString(), 1, new TreeMap<>(), Optional.empty());
+    List<String> lines = new ArrayList<>();
+    for (InputSplit split : planner.plan(spec, 4).splits()) {
+      try (RecordReader<Long, Bytes> reader = RecordReader.open(InputFormat.rawLines(), split.ranges(), TINY_SPLITS, Optional.empty())) {
+        while (reader.next()) {
+          lines.add(reader.value().toString());
+        }
+        malformed += reader.malformedRecords();
+      }
+    }
+    return lines;
+  }
+}
