@@ -1,6 +1,7 @@
 package io.flotilla.simulation.cluster;
 
 import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,5 +48,10 @@ abstract class ObservedMachine implements StateMachine {
   @Override
   public void useLevel(int level) {
     machine.useLevel(level);
+  }
+
+  @Override
+  public CommandCheck commandCheck() {
+    return machine.commandCheck();
   }
 }

@@ -13,7 +13,7 @@ import io.flotilla.raft.Role;
  * another one for each proposal or each answer.
  *
  * <p>Once it is known where the logs meet, new entries are sent at once if the follower has answered everything, or if the leader is not
- * writing. Only the limit on unanswered appends may delay them.
+ * writing. Only the limits on unanswered appends and bytes may delay them.
  */
 public final class PacedAppends implements Law {
   @Override
@@ -45,6 +45,7 @@ public final class PacedAppends implements Law {
   private static void checkSent(PeerId leader, RaftState state, PeerId follower, Progress progress) {
     boolean mayWait = !(progress.mode() instanceof Progress.Mode.Replicating(var underWay))
         || underWay.size() >= state.settings().maxInFlightAppends()
+        || !progress.pace().hasRoom(state.settings())
         || (!underWay.isEmpty() && isWriting(state));
     Law.require(mayWait || progress.nextIndex() > state.log().lastIndex(), "Paced appends: %s does not send the entries after %d to %s: %s",
         leader, progress.nextIndex() - 1, follower, progress);

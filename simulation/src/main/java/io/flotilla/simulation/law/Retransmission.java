@@ -16,7 +16,7 @@ import java.util.Optional;
 /**
  * "If followers crash or run slowly, or if network packets are lost, the leader retries AppendEntries RPCs indefinitely [...] until all
  * followers eventually store all log entries" (§5.3). If a follower answers but does not advance, the leader sends the entries again. The leader
- * does this after the shortest election timeout. This law allows the longest one plus two heartbeats.
+ * does this after the shortest election timeout. This law allows the longest one plus two heartbeats, and the time that a large message may take.
  */
 public final class Retransmission implements Law {
   /**
@@ -91,7 +91,8 @@ public final class Retransmission implements Law {
     leader.followers().forEach((follower, progress) -> {
       long moved = own.movedNanos.computeIfAbsent(follower, _ -> stepped.nowNanos());
       boolean heardSince = own.heardNanos.getOrDefault(follower, moved) > moved;
-      Law.require(progress.matchIndex() >= after.log().lastIndex() || !heardSince || stepped.nowNanos() - moved <= patience.toNanos(),
+      Law.require(progress.matchIndex() >= after.log().lastIndex() || !heardSince
+          || stepped.nowNanos() - moved <= patience.toNanos() + progress.pace().extraNanos(),
           "Retransmission: %s has everything up to %d and answers, but %s has sent it nothing more for %d ms", follower, progress.matchIndex(),
           stepped.peer(), (stepped.nowNanos() - moved) / 1_000_000);
     });

@@ -2,6 +2,7 @@ package io.flotilla.simulation.raft;
 
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.PeerId;
+import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.StateMachine;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -96,5 +97,10 @@ public final class WatchedMachine implements StateMachine {
   @Override
   public Optional<Alarm> alarm() {
     return machine.alarm();
+  }
+
+  @Override
+  public CommandCheck commandCheck() {
+    return machine.commandCheck();
   }
 }

@@ -38,6 +38,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -66,7 +67,8 @@ final class TransactionScenarios {
         TransactionStory.of("TX12", "TransactionTakesOneRound", 4, TransactionScenarios::oneRound),
         TransactionStory.of("TX13", "LateAbortChangesNothing", 3, TransactionScenarios::lateAbort),
         TransactionStory.of("TX14", "NewLeaseExistsWithTheAnswer", 3, TransactionScenarios::newLease),
-        TransactionStory.of("TX15", "DeadGroupLocksNoFurtherKeys", 5, TransactionScenarios::deadGroup));
+        TransactionStory.of("TX15", "DeadGroupLocksNoFurtherKeys", 5, TransactionScenarios::deadGroup),
+        TransactionStory.of("TX16", "RerunWithoutWriteEndsItsReservation", 3, TransactionScenarios::rerunWithoutWrite));
   }
 
   private static KvRequest.Put put(String key, Lifetime lifetime) {
@@ -284,5 +286,23 @@ final class TransactionScenarios {
     story.expectApplied(story.record(story.gated, story.appendToBoth()));
     story.reachGate();
     story.shards.sendLate("g1", new VoteCommand.Abort(story.gate.lastPrepare().parts().getFirst(), false));
+  }
+
+  /** Two runs meet a conflict, and the second one reserves the key. The third run only reads it. */
+  private static void rerunWithoutWrite(TransactionStory story) {
+    AtomicInteger runs = new AtomicInteger();
+    String key = A + "contested";
+    story.transactions(story.gated).run(transaction -> {
+      transaction.get(key);
+      if (runs.incrementAndGet() < 3) {
+        story.expectReply(story.other().execute(put(key, Lifetime.PERMANENT)), KvReply.Written.class);
+        transaction.put(key, VALUE);
+      }
+      return true;
+    });
+    long endedNanos = story.world.nowNanos();
+    story.expectReply(story.other().execute(put(key, Lifetime.PERMANENT)), KvReply.Written.class);
+    Duration waited = Duration.ofNanos(story.world.nowNanos() - endedNanos);
+    require(runs.get() == 3 && waited.toMillis() < 200, "Locks end", "after %d runs, a write has waited for %s", runs.get(), waited);
   }
 }

@@ -25,6 +25,7 @@ public final class Network {
   private final RandomGenerator random;
   private final ActorRef<Object> somewhere;
   private final Map<Link, LinkConditions> special = new HashMap<>();
+  private final Map<Link, NarrowLink> narrow = new HashMap<>();
   private final Set<Link> cut = new HashSet<>();
   private final Set<Node> disconnected = new HashSet<>();
   private LinkConditions conditions = LinkConditions.RELIABLE;
@@ -50,6 +51,14 @@ public final class Network {
   /** Sets the conditions of messages that {@code from} sends to {@code to}. */
   public void setConditions(Node from, Node to, LinkConditions there) {
     special.put(new Link(from, to), there);
+  }
+
+  /** Gives the link a bandwidth and a queue in this direction. Only encoded messages have a size. */
+  public NarrowLink narrow(Node from, Node to, long bytesPerSecond, long maxQueuedBytes) {
+    NarrowLink link = new NarrowLink(bytesPerSecond, maxQueuedBytes);
+    narrow.put(new Link(from, to), link);
+    world.event("narrow %s -> %s to %d bytes a second", from, to, bytesPerSecond);
+    return link;
   }
 
   /** Cuts the link in this direction. Messages in transit are lost. */
@@ -135,7 +144,9 @@ public final class Network {
     OptionalLong stamp = from.stamp();
     long id = ++messages;
     bytes += encoded.length;
-    boolean lost = isCut(from, to) || random.nextDouble() < (reply ? link.replyLoss() : link.requestLoss());
+    boolean dropped = isCut(from, to) || random.nextDouble() < (reply ? link.replyLoss() : link.requestLoss());
+    Optional<Duration> queued = dropped ? Optional.empty() : timeInQueue(from, to, encoded.length);
+    boolean lost = queued.isEmpty();
     note(from, to, message, encoded.length, lost ? "lost" : "sent");
     world.observer().onSent(id, from, to, service, message);
     if (lost) {
@@ -147,7 +158,7 @@ public final class Network {
       from.noteRepeated();
     }
     for (int copy = 0; copy < copies; copy++) {
-      world.kernel().after(delay(link, reply), () -> {
+      world.kernel().after(queued.get().plus(delay(link, reply)), () -> {
         boolean arrives = !isCut(from, to) && to.isUp();
         world.observer().onEnded(id, arrives);
         if (!arrives) {
@@ -160,6 +171,12 @@ public final class Network {
         }
       });
     }
+  }
+
+  /** Empty if the link's queue is full. */
+  private Optional<Duration> timeInQueue(Node from, Node to, int size) {
+    NarrowLink link = narrow.isEmpty() ? null : narrow.get(new Link(from, to));
+    return link == null ? Optional.of(Duration.ZERO) : link.enqueue(size, world.kernel().nowNanos());
   }
 
   private Duration delay(LinkConditions link, boolean reply) {
