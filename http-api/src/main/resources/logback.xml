@@ -10,7 +10,8 @@
   <import class="ch.qos.logback.core.status.NopStatusListener"/>
   <statusListener class="NopStatusListener"/>
   <turboFilter class="io.flotilla.node.RepeatedWarnings"/>
-  <property name="format" value="%d{yyyy-MM-dd'T'HH:mm:ss.SSS} %-5level %logger{24} - %msg%n"/>
+  <conversionRule conversionWord="printableMessage" class="io.flotilla.node.PrintableMessage"/>
+  <property name="format" value="%d{yyyy-MM-dd'T'HH:mm:ss.SSS} %-5level %logger{24} - %printableMessage%n"/>
 
   <appender name="stderr" class="ConsoleAppender">
     <target>System.err</target>
@@ -32,8 +33,6 @@
   </appender>
 
   <logger name="org.apache.pekko" level="${pekko.log.level:-WARN}"/>
-  <!-- Says of each failed attempt to reach a node what the node's absence says already. -->
-  <logger name="org.apache.pekko.stream.Materializer" level="ERROR"/>
   <!-- Warns the Java client of remote watching, which it does not do. -->
   <logger name="org.apache.pekko.remote.RemoteActorRefProvider" level="ERROR"/>
   <root level="${flotilla.log.level:-INFO}">

@@ -4,7 +4,7 @@ import { send } from './api.js';
 import { action } from './controls.js';
 import { ask } from './dialog.js';
 import { classes, html } from './dom.js';
-import { byNumber, bytes, count, duration, plural, someIds, visible } from './format.js';
+import { byNumber, bytes, count, plural, someIds, visible } from './format.js';
 import { mayOperate } from './rights.js';
 import { badge, card, facts, note, swatch } from './widgets.js';
 
@@ -65,9 +65,9 @@ function nodeCard(node, groups, session) {
     (isSpecial || !isUp(node)) && placement?.waiting.length > 0 && waitingSteps(id, placement.waiting));
 }
 
-/** The planner begins a step with its subject, and gives times in seconds. */
+/** The planner begins a step with its subject. */
 function waitingSteps(id, [first, ...others]) {
-  const step = first.replace(`${id}: `, '').replace(/\b(\d+) s\b/g, (_, seconds) => duration(1000 * seconds));
+  const step = first.replace(`${id}: `, '');
   return note(`Next: ${step}`, others.length > 0 && `, and ${plural(others.length, 'more step')}`);
 }
 

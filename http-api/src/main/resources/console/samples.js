@@ -1,4 +1,4 @@
-// The recent load of the nodes. A node's samples end with its process, so the browser tab keeps its own copy.
+// The recent load of the nodes. The page keeps the samples that it has, and fetches only newer ones.
 
 import { get } from './api.js';
 
@@ -16,21 +16,9 @@ import { get } from './api.js';
 const KEPT_MILLIS = 15 * 60_000;
 /** A busy node may answer too late once. Its latest sample still counts as current for this long. */
 const CURRENT_MILLIS = 15_000;
-const STORAGE_KEY = 'flotilla-samples';
 
 /** @type {Map<string, Sample[]>} */
-let kept = new Map(withStorage(storage => JSON.parse(storage.getItem(STORAGE_KEY))));
-
-addEventListener('pagehide', () => withStorage(storage => storage.setItem(STORAGE_KEY, JSON.stringify([...kept]))));
-
-/** The storage may be full or forbidden. Then a reload loses the samples, and nothing else. */
-function withStorage(use) {
-  try {
-    return use(sessionStorage);
-  } catch {
-    return undefined;
-  }
-}
+let kept = new Map();
 
 const lastTimeOf = samples => samples.at(-1)?.timeMillis ?? 0;
 

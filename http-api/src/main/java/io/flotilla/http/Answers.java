@@ -162,9 +162,7 @@ final class Answers {
       headers.add(RawHeader.create("Allow", problem.allow()));
     }
     Kind kind = problem.kind();
-    if (kind == Kind.UNAUTHORIZED) {
-      headers.add(RawHeader.create("WWW-Authenticate", "Bearer"));
-    }
+    kind.challenge().ifPresent(challenge -> headers.add(RawHeader.create("WWW-Authenticate", challenge)));
     byte[] body = Json.write(new ProblemJson(kind.type, kind.title, kind.status, problem.detail(), problem.outcome().text, problem.members()));
     return HttpResponse.create()
         .withStatus(kind.status)
@@ -229,6 +227,10 @@ final class Answers {
     HttpHeader version = RawHeader.create("Flotilla-Version", Long.toString(found.version()));
     return OK.withHeaders(List.of(entityTag(found.revision()), version, NO_SNIFF))
         .withEntity(HttpEntities.create(ContentTypes.APPLICATION_OCTET_STREAM, ByteString.fromArrayUnsafe(found.value())));
+  }
+
+  static HttpResponse notModified(KvReply.Found found) {
+    return found(found).withEntity(HttpEntities.EMPTY).withStatus(304);
   }
 
   private static HttpHeader entityTag(long revision) {

@@ -6,8 +6,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.Connection;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.javadsl.model.headers.RawRequestURI;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,6 +18,7 @@ import org.slf4j.LoggerFactory;
 /** Passes each request to the handler of its route, and turns every failure into a response. */
 final class Api {
   private static final Logger LOG = LoggerFactory.getLogger(Api.class);
+  private static final HttpHeader NO_STORE = RawHeader.create("Cache-Control", "no-store");
 
   private final KvRoutes kv;
   private final LeaseRoutes leases;
@@ -61,7 +65,7 @@ final class Api {
   CompletionStage<HttpResponse> handle(HttpRequest request) {
     long startedNanos = System.nanoTime();
     Target target = Target.parse(rawTarget(request));
-    Call call = new Call(Route.of(target).orElse(null), method(request), target, request, Caller.STRANGER);
+    Call call = new Call(Route.of(target, method(request)).orElse(null), method(request), target, request, Caller.STRANGER);
     CompletionStage<HttpResponse> answer;
     try {
       call = identify(call);
@@ -75,12 +79,26 @@ final class Api {
     return answer.thenApply(response -> {
       metrics.answered(answered.route(), answered.method(), response.status().intValue(), startedNanos);
       audit.onAnswered(answered, response.status().intValue());
-      return response;
+      return withConventions(answered, response);
     });
   }
 
+  /** Answers a request on a connection beyond the limit. */
+  CompletionStage<HttpResponse> turnAway(HttpRequest request, Problem problem) {
+    Target target = Target.parse(rawTarget(request));
+    Call call = new Call(Route.of(target, method(request)).orElse(null), method(request), target, request, Caller.STRANGER);
+    return refuse(request, problem).thenApply(response -> withConventions(call, response).addHeader(Connection.create("close")));
+  }
+
+  /** Without {@code no-store}, a proxy may keep a value, or a 404, and serve it after a later write. */
+  private static HttpResponse withConventions(Call call, HttpResponse response) {
+    HttpResponse sent = call.route() == Route.WATCH ? WatchRoutes.keepReconnecting(call, response) : response;
+    boolean mayBeKept = call.method().equals("GET") && sent.getHeader(NO_STORE.name()).isEmpty();
+    return mayBeKept ? sent.addHeader(NO_STORE) : sent;
+  }
+
   /** Answers with a problem. First drops the body, because most clients read the response only after sending it: see {@link Bodies#discard}. */
-  CompletionStage<HttpResponse> refuse(HttpRequest request, Problem problem) {
+  private CompletionStage<HttpResponse> refuse(HttpRequest request, Problem problem) {
     HttpResponse response = Answers.problem(problem);
     return bodies.discard(request).thenApply(_ -> response);
   }
@@ -90,8 +108,7 @@ final class Api {
     Route route = call.route();
     String method = call.method();
     if (route == null) {
-      throw Problem.of(Problem.Kind.NOT_FOUND,
-          "path: not found; a key is a single path segment, in which / must be written as %2F").refused();
+      throw Problem.of(Problem.Kind.NOT_FOUND, "path: not found; the path of a key is /v1/kv/KEY").refused();
     }
     if (!route.allows(method)) {
       throw Problem.methodNotAllowed("method %s: %s allows %s".formatted(method, route.template(), route.allow()), route.allow())

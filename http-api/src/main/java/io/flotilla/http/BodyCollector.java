@@ -105,6 +105,8 @@ final class BodyCollector {
       case RefusedException refused -> refused;
       case TimeoutException _ -> Problem.of(Problem.Kind.REQUEST_TIMEOUT, "%s: must arrive completely within %d ms"
           .formatted(what, settings.bodyTimeout().toMillis())).refused();
+      case Throwable _ when String.valueOf(failure.getMessage()).startsWith("HTTP chunk of ") -> Problem.of(Problem.Kind.TOO_LARGE,
+          "%s: a chunk is larger than the %d bytes that are allowed".formatted(what, maxBytes)).refused();
       default -> Problem.badRequest("%s: could not be received completely (%s)".formatted(what, failure.getMessage())).refused();
     });
   }

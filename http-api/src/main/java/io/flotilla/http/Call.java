@@ -31,9 +31,10 @@ record Call(Route route, String method, Target target, HttpRequest request, Call
     return id;
   }
 
-  /** A key, or the name of a lock: the third segment of the path. The caller must be allowed to use it. */
+  /** A key, or the name of a lock: the rest of the path, with its slashes. The caller must be allowed to use it. */
   Key key(String name) {
-    return permitted(name, Keys.of(name, PercentEncoding.decodeSegment(name, target.segments().get(2))));
+    List<String> rest = target.segments().subList(2, target.segments().size() - (route == Route.APPEND ? 1 : 0));
+    return permitted(name, Keys.of(name, PercentEncoding.decodeSegment(name, rest.size() == 1 ? rest.getFirst() : String.join("/", rest))));
   }
 
   /** Refuses the request unless the caller may read the key, or write it if the method is not GET. */
@@ -49,5 +50,8 @@ record Call(Route route, String method, Target target, HttpRequest request, Call
       throw Problem.of(Problem.Kind.UNSUPPORTED_MEDIA_TYPE, "Content-Type: must be %s, not '%s'".formatted(MEDIA_TYPE, mediaType))
           .refused();
     }
+    request.getHeader("Content-Encoding").filter(coding -> !coding.value().equalsIgnoreCase("identity")).ifPresent(coding -> {
+      throw Problem.of(Problem.Kind.UNSUPPORTED_MEDIA_TYPE, "Content-Encoding: '%s' is not supported".formatted(coding.value())).refused();
+    });
   }
 }

@@ -1,9 +1,12 @@
 package io.flotilla.http;
 
+import io.flotilla.net.ConnectionLimit;
+import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.Done;
+import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.Connection;
@@ -27,6 +30,7 @@ final class ConnectionStage extends GraphStage<FlowShape<HttpRequest, HttpRespon
   private final Outlet<HttpResponse> out = Outlet.create("responses");
   private final FlowShape<HttpRequest, HttpResponse> shape = FlowShape.of(in, out);
   private final Connections connections;
+  private final ConnectionLimit limit;
   private final Function<HttpRequest, CompletionStage<HttpResponse>> handler;
   private final Function<HttpRequest, CompletionStage<HttpResponse>> refusal;
 
@@ -36,9 +40,10 @@ final class ConnectionStage extends GraphStage<FlowShape<HttpRequest, HttpRespon
    * @param handler answers requests; its result must never complete exceptionally
    * @param refusal answers requests on connections beyond the limit
    */
-  ConnectionStage(Connections connections, Function<HttpRequest, CompletionStage<HttpResponse>> handler,
+  ConnectionStage(Connections connections, ConnectionLimit limit, Function<HttpRequest, CompletionStage<HttpResponse>> handler,
       Function<HttpRequest, CompletionStage<HttpResponse>> refusal) {
     this.connections = connections;
+    this.limit = limit;
     this.handler = handler;
     this.refusal = refusal;
   }
@@ -55,6 +60,7 @@ final class ConnectionStage extends GraphStage<FlowShape<HttpRequest, HttpRespon
 
   private final class Logic extends GraphStageLogic {
     private AsyncCallback<HttpResponse> answered;
+    private boolean hasRequest;
     private boolean withinLimit;
     private boolean answering;
     /** See {@link Connections#busy}. If the connection closes after the response, it stays busy until then, unlike {@code answering}. */
@@ -90,7 +96,7 @@ final class ConnectionStage extends GraphStage<FlowShape<HttpRequest, HttpRespon
 
     @Override
     public void preStart() {
-      withinLimit = connections.opened();
+      connections.opened();
       answered = createAsyncCallback(this::onAnswer);
     }
 
@@ -102,10 +108,16 @@ final class ConnectionStage extends GraphStage<FlowShape<HttpRequest, HttpRespon
       if (hasStream) {
         connections.streamClosed();
       }
-      connections.closed();
+      connections.closed(hasRequest);
     }
 
     private void onRequest(HttpRequest request) {
+      if (!hasRequest) {
+        hasRequest = true;
+        withinLimit = connections.admit();
+        request.getAttribute(AttributeKeys.remoteAddress).flatMap(peer -> peer.getAddress().map(ip -> new InetSocketAddress(ip, peer.getPort())))
+            .ifPresent(limit::handOver);
+      }
       answering = true;
       busy = true;
       connections.busy();

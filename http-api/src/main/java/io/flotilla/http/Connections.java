@@ -9,6 +9,7 @@ final class Connections {
   private final int max;
   private final Watchers watchers;
   private final AtomicInteger open = new AtomicInteger();
+  private final AtomicInteger served = new AtomicInteger();
   private final AtomicInteger busy = new AtomicInteger();
   private final CompletableFuture<Void> quiet = new CompletableFuture<>();
   private final AtomicInteger streams = new AtomicInteger();
@@ -21,13 +22,22 @@ final class Connections {
     this.watchers = watchers;
   }
 
-  /** Counts a new connection. False if it exceeds the limit. In both cases the caller must later call {@link #closed}. */
-  boolean opened() {
-    return open.incrementAndGet() - watchers.count() <= max;
+  /** Counts a new connection. The caller must later call {@link #closed}. */
+  void opened() {
+    open.incrementAndGet();
   }
 
-  void closed() {
+  /** A connection has sent its first request. False if it exceeds the limit. Idle connections do not count, so they cannot lock clients out. */
+  boolean admit() {
+    return served.incrementAndGet() - watchers.count() <= max;
+  }
+
+  /** {@code hadRequest} says whether {@link #admit} was called. */
+  void closed(boolean hadRequest) {
     open.decrementAndGet();
+    if (hadRequest) {
+      served.decrementAndGet();
+    }
   }
 
   int open() {

@@ -56,7 +56,8 @@ final class Credentials {
       return Problem.unavailable(NO_NAMES, 1);
     }
     return hasToken && failures.add(AuditLog.addressOf(request)) > MAX_FAILURES ? Problem.tooManyFailures(MinuteCounts.WINDOW.toSeconds())
-        : Problem.of(Problem.Kind.UNAUTHORIZED, "the request must have a valid token (Authorization: Bearer) or client certificate");
+        : Problem.of(hasToken ? Problem.Kind.INVALID_TOKEN : Problem.Kind.UNAUTHORIZED,
+            "the request must have a valid token (Authorization: Bearer) or client certificate");
   }
 
   private Optional<Caller> ofToken(String hash) {

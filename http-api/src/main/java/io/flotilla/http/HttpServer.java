@@ -14,11 +14,15 @@ import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.mapreduce.job.JobClient;
 import io.flotilla.metrics.LoadMeter;
 import io.flotilla.metrics.ProcessMetrics;
+import io.flotilla.net.ConnectionLimit;
+import io.flotilla.net.PortRules;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.tls.TlsSettings;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,16 +36,16 @@ import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.HttpsConnectionContext;
 import org.apache.pekko.http.javadsl.ServerBinding;
 import org.apache.pekko.http.javadsl.ServerBuilder;
-import org.apache.pekko.http.javadsl.model.headers.Connection;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
+import org.apache.pekko.io.Inet;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Flow;
 
 /** The REST API of one node. */
 public final class HttpServer {
-  /** Connections beyond the limit that are accepted, so that they can be answered with a 503. Further connections wait in the backlog. */
-  private static final int REFUSED_CONNECTIONS = 1024;
-
+  private static final int CLOSING_CONNECTIONS = 16;
+  /** For the handshake and the head of the first request. The library's idle-timeout would begin again with each byte. */
+  private static final Duration FIRST_REQUEST_LIMIT = Duration.ofSeconds(20);
   private static final long STOP_SECONDS = 10;
   private static final Duration TERMINATION = Duration.ofSeconds(1);
 
@@ -105,10 +109,11 @@ public final class HttpServer {
     Api api = new Api(services, settings, bodies, reads, watchers, metrics);
     Problem tooMany = Problem.unavailable("overloaded: the limit of %d connections is reached"
         .formatted(settings.maxConnections()), 1);
-    ConnectionStage stage = new ConnectionStage(connections, api::handle, request -> api.refuse(request, tooMany)
-        .thenApply(response -> response.addHeader(Connection.create("close"))));
+    ConnectionLimit limit = new ConnectionLimit(ConnectionBudget.MAX_CONNECTIONS,
+        () -> settings.maxConnections() + settings.spareConnections() + watchers.count(), System::nanoTime);
+    ConnectionStage stage = new ConnectionStage(connections, limit, api::handle, request -> api.turnAway(request, tooMany));
     ServerBuilder server = Http.get(system).newServerAt(settings.host(), settings.port())
-        .withSettings(serverSettings(system.settings().config(), settings))
+        .withSettings(serverSettings(system.settings().config(), settings, limit))
         .withMaterializer(materializer);
     return settings.tls().map(HttpServer::https).map(server::enableHttps).orElse(server)
         .bindFlow(Flow.fromGraph(stage))
@@ -126,11 +131,17 @@ public final class HttpServer {
   }
 
   /** The library's settings, overridden by {@code flotilla.http.pekko} for this server only. */
-  private static ServerSettings serverSettings(Config root, HttpSettings settings) {
+  private static ServerSettings serverSettings(Config root, HttpSettings settings, ConnectionLimit limit) {
     Config overlay = root.getConfig("flotilla.http").withOnlyPath("pekko").withFallback(ConfigFactory.parseMap(Map.of(
-        "pekko.http.server.remote-address-attribute", settings.controlsAccess(),
+        "pekko.http.server.parsing.max-chunk-size", Math.max(settings.maxValueBytes(), settings.maxBatchBytes()),
+        "pekko.http.server.remote-address-attribute", true,
         "pekko.http.server.parsing.tls-session-info-header", settings.tls().filter(tls -> !tls.authorities().isEmpty()).isPresent())));
-    return ServerSettings.create(overlay.withFallback(root))
-        .withMaxConnections(settings.maxConnections() + settings.maxWatchers() + REFUSED_CONNECTIONS);
+    ServerSettings server = ServerSettings.create(overlay.withFallback(root));
+    List<Inet.SocketOption> options = new ArrayList<>();
+    server.getSocketOptions().forEach(options::add);
+    options.add(PortRules.untilHandedOver(limit, FIRST_REQUEST_LIMIT));
+    // The library accepts nothing at its own limit. So that one is higher, and a new connection can still replace an idle one.
+    return server.withSocketOptions(options)
+        .withMaxConnections(settings.maxConnections() + settings.maxWatchers() + settings.spareConnections() + CLOSING_CONNECTIONS);
   }
 }

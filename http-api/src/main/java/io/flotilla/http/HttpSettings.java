@@ -1,6 +1,7 @@
 package io.flotilla.http;
 
 import com.typesafe.config.Config;
+import io.flotilla.os.OpenFiles;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.tls.TlsSettings;
 import java.net.InetAddress;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  * @param port to bind to; 0: any free port
  * @param maxConnections served at a time; further connections get a 503
  * @param maxWatchers requests that wait for changes, in addition to {@code maxConnections}
+ * @param spareConnections further connections, which have sent no request yet or are about to get a 503
  * @param maxRequestBytesInFlight bytes of request bodies and large responses in memory, over all connections
  * @param maxValueBytes largest value, {@code flotilla.kv.max-value-size}
  * @param maxBatchBytes largest body of a batch
@@ -27,14 +29,14 @@ import java.util.stream.Stream;
  * @param controlsAccess whether requests need a name, {@code flotilla.access}
  * @param jobFolders where the jobs of names other than administrators may read and write, {@code flotilla.mapreduce.folders}
  */
-public record HttpSettings(String host, int port, int maxConnections, int maxWatchers, long maxRequestBytesInFlight, long maxValueBytes,
-    long maxBatchBytes, Duration bodyTimeout, Optional<TlsSettings> tls, boolean controlsAccess, List<Path> jobFolders) {
+public record HttpSettings(String host, int port, int maxConnections, int maxWatchers, int spareConnections, long maxRequestBytesInFlight,
+    long maxValueBytes, long maxBatchBytes, Duration bodyTimeout, Optional<TlsSettings> tls, boolean controlsAccess, List<Path> jobFolders) {
+  /** If set, remoting listens here, and not at {@code flotilla.remoting.host}. */
+  public static final String BIND_HOST = "pekko.remote.artery.bind.hostname";
+
   private static final long MIN_VALUE_LIMIT_BYTES = 1;
   private static final long MAX_BODY_BYTES = 1L << 30;
 
-  private static final int MAX_CONNECTIONS = 1_000_000;
-  private static final int HEAP_BYTES_PER_CONNECTION = 256 << 10;
-  private static final int HEAP_BYTES_PER_WATCHER = 128 << 10;
 
   /** By default, request bodies may use this fraction of the heap (1/16). The rest leaves room for the copies that a body passes through. */
   private static final int HEAP_SHARE = 16;
@@ -49,29 +51,34 @@ public record HttpSettings(String host, int port, int maxConnections, int maxWat
     long maxValueBytes = reader.size("flotilla.kv.max-value-size", MIN_VALUE_LIMIT_BYTES, MAX_BODY_BYTES);
     long maxBatchBytes = reader.size("flotilla.http.max-batch-size", 1, MAX_BODY_BYTES);
     long largestBody = Math.max(maxValueBytes, maxBatchBytes);
+    Optional<TlsSettings> tls = TlsSettings.ofHttp(root);
+    ConnectionBudget connections = ConnectionBudget.from(reader, tls.isPresent(), Runtime.getRuntime().maxMemory(), OpenFiles.ofProcess());
     return new HttpSettings(
         reader.text("flotilla.http.host"),
         reader.integer("flotilla.http.port", 0, SettingsReader.MAX_PORT),
-        connections(reader, "flotilla.http.max-connections", HEAP_BYTES_PER_CONNECTION),
-        connections(reader, "flotilla.http.max-watchers", HEAP_BYTES_PER_WATCHER),
+        connections.served(),
+        connections.watchers(),
+        connections.spare(),
         reader.isAuto("flotilla.http.max-request-bytes-in-flight")
             ? Math.max(largestBody, Runtime.getRuntime().maxMemory() / HEAP_SHARE)
             : reader.size("flotilla.http.max-request-bytes-in-flight", largestBody, Long.MAX_VALUE),
         maxValueBytes,
         maxBatchBytes,
         reader.duration("flotilla.http.body-timeout", Duration.ofMillis(1), Duration.ofHours(1)),
-        TlsSettings.ofHttp(root),
+        tls,
         reader.isAuto("flotilla.access") ? !reader.isOn("flotilla.insecure") && !isLocal(reader) : reader.isOn("flotilla.access"),
         reader.absolutePaths("flotilla.mapreduce.folders"));
   }
 
-  private static int connections(SettingsReader reader, String key, int heapBytesEach) {
-    return reader.isAuto(key) ? Math.clamp(Runtime.getRuntime().maxMemory() / heapBytesEach, 1, MAX_CONNECTIONS) : reader.integer(key, 1, MAX_CONNECTIONS);
+  /** The value of {@link #BIND_HOST}, if it is set. */
+  public static Optional<String> remotingBindHost(SettingsReader reader) {
+    return Optional.of(reader.anyText(BIND_HOST)).filter(host -> !host.isEmpty());
   }
 
   /** Remoting counts too. Otherwise a node with HTTP on loopback would give its machine's users tokens for the other nodes. */
   private static boolean isLocal(SettingsReader reader) {
-    return Stream.of("flotilla.http.host", "flotilla.remoting.host").allMatch(key -> hasAddress(reader.text(key), InetAddress::isLoopbackAddress));
+    return Stream.concat(Stream.of("flotilla.http.host", "flotilla.remoting.host").map(reader::text), remotingBindHost(reader).stream())
+        .allMatch(host -> hasAddress(host, InetAddress::isLoopbackAddress));
   }
 
   /** False if the host is unknown. */

@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.LeaseId;
+import io.flotilla.text.FileKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -63,9 +64,9 @@ final class Json {
       JsonLocation at = e.getLocation();
       throw Problem.badRequest("body: malformed JSON%s: %s"
           .formatted(at == null ? "" : " at line %d, column %d".formatted(at.getLineNr(), at.getColumnNr()),
-              reason(e))).refused();
-    } catch (IOException e) {
-      throw new UncheckedIOException("reading from memory", e);
+              FileKind.of(body) instanceof FileKind.Text ? reason(e) : "it is " + FileKind.of(body).description())).refused();
+    } catch (IOException e) { // The library reports malformed UTF-32 in this way.
+      throw Problem.badRequest("body: malformed JSON: " + e.getMessage()).refused();
     }
   }
 

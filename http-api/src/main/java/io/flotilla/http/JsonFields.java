@@ -47,7 +47,15 @@ final class JsonFields {
     if (!node.isTextual()) {
       throw refused(name, "must be a string, not %s".formatted(kind(node)));
     }
-    return node.textValue();
+    return wellFormed(name, node.textValue());
+  }
+
+  /** Otherwise the surrogate would become a question mark when the text is stored. */
+  private String wellFormed(String name, String text) {
+    if (text.codePoints().anyMatch(codePoint -> codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE)) {
+      throw refused(name, "contains an unpaired surrogate, which is not valid Unicode");
+    }
+    return text;
   }
 
   Optional<String> optionalString(String name) {
@@ -55,11 +63,7 @@ final class JsonFields {
   }
 
   Key key(String name) {
-    String text = string(name);
-    if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-      throw refused(name, "contains an unpaired surrogate, which is not valid Unicode");
-    }
-    return Keys.of(pointer(name), text.getBytes(StandardCharsets.UTF_8));
+    return Keys.of(pointer(name), string(name).getBytes(StandardCharsets.UTF_8));
   }
 
   byte[] base64(String name, long maxBytes) {
@@ -133,7 +137,7 @@ final class JsonFields {
         if (!element.isTextual() || element.textValue().isBlank()) {
           throw refused(name, "element %d must be a string that is not blank".formatted(strings.size()));
         }
-        strings.add(element.textValue());
+        strings.add(wellFormed(name, element.textValue()));
       }
     }
     return strings;

@@ -1,10 +1,11 @@
 package io.flotilla.http;
 
 import io.flotilla.kv.Key;
+import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
-import io.flotilla.kv.KvRequest.Condition;
 import io.flotilla.kv.Lifetime;
 import io.flotilla.kv.coordination.CoordinationClient;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -24,34 +25,42 @@ final class KvRoutes {
 
   CompletionStage<HttpResponse> get(Call call) {
     KvRequest.Get get = new KvRequest.Get(call.key("key"), call.query("consistency").consistency());
-    return client.execute(get).thenApply(reads::of);
+    Optional<EntityTags> ifMatch = EntityTags.ifMatchOfRead(call.request());
+    Optional<EntityTags> ifNoneMatch = EntityTags.ifNoneMatchOfRead(call.request());
+    return client.execute(get).thenApply(reply -> switch (reply) {
+      case KvReply.Found found when ifMatch.isPresent() && !ifMatch.get().match(found.revision()) ->
+          Answers.of(new KvReply.ConditionFailed(found.version(), found.revision(), 0));
+      case KvReply.Found found when ifNoneMatch.isPresent() && ifNoneMatch.get().match(found.revision()) -> Answers.notModified(found);
+      default -> reads.of(reply);
+    });
   }
 
   CompletionStage<HttpResponse> put(Call call) {
     Key key = call.key("key");
     QueryParameters query = call.query("version", "ttl", "lease");
     WriteHeaders headers = WriteHeaders.of(call);
-    Condition condition = condition(query, headers);
+    Precondition precondition = precondition(call, query);
     Lifetime lifetime = Lifetimes.of(call.caller(), key, query);
     call.caller().checkLifetime("lease", key, lifetime);
     var writer = headers.writer(client);
     return bodies.read(call.request(), "value", settings.maxValueBytes(), value ->
-        writer.apply(new KvRequest.Put(key, value, condition, lifetime)).thenApply(Answers::of));
+        precondition.execute(key, client, writer, condition -> new KvRequest.Put(key, value, condition, lifetime)).thenApply(Answers::of));
   }
 
   CompletionStage<HttpResponse> delete(Call call) {
     WriteHeaders headers = WriteHeaders.of(call);
-    KvRequest.Delete delete = new KvRequest.Delete(call.key("key"), condition(call.query("version"), headers));
-    return headers.writer(client).apply(delete).thenApply(Answers::of);
+    Key key = call.key("key");
+    return precondition(call, call.query("version"))
+        .execute(key, client, headers.writer(client), condition -> new KvRequest.Delete(key, condition)).thenApply(Answers::of);
   }
 
   CompletionStage<HttpResponse> append(Call call) {
     Key key = call.key("key");
     WriteHeaders headers = WriteHeaders.of(call);
-    Condition condition = condition(call.query("version"), headers);
+    Precondition precondition = precondition(call, call.query("version"));
     var writer = headers.writer(client);
     return bodies.read(call.request(), "suffix", settings.maxValueBytes(), suffix ->
-        writer.apply(new KvRequest.Append(key, suffix, condition)).thenApply(Answers::ofAppend));
+        precondition.execute(key, client, writer, condition -> new KvRequest.Append(key, suffix, condition)).thenApply(Answers::ofAppend));
   }
 
   CompletionStage<HttpResponse> scan(Call call) {
@@ -84,7 +93,7 @@ final class KvRoutes {
     return client.resolver().undecided().thenApply(Answers::json);
   }
 
-  private static Condition condition(QueryParameters query, WriteHeaders headers) {
-    return headers.condition(query.number("version", 0, Long.MAX_VALUE));
+  private static Precondition precondition(Call call, QueryParameters query) {
+    return Precondition.of(call, query.number("version", 0, Long.MAX_VALUE));
   }
 }

@@ -121,7 +121,8 @@ final class PlacementRoutes {
     Survey survey = overview.survey();
     String id = node.id();
     List<String> neededBy = views.stream().filter(view -> view.id().equals(id)).flatMap(view -> view.neededBy().stream()).toList();
-    Optional<Samples.Sample> latest = sampled.stream().filter(of -> of.id().equals(id)).flatMap(of -> of.samples().reversed().stream()).findFirst();
+    Optional<Samples.Sample> latest = sampled.stream().filter(of -> of.id().equals(id) && of.answered())
+        .flatMap(of -> of.samples().reversed().stream()).findFirst();
     boolean isReachable = views.stream().anyMatch(view -> view.id().equals(id) && view.state().equals("up"));
     return new NodeJson(id, node.zone(), survey.labelOf(node, isReachable), survey.registry().groupsOn(id).size(),
         survey.registry().groups().values().stream().flatMap(group -> survey.leaderOf(group).stream()).filter(id::equals).count(),

@@ -2,6 +2,7 @@ package io.flotilla.http;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -23,6 +24,7 @@ record Problem(Kind kind, String detail, Outcome outcome, Map<String, Object> me
   enum Kind {
     BAD_REQUEST(400, "Bad request"),
     UNAUTHORIZED(401, "Unauthorized"),
+    INVALID_TOKEN(UNAUTHORIZED),
     FORBIDDEN(403, "Forbidden"),
     NOT_FOUND(404, "Not found"),
     METHOD_NOT_ALLOWED(405, "Method not allowed"),
@@ -49,6 +51,24 @@ record Problem(Kind kind, String detail, Outcome outcome, Map<String, Object> me
       this.status = status;
       this.title = title;
       this.type = "urn:flotilla:problem:" + name().toLowerCase(java.util.Locale.ROOT).replace('_', '-');
+    }
+
+    /** A kind that differs from another one only in its headers. */
+    Kind(Kind shown) {
+      this.status = shown.status;
+      this.title = shown.title;
+      this.type = shown.type;
+    }
+
+    /** The header {@code WWW-Authenticate} of RFC 6750 §3. */
+    Optional<String> challenge() {
+      String realm = "Bearer realm=\"flotilla\"";
+      return Optional.ofNullable(switch (this) {
+        case UNAUTHORIZED -> realm;
+        case INVALID_TOKEN -> realm + ", error=\"invalid_token\"";
+        case FORBIDDEN -> realm + ", error=\"insufficient_scope\"";
+        default -> null;
+      });
     }
   }
 

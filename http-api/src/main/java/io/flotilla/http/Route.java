@@ -67,10 +67,14 @@ enum Route {
     this.segments = List.of(template.substring(1).split("/"));
   }
 
-  /** The route of a path, or empty if no route matches. */
-  static Optional<Route> of(Target target) {
+  /** The route of a path, or empty if no route matches. Only for POST, the last segment after a key names an operation. */
+  static Optional<Route> of(Target target, String method) {
+    List<String> path = target.segments();
+    if (method.equals("POST") && path.size() >= APPEND.segments.size() && KEY.matches(path) && path.getLast().equals("append")) {
+      return Optional.of(APPEND);
+    }
     for (Route route : values()) {
-      if (route.matches(target.segments())) {
+      if (route.matches(path)) {
         return Optional.of(route);
       }
     }
@@ -78,8 +82,9 @@ enum Route {
   }
 
   private boolean matches(List<String> path) {
-    boolean matches = path.size() == segments.size();
-    for (int i = 0; matches && i < path.size(); i++) {
+    boolean takesTheRest = this == KEY || this == LOCK;
+    boolean matches = takesTheRest ? path.size() >= segments.size() : path.size() == segments.size();
+    for (int i = 0; matches && i < segments.size(); i++) {
       matches = segments.get(i).startsWith("{") || segments.get(i).equals(path.get(i));
     }
     return matches;

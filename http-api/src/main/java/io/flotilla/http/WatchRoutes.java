@@ -14,9 +14,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.MediaTypes;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
@@ -68,8 +68,23 @@ final class WatchRoutes {
   }
 
   private static HttpResponse stream(Source<ByteString, ?> events) {
-    return HttpResponse.create().addHeader(RawHeader.create("Cache-Control", "no-store"))
-        .withEntity(HttpEntities.createChunked(EVENT_STREAM, events));
+    return HttpResponse.create().withEntity(HttpEntities.createChunked(EVENT_STREAM, events));
+  }
+
+  /**
+   * Turns a passing refusal of a stream into a stream that ends at once. A browser's {@code EventSource} connects again after that, but gives up
+   * for good after any status other than 200.
+   */
+  static HttpResponse keepReconnecting(Call call, HttpResponse response) {
+    boolean isEventSource = call.request().getHeader("Last-Event-ID").isPresent()
+        || call.request().getHeader("Accept").filter(accept -> accept.value().contains("text/event-stream")).isPresent();
+    boolean isLongPoll = ("&" + call.target().query()).contains("&wait=");
+    if (response.status().intValue() != Problem.Kind.UNAVAILABLE.status || !isEventSource || isLongPoll) {
+      return response;
+    }
+    long seconds = response.getHeader("Retry-After").map(header -> Long.parseLong(header.value())).orElse(1L);
+    String problem = ((HttpEntity.Strict) response.entity()).getData().utf8String(); // JSON has no line ends.
+    return HttpResponse.create().withEntity(EVENT_STREAM, ByteString.fromString(": %s\nretry: %d\n\n".formatted(problem, seconds * 1000)));
   }
 
   private HttpResponse answer(WatchReply reply) {

@@ -76,12 +76,13 @@ final class JobParts {
 
   private static NodeTaskRunner runner(NodeSettings settings, KvClient client, Optional<RecordStore> store) {
     String configured = settings.mapReduce().directory();
-    Path folder = configured.isEmpty() ? settings.folder().resolve("mapreduce") : Path.of(configured);
-    TaskEnvironment environment = new TaskEnvironment(settings.mapReduce(), settings.self().id(), new WorkFolder(folder), store);
+    WorkFolder folder = configured.isEmpty() ? new WorkFolder(settings.folder().resolve("mapreduce"))
+        : WorkFolder.within(Path.of(configured), settings.self().id(), settings.folder());
+    TaskEnvironment environment = new TaskEnvironment(settings.mapReduce(), settings.self().id(), folder, store);
     try {
       return new NodeTaskRunner(LocalTaskRunner.start(environment), client, environment, settings.folder().resolve(JAR_JOBS));
     } catch (IOException e) {
-      throw new UncheckedIOException("Cannot run MapReduce tasks in %s: %s".formatted(folder, e.getMessage()), e);
+      throw new UncheckedIOException("Cannot run MapReduce tasks in %s: %s".formatted(folder.root(), e.getMessage()), e);
     }
   }
 

@@ -16,10 +16,12 @@ public final class ListeningPorts {
    */
   static void check(NodeSettings node) {
     Config bind = node.config().getConfig("pekko.remote.artery.bind");
-    if (bind.getString("hostname").isEmpty() && bind.getString("port").isEmpty()) { // otherwise remoting listens at another address
-      check("the other nodes", node.self().host(), node.self().port());
+    String host = bind.getString("hostname").isEmpty() ? node.self().host() : bind.getString("hostname");
+    if (!host.startsWith("<")) { // Pekko replaces a value such as <getHostAddress>.
+      check("the other nodes", host, bind.getString("port").isEmpty() ? node.self().port() : bind.getInt("port"));
     }
     check("HTTP", node.http().host(), node.http().port());
+    check("map output (flotilla.mapreduce.shuffle.host)", node.mapReduce().shuffleHost(), node.mapReduce().shufflePort());
   }
 
   private static void check(String purpose, String host, int port) {

@@ -1,5 +1,7 @@
 package io.flotilla.node;
 
+import static io.flotilla.cluster.client.RoutingSettings.AROUND_MESSAGE_BYTES;
+
 import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.client.KvSettings;
 import io.flotilla.raft.actor.RaftGroupSettings;
@@ -19,8 +21,6 @@ final class MessageSizes {
   /** The key, the type of the operation and its session. */
   private static final long AROUND_VALUE_BYTES = KvLimits.MAX_KEY_BYTES + 1024;
 
-  /** The headers of a message and of its envelope. */
-  private static final long AROUND_MESSAGE_BYTES = 16 * 1024;
 
   /** The reply to a transaction: what it has read, and the numbers of each operation. */
   private static final long REPLY_BYTES = KvLimits.MAX_PAGE_BYTES + 128 * KvLimits.MAX_BATCH_STEPS;

@@ -3,8 +3,13 @@ package io.flotilla.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.os.StandardStreams;
+import io.flotilla.os.UserPaths;
 import io.flotilla.persistence.DataDirectory;
+import io.flotilla.text.Printable;
+import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -49,12 +54,34 @@ public final class NodeMain implements Callable<Integer> {
 
   public static void main(String[] args) {
     LoggerFactory.getLogger(NodeMain.class); // initializes logging before other threads log
-    System.exit(run(args));
+    System.exit(StandardStreams.run(args, NodeMain::run));
   }
 
   /** Runs a node until it stops, and returns the exit status. */
   public static int run(String... args) {
-    return new CommandLine(new NodeMain()).execute(args);
+    return withConventions(new CommandLine(new NodeMain()), new CommandLine.RunLast()).execute(args);
+  }
+
+  /** Makes a command line read paths as {@link UserPaths} does, write UTF-8 in every locale, and end if its output cannot be written. */
+  public static CommandLine withConventions(CommandLine commandLine, CommandLine.IExecutionStrategy strategy) {
+    return commandLine.registerConverter(Path.class, NodeMain::pathOf)
+        .setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8))
+        .setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8))
+        .setExecutionStrategy(parsed -> {
+          try {
+            return strategy.execute(parsed);
+          } catch (StandardStreams.OutputFailedException _) {
+            return CommandLine.ExitCode.SOFTWARE; // StandardStreams reports it.
+          }
+        });
+  }
+
+  private static Path pathOf(String text) {
+    try {
+      return UserPaths.of(text);
+    } catch (IllegalArgumentException refused) {
+      throw new CommandLine.TypeConversionException(refused.getMessage());
+    }
   }
 
   @Override
@@ -91,7 +118,7 @@ public final class NodeMain implements Callable<Integer> {
       given = given.withFallback(setting(setting.getKey(), setting.getValue()));
     }
     Config fromArguments = given.withFallback(ConfigFactory.parseMap(arguments));
-    return file == null ? fromArguments : fromArguments.withFallback(ConfigFactory.parseFile(file.toFile()));
+    return file == null ? fromArguments : fromArguments.withFallback(ConfigFile.read(file));
   }
 
   /**
@@ -115,7 +142,7 @@ public final class NodeMain implements Callable<Integer> {
   }
 
   private int fail(String reason) {
-    spec.commandLine().getErr().println("flotilla node: " + reason);
+    spec.commandLine().getErr().println("flotilla node: " + Printable.lines(reason));
     spec.commandLine().getErr().flush();
     return 1;
   }

@@ -42,6 +42,7 @@ import io.flotilla.metrics.LoadMeter;
 import io.flotilla.metrics.PlacementGauges;
 import io.flotilla.metrics.ReachabilityGauge;
 import io.flotilla.metrics.ShardMetrics;
+import io.flotilla.net.LinkWatch;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.kryo.KryoSerializer;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
@@ -90,7 +91,8 @@ record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupMan
     NodeActors anyActors = NodeActors.remote(system, NodeSettings.SYSTEM);
     NodeActors actors = anyActors.restrictedTo(gate::mayAsk, system.ignoreRef());
     ActorRef<GroupRouter.Command> router = context.spawn(
-        GroupRouter.create(settings.kv().routing(), Optional.of(settings.self().id()), actors), "group-router");
+        GroupRouter.create(settings.kv().routing().limitedBy(settings.config(), settings.raft().maxCommandBytes()),
+            Optional.of(settings.self().id()), actors), "group-router");
     directory.follow(view -> router.tell(new GroupRouter.UseView(view)));
     context.spawn(ViewProtocol.serve(directory), ViewProtocol.NAME);
     List<String> contacts = Stream.concat(Stream.of(settings.self()), settings.contacts().stream()).map(Contact::address).toList();
@@ -119,7 +121,9 @@ record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupMan
     CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "hand-over-leaderships",
         () -> Handover.run(system, actors, admin, settings.self()));
     SilentStop.register(system);
+    context.spawn(LinkWatch.create(), LinkWatch.NAME);
     PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    Certificates.watch(system, settings, metrics);
     ShardMetrics shardMetrics = new ShardMetrics(metrics);
     directory.follow(view -> shardMetrics.show(view.shards()));
     directory.follow(new ReachabilityGauge(metrics, reachability)::show);
@@ -138,9 +142,11 @@ record NodeParts(ActorSystem<?> system, NodeSettings settings, ActorRef<GroupMan
     }
     LoadMeter load = new LoadMeter(settings.folder());
     context.spawn(Samples.keep(settings.self().id(), load::sample), Samples.NAME, DispatcherSelector.blocking());
+    Samples samples = new Samples(system, directory, actors);
+    samples.startCopying();
     return new NodeParts(system, settings, manager, new HttpServer.Services(client, groups, admin, new PlacementAdmin(groups, planner, clock), shards,
         JobParts.start(context, settings, directory, actors, groups, shards, metrics), access, LocalToken.write(settings.folder()),
-        new Samples(system, directory, actors), load, metrics, gate::standing, upgrades));
+        samples, load, metrics, gate::standing, upgrades));
   }
 
   private static Reachability joinPekkoCluster(ActorContext<?> context, NodeGate gate, ClusterDirectory directory, GroupClient groups) {

@@ -10,6 +10,9 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.kv.client.KvSettings;
 import io.flotilla.mapreduce.job.MapReduceSettings;
+import io.flotilla.net.Hosts;
+import io.flotilla.net.RemotingLimits;
+import io.flotilla.net.TcpTap;
 import io.flotilla.persistence.rocksdb.PersistenceSettings;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.settings.OldKeys;
@@ -23,6 +26,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The complete configuration of a node. It is read and checked before anything is opened or started.
@@ -41,6 +46,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   /** The most groups for keys that a cluster can have. */
   public static final int MAX_GROUPS = Registry.MAX_GROUPS;
 
+  private static final Logger LOG = LoggerFactory.getLogger(NodeSettings.class);
   private static final String NODE_CONFIG = "flotilla-node.conf";
   private static final String ID = "flotilla.node.id";
   private static final String INITIAL_NODES = "flotilla.cluster.initial-nodes";
@@ -70,14 +76,16 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   public static NodeSettings from(Config given) {
     Config operator = OldKeys.translate(given);
     Config reference = ConfigFactory.defaultReference();
-    refuseUnknown(operator, reference);
-    Config base = operator.withFallback(ConfigFactory.parseResources(NODE_CONFIG)).withFallback(reference).resolve();
+    Config base = operator.withFallback(ConfigFactory.parseResources(NODE_CONFIG)).withFallback(TcpTap.CONFIG).withFallback(reference).resolve();
+    UnknownKeys.check(operator, base, reference);
     Config config = RemotingConfig.of(base).withFallback(base).resolve();
     SettingsReader reader = SettingsReader.of(config);
     Contact self = self(reader);
     List<Contact> initial = contacts(config, INITIAL_NODES);
     List<Contact> all = new ArrayList<>(initial);
     all.addAll(contacts(config, CONTACTS));
+    warnOfOtherAddress(self, all);
+    var _ = RemotingLimits.from(config);
     reader.integer(HTTP_PORT, 1, SettingsReader.MAX_PORT); // the port is published to other nodes, so it must not be chosen at random
     HttpSettings http = HttpSettings.from(config);
     refuseOpenDoors(reader, http);
@@ -93,7 +101,8 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     if (reader.text(ID).equals("samples")) {
       throw new IllegalArgumentException(ID + " = samples: must be another id, because /v1/nodes/samples is a path of the REST API");
     }
-    return new Contact(id(reader, ID), reader.text(REMOTING_HOST), reader.integer("flotilla.remoting.port", 1, SettingsReader.MAX_PORT));
+    return new Contact(id(reader, ID), Hosts.checked(REMOTING_HOST, reader.text(REMOTING_HOST)),
+        reader.integer("flotilla.remoting.port", 1, SettingsReader.MAX_PORT));
   }
 
   private static String id(SettingsReader reader, String key) {
@@ -106,18 +115,26 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
 
   /** If HTTP listens on all addresses, the URL contains the host of the actor system. */
   private static String httpUrl(HttpSettings http, Contact self) {
-    String host = HttpSettings.hasAddress(http.host(), InetAddress::isAnyLocalAddress) ? self.host() : http.host();
+    String host = HttpSettings.hasAddress(http.host(), InetAddress::isAnyLocalAddress) ? self.host() : Hosts.inUri(http.host());
     return "%s://%s:%d".formatted(http.tls().isPresent() ? "https" : "http", host, http.port());
   }
 
   private static List<Contact> contacts(Config config, String key) {
     try {
       return config.getConfigList(key).stream()
-          .map(node -> new Contact(node.getString("id"), node.getString("host"), node.getInt("port"))).toList();
+          .map(node -> new Contact(node.getString("id"), Hosts.checked("a host in " + key, node.getString("host")), node.getInt("port")))
+          .toList();
     } catch (ConfigException malformed) {
       throw new IllegalArgumentException("%s = %s: must be a list of { id = n1, host = 127.0.0.1, port = 7355 } (%s)"
           .formatted(key, config.getValue(key).unwrapped(), malformed.getMessage()), malformed);
     }
+  }
+
+  /** Only a warning, because a node may move to another address while the lists stay. */
+  private static void warnOfOtherAddress(Contact self, List<Contact> listed) {
+    listed.stream().filter(node -> node.id().equals(self.id()) && !node.equals(self)).forEach(node -> LOG.warn(
+        "The lists of nodes have {} at {}, but flotilla.remoting has {}. Other nodes reach it only by the address as flotilla.remoting spells it",
+        self.id(), node.address(), self.address()));
   }
 
   private static SortedMap<String, SortedSet<String>> founding(SettingsReader reader, String self, List<Contact> initial) {
@@ -141,6 +158,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     }
     if (reader.anyText(REMOTING_TLS).isEmpty() && reader.anyText("flotilla.remoting.tls.key-store").isEmpty()) {
       requireLoopback(REMOTING_HOST, reader.text(REMOTING_HOST), REMOTING_TLS);
+      HttpSettings.remotingBindHost(reader).ifPresent(host -> requireLoopback(HttpSettings.BIND_HOST, host, REMOTING_TLS));
       requireLoopback(SHUFFLE_HOST, reader.text(SHUFFLE_HOST), REMOTING_TLS);
     }
     if (http.tls().isEmpty()) {
@@ -153,21 +171,5 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
       throw new IllegalArgumentException("%s = %s: must be a loopback address such as 127.0.0.1, unless %s is set or %s = on"
           .formatted(key, host, tlsKey, INSECURE));
     }
-  }
-
-  /** Otherwise a misspelt key would be ignored silently. */
-  private static void refuseUnknown(Config operator, Config reference) {
-    if (!operator.hasPath("flotilla")) {
-      return;
-    }
-    operator.getConfig("flotilla").entrySet().stream().map(entry -> "flotilla." + entry.getKey())
-        .filter(path -> !reference.hasPathOrNull(path) && !isOpen(path)).sorted().findFirst().ifPresent(path -> {
-          throw new IllegalArgumentException("unknown configuration key %s; application.conf lists all keys".formatted(path));
-        });
-  }
-
-  /** Whether the key is in a block that accepts any key: settings of libraries, serialization modules and dispatchers. */
-  private static boolean isOpen(String path) {
-    return path.startsWith("flotilla.http.pekko.") || path.startsWith("flotilla.serialization.modules.") || path.contains("dispatcher");
   }
 }

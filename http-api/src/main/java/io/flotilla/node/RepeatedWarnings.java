@@ -7,22 +7,32 @@ import ch.qos.logback.core.spi.FilterReply;
 import io.flotilla.persistence.kryo.MessageRefusal;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.slf4j.Marker;
 
 /**
- * Logs the same warning or error at most once a minute. Otherwise a foreign node, whose messages are all refused, would
- * fill the log with many lines a second. An expected {@link MessageRefusal} is not logged at all. Thread-safe.
+ * Logs the same warning or error at most once a minute, and at most ten that differ only in their numbers. Otherwise a foreign node or a
+ * failing disk would fill the log with many lines a second. What is expected is not logged at all. Thread-safe.
  */
 public final class RepeatedWarnings extends TurboFilter {
   private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
   private static final int MAX_KEPT = 256;
+  private static final int MAX_OF_A_KIND = 10;
+  private static final Pattern NUMBERS = Pattern.compile("\\d+");
+  /** Remoting reports each attempt to reach a stopped node. Other failures of connections, such as those of TLS, are news. */
+  private static final Pattern NODE_IS_DOWN = Pattern.compile("\\[outbound connection to .*StreamTcpException(?!.*UnknownHost)");
+
+  /** The texts of one kind that were logged in the minute from {@code sinceNanos} on. */
+  private record Logged(long sinceNanos, Set<String> texts) {}
 
   private final LongSupplier nanos;
-  /** When each text was last logged, oldest first. */
-  private final SequencedMap<String, Long> loggedNanos = new LinkedHashMap<>();
+  /** By their text without numbers, oldest first. */
+  private final SequencedMap<String, Logged> kinds = new LinkedHashMap<>();
 
   /** Called by Logback. */
   public RepeatedWarnings() {
@@ -39,20 +49,22 @@ public final class RepeatedWarnings extends TurboFilter {
     if (format == null || !level.isGreaterOrEqual(Level.WARN)) {
       return FilterReply.NEUTRAL;
     }
-    boolean isExpected = cause instanceof MessageRefusal refusal && refusal.isExpected();
-    return !isExpected && isDue(format + Arrays.toString(values) + cause) ? FilterReply.NEUTRAL : FilterReply.DENY;
+    String text = format + Arrays.toString(values) + cause;
+    boolean isExpected = (cause instanceof MessageRefusal refusal && refusal.isExpected()) || NODE_IS_DOWN.matcher(text).find();
+    return !isExpected && isDue(text) ? FilterReply.NEUTRAL : FilterReply.DENY;
   }
 
   private synchronized boolean isDue(String text) {
     long now = nanos.getAsLong();
-    Long last = loggedNanos.get(text);
-    if (last != null && now - last < QUIET_NANOS) {
-      return false;
+    String kind = NUMBERS.matcher(text).replaceAll("");
+    Logged logged = kinds.get(kind);
+    if (logged == null || now - logged.sinceNanos >= QUIET_NANOS) {
+      logged = new Logged(now, new HashSet<>());
+      kinds.putLast(kind, logged);
     }
-    loggedNanos.putLast(text, now);
-    if (loggedNanos.size() > MAX_KEPT) {
-      loggedNanos.pollFirstEntry();
+    if (kinds.size() > MAX_KEPT) {
+      kinds.pollFirstEntry();
     }
-    return true;
+    return logged.texts.size() < MAX_OF_A_KIND && logged.texts.add(text);
   }
 }

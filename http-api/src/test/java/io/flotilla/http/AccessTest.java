@@ -58,7 +58,7 @@ class AccessTest {
 
   @Test
   void theTableHasEveryRoute() throws IOException {
-    assertThat(table()).map(row -> row.method + Route.of(Target.parse(row.path)).orElseThrow()).containsAll(Stream.of(Route.values())
+    assertThat(table()).map(row -> row.method + Route.of(Target.parse(row.path), row.method).orElseThrow()).containsAll(Stream.of(Route.values())
         .flatMap(route -> Stream.of("GET", "PUT", "POST", "DELETE").filter(route::allows).map(method -> method + route)).toList());
   }
 
@@ -78,7 +78,8 @@ class AccessTest {
     add("removed", "{}", "");
     server.awaitAssert(() -> assertThat(status(expired)).isEqualTo(401));
 
-    assertThat(Stream.of("", "x y", valid + "0", expired, removed).map(token -> send(token, "GET", "/v1/session", ""))
+    assertThat(send("", "GET", "/v1/session", "").headers().firstValue("WWW-Authenticate")).contains("Bearer realm=\"flotilla\"");
+    assertThat(Stream.of("x y", valid + "0", expired, removed).map(token -> send(token, "GET", "/v1/session", ""))
         .map(answer -> answer.headers().firstValue("WWW-Authenticate").orElseThrow() + answer.body()).distinct()).hasSize(1);
     assertThat(IntStream.range(0, 6).map(_ -> status("guess"))).containsExactly(401, 401, 401, 401, 401, 429);
     assertThat(status(valid)).isEqualTo(200);

@@ -1,5 +1,6 @@
 package io.flotilla.http;
 
+import io.flotilla.kv.Check;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
@@ -89,7 +90,7 @@ final class FakeStore implements KvClient {
           ? write(append.key(), joined(entries.get(append.key()), append.suffix())) : failed(append.key());
       case KvRequest.Delete delete -> holds(delete)
           ? new KvReply.Deleted(entries.remove(delete.key()) != null, revisions.incrementAndGet()) : failed(delete.key());
-      case KvRequest.Batch batch -> new KvReply.BatchApplied(true, batch.operations().stream().map(this::apply).toList());
+      case KvRequest.Batch batch -> applyBranch(batch);
       case KvRequest.Get get -> {
         Entry entry = entries.get(get.key());
         yield entry == null ? new KvReply.NotFound() : new KvReply.Found(entry.value, entry.version, entry.revision);
@@ -98,6 +99,14 @@ final class FakeStore implements KvClient {
       case KvRequest.GetRevision get -> new KvReply.AtRevision(get.range(), revisions.get());
       default -> new KvReply.NoLease();
     };
+  }
+
+  /** Only checks of a key's condition can fail, and they count only if the batch has two branches. */
+  private KvReply applyBranch(KvRequest.Batch batch) {
+    boolean checksHold = batch.otherwise().isEmpty() || batch.checks().stream()
+        .allMatch(check -> !(check instanceof Check.KeyIs(var key, var condition)) || holds(new KvRequest.Delete(key, condition)));
+    List<KvReply> replies = (checksHold ? batch.operations() : batch.otherwise().get()).stream().map(this::apply).toList();
+    return replies.stream().filter(KvReply.ConditionFailed.class::isInstance).findFirst().orElse(new KvReply.BatchApplied(checksHold, replies));
   }
 
   private KvReply scan(KvRequest.Scan scan) {

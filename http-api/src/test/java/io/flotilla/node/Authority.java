@@ -33,7 +33,8 @@ public record Authority(Path folder) {
     run("openssl x509 -req -sha256 -in request -extfile extension -out %s.pem %s".formatted(name, signer));
   }
 
-  private void run(String command) throws IOException, InterruptedException {
+  /** Runs a command in the authority's folder. */
+  void run(String command) throws IOException, InterruptedException {
     Process process = new ProcessBuilder(command.split(" ")).directory(folder.toFile()).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor()).as(output).isZero();

@@ -63,7 +63,7 @@ class KeyStoresTest {
     Optional<TlsFiles> serverTls = remoting(serverName, "node").mapReduce().tls().map(TlsFiles::new);
     Optional<TlsSettings> taskTls = remoting("node", "node").mapReduce().withoutTlsKey().tls();
     WorkFolder work = new WorkFolder(folder.resolve("work"));
-    try (SegmentServer server = SegmentServer.start(work, "127.0.0.1", serverTls);
+    try (SegmentServer server = SegmentServer.start(work, "127.0.0.1", 0, serverTls);
         Shuffle shuffle = new Shuffle(work, "n1", 0, folder, taskTls)) {
       AttemptId attempt = new AttemptId(new TaskId("job", TaskId.Phase.MAP, 0), 1);
       shuffle.fetch(

@@ -71,7 +71,7 @@ class RemotingTlsTest {
     Authority authority = Authority.create(folder);
     TlsSettings own = new TlsSettings(authority.issue("n1", "flotilla-node").certificate(), "never read", authority.certificate(), true);
     WorkFolder work = new WorkFolder(folder.resolve("work"));
-    try (SegmentServer server = SegmentServer.start(work, "127.0.0.1", Optional.of(new TlsFiles(authority.issue("n2", serverName))));
+    try (SegmentServer server = SegmentServer.start(work, "127.0.0.1", 0, Optional.of(new TlsFiles(authority.issue("n2", serverName))));
         Shuffle shuffle = new Shuffle(work, "n1", 0, folder, Optional.of(own))) {
       shuffle.fetch(List.of(new MapOutput(new AttemptId(new TaskId("job", TaskId.Phase.MAP, 0), 1), "n2", "127.0.0.1", server.port(),
           MapOutput.secretOf("job", server.secret()))), () -> { });

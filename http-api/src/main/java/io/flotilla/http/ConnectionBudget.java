@@ -1,0 +1,42 @@
+package io.flotilla.http;
+
+import io.flotilla.os.OpenFiles;
+import io.flotilla.settings.SettingsReader;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How many connections the REST API keeps open. They fit the heap and the limit of open files.
+ *
+ * @param served connections that have sent a request
+ * @param watchers requests that wait for changes
+ * @param spare connections beyond those, which have sent no request yet or are about to get a 503
+ */
+record ConnectionBudget(int served, int watchers, int spare) {
+  static final String MAX_CONNECTIONS = "flotilla.http.max-connections";
+
+  private static final Logger LOG = LoggerFactory.getLogger(ConnectionBudget.class);
+  private static final String MAX_WATCHERS = "flotilla.http.max-watchers";
+  private static final int MAX = 1_000_000;
+  private static final int MAX_SPARE = 1024;
+  private static final int HEAP_BYTES_PER_CONNECTION = 256 << 10;
+  /** The buffers of TLS are three times as large as all the rest. */
+  private static final int TLS_FACTOR = 4;
+  private static final int SPARE_PART = 5;
+
+  /** Reads the wanted numbers, and lowers them if there are too few files. */
+  static ConnectionBudget from(SettingsReader reader, boolean hasTls, long heapBytes, OpenFiles files) {
+    int byHeap = Math.clamp(heapBytes / HEAP_BYTES_PER_CONNECTION / (hasTls ? TLS_FACTOR : 1), 2, MAX / 2);
+    int served = reader.isAuto(MAX_CONNECTIONS) ? byHeap : reader.integer(MAX_CONNECTIONS, 1, MAX);
+    int watchers = reader.isAuto(MAX_WATCHERS) ? 2 * byHeap : reader.integer(MAX_WATCHERS, 1, MAX);
+    int spare = Math.min(Math.min(byHeap / 2, MAX_SPARE), files.forHttp() / SPARE_PART);
+    int room = files.forHttp() - spare;
+    if (served + watchers <= room) {
+      return new ConnectionBudget(served, watchers, spare);
+    }
+    int fewer = Math.min(served, Math.max(room / 2, room - watchers));
+    LOG.warn("The limit of {} open files (ulimit -n) allows only {} connections and {} watchers, instead of {} and {}",
+        files.limit(), fewer, room - fewer, served, watchers);
+    return new ConnectionBudget(fewer, room - fewer, spare);
+  }
+}

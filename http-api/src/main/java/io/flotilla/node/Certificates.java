@@ -1,0 +1,30 @@
+package io.flotilla.node;
+
+import io.flotilla.tls.CertificateExpiry;
+import io.flotilla.tls.TlsSettings;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+
+/** Shows in the log and the metrics when the certificates of a node's ports expire. */
+final class Certificates {
+  private static final Duration LOOK_INTERVAL = Duration.ofSeconds(10);
+
+  private Certificates() {}
+
+  static void watch(ActorSystem<?> system, NodeSettings settings, MeterRegistry metrics) {
+    TlsSettings.ofRemoting(settings.config()).ifPresent(tls -> watch(system, "remoting", tls, metrics));
+    settings.http().tls().ifPresent(tls -> watch(system, "http", tls, metrics));
+  }
+
+  private static void watch(ActorSystem<?> system, String port, TlsSettings tls, MeterRegistry metrics) {
+    CertificateExpiry expiry = new CertificateExpiry("flotilla.%s.tls".formatted(port), tls);
+    Gauge.builder("flotilla.tls.certificate.expiry", () -> expiry.expiry().getEpochSecond()).baseUnit("seconds").tag("port", port)
+        .description("when the port's certificate or one of its authorities expires, in seconds since 1970").register(metrics);
+    system.scheduler().scheduleWithFixedDelay(Duration.ZERO, LOOK_INTERVAL, () -> expiry.look(Instant.now()),
+        system.dispatchers().lookup(DispatcherSelector.blocking()));
+  }
+}

@@ -1,0 +1,20 @@
+package io.flotilla.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.flotilla.os.OpenFiles;
+import io.flotilla.settings.SettingsReader;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ConnectionBudgetTest {
+  @ParameterizedTest(name = "{0} connections, TLS {1}, {2} files")
+  @CsvSource({"auto, false, 1000000, 2048, 4096, 1024", "auto, true, 1000000, 512, 1024, 256", "auto, false, 1024, 135, 135, 67",
+      "10, false, 1024, 10, 260, 67", "20000, false, 65536, 20000, 4096, 1024"})
+  void theConnectionsFitTheHeapAndTheOpenFiles(String wanted, boolean hasTls, long files, int served, int watchers, int spare) {
+    SettingsReader reader = SettingsReader.of(ConfigFactory.parseString("flotilla.http { max-watchers = auto, max-connections = %s }".formatted(wanted)));
+
+    assertThat(ConnectionBudget.from(reader, hasTls, 512 << 20, new OpenFiles(files))).isEqualTo(new ConnectionBudget(served, watchers, spare));
+  }
+}
