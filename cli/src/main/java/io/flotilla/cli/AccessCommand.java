@@ -58,12 +58,14 @@ final class AccessCommand {
       token(cluster, name, Optional.empty());
     } else {
       cluster.print(added, summary);
+      cluster.warnIfOpen();
     }
   }
 
   @Command(name = "remove", description = "Removes a name with its tokens. Its certificates no longer work either.")
   void remove(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NAME") String name) throws IOException {
     cluster.print(cluster.send(Request.of("DELETE", path("access", name))), name + " is removed.");
+    cluster.warnIfOpen();
   }
 
   @Command(name = "token", description = "Creates a token and prints it. It cannot be shown again.")
@@ -71,6 +73,7 @@ final class AccessCommand {
       @Option(names = "--expires", paramLabel = "TIME", description = "such as 90d (default: never)") Optional<String> expires) throws IOException {
     JsonNode created = cluster.send(Request.json("POST", path("access", name, "tokens"), expires.map(time -> Map.of("expires", time)).orElse(Map.of())));
     cluster.print(created, created.path("token").asText());
+    cluster.warnIfOpen();
   }
 
   @Command(name = "revoke", description = "Ends a token, with its logins and watches.")
@@ -78,6 +81,7 @@ final class AccessCommand {
     String name = cluster.send(Request.get(path("access"))).path("names").valueStream().filter(entry -> entry.findValuesAsText("id").contains(id))
         .findFirst().orElseThrow(() -> new CommandFailedException("no token has this id; 'access list' shows the ids")).path("name").asText();
     cluster.print(cluster.send(Request.of("DELETE", path("access", name, "tokens", id))), "The token %s of %s is revoked.".formatted(id, name));
+    cluster.warnIfOpen();
   }
 
   private static String permissionsOf(JsonNode name) {

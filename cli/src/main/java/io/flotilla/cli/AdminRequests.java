@@ -3,9 +3,11 @@ package io.flotilla.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.Endpoints.Request;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -78,6 +80,15 @@ final class AdminRequests {
       answer = nodes.send(change);
     }
     return Endpoints.ok(answer);
+  }
+
+  /** Otherwise an operator could take a new token for protection. */
+  void warnIfOpen() throws IOException {
+    List<URI> open = endpoints.open().withoutAccessControl();
+    if (!open.isEmpty()) {
+      sayProgress("Access control is still off at %s: anybody can read and write there. Restart the nodes with flotilla.access = on."
+          .formatted(open.stream().map(URI::toString).collect(Collectors.joining(", "))));
+    }
   }
 
   void sayProgress(String line) {

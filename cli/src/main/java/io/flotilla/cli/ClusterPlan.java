@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -29,6 +30,8 @@ record ClusterPlan(List<String> founders, int groups, boolean formed, String hea
   static final String NAME = "cluster.json";
   static final String DEFAULT_HEAP = "512m";
 
+  /** n10 comes after n9. */
+  static final Comparator<String> BY_NUMBER = Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
   private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
   /** One node's ports on this machine. */
@@ -73,6 +76,10 @@ record ClusterPlan(List<String> founders, int groups, boolean formed, String hea
     return new ClusterPlan(founders, groups, false, DEFAULT_HEAP, List.of(), Map.of(), List.of());
   }
 
+  List<Node> nodesWithout(Set<String> ids) {
+    return nodes.stream().filter(node -> !ids.contains(node.id())).toList();
+  }
+
   Optional<Node> find(String id) {
     return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
   }
@@ -84,7 +91,7 @@ record ClusterPlan(List<String> founders, int groups, boolean formed, String hea
   ClusterPlan with(Node node) {
     List<Node> more = new ArrayList<>(nodes.stream().filter(other -> !other.id().equals(node.id())).toList());
     more.add(node);
-    more.sort(Comparator.comparing(Node::id));
+    more.sort(Comparator.comparing(Node::id, BY_NUMBER));
     return new ClusterPlan(founders, groups, formed, heap, zones, settings, more);
   }
 

@@ -1,6 +1,7 @@
 package io.flotilla.cli;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -21,18 +22,21 @@ record ClusterPlanner(Optional<Integer> nodes, Optional<Integer> httpPort, int g
   /**
    * Assigns ports to all nodes that are not running.
    *
+   * @param removed the ids of removed nodes. They do not count. If more nodes are wanted, an id whose folder is gone is used again, and leaves
+   *     this set
    * @throws CommandFailedException another program uses one of the HTTP ports
    */
-  ClusterPlan plan(Path folder, List<LocalNode> running) throws IOException {
+  ClusterPlan plan(Path folder, List<LocalNode> running, Set<String> removed) throws IOException {
     Optional<ClusterPlan> before = ClusterPlan.read(folder);
-    int known = before.map(plan -> plan.nodes().size()).orElse(0);
+    int known = before.map(plan -> plan.nodesWithout(removed).size()).orElse(0);
     int wanted = Math.max(nodes.orElse(known > 0 ? known : DEFAULT_NODES), known);
     ClusterPlan plan = before.orElseGet(() -> ClusterPlan.founding(wanted, groups));
+    removed.stream().filter(id -> !Files.exists(folder.resolve(id))).limit(wanted - known).toList().forEach(removed::remove);
     Set<Integer> taken = new HashSet<>();
     plan.nodes().forEach(node -> taken.addAll(List.of(node.httpPort(), node.remotingPort())));
-    for (int number = 1; number <= wanted; number++) {
+    for (int number = 1; number <= wanted + removed.size(); number++) {
       String id = "n" + number;
-      if (running.stream().noneMatch(node -> node.id().equals(id))) {
+      if (!removed.contains(id) && running.stream().noneMatch(node -> node.id().equals(id))) {
         ClusterPlan.Node node = ports(plan, id, number, taken);
         taken.addAll(List.of(node.httpPort(), node.remotingPort()));
         plan = plan.with(node);

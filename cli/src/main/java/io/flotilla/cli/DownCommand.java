@@ -30,7 +30,9 @@ final class DownCommand implements Callable<Integer> {
 
   private int stop(LocalCluster cluster) throws IOException, InterruptedException {
     List<LocalNode> running = cluster.running();
-    cluster.stop(running, spec.commandLine().getOut()::println);
+    if (!running.isEmpty() || Files.exists(cluster.folder().resolve(ClusterPlan.NAME))) { // Otherwise a nodes.json is not ours to delete.
+      cluster.stop(running, spec.commandLine().getOut()::println);
+    }
     if (running.isEmpty()) {
       spec.commandLine().getOut().println("no node of %s is running".formatted(cluster.folder()));
     }

@@ -1,6 +1,7 @@
 package io.flotilla.cli;
 
 import io.flotilla.bench.NodeUrl;
+import io.flotilla.os.UserPaths;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.tls.TlsSettings;
 import java.io.IOException;
@@ -74,15 +75,24 @@ final class EndpointOptions {
         sockets(), new Tokens(Optional.ofNullable(tokenFile), certificate.isEmpty(), Optional.of(data).filter(_ -> certificate.isEmpty())));
   }
 
+  /** For these nodes of the local cluster. Their own tokens come before the environment's, which may be for another cluster. */
+  Endpoints openLocal(List<URI> nodes) {
+    return new Endpoints(nodes, timeout, sockets(), new Tokens(Optional.ofNullable(tokenFile), false, Optional.of(data)));
+  }
+
   private Optional<SSLSocketFactory> sockets() {
     if (certificate.isEmpty() != key.isEmpty()) {
       throw new ParameterException(spec.commandLine(), "--cert and --key must be given together");
     }
     try {
       return authorities.isEmpty() && key.isEmpty() ? Optional.empty()
-          : Optional.of(new TlsFiles(new TlsSettings(certificate, key, authorities, false)).context().getSocketFactory());
+          : Optional.of(new TlsFiles(new TlsSettings(expanded(certificate), expanded(key), expanded(authorities), false)).context().getSocketFactory());
     } catch (IllegalArgumentException unusable) {
       throw new ParameterException(spec.commandLine(), unusable.getMessage());
     }
+  }
+
+  private static String expanded(String path) {
+    return UserPaths.of(path).toString();
   }
 }

@@ -11,6 +11,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -147,9 +148,27 @@ final class Endpoints {
     this.trusted = trusted;
   }
 
+  /** A client of the running nodes of a local cluster, with their own tokens. */
+  static Endpoints ofLocal(List<LocalNode> nodes, Duration timeout, Path folder) {
+    return new Endpoints(nodes.stream().map(node -> URI.create(node.entry().http())).toList(), timeout, Optional.empty(),
+        new Tokens(Optional.empty(), false, Optional.of(folder)));
+  }
+
   /** The same nodes with another time limit. */
   Endpoints withTimeout(Duration limit) {
     return new Endpoints(nodes, limit, trusted, tokens);
+  }
+
+  /** The nodes that accept requests without any name. A node that does not answer is left out. */
+  List<URI> withoutAccessControl() {
+    return nodes.stream().filter(node -> {
+      try {
+        Answer session = new Endpoints(List.of(node), Duration.ofMillis(MAX_CONNECT_MILLIS), trusted, tokens).send(Request.get("/v1/session"));
+        return session.isOk() && !session.json().path("accessControl").asBoolean();
+      } catch (IOException _) {
+        return false;
+      }
+    }).toList();
   }
 
   /** Repeats a request until it is answered, for commands that run for long. Reports the first failure. */

@@ -2,8 +2,13 @@ package io.flotilla.cli;
 
 import io.flotilla.bench.BenchCommand;
 import io.flotilla.http.BuildInfo;
+import io.flotilla.node.NodeMain;
+import io.flotilla.os.StandardStreams;
+import io.flotilla.text.Printable;
+import io.flotilla.text.RawText;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
@@ -18,6 +23,8 @@ import picocli.CommandLine.ScopeType;
       TransactionsCommand.class, AccessCommand.class, RestoredCommand.class, MapReduceCommand.class, BenchCommand.class, SimulateCommand.class},
     footer = {"", "Exit status: 0 success, 1 failed, 2 wrong usage."})
 final class FlotillaCommand {
+  private static final Set<String> BINARY_LABELS = Set.of("VALUE", "SUFFIX", "COMMAND", "TEXT");
+
   static final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {
@@ -27,11 +34,10 @@ final class FlotillaCommand {
 
   /** The whole command line, ready to execute. */
   static CommandLine commandLine() {
-    CommandLine commandLine = new CommandLine(new FlotillaCommand());
+    CommandLine commandLine = NodeMain.withConventions(new CommandLine(new FlotillaCommand()), FlotillaCommand::execute);
     commandLine.setExecutionExceptionHandler(FlotillaCommand::onFailure);
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
     commandLine.setExpandAtFiles(false); // Values, and the arguments of other programs, may begin with @.
-    commandLine.setExecutionStrategy(FlotillaCommand::execute);
     return commandLine;
   }
 
@@ -48,7 +54,24 @@ final class FlotillaCommand {
       throw new ParameterException(command.commandSpec().commandLine(),
           "--version prints the program's version and cannot be combined with other arguments.");
     }
+    Integer afterHelp = CommandLine.executeHelpRequest(parsed); // Help may have colours.
+    if (afterHelp != null) {
+      return afterHelp;
+    }
+    CommandLine all = parsed.commandSpec().commandLine();
+    all.setOut(PrintableWriter.around(all.getOut())).setErr(PrintableWriter.around(all.getErr()));
+    command.matchedArgs().forEach(FlotillaCommand::requireText);
     return new CommandLine.RunLast().execute(parsed);
+  }
+
+  /** Only values, and the arguments of other programs, may have any bytes. */
+  private static void requireText(CommandLine.Model.ArgSpec argument) {
+    for (String given : argument.originalStringValues()) {
+      if (!RawText.isUtf8(given) && !BINARY_LABELS.contains(argument.paramLabel())) {
+        throw new ParameterException(argument.command().commandLine(),
+            "%s '%s': must be UTF-8".formatted(argument.paramLabel(), Printable.line(given)));
+      }
+    }
   }
 
   private static int onFailure(Exception failure, CommandLine commandLine, CommandLine.ParseResult parsed) throws Exception {
@@ -56,6 +79,7 @@ final class FlotillaCommand {
       case CommandFailedException expected -> commandLine.getErr().println(expected.getMessage());
       case FileSystemException file -> commandLine.getErr().println(describe(file));
       case IOException io -> commandLine.getErr().println(io.getMessage() == null ? io.toString() : io.getMessage());
+      case StandardStreams.OutputFailedException _ -> { } // StandardStreams reports it.
       case InterruptedException _ -> Thread.currentThread().interrupt();
       default -> throw failure;
     }

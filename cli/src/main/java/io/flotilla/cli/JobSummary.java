@@ -1,6 +1,7 @@
 package io.flotilla.cli;
 
 import io.flotilla.mapreduce.job.Counters;
+import io.flotilla.text.Printable;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,7 +15,7 @@ final class JobSummary {
   private static final Set<String> OURS = Set.of(Counters.MAP_INPUT_RECORDS, Counters.MAP_INPUT_BYTES, Counters.MAP_OUTPUT_RECORDS,
       Counters.MAP_OUTPUT_BYTES, Counters.COMBINE_INPUT_RECORDS, Counters.COMBINE_OUTPUT_RECORDS, Counters.SPILLED_RECORDS,
       Counters.SPILLS, Counters.SHUFFLE_BYTES, Counters.REDUCE_MERGES, Counters.REDUCE_INPUT_GROUPS, Counters.REDUCE_INPUT_RECORDS,
-      Counters.REDUCE_OUTPUT_RECORDS, Counters.REDUCE_OUTPUT_BYTES, Counters.SKIPPED_RECORDS);
+      Counters.REDUCE_OUTPUT_RECORDS, Counters.REDUCE_OUTPUT_BYTES, Counters.SKIPPED_RECORDS, Counters.MALFORMED_RECORDS);
 
   private final JobView job;
 
@@ -36,6 +37,10 @@ final class JobSummary {
       line(out, "skipped", Quantities.count(job.counter(Counters.SKIPPED_RECORDS), "bad record"));
       job.skipped().forEach(bad -> line(out, "", "%s:%d in %s: %s".formatted(bad.source(), bad.offset(), bad.task(), bad.reason())));
     }
+    if (job.counter(Counters.MALFORMED_RECORDS) > 0) {
+      line(out, "warning", "%s not UTF-8, so words and patterns may be missed; 'iconv' converts other encodings"
+          .formatted(Quantities.count(job.counter(Counters.MALFORMED_RECORDS), "line is", "lines are")));
+    }
     job.slowest().stream().limit(1).forEach(task -> line(out, "slowest", slowest(task)));
     job.counters().forEach((name, value) -> {
       if (!OURS.contains(name)) {
@@ -50,7 +55,7 @@ final class JobSummary {
   }
 
   private static void line(PrintWriter out, String name, String text) {
-    out.println("  %-8s %s".formatted(name, text));
+    out.println("  %-8s %s".formatted(name, Printable.line(text)));
   }
 
   private String map() {

@@ -6,14 +6,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.Endpoints.Request;
 import io.flotilla.kv.Key;
 import io.flotilla.terminal.Terminal;
+import io.flotilla.text.Printable;
+import io.flotilla.text.RawText;
+import io.flotilla.text.TextFile;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,8 @@ final class KvCommand {
   private static final byte[] NO_BODY = new byte[0];
   private static final int NOT_FOUND = 404;
   private static final int PAGE_ITEMS = 1_000;
+  /** No node accepts more, whatever its settings are. */
+  private static final int MAX_BATCH_BYTES = 1 << 30;
 
   /** The options of all subcommands. */
   static final class Common {
@@ -93,6 +96,9 @@ final class KvCommand {
   static final class KeyText implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
+      if (!RawText.isUtf8(text)) {
+        throw new TypeConversionException("'%s': must be UTF-8".formatted(Printable.line(text)));
+      }
       try {
         return Key.of(text).toString();
       } catch (IllegalArgumentException refused) {
@@ -127,9 +133,9 @@ final class KvCommand {
 
   @Command(name = "batch", mixinStandardHelpOptions = true, description = "Applies several operations, all or none, and prints the results as JSON.",
       footer = {"", "Example: {\"if\":[{\"key\":\"a\",\"absent\":true}],", "  \"then\":[{\"op\":\"put\",\"key\":\"a\",\"value\":\"MQ==\"}]}"})
-  int batch(@Mixin Common common, @Parameters(paramLabel = "FILE", description = "the batch as JSON; '-': standard input") String file)
+  int batch(@Mixin Common common, @Parameters(paramLabel = "FILE", description = "the batch as JSON; '-': standard input") Path file)
       throws IOException {
-    byte[] body = file.equals(STANDARD_INPUT) ? System.in.readAllBytes() : Files.readAllBytes(Path.of(file));
+    byte[] body = file.toString().equals(STANDARD_INPUT) ? System.in.readAllBytes() : TextFile.bytesOf(file, MAX_BATCH_BYTES);
     out().println(Endpoints.ok(common.endpoints.open().write(new Request("POST", "/v1/batch", Map.of("Content-Type", "application/json"), body))));
     return 0;
   }
@@ -155,13 +161,13 @@ final class KvCommand {
     return write(common, new Request("DELETE", keyPath(key) + query, headers, NO_BODY));
   }
 
-  @Command(name = "get", mixinStandardHelpOptions = true, description = "Prints a key's value, unchanged.")
+  @Command(name = "get", mixinStandardHelpOptions = true, description = "Prints a key's value. Unless the output is a terminal, it has exactly the value's bytes.")
   int get(@Mixin Common common, @Parameters(paramLabel = "KEY", converter = KeyText.class) String key,
       @Option(names = "--consistency", defaultValue = "LINEARIZABLE", description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})")
           Consistency consistency) throws IOException {
     Endpoints.Answer answer = common.endpoints.open().send(Request.get(keyPath(key) + "?" + consistency.parameter()));
     if (answer.status() == NOT_FOUND) {
-      throw new CommandFailedException("no key '%s'".formatted(key));
+      throw new CommandFailedException("no key '%s'".formatted(Printable.line(key)));
     }
     if (!answer.isOk()) {
       throw new CommandFailedException(answer.problem());
@@ -178,7 +184,8 @@ final class KvCommand {
     return 0;
   }
 
-  @Command(name = "scan", mixinStandardHelpOptions = true, description = "Lists keys and values in key order.")
+  @Command(name = "scan", mixinStandardHelpOptions = true, description = "Lists keys and values in key order.",
+      footer = {"", "Control characters, and bytes that are not UTF-8, are shown as escapes. --json has the exact keys and values."})
   int scan(@Mixin Common common,
       @Option(names = "--prefix", defaultValue = "", paramLabel = "P", description = "only keys with this prefix") String prefix,
       @Option(names = "--start", paramLabel = "KEY", description = "only from this key on") String start,
@@ -189,31 +196,38 @@ final class KvCommand {
       throw new ParameterException(spec.commandLine(), "--limit = " + limit + ": must be at least 1");
     }
     Endpoints endpoints = common.endpoints.open();
+    StringJoiner range = new StringJoiner("&");
+    addParameter(range, "prefix", prefix);
+    addParameter(range, "start", start);
+    addParameter(range, "end", end);
     String cursor = null;
     int left = limit;
     do {
-      StringJoiner query = new StringJoiner("&", "/v1/kv?", "");
-      query.add("limit=" + Math.min(left, PAGE_ITEMS));
-      addParameter(query, "prefix", prefix);
-      addParameter(query, "start", start);
-      addParameter(query, "end", end);
-      addParameter(query, "cursor", cursor);
-      JsonNode page = Endpoints.ok(endpoints.send(Request.get(query.toString())));
+      JsonNode page = page(endpoints, range, cursor, Math.min(left, PAGE_ITEMS));
       for (JsonNode item : page.path("items")) {
         printItem(item, common.json);
         left--;
       }
       cursor = page.path("cursor").asText(null);
     } while (cursor != null && left > 0);
+    for (JsonNode next : cursor == null ? List.<JsonNode>of() : page(endpoints, range, cursor, 1).path("items")) {
+      spec.commandLine().getErr().println("More keys follow after these %d. Raise --limit, or continue with --start '%s'."
+          .formatted(limit, Printable.line(next.path("key").asText())));
+    }
     return 0;
+  }
+
+  private static JsonNode page(Endpoints endpoints, StringJoiner range, String cursor, int items) throws IOException {
+    StringJoiner query = new StringJoiner("&", "/v1/kv?", "").add("limit=" + items).merge(range);
+    addParameter(query, "cursor", cursor);
+    return Endpoints.ok(endpoints.send(Request.get(query.toString())));
   }
 
   private void printItem(JsonNode item, boolean json) throws IOException {
     if (json) {
       out().println(item);
     } else {
-      out().print(item.path("key").asText() + "\t");
-      out().println(new String(item.path("value").binaryValue(), StandardCharsets.UTF_8));
+      out().println(Printable.line(item.path("key").asText()) + "\t" + Printable.line(item.path("value").binaryValue()));
     }
   }
 
@@ -229,18 +243,18 @@ final class KvCommand {
     return 0;
   }
 
-  /** Prints the bytes of the value. Adds a newline only on a terminal, so that redirected output is exact. */
-  private static void printRaw(byte[] value) throws IOException {
-    PrintStream raw = System.out;
-    raw.write(value);
-    if (Terminal.isThere()) {
-      raw.println();
+  /** Redirected output is exactly the value. A terminal gets escapes and a final newline. */
+  private void printRaw(byte[] value) {
+    if (Terminal.showsOutput()) {
+      out().println(RawText.of(value));
+    } else {
+      System.out.write(value, 0, value.length);
+      System.out.flush();
     }
-    raw.flush();
   }
 
   private static byte[] bytes(String argument) throws IOException {
-    return argument.equals(STANDARD_INPUT) ? System.in.readAllBytes() : argument.getBytes(StandardCharsets.UTF_8);
+    return argument.equals(STANDARD_INPUT) ? System.in.readAllBytes() : RawText.bytesOf(argument);
   }
 
   private static String keyPath(String key) {

@@ -1,5 +1,6 @@
 package io.flotilla.cli;
 
+import io.flotilla.os.PrivateFolders;
 import io.flotilla.terminal.Pause;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +42,7 @@ final class LocalCluster {
     if (Files.exists(folder) && !Files.isDirectory(folder)) {
       throw new CommandFailedException(folder + " is a file: must be a folder, for the nodes' data");
     }
-    Files.createDirectories(folder);
+    PrivateFolders.create(folder);
     Path file = folder.resolve("up.lock");
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = channel.tryLock()) {
@@ -49,6 +51,20 @@ final class LocalCluster {
       }
       return work.run();
     }
+  }
+
+  /** Refuses a folder without a cluster if a new one would overwrite files in it that {@code up} has not written. */
+  void refuseForeignFiles() throws IOException {
+    List<Path> endangered = new ArrayList<>(List.of(folder.resolve(NodesFile.NAME)));
+    for (int number = 1; number <= UpCommand.MAX_NODES; number++) {
+      String id = "n" + number;
+      if (!NodeConfig.isOurs(NodeConfig.fileOf(folder, id))) {
+        endangered.addAll(List.of(NodeConfig.fileOf(folder, id), LocalNode.logFile(folder, id), LocalNode.outputFile(folder, id)));
+      }
+    }
+    endangered.stream().filter(Files::exists).findFirst().ifPresent(file -> {
+      throw new CommandFailedException("%s has no cluster, and a new one would overwrite %s; choose another folder with --data".formatted(folder, file));
+    });
   }
 
   /** The running nodes, ordered by id. */

@@ -1,7 +1,7 @@
 package io.flotilla.cli;
 
+import io.flotilla.text.RawText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,31 +19,13 @@ record LocalNode(NodesFile.Entry entry, ProcessHandle process) {
   /** Finds the process of an entry, if it is still running. Compares the start time too, because the system may have reused the pid. */
   static Optional<LocalNode> running(NodesFile.Entry entry) {
     return ProcessHandle.of(entry.pid())
-        .filter(LocalNode::isAlive)
+        .filter(Processes::isAlive)
         .filter(process -> process.info().startInstant().map(start -> isClose(start, entry.startedMillis())).orElse(false))
         .map(process -> new LocalNode(entry, process));
   }
 
-  /**
-   * A process that has ended stays in the process table as a zombie until its parent reads its exit status. After {@code up} has ended,
-   * a node's parent may be a process that never does this, such as the first process of a container.
-   */
-  private static boolean isAlive(ProcessHandle process) {
-    return process.isAlive() && !isZombie(process.pid());
-  }
-
-  /** Linux writes the state after the program's name, which is in parentheses. Other systems do not have this file. */
-  private static boolean isZombie(long pid) {
-    try {
-      String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
-      return stat.startsWith("Z", stat.lastIndexOf(')') + 2);
-    } catch (IOException _) {
-      return false;
-    }
-  }
-
   boolean isAlive() {
-    return isAlive(process);
+    return Processes.isAlive(process);
   }
 
   String id() {
@@ -72,7 +54,7 @@ record LocalNode(NodesFile.Entry entry, ProcessHandle process) {
 
   private static List<String> lastOutput(Path folder, String id) {
     try {
-      List<String> lines = Files.readString(outputFile(folder, id), StandardCharsets.UTF_8).lines().toList();
+      List<String> lines = RawText.of(Files.readAllBytes(outputFile(folder, id))).lines().toList();
       return lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
     } catch (IOException e) {
       return List.of("(" + e.getMessage() + ")");

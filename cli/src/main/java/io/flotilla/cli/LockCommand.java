@@ -3,17 +3,15 @@ package io.flotilla.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.Endpoints.Request;
 import io.flotilla.terminal.Interruption;
+import io.flotilla.text.RawText;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -24,7 +22,8 @@ import picocli.CommandLine.Spec;
 /** {@code flotilla lock}: runs a program while it holds a lock. */
 @Command(name = "lock", mixinStandardHelpOptions = true, description = "Waits for a lock, and runs a command while it holds the lock.",
     footer = {"", "Example: flotilla lock backup -- tar czf data.tgz data", "The command gets FLOTILLA_TOKEN and FLOTILLA_LEASE in its environment.",
-      "If the lock is lost, the command gets SIGTERM, and SIGKILL after a tenth of the TTL.",
+      "After SIGTERM or Ctrl-C, the command and its children get SIGTERM, and the lock is held until they have ended.",
+      "If the lock is lost, they get SIGTERM, and SIGKILL after a tenth of the TTL. So do children that outlast the command.",
       "Exit status: that of the command, or 1 if the lock is lost."})
 final class LockCommand implements Callable<Integer> {
   private static final Duration REVOKE_LIMIT = Duration.ofSeconds(2);
@@ -54,7 +53,7 @@ final class LockCommand implements Callable<Integer> {
       try (RenewedLease lease = RenewedLease.start(endpoints, id, err())) {
         CompletableFuture<String> token = new CompletableFuture<>();
         Thread.startVirtualThread(() -> awaitToken(endpoints, id, token)); // The main thread must stay free for Ctrl-C.
-        return run(lease, Map.of("FLOTILLA_TOKEN", unlessLost(lease, token), "FLOTILLA_LEASE", id));
+        return run(lease, Map.of("FLOTILLA_TOKEN", unlessLost(lease, token), GuardedCommand.LEASE, id));
       } finally {
         revoke(endpoints, id);
       }
@@ -64,7 +63,7 @@ final class LockCommand implements Callable<Integer> {
   /** Needs no session: a late copy of the request cannot take the lock again, because the lease is revoked at the end. */
   private void awaitToken(Endpoints endpoints, String id, CompletableFuture<String> token) {
     String path = "/v1/locks/" + Endpoints.encode(name);
-    Map<String, Object> body = Map.of("lease", id, "permits", permits, "value", value.getBytes(StandardCharsets.UTF_8));
+    Map<String, Object> body = Map.of("lease", id, "permits", permits, "value", RawText.bytesOf(value));
     try {
       JsonNode place = Endpoints.ok(endpoints.untilAnswered(Request.json("POST", path, body), err()));
       if (!place.has("token")) {
@@ -80,13 +79,16 @@ final class LockCommand implements Callable<Integer> {
   }
 
   private int run(RenewedLease lease, Map<String, String> environment) throws IOException, InterruptedException {
-    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-    builder.environment().putAll(environment);
-    Process process = builder.start();
-    try {
-      return unlessLost(lease, process.onExit()).exitValue();
-    } finally {
-      stop(process, lease.grace());
+    try (GuardedCommand running = GuardedCommand.start(command, environment)) {
+      try {
+        return unlessLost(lease, running.onExit()).exitValue();
+      } catch (InterruptedException signal) {
+        running.terminate();
+        unlessLost(lease, running.onExitOfAll()); // The lease is still renewed, so the command may take its time.
+        throw signal;
+      } finally {
+        running.end(lease.grace());
+      }
     }
   }
 
@@ -100,14 +102,6 @@ final class LockCommand implements Callable<Integer> {
       throw new CommandFailedException("the lock '%s' is lost: %s".formatted(name, lease.lost().join()));
     }
     return work.join();
-  }
-
-  private static void stop(Process process, Duration grace) {
-    List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
-    all.forEach(ProcessHandle::destroy);
-    CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
-        .completeOnTimeout(null, grace.toMillis(), TimeUnit.MILLISECONDS).join();
-    Stream.concat(all.stream(), process.descendants()).forEach(ProcessHandle::destroyForcibly);
   }
 
   private void revoke(Endpoints endpoints, String id) {

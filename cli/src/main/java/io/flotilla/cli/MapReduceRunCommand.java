@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.mapreduce.job.JobSpec;
+import io.flotilla.os.UserPaths;
 import io.flotilla.terminal.Pause;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -31,6 +31,7 @@ import picocli.CommandLine.Spec;
       "  grep       finds lines that match --param pattern=REGEX: file:byteoffset<TAB>line",
       "  index      lists the files that contain each word:       word<TAB>n<TAB>file1,file2,...",
       "  sort       sorts all lines by their bytes, in one order across all output files",
+      "Input may be compressed with gzip, bzip2, xz or zstd, and may be UTF-16 with a byte order mark. Globs work as in the shell.",
       "Any other JOB is the name of a class in --jar. Paths must lead to the same files on all nodes.",
       "", "  flotilla mr run wordcount --input 'books/*.txt' --output counts --reducers 4",
       "", "After Ctrl-C the job keeps running, unless --cancel-on-interrupt is given.",
@@ -121,7 +122,8 @@ final class MapReduceRunCommand implements Callable<Integer> {
       return glob;
     }
     Path file = absolute("--input", glob);
-    return Files.exists(file) ? escaped(file) : Path.of(escaped(Path.of("").toAbsolutePath())).resolve(glob).normalize().toString();
+    return Files.exists(file) ? escaped(file)
+        : Path.of(escaped(Path.of("").toAbsolutePath())).resolve(UserPaths.of(glob)).normalize().toString();
   }
 
   private static String escaped(Path path) {
@@ -130,8 +132,8 @@ final class MapReduceRunCommand implements Callable<Integer> {
 
   private Path absolute(String option, String path) {
     try {
-      return Path.of(path).toAbsolutePath().normalize();
-    } catch (InvalidPathException e) {
+      return UserPaths.of(path).toAbsolutePath().normalize();
+    } catch (IllegalArgumentException e) {
       throw usage("%s is not a valid path: %s".formatted(option, e.getMessage()));
     }
   }

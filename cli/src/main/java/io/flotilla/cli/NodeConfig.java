@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import io.flotilla.node.NodeMain;
+import io.flotilla.text.RawText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ final class NodeConfig {
   /** Where nodes started by {@code up} listen. */
   static final String HOST = "127.0.0.1";
 
+  private static final String HEADER = "# Written by 'flotilla up'";
   private static final String ID = "flotilla.node.id";
   private static final String ZONE = "flotilla.node.zone";
   private static final String DIRECTORY = "flotilla.persistence.directory";
@@ -43,10 +45,24 @@ final class NodeConfig {
     return key.startsWith(HTTPS);
   }
 
+  /** Whether the nodes use TLS between each other. */
+  static boolean hasTls(ClusterPlan plan) {
+    return plan.settings().entrySet().stream().anyMatch(setting -> setting.getKey().startsWith("flotilla.remoting.tls") && !setting.getValue().isEmpty());
+  }
+
+  /** Whether {@code up} has written this file. */
+  static boolean isOurs(Path file) throws IOException {
+    return Files.isRegularFile(file) && RawText.of(Files.readAllBytes(file)).startsWith(HEADER);
+  }
+
+  static Path fileOf(Path folder, String id) {
+    return folder.resolve("conf").resolve(id + ".conf");
+  }
+
   static Path write(Path folder, ClusterPlan plan, ClusterPlan.Node node) throws IOException {
-    Path file = folder.resolve("conf").resolve(node.id() + ".conf");
+    Path file = fileOf(folder, node.id());
     Files.createDirectories(file.getParent());
-    String text = "# Written by 'flotilla up' at each start.\n"
+    String text = HEADER + " at each start.\n"
         + of(folder, plan, node).root().render(ConfigRenderOptions.concise().setFormatted(true).setJson(false));
     NodesFile.replace(file, text.getBytes(StandardCharsets.UTF_8));
     return file;

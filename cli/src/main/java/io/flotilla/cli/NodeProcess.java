@@ -49,16 +49,7 @@ final class NodeProcess {
 
   /** Starts the node in its own session. Without {@code setsid}, {@code nohup} at least keeps it running when the terminal closes. */
   private static List<String> detacher() {
-    return onPath("setsid").map(List::of).orElseGet(() -> onPath("nohup").map(List::of).orElse(List.of()));
-  }
-
-  private static Optional<String> onPath(String program) {
-    for (String folder : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
-      if (Files.isExecutable(Path.of(folder, program))) {
-        return Optional.of(Path.of(folder, program).toString());
-      }
-    }
-    return Optional.empty();
+    return Processes.onPath("setsid").or(() -> Processes.onPath("nohup")).stream().toList();
   }
 
   private static List<String> javaCommand(String heap) {

@@ -1,12 +1,13 @@
 package io.flotilla.cli;
 
+import io.flotilla.text.Times;
 import java.time.Duration;
 import java.util.Locale;
 
 /** Formats numbers for people. */
 final class Quantities {
-  private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB"};
-  private static final double STEP = 1000;
+  private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
+  private static final double STEP = 1024;
 
   private Quantities() {}
 
@@ -28,9 +29,8 @@ final class Quantities {
     return count(count, noun, noun + "s");
   }
 
-  /** Formats seconds with one decimal. From one minute on, minutes and seconds. */
+  /** Formats seconds with one decimal. From one minute on, the two largest units. */
   static String time(Duration time) {
-    return time.toMinutes() == 0 ? String.format(Locale.ROOT, "%.1f s", time.toMillis() / STEP)
-        : String.format(Locale.ROOT, "%d:%02d min", time.toMinutes(), time.toSecondsPart());
+    return time.toMinutes() == 0 ? String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0) : Times.of(time);
   }
 }

@@ -26,6 +26,7 @@ final class Readiness {
 
   private final LocalCluster cluster;
   private final PrintWriter err;
+  private final List<LocalNode> removed = new ArrayList<>();
 
   Readiness(LocalCluster cluster, PrintWriter err) {
     this.cluster = cluster;
@@ -33,12 +34,12 @@ final class Readiness {
   }
 
   /**
-   * Waits until all the nodes are ready.
+   * Waits until all the nodes are ready, apart from those that the cluster has removed. Returns those.
    *
    * @throws CommandFailedException if a node ended, has lost its data, or is not ready in time. The message contains the reason. No
    *     node is stopped here
    */
-  void await(List<LocalNode> all) throws InterruptedException {
+  List<LocalNode> await(List<LocalNode> all) throws InterruptedException {
     long begun = System.nanoTime();
     long told = begun;
     List<LocalNode> waiting = new ArrayList<>(all);
@@ -47,7 +48,7 @@ final class Readiness {
         StringJoiner reasons = new StringJoiner("; ");
         waiting.removeIf(node -> isReady(client, node, reasons));
         if (waiting.isEmpty()) {
-          return;
+          return removed;
         }
         failIfEnded(all);
         long now = System.nanoTime();
@@ -77,8 +78,7 @@ final class Readiness {
         throw new CommandFailedException(reason);
       }
       if (reason.contains(REMOVED)) {
-        err.println(reasonIn(answer.body()));
-        err.flush();
+        removed.add(node);
         return true;
       }
       reasons.add(reason);

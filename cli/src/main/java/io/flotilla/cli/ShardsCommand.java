@@ -63,7 +63,7 @@ final class ShardsCommand {
   }
 
   private static String shorten(String key) {
-    String shown = key.isEmpty() ? "-" : key.replaceAll("\\p{Cc}", "?");
-    return shown.length() > MAX_KEY_LENGTH ? shown.substring(0, MAX_KEY_LENGTH) + "…" : shown;
+    String shown = key.isEmpty() ? "-" : key;
+    return shown.codePointCount(0, shown.length()) > MAX_KEY_LENGTH ? shown.substring(0, shown.offsetByCodePoints(0, MAX_KEY_LENGTH)) + "…" : shown;
   }
 }

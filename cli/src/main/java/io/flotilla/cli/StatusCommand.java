@@ -8,73 +8,101 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code flotilla status}: shows the nodes of a data folder, and the groups as one of the nodes reports them. */
-@Command(name = "status", mixinStandardHelpOptions = true, description = "Shows the nodes and groups of a local cluster.",
-    footer = {"", "Exit status: 0 all nodes of DIR are running, 1 some are not, 2 wrong usage."})
+/** {@code flotilla status}: shows the nodes of a cluster, and the groups as one of the nodes reports them. */
+@Command(name = "status", mixinStandardHelpOptions = true, description = "Shows the nodes and groups of a cluster.",
+    footer = {"", "Exit status: 0 all nodes are running, 1 some are not, 2 wrong usage."})
 final class StatusCommand implements Callable<Integer> {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration ANSWER = Duration.ofSeconds(5);
+  private static final Endpoints.Request CLUSTER = Endpoints.Request.get("/v1/cluster");
+
+  /** Only a node that {@code up} has started has a known pid. */
+  private record Row(String id, boolean isRunning, Optional<Long> pid, String url) {}
 
   @Spec
   private CommandSpec spec;
 
-  @Option(names = "--data", defaultValue = ".flotilla", paramLabel = "DIR", description = "data folder (default: ${DEFAULT-VALUE})")
-  private Path data;
+  @Mixin
+  private EndpointOptions endpoints;
 
   @Option(names = "--json", description = "print JSON")
   private boolean json;
 
   @Override
   public Integer call() throws IOException {
-    LocalCluster cluster = new LocalCluster(data);
-    ClusterPlan plan = ClusterPlan.read(cluster.folder())
-        .orElseThrow(() -> new CommandFailedException("there is no cluster in %s".formatted(cluster.folder())));
-    List<LocalNode> running = cluster.running();
-    Optional<String> obstacle = FolderConversion.obstacle(cluster.folder());
-    Optional<JsonNode> groups = obstacle.isPresent() ? Optional.empty() : groups(running);
-    if (json) {
-      spec.commandLine().getOut().println(toJson(plan, running, groups));
-    } else {
-      printNodes(plan, running);
-      if (obstacle.isEmpty()) {
-        printGroups(groups);
-      }
+    Optional<Path> folder = endpoints.localFolder();
+    if (folder.isPresent()) {
+      return showLocal(new LocalCluster(folder.get()));
     }
-    obstacle.ifPresent(spec.commandLine().getErr()::println);
-    return running.size() == plan.nodes().size() ? 0 : 1;
+    JsonNode cluster = Endpoints.ok(endpoints.open().send(CLUSTER));
+    return show(reportedIn(cluster), Optional.of(cluster), true);
   }
 
-  private Optional<JsonNode> groups(List<LocalNode> running) {
+  private int showLocal(LocalCluster local) throws IOException {
+    ClusterPlan plan = ClusterPlan.read(local.folder()).orElseThrow(() ->
+        new CommandFailedException("there is no cluster in %s; --endpoint names any other cluster".formatted(local.folder())));
+    Map<String, Long> pids = local.running().stream().collect(Collectors.toMap(LocalNode::id, node -> node.entry().pid()));
+    List<ClusterPlan.Node> planned = plan.nodesWithout(RemovedNodes.read(local.folder()));
+    List<ClusterPlan.Node> listening = planned.stream().filter(node -> pids.containsKey(node.id()) || !Ports.isFree(node.httpPort())).toList();
+    Optional<String> obstacle = FolderConversion.obstacle(local.folder());
+    // Another program may use the port of a node that is down, so only nodes with a known process are asked.
+    Optional<JsonNode> cluster = obstacle.isPresent() ? Optional.empty()
+        : ask(planned.stream().filter(node -> pids.containsKey(node.id())).toList());
+    Map<String, Row> rows = new TreeMap<>(ClusterPlan.BY_NUMBER);
+    cluster.map(StatusCommand::reportedIn).orElse(List.of()).forEach(row -> rows.put(row.id, row));
+    boolean knowsMembers = cluster.filter(found -> !found.path("groups").isEmpty()).isPresent();
+    for (ClusterPlan.Node node : planned) {
+      Optional<Long> pid = Optional.ofNullable(pids.get(node.id()));
+      Row reported = rows.get(node.id());
+      boolean runsByHand = reported != null && reported.isRunning && (listening.contains(node) || !reported.url.equals(node.url()));
+      if (pid.isPresent() || (!runsByHand && (reported != null || !knowsMembers))) {
+        rows.put(node.id(), new Row(node.id(), pid.isPresent(), pid, node.url()));
+      }
+    }
+    int status = show(List.copyOf(rows.values()), cluster, obstacle.isEmpty());
+    obstacle.ifPresent(spec.commandLine().getErr()::println);
+    return status;
+  }
+
+  private Optional<JsonNode> ask(List<ClusterPlan.Node> nodes) {
     try {
-      List<URI> urls = running.stream().map(node -> URI.create(node.entry().http())).toList();
-      return Optional.of(Endpoints.ok(new Endpoints(urls, ANSWER, Optional.empty(), new Tokens(Optional.empty(), false, Optional.of(data)))
-          .send(Endpoints.Request.get("/v1/cluster"))));
+      return Optional.of(Endpoints.ok(endpoints.openLocal(nodes.stream().map(node -> URI.create(node.url())).toList()).send(CLUSTER)));
     } catch (IOException | CommandFailedException _) {
       return Optional.empty();
     }
   }
 
-  private static Optional<LocalNode> find(List<LocalNode> running, String id) {
-    return running.stream().filter(node -> node.id().equals(id)).findFirst();
+  private static List<Row> reportedIn(JsonNode cluster) {
+    return cluster.path("nodes").valueStream()
+        .map(node -> new Row(node.path("id").asText(), node.path("state").asText().equals("up"), Optional.empty(), node.path("http").asText("-")))
+        .sorted(Comparator.comparing(Row::id, ClusterPlan.BY_NUMBER)).toList();
   }
 
-  private void printNodes(ClusterPlan plan, List<LocalNode> running) {
-    Tables nodes = new Tables("NODE", "STATE", "PID", "URL");
-    for (ClusterPlan.Node node : plan.nodes()) {
-      Optional<LocalNode> process = find(running, node.id());
-      nodes.row(node.id(), process.isPresent() ? "runs" : "down", process.map(it -> Long.toString(it.entry().pid())).orElse("-"),
-          node.url());
+  private int show(List<Row> nodes, Optional<JsonNode> cluster, boolean withGroups) {
+    PrintWriter out = spec.commandLine().getOut();
+    if (json) {
+      out.println(toJson(nodes, cluster));
+    } else {
+      Tables table = new Tables("NODE", "STATE", "PID", "URL");
+      nodes.forEach(node -> table.row(node.id, node.isRunning ? "runs" : "down", node.pid.map(Object::toString).orElse("-"), node.url));
+      table.print(out);
+      if (withGroups) {
+        printGroups(cluster);
+      }
     }
-    nodes.print(spec.commandLine().getOut());
+    return !nodes.isEmpty() && nodes.stream().allMatch(Row::isRunning) ? 0 : 1;
   }
 
   private void printGroups(Optional<JsonNode> groups) {
@@ -90,14 +118,12 @@ final class StatusCommand implements Callable<Integer> {
     return needed.isEmpty() ? "You can lose any one node." : String.join(System.lineSeparator(), needed);
   }
 
-  private static ObjectNode toJson(ClusterPlan plan, List<LocalNode> running, Optional<JsonNode> groups) {
+  private static ObjectNode toJson(List<Row> rows, Optional<JsonNode> groups) {
     ObjectNode all = JSON.createObjectNode();
     ArrayNode nodes = all.putArray("nodes");
-    for (ClusterPlan.Node node : plan.nodes()) {
-      ObjectNode entry = nodes.addObject().put("id", node.id()).put("http", node.url());
-      Optional<LocalNode> process = find(running, node.id());
-      entry.put("running", process.isPresent());
-      process.ifPresent(it -> entry.put("pid", it.entry().pid()));
+    for (Row row : rows) {
+      ObjectNode entry = nodes.addObject().put("id", row.id).put("http", row.url).put("running", row.isRunning);
+      row.pid.ifPresent(pid -> entry.put("pid", pid));
     }
     all.set("groups", groups.map(found -> found.path("groups")).orElseGet(JSON::createArrayNode));
     return all;

@@ -1,13 +1,15 @@
 package io.flotilla.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.terminal.Terminal;
+import io.flotilla.text.Printable;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Prints a table. Each column is as wide as its widest cell. */
+/** Prints a table. Each column is as wide as its widest cell, and no cell can break its row. */
 final class Tables {
   private static final String GAP = "  ";
 
@@ -20,7 +22,7 @@ final class Tables {
   Tables row(Object... cells) {
     List<String> row = new ArrayList<>();
     for (Object cell : cells) {
-      row.add(String.valueOf(cell));
+      row.add(Printable.line(String.valueOf(cell)));
     }
     rows.add(row);
     return this;
@@ -34,12 +36,12 @@ final class Tables {
   String text() {
     int[] widths = IntStream.range(0, rows.getFirst().size()).map(this::width).toArray();
     return rows.stream().map(row -> IntStream.range(0, row.size())
-        .mapToObj(column -> row.get(column) + " ".repeat(widths[column] - row.get(column).length()))
+        .mapToObj(column -> row.get(column) + " ".repeat(widths[column] - Terminal.widthOf(row.get(column))))
         .collect(Collectors.joining(GAP)).stripTrailing()).collect(Collectors.joining(System.lineSeparator()));
   }
 
   private int width(int column) {
-    return rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0);
+    return rows.stream().mapToInt(row -> Terminal.widthOf(row.get(column))).max().orElse(0);
   }
 
   /** An array of texts as one cell. */

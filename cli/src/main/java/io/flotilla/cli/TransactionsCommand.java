@@ -19,8 +19,8 @@ final class TransactionsCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     JsonNode report = cluster.send(Endpoints.Request.get(AdminRequests.path("transactions")));
     Tables table = new Tables("TRANSACTION", "AGE", "GROUPS", "WAITING FOR", "KEYS");
-    report.path("transactions").forEach(open -> table.row(open.path("id").asText(), Duration.ofMillis(open.path("ageMillis").asLong()).toSeconds() + " s",
-        list(open.path("groups")), list(open.path("waitingFor")), list(open.path("keys"))));
+    report.path("transactions").forEach(open -> table.row(open.path("id").asText(),
+        Quantities.time(Duration.ofMillis(open.path("ageMillis").asLong())), list(open.path("groups")), list(open.path("waitingFor")), list(open.path("keys"))));
     cluster.print(report, (report.path("transactions").isEmpty() ? "No undecided transaction was found." : table.text())
         + (report.path("silentGroups").isEmpty() ? "" : "%nThese groups do not answer: %s.".formatted(list(report.path("silentGroups")))));
     return 0;

@@ -9,19 +9,21 @@ import io.flotilla.settings.SettingsReader;
 import io.flotilla.terminal.Interruption;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -33,10 +35,10 @@ import picocli.CommandLine.Spec;
     footer = {"", "If DIR already has a cluster, 'up' continues with its data. It starts only the nodes that are not running, with the same",
       "ports, heap and settings as before. Without --detach, Ctrl-C stops all nodes.",
       "DIR contains nodes.json (the running nodes), cluster.json (all nodes, with ports, heap and settings), conf/ and logs/",
-      "with files for each node, and a data folder for each node.",
+      "with files for each node, and a data folder for each node. A node that was removed from the cluster is not started.",
       "The environment variable FLOTILLA_NODE_OPTIONS adds JVM options for the nodes."})
 final class UpCommand implements Callable<Integer> {
-  private static final int MAX_NODES = 9;
+  static final int MAX_NODES = 9;
   private static final long MIN_HEAP_MIB = 64;
   private static final Duration LONG = Duration.ofDays(1);
 
@@ -132,34 +134,49 @@ final class UpCommand implements Callable<Integer> {
     FolderConversion.obstacle(cluster.folder()).ifPresent(obstacle -> {
       throw new CommandFailedException(obstacle);
     });
-    List<LocalNode> all = new ArrayList<>(cluster.running());
-    all.forEach(node -> say("%s is already running (pid %d, %s)".formatted(node.id(), node.entry().pid(), node.entry().http())));
-    ClusterPlan plan = planner().plan(cluster.folder(), all).with(Optional.ofNullable(heap), zones, settings);
+    Optional<ClusterPlan> before = ClusterPlan.read(cluster.folder());
+    if (before.isEmpty()) {
+      cluster.refuseForeignFiles();
+    }
+    List<LocalNode> running = cluster.running();
+    running.forEach(node -> say("%s is already running (pid %d, %s)".formatted(node.id(), node.entry().pid(), node.entry().http())));
+    SortedSet<String> removed = RemovedNodes.read(cluster.folder());
+    ClusterPlan plan = planner().plan(cluster.folder(), running, removed).with(Optional.ofNullable(heap), zones, settings);
     checkSettings(cluster.folder(), plan);
+    refuseTlsForSome(before, plan, running);
     plan.write(cluster.folder());
-    if (!all.isEmpty() && (heap != null || httpPort != null || !zones.isEmpty() || !settings.isEmpty())) {
+    RemovedNodes.write(cluster.folder(), removed);
+    if (!running.isEmpty() && (heap != null || httpPort != null || !zones.isEmpty() || !settings.isEmpty())) {
       say("Running nodes keep their ports. The new heap, zones and settings apply to them after a restart.");
     }
-    if (nodes != null && nodes < plan.nodes().size()) {
-      say("%s keeps its %d nodes; use 'nodes drain' to empty one.".formatted(cluster.folder(), plan.nodes().size()));
+    int size = plan.nodesWithout(removed).size();
+    if (nodes != null && nodes < size) {
+      say("%s keeps its %d nodes; use 'nodes drain' to empty one.".formatted(cluster.folder(), size));
     }
-    Set<String> running = new HashSet<>(all.stream().map(LocalNode::id).toList());
-    for (ClusterPlan.Node node : plan.nodes()) {
-      if (!running.contains(node.id())) {
-        LocalNode started = NodeProcess.start(cluster.folder(), plan, node);
-        onStarted.accept(started);
-        all.add(started);
-        cluster.write(all);
-      }
-    }
-    try {
-      new Readiness(cluster, spec.commandLine().getErr()).await(all);
-    } catch (CommandFailedException failure) {
-      cleanUp(cluster, plan, all);
-      throw failure;
-    }
+    // A node without its folder has either lost its data or was removed. Only the cluster knows which.
+    List<String> inDoubt = !plan.formed() || (nodes != null && nodes == size) ? List.of()
+        : plan.nodesWithout(removed).stream().map(ClusterPlan.Node::id).filter(id -> !Files.exists(cluster.folder().resolve(id))).toList();
+    List<LocalNode> all = new ClusterStart(cluster, plan, removed, onStarted, spec.commandLine().getErr()).run(running, inDoubt);
     plan.whenFormed().write(cluster.folder());
+    requireAccessControl(cluster.folder(), plan, all);
     return all;
+  }
+
+  /** The running nodes would stay open, and the others could not talk to them. */
+  private static void refuseTlsForSome(Optional<ClusterPlan> before, ClusterPlan plan, List<LocalNode> running) {
+    if (!running.isEmpty() && NodeConfig.hasTls(plan) && before.filter(NodeConfig::hasTls).isEmpty()) {
+      throw new CommandFailedException("TLS between the nodes is still off, and cannot be turned on while they run. Run 'down' first.");
+    }
+  }
+
+  private void requireAccessControl(Path folder, ClusterPlan plan, List<LocalNode> all) {
+    boolean isWanted = plan.settings().containsKey("flotilla.access")
+        && NodeSettings.from(NodeConfig.withSettings(folder, plan, plan.nodes().getFirst())).http().controlsAccess();
+    List<URI> open = isWanted ? Endpoints.ofLocal(all, Duration.ZERO, folder).withoutAccessControl() : List.of();
+    if (!open.isEmpty()) {
+      throw new CommandFailedException(("Access control is still off at %s: anybody can read and write there. The setting is saved; "
+          + "run 'down' and then 'up' to apply it.").formatted(open.stream().map(URI::toString).collect(Collectors.joining(", "))));
+    }
   }
 
   private ClusterPlanner planner() {
@@ -174,18 +191,6 @@ final class UpCommand implements Callable<Integer> {
       } catch (ConfigException | IllegalArgumentException refused) {
         throw new CommandFailedException(refused.getMessage());
       }
-    }
-  }
-
-  /** If a node of a new cluster ended, stops the others. In a cluster that was ready before, the healthy nodes keep running. */
-  private void cleanUp(LocalCluster cluster, ClusterPlan plan, List<LocalNode> all) throws IOException, InterruptedException {
-    List<LocalNode> alive = all.stream().filter(LocalNode::isAlive).toList();
-    boolean someEnded = alive.size() < all.size();
-    if (someEnded && !plan.formed()) {
-      cluster.stop(alive, this::say);
-    } else {
-      cluster.write(alive);
-      alive.forEach(node -> say("%s is still running (pid %d); 'down' stops it".formatted(node.id(), node.entry().pid())));
     }
   }
 

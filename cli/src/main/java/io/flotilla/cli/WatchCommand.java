@@ -3,9 +3,9 @@ package io.flotilla.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.flotilla.cli.Endpoints.Request;
+import io.flotilla.text.RawText;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.StringJoiner;
 import java.util.concurrent.Callable;
@@ -54,7 +54,7 @@ final class WatchCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     String path = "/v1/watch?" + subject.parameter();
     String next = after != null ? after : Endpoints.ok(endpoints.send(Request.get(path + "&wait=0s"))).path("next").asText();
-    while (!System.out.checkError()) { // The reader of a pipe may have ended.
+    while (true) {
       Request poll = Request.get("%s&wait=%ds&after=%s".formatted(path, WAIT.toSeconds(), Endpoints.encode(next)));
       JsonNode page = Endpoints.ok(endpoints.untilAnswered(poll, spec.commandLine().getErr()));
       for (JsonNode event : page.path("events")) {
@@ -62,7 +62,6 @@ final class WatchCommand implements Callable<Integer> {
       }
       next = page.path("next").asText();
     }
-    return 0;
   }
 
   /** Quotes keys and values as JSON does, so that a line break in them cannot begin a new line. */
@@ -70,7 +69,7 @@ final class WatchCommand implements Callable<Integer> {
     StringJoiner line = new StringJoiner("; ", event.path("revision") + " ", "");
     for (JsonNode change : event.path("changes")) {
       line.add(change.path("op").asText() + " " + (change.has("key") ? change.path("key") : change.path("lock") + " token " + change.path("token"))
-          + (change.has("value") ? " = " + TextNode.valueOf(new String(change.path("value").binaryValue(), StandardCharsets.UTF_8))
+          + (change.has("value") ? " = " + TextNode.valueOf(RawText.of(change.path("value").binaryValue()))
               : " (" + change.path("reason").asText() + ")"));
     }
     return line.toString();

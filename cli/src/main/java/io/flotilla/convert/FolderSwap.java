@@ -7,6 +7,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +34,8 @@ final class FolderSwap {
 
   /** Creates the empty folder that will replace this one, with the same permissions. */
   Path stage(NodeFolder folder) throws IOException {
-    Path staged = Files.createDirectory(folder.staged());
+    Path staged = Files.createDirectory(folder.staged(),
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     if (Files.exists(folder.path())) {
       Files.setPosixFilePermissions(staged, Files.getPosixFilePermissions(folder.path()));
     }

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,7 +109,7 @@ class LocalFilesTest {
     one.write(folder);
 
     List<LocalNode> running = List.of(new LocalNode(N1, ProcessHandle.current()));
-    assertThat(new ClusterPlanner(Optional.empty(), Optional.empty(), 1).plan(folder, running)).isEqualTo(one);
+    assertThat(new ClusterPlanner(Optional.empty(), Optional.empty(), 1).plan(folder, running, new HashSet<>())).isEqualTo(one);
   }
 
   @Test

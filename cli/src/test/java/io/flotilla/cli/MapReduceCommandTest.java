@@ -107,9 +107,9 @@ class MapReduceCommandTest {
     assertThat(flotilla.run("mr", "run", "wordcount", "--input", "/a", "--output", "/data/out", "--endpoint", url())).isZero();
     assertThat(requests).hasSize(3).last().asString().startsWith("GET /v1/mapreduce/jobs/job-1");
     assertThat(flotilla.err()).contains("job-1 submitted", "job-1: map, 8 tasks", "job-1: reduce, 2 tasks");
-    assertThat(flotilla.out()).contains("job-1 wordcount: succeeded after 1:07 min",
-        "8 tasks, 1 retry, 2 backups, 120,000 records of 10.2 MB in, 1 record out, 8 spills of 120,000 records",
-        "2.1 kB", "2 tasks, 0 retries, 1 backup, 7 groups", "3 bad records", "/a:77 in m-00001: no good",
+    assertThat(flotilla.out()).contains("job-1 wordcount: succeeded after 1 min 7 s",
+        "8 tasks, 1 retry, 2 backups, 120,000 records of 9.7 MiB in, 1 record out, 8 spills of 120,000 records",
+        "2.1 KiB", "2 tasks, 0 retries, 1 backup, 7 groups", "3 bad records", "/a:77 in m-00001: no good",
         "m-00003 on n2: 1.2 s, 1.5 times the median",
         "words.odd 1,234", "/data/out");
   }
