@@ -3,6 +3,7 @@ package io.flotilla.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.mapreduce.io.Folders;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
@@ -57,7 +58,7 @@ class AdministrationTest {
   /** Runs last, because it adds two nodes and removes one. */
   @Test
   @Order(Integer.MAX_VALUE)
-  void aGroupGrowsAndShrinksAndANodeIsRetired() {
+  void aGroupGrowsAndShrinksAndANodeIsRetired() throws IOException {
     try (Traffic traffic = Traffic.start("membership", cluster::urls)) {
       cluster.up(5);
       traffic.awaitProgress();
@@ -84,7 +85,7 @@ class AdministrationTest {
     }
   }
 
-  private void retire(String id) {
+  private void retire(String id) throws IOException {
     Await.until("all nodes answer the planner", () -> {
       HttpResponse<String> nodes = cluster.get(id, "/v1/nodes");
       return nodes.statusCode() == 200 && !nodes.body().contains("silent");
@@ -95,6 +96,9 @@ class AdministrationTest {
     runUntil(result -> result.status() == 0, "nodes", "remove", id);
     cluster.kill(id);
     runUntil(result -> result.out().contains("n1") && !result.out().contains(id), "nodes");
+    Folders.remove(cluster.folder().resolve(id));
+    runUntil(result -> result.status() == 0, "up", "--detach");
+    assertThat(cluster.folder().resolve(id)).as("up does not bring the node back").doesNotExist();
   }
 
   private void runUntil(Predicate<Cli.Result> isExpected, String... command) {

@@ -18,7 +18,7 @@ class ArchitectureTest {
   static final ArchRule MODULES_DEPEND_ONLY_ON_LOWER_ONES = layeredArchitecture().consideringOnlyDependenciesInLayers()
       .layer("cli").definedBy("io.flotilla.cli..")
       .layer("convert").definedBy("io.flotilla.convert..")
-      .layer("tls").definedBy("io.flotilla.tls..")
+      .layer("tls").definedBy("io.flotilla.tls..", "io.flotilla.net..")
       .layer("http-api").definedBy("io.flotilla.http..", "io.flotilla.metrics..", "io.flotilla.node..")
       .layer("benchmarks").definedBy("io.flotilla.bench..", "io.flotilla.terminal..")
       .layer("simulation").definedBy("io.flotilla.simulation..")
@@ -26,7 +26,8 @@ class ArchitectureTest {
       .layer("kv-service").definedBy("io.flotilla.kv..")
       .layer("cluster").definedBy("io.flotilla.cluster..")
       .layer("actors").definedBy("io.flotilla.raft..")
-      .layer("persistence").definedBy("io.flotilla.persistence..", "io.flotilla.settings..", "io.flotilla.codec..")
+      .layer("persistence").definedBy("io.flotilla.persistence..", "io.flotilla.settings..", "io.flotilla.codec..",
+          "io.flotilla.os..", "io.flotilla.text..")
       .whereLayer("cli").mayNotBeAccessedByAnyLayer()
       .whereLayer("convert").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("http-api").mayOnlyBeAccessedByLayers("cli")

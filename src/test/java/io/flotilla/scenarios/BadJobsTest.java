@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -82,6 +83,8 @@ class BadJobsTest {
     assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
     assertThat(response.body()).contains("\"outcome\":\"not-applied\"").contains(because);
     assertThat(output).doesNotExist();
+    assertThat(Await.value("the list of jobs", () -> Optional.of(cluster.expect(200, "GET", "/v1/mapreduce/jobs", ""))).toString())
+        .doesNotContain(output.toString());
   }
 
   @Test

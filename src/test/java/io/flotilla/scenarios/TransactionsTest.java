@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -100,6 +101,16 @@ class TransactionsTest {
 
     assertThat(batch(200, "{'then':[{'op':'get','key':'0a'},{'op':'delete','key':'0large'},{'op':'delete','key':'9large'}]}")
         .at("/results/0/version").asInt()).isEqualTo(1);
+  }
+
+  @Test
+  void aBatchThatIsTooLargeOnceEncodedGetsTheSameAnswerAtEveryNode() throws IOException {
+    String batch = IntStream.range(0, 700).mapToObj(i -> "{\"op\":\"delete\",\"key\":\"0%04000d\"}".formatted(i))
+        .collect(Collectors.joining(",", "{\"ops\":[", "]}"));
+
+    for (String id : cluster.aliveIds()) {
+      assertThat(cluster.sendJson(id, "POST", "/v1/batch", batch).statusCode()).as(id).isEqualTo(413);
+    }
   }
 
   @Test

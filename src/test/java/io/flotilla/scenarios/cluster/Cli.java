@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Runs the command line in a separate process. It starts like the launcher, but with the classes under test. */
 public final class Cli {
@@ -19,6 +21,21 @@ public final class Cli {
   /** Runs {@code flotilla} with these arguments and waits until it ends. */
   public static Result run(Path workingFolder, String... arguments) throws IOException, InterruptedException {
     return run(workingFolder, Program.COMMAND, List.of(arguments));
+  }
+
+  /**
+   * Runs a shell script, which is passed on as UTF-8. In it, {@code ./flotilla} is the command line under test. It begins with the launcher's
+   * own lines that choose the locale.
+   */
+  public static Result script(Path workingFolder, String script) throws IOException, InterruptedException {
+    ProcessBuilder builder = builder(workingFolder, Program.COMMAND, List.of());
+    String command = builder.command().stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
+    String launcher = Files.readString(Program.HOME.resolve("flotilla"));
+    Path flotilla = Files.writeString(workingFolder.resolve("flotilla"),
+        "%sexec %s \"$@\"\n".formatted(launcher.substring(0, launcher.indexOf("readonly NEEDED_JAVA")), command));
+    Files.setPosixFilePermissions(flotilla, PosixFilePermissions.fromString("rwx------"));
+    Path file = Files.writeString(Files.createTempFile(workingFolder, "script", ".sh"), script);
+    return run(builder.command("sh", file.toString()));
   }
 
   /** Repeats a command until its result is as expected. Use it for commands that show or change what takes time to settle. */
@@ -65,12 +82,16 @@ public final class Cli {
   }
 
   private static Result run(Path workingFolder, Program program, List<String> arguments) throws IOException, InterruptedException {
-    Path out = Files.createTempFile(workingFolder, "cli", ".out");
-    Path err = Files.createTempFile(workingFolder, "cli", ".err");
-    Process process = builder(workingFolder, program, arguments).redirectOutput(out.toFile()).redirectError(err.toFile()).start();
+    return run(builder(workingFolder, program, arguments));
+  }
+
+  private static Result run(ProcessBuilder builder) throws IOException, InterruptedException {
+    Path out = Files.createTempFile(builder.directory().toPath(), "cli", ".out");
+    Path err = Files.createTempFile(builder.directory().toPath(), "cli", ".err");
+    Process process = builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
     if (!process.waitFor(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)) {
       process.destroyForcibly().waitFor();
-      throw new AssertionError("%s %s does not end".formatted(program, arguments));
+      throw new AssertionError(builder.command().getLast() + " does not end: " + Files.readString(err));
     }
     return new Result(process.exitValue(), Files.readString(out, StandardCharsets.UTF_8), Files.readString(err, StandardCharsets.UTF_8));
   }

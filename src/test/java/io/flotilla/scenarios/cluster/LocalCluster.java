@@ -59,6 +59,13 @@ public final class LocalCluster implements AutoCloseable {
     return cluster;
   }
 
+  /** The cluster that {@code up} has started in this folder. */
+  public static LocalCluster of(Path folder) throws IOException {
+    LocalCluster cluster = new LocalCluster(folder);
+    cluster.readNodes();
+    return cluster;
+  }
+
   /** Runs {@code up}, which starts the nodes that are not running, with their earlier settings. */
   public void up(int size) {
     up(size, List.of());

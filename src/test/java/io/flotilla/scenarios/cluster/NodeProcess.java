@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A node that is started by hand, as on a real machine. Between two starts, a test may change its program and its folder. */
 public final class NodeProcess implements AutoCloseable {
@@ -58,6 +59,11 @@ public final class NodeProcess implements AutoCloseable {
   /** Starts the classes under test with the data in {@code data}, below the test's folder. Does not wait. */
   public void start(String data, String config) throws IOException {
     start(Cli.nodeCommand(), data, config);
+  }
+
+  /** Like {@link #start(String, String)}, after this command of the shell, such as {@code ulimit -n 1024}. */
+  public void startAfter(String shellCommand, String data, String config) throws IOException {
+    start(Stream.concat(Stream.of("sh", "-c", shellCommand + " && exec \"$@\"", "sh"), Cli.nodeCommand().stream()).toList(), data, config);
   }
 
   public void start(Release release, String data, String config) throws IOException {

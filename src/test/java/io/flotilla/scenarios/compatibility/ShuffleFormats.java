@@ -42,7 +42,7 @@ final class ShuffleFormats {
 
   private static String answer(WorkFolder folder) throws IOException {
     writeMapOutput(folder, new AttemptId(new TaskId("job-1", TaskId.Phase.MAP, 2), 3));
-    try (SegmentServer server = SegmentServer.start(folder, HOST.getHostAddress(), Optional.empty());
+    try (SegmentServer server = SegmentServer.start(folder, HOST.getHostAddress(), 0, Optional.empty());
         Socket socket = new Socket(HOST, server.port())) {
       DataOutputStream out = new DataOutputStream(socket.getOutputStream());
       out.write(HexFormat.of().parseHex(REQUEST));
