@@ -13,12 +13,14 @@ final class Words {
   /** Persian and the scripts of India use these two between the letters of a word. */
   private static final int NON_JOINER = 0x200C;
   private static final int JOINER = 0x200D;
+  /** A word of lower characters has only one spelling. */
+  private static final int FIRST_MARK = 0x300;
 
   private final Bytes word = new Bytes();
   private byte[] text = {};
   private int at;
   private int end;
-  private boolean hasMarks;
+  private boolean mayChange;
 
   void read(Bytes line) {
     text = line.array();
@@ -33,10 +35,10 @@ final class Words {
       at = end;
       return false;
     }
-    hasMarks = false;
+    mayChange = false;
     at = skip(true, first);
     word.set(text, first, at - first);
-    if (hasMarks) {
+    if (mayChange) {
       compose();
     }
     return true;
@@ -47,7 +49,7 @@ final class Words {
     return word;
   }
 
-  /** An accent may be saved as a part of its letter or as a mark. Both spellings are the same word (Unicode's form NFC). */
+  /** An accent or a Korean syllable may be saved as one character or as several. Both spellings are the same word (Unicode's form NFC). */
   private void compose() {
     byte[] composed = Normalizer.normalize(word.toString(), Normalizer.Form.NFC).getBytes(StandardCharsets.UTF_8);
     word.set(composed, 0, composed.length);
@@ -73,6 +75,7 @@ final class Words {
         if (belongs != inWord) {
           return i;
         }
+        mayChange |= codePoint >= FIRST_MARK;
         i = next;
       }
     }
@@ -84,8 +87,6 @@ final class Words {
       return next < end && Character.isLetter(Utf8.codePointAt(text, next, end));
     }
     int type = Character.getType(codePoint);
-    boolean isMark = type == Character.NON_SPACING_MARK || type == Character.COMBINING_SPACING_MARK || type == Character.ENCLOSING_MARK;
-    hasMarks |= isMark;
-    return isMark;
+    return type == Character.NON_SPACING_MARK || type == Character.COMBINING_SPACING_MARK || type == Character.ENCLOSING_MARK;
   }
 }

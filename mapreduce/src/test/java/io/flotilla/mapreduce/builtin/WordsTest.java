@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,5 +34,12 @@ class WordsTest {
     String text = "1" + Character.toString(0x301) + " a" + joiner + "b c" + joiner + " ";
 
     assertThat(wordsOf(text.getBytes(StandardCharsets.UTF_8))).containsExactly("a" + joiner + "b", "c");
+  }
+
+  @Test
+  void aKoreanWordIsTheSameInBothSpellings() {
+    String text = "한글 " + Normalizer.normalize("한글", Normalizer.Form.NFD);
+
+    assertThat(wordsOf(text.getBytes(StandardCharsets.UTF_8))).containsExactly("한글", "한글");
   }
 }
