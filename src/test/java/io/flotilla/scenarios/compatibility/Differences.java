@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Compares today's answer with a recorded one. Every recorded field must stay, and new fields may appear. */
 final class Differences {
@@ -34,9 +35,14 @@ final class Differences {
       for (int i = 0; i < today.size() && !recorded.isEmpty(); i++) {
         compare(path + "/" + i, recorded.get(varies ? 0 : i), today.get(i), varies);
       }
-    } else if (varies ? !haveOneType(recorded, today) : !recorded.equals(today)) {
+    } else if (varies ? !haveOneType(recorded, today) : !recorded.equals(today) && !addsParameters(path, recorded, today)) {
       found.add("%s was %s, and is %s".formatted(path, recorded, today));
     }
+  }
+
+  /** The parameters of a challenge, such as its realm, are fields too (RFC 9110 §11.3). */
+  private static boolean addsParameters(String path, JsonNode recorded, JsonNode today) {
+    return path.equals("/headers/WWW-Authenticate") && today.asText().matches(Pattern.quote(recorded.asText()) + ",? \\w+=.*");
   }
 
   private static boolean haveOneType(JsonNode recorded, JsonNode today) {

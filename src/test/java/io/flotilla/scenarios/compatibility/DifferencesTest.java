@@ -3,8 +3,11 @@ package io.flotilla.scenarios.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,5 +34,15 @@ class DifferencesTest {
 
   private static JsonNode json(String text) throws IOException {
     return Exchange.JSON.readTree(text.replace('\'', '"'));
+  }
+
+  @Test
+  void aChallengeMayGainParametersButKeepsItsScheme() {
+    assertThat(Differences.between(challenge("Bearer"), challenge("Bearer realm=\"a\""), List.of())).isEmpty();
+    assertThat(Differences.between(challenge("Bearer"), challenge("Basic realm=\"a\""), List.of())).hasSize(1);
+  }
+
+  private static JsonNode challenge(String header) {
+    return new ObjectMapper().valueToTree(Map.of("headers", Map.of("WWW-Authenticate", header)));
   }
 }
