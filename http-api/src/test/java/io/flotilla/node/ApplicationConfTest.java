@@ -14,7 +14,7 @@ class ApplicationConfTest {
   @Test
   void itContainsExactlyAllKeysWithTheirDefaults() {
     Config shown = ConfigFactory.parseFile(Path.of("..", "application.conf").toFile()).resolve();
-    assertThat(flattened(shown)).isEqualTo(flattened(ConfigFactory.defaultReference()));
+    assertThat(flattened(shown)).isEqualTo(flattened(ConfigFactory.defaultReferenceUnresolved().resolve()));
   }
 
   private static Map<String, Object> flattened(Config config) {
