@@ -1,12 +1,18 @@
 package io.flotilla.node;
 
 import com.typesafe.config.Config;
+import io.flotilla.cluster.Contact;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Checks the node's ports before anything else starts, so that a port in use is reported in one line. */
 public final class ListeningPorts {
+  private static final Logger LOG = LoggerFactory.getLogger(ListeningPorts.class);
+
   private ListeningPorts() {}
 
   /**
@@ -22,6 +28,14 @@ public final class ListeningPorts {
     }
     check("HTTP", node.http().host(), node.http().port());
     check("map output (flotilla.mapreduce.shuffle.host)", node.mapReduce().shuffleHost(), node.mapReduce().shufflePort());
+    warnOfOtherAddress(node.self(), node.contacts());
+  }
+
+  /** Only a warning, because a node may move to another address while the lists stay. */
+  private static void warnOfOtherAddress(Contact self, List<Contact> listed) {
+    listed.stream().filter(node -> node.id().equals(self.id()) && !node.equals(self)).forEach(node -> LOG.warn(
+        "The lists of nodes have {} at {}, but flotilla.remoting has {}. Other nodes reach it only by the address as flotilla.remoting spells it",
+        self.id(), node.address(), self.address()));
   }
 
   private static void check(String purpose, String host, int port) {

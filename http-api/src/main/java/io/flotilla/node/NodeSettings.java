@@ -26,8 +26,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The complete configuration of a node. It is read and checked before anything is opened or started.
@@ -46,7 +44,6 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   /** The most groups for keys that a cluster can have. */
   public static final int MAX_GROUPS = Registry.MAX_GROUPS;
 
-  private static final Logger LOG = LoggerFactory.getLogger(NodeSettings.class);
   private static final String NODE_CONFIG = "flotilla-node.conf";
   private static final String ID = "flotilla.node.id";
   private static final String INITIAL_NODES = "flotilla.cluster.initial-nodes";
@@ -84,7 +81,6 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     List<Contact> initial = contacts(config, INITIAL_NODES);
     List<Contact> all = new ArrayList<>(initial);
     all.addAll(contacts(config, CONTACTS));
-    warnOfOtherAddress(self, all);
     var _ = RemotingLimits.from(config);
     reader.integer(HTTP_PORT, 1, SettingsReader.MAX_PORT); // the port is published to other nodes, so it must not be chosen at random
     HttpSettings http = HttpSettings.from(config);
@@ -128,13 +124,6 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
       throw new IllegalArgumentException("%s = %s: must be a list of { id = n1, host = 127.0.0.1, port = 7355 } (%s)"
           .formatted(key, config.getValue(key).unwrapped(), malformed.getMessage()), malformed);
     }
-  }
-
-  /** Only a warning, because a node may move to another address while the lists stay. */
-  private static void warnOfOtherAddress(Contact self, List<Contact> listed) {
-    listed.stream().filter(node -> node.id().equals(self.id()) && !node.equals(self)).forEach(node -> LOG.warn(
-        "The lists of nodes have {} at {}, but flotilla.remoting has {}. Other nodes reach it only by the address as flotilla.remoting spells it",
-        self.id(), node.address(), self.address()));
   }
 
   private static SortedMap<String, SortedSet<String>> founding(SettingsReader reader, String self, List<Contact> initial) {
