@@ -8,6 +8,7 @@ import io.flotilla.mapreduce.api.Job;
 import io.flotilla.mapreduce.api.Mapper;
 import io.flotilla.mapreduce.api.OutputFormat;
 import io.flotilla.mapreduce.api.Reducer;
+import java.text.Normalizer;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.regex.Matcher;
@@ -16,12 +17,13 @@ import java.util.regex.PatternSyntaxException;
 
 /**
  * Finds the lines that match a regular expression (§2.3 of the paper). Writes {@code file:byteoffset<TAB>line}, where the line has the same
- * bytes as in the file. The expression sees malformed UTF-8 as U+FFFD.
+ * bytes as in the file. The expression sees malformed UTF-8 as U+FFFD. An accent matches whether it is a part of its letter or a combining mark.
  */
 public final class Grep implements Job<Long, Bytes, String, Bytes, String, Bytes> {
   private static final String PATTERN = "pattern";
 
   private Pattern pattern;
+  private Pattern composedPattern;
 
   @Override
   public void configure(SortedMap<String, String> params) {
@@ -32,6 +34,7 @@ public final class Grep implements Job<Long, Bytes, String, Bytes, String, Bytes
     }
     try {
       pattern = Pattern.compile(expression);
+      composedPattern = Pattern.compile(composed(expression));
     } catch (PatternSyntaxException e) {
       throw new IllegalArgumentException("the parameter \"pattern\" is not a Java regular expression: " + e.getMessage(), e);
     }
@@ -45,11 +48,23 @@ public final class Grep implements Job<Long, Bytes, String, Bytes, String, Bytes
   @Override
   public Mapper<Long, Bytes, String, Bytes> mapper() {
     Matcher matcher = pattern.matcher("");
+    Matcher composedMatcher = composedPattern.matcher("");
     return (offset, line, context) -> {
-      if (matcher.reset(line.toString()).find()) {
+      String text = line.toString();
+      if (matcher.reset(text).find() || (hasOtherSpelling(text, line) && composedMatcher.reset(composed(text)).find())) {
         context.emit(context.source() + ":" + offset, line);
       }
     };
+  }
+
+  /** A line of ASCII has as many characters as bytes. */
+  private boolean hasOtherSpelling(String text, Bytes line) {
+    return text.length() < line.length()
+        && (!Normalizer.isNormalized(text, Normalizer.Form.NFC) || !pattern.pattern().equals(composedPattern.pattern()));
+  }
+
+  private static String composed(String text) {
+    return Normalizer.normalize(text, Normalizer.Form.NFC);
   }
 
   @Override

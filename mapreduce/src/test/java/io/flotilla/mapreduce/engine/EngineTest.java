@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -94,6 +95,16 @@ class EngineTest {
     assertThat(counters.get(Counters.REDUCE_MERGES)).isPositive();
     assertThat(counters.get(Counters.SPILLS)).as("a merge is not a spill").isZero();
     assertThat(counters.get(Counters.REDUCE_INPUT_RECORDS)).isEqualTo(expected.size());
+  }
+
+  @Test
+  void grepFindsAnAccentInBothSpellings() throws Exception {
+    String decomposed = Normalizer.normalize("café", Normalizer.Form.NFD);
+    Path file = Files.write(folder.resolve("in/menu"), List.of("café", decomposed, "cafe"));
+
+    run("grep", Map.of("pattern", "café"), TINY);
+
+    assertThat(output()).containsExactlyInAnyOrder(file + ":0\tcafé", file + ":6\t" + decomposed);
   }
 
   @Test
