@@ -15,6 +15,7 @@
  *   <li>{@code admin}: the commands of operators;
  *   <li>{@code upgrade}: raises the cluster's level after all nodes have a new version;
  *   <li>{@code membership}: keeps Pekko Cluster's members equal to the nodes, for its failure detector;
+ *   <li>{@code node}: wires these actors up for real and simulated nodes, and takes their services;
  *   <li>{@code access}: the names that may use the REST API, with their permissions and tokens;
  *   <li>{@code wire}: serialization of the messages.
  * </ul>
@@ -30,6 +31,6 @@
  *   <li>Each node that left the group deletes its replica and reports {@code ReplicaRemoved}.
  * </ol>
  *
- * <p>A repair has the same steps, and gives the node a replica with a new number. See decisions 0031, 0032 and 0035.
+ * <p>A repair has the same steps, and gives the node a replica with a new number. See decision 0031.
  */
 package io.flotilla.cluster;

@@ -26,6 +26,12 @@ public final class LeveledStateMachine implements StateMachine {
     this.machine = machine;
   }
 
+  /** For a group whose log begins at this level. */
+  public LeveledStateMachine(StateMachine machine, int firstLevel) {
+    this(machine);
+    changeTo(firstLevel);
+  }
+
   @Override
   public byte[] apply(long index, long timeMillis, byte[] command) {
     if (!LevelProtocol.isTagged(command)) {

@@ -1,5 +1,7 @@
 package io.flotilla.raft.machine;
 
+import io.flotilla.codec.Level;
+import io.flotilla.codec.Since;
 import io.flotilla.persistence.SnapshotContent;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -19,6 +21,8 @@ import java.util.TreeMap;
  *
  * <p>Tags are negative, so the base's commands and queries must never begin with a negative byte.
  *
+ * <p>A section whose class has {@link Since} exists only from that level on. Otherwise an older program could not read the snapshots.
+ *
  * <p>A snapshot consists of the number of parts, and each part's tag (0 for the base), length and content. Each part is first written to memory
  * to determine its length, so sections should hold no more than some megabytes.
  */
@@ -26,7 +30,9 @@ public final class SectionedStateMachine implements StateMachine {
   private static final byte BASE = 0;
 
   private final StateMachine base;
-  private final SortedMap<Byte, StateMachine> sections;
+  private final SortedMap<Byte, StateMachine> allSections;
+  /** Those that exist at the group's level. */
+  private SortedMap<Byte, StateMachine> sections;
 
   /**
    * Combines a base and sections.
@@ -35,10 +41,20 @@ public final class SectionedStateMachine implements StateMachine {
    */
   public SectionedStateMachine(StateMachine base, Map<Byte, StateMachine> sections) {
     this.base = base;
-    this.sections = new TreeMap<>(sections);
-    if (this.sections.keySet().stream().anyMatch(tag -> tag >= 0)) {
-      throw new IllegalArgumentException("a section's tag must be negative: " + this.sections.keySet());
+    this.allSections = new TreeMap<>(sections);
+    if (allSections.keySet().stream().anyMatch(tag -> tag >= 0 || tag == LevelProtocol.TAG)) {
+      throw new IllegalArgumentException("a section's tag must be from -127 to -1: " + allSections.keySet());
     }
+    this.sections = sectionsAt(Level.FIRST);
+  }
+
+  private SortedMap<Byte, StateMachine> sectionsAt(int level) {
+    SortedMap<Byte, StateMachine> existing = new TreeMap<>(allSections);
+    existing.values().removeIf(section -> {
+      Since since = section.getClass().getAnnotation(Since.class);
+      return since != null && since.value() > level;
+    });
+    return existing;
   }
 
   /** Adds the tag to a command or query for a section. */
@@ -100,6 +116,7 @@ public final class SectionedStateMachine implements StateMachine {
   @Override
   public void useLevel(int level) {
     base.useLevel(level);
+    sections = sectionsAt(level);
     sections.values().forEach(section -> section.useLevel(level));
   }
 

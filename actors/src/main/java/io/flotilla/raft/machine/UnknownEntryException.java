@@ -12,9 +12,14 @@ public final class UnknownEntryException extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final Logger LOG = LoggerFactory.getLogger(UnknownEntryException.class);
 
-  private UnknownEntryException(long index, int level, String reason) {
-    super("this version cannot read the entry at index %d of level %d (%s); start the version that the other nodes run"
-        .formatted(index, level, reason));
+  private UnknownEntryException(String message) {
+    super(message);
+  }
+
+  /** For a group whose kind this node does not know, so that it can read none of its entries. */
+  public static UnknownEntryException ofKind(String kind) {
+    return new UnknownEntryException(
+        "this node has no service for groups of the kind %s; start the program that the other nodes run".formatted(kind));
   }
 
   /**
@@ -23,7 +28,9 @@ public final class UnknownEntryException extends RuntimeException {
    */
   public static void throwUnlessUnchecked(long index, int level, String reason) {
     if (level > Level.FIRST) {
-      throw new UnknownEntryException(index, level, reason);
+      throw new UnknownEntryException(
+          "this version cannot read the entry at index %d of level %d (%s); start the version that the other nodes run"
+              .formatted(index, level, reason));
     }
     LOG.warn("The entry at index {} cannot be decoded and has no effect: {}", index, reason);
   }

@@ -3,6 +3,7 @@ package io.flotilla.raft.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.flotilla.codec.Since;
 import io.flotilla.persistence.SnapshotContent;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -127,6 +128,42 @@ class SectionedStateMachineTest {
     @Override
     public long sizeBytes() {
       return state.length();
+    }
+  }
+
+  @Test
+  void aNewerSectionIsInNoSnapshotBeforeItsLevel() throws IOException {
+    StateMachine older = new SectionedStateMachine(new NewerSection(), Map.of(TAG, new NewerSection()));
+    byte[] withoutSection = bytes(new SectionedStateMachine(new NewerSection(), Map.of()).snapshot());
+
+    assertThat(bytes(older.snapshot())).isEqualTo(withoutSection);
+    older.useLevel(2);
+    assertThat(bytes(older.snapshot()).length).isGreaterThan(withoutSection.length);
+  }
+
+  @Since(2)
+  private static final class NewerSection implements StateMachine {
+    @Override
+    public byte[] apply(long index, long timeMillis, byte[] command) {
+      return command;
+    }
+
+    @Override
+    public Optional<byte[]> query(byte[] query) {
+      return Optional.of(query);
+    }
+
+    @Override
+    public SnapshotContent snapshot() {
+      return out -> out.write(1);
+    }
+
+    @Override
+    public void restore(InputStream content) {}
+
+    @Override
+    public long sizeBytes() {
+      return 0;
     }
   }
 }

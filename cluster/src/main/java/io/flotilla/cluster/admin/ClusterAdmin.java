@@ -1,5 +1,6 @@
 package io.flotilla.cluster.admin;
 
+import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.registry.RegistryReply;
 import java.util.List;
 import java.util.Optional;
@@ -48,9 +49,20 @@ public interface ClusterAdmin {
   record NodeView(String id, String address, Optional<String> http, String state, List<String> groups, int shards, List<String> neededBy,
       String zone) {}
 
-  /** One group. {@code leader} is empty if no leader is known. {@code pinned}: an operator has chosen its members. */
+  /**
+   * One group.
+   *
+   * @param leader empty if no leader is known
+   * @param pinned whether an operator has chosen its members
+   * @param kind see {@link GroupKinds}
+   */
   record GroupView(String id, Optional<String> leader, long term, List<String> voters, List<String> learners,
-      List<ReplicaView> replicas, boolean pinned) {}
+      List<ReplicaView> replicas, boolean pinned, String kind) {
+    public GroupView(String id, Optional<String> leader, long term, List<String> voters, List<String> learners,
+        List<ReplicaView> replicas, boolean pinned) {
+      this(id, leader, term, voters, learners, replicas, pinned, GroupKinds.of(id));
+    }
+  }
 
   record ReplicaView(String node, String role, long term, long commitIndex, long lastApplied, long lastIndex,
       long snapshotIndex) {}
@@ -68,6 +80,11 @@ public interface ClusterAdmin {
 
     public boolean ready() {
       return reasons.isEmpty();
+    }
+
+    /** Adds the reasons of the services. They count only once the replicas are ready, because they mostly wait for those. */
+    public Readiness withServices(List<String> whyNotReady) {
+      return ready() ? new Readiness(whyNotReady) : this;
     }
   }
 

@@ -17,8 +17,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Keeps the messages of other clusters away from a node. Each message carries the id of its sender's cluster. Programs
  * of level 1 send no id, so the gate judges them by the node's {@link Standing}. Thread-safe.
+ *
+ * <p>The simulation extends this class to play a program of level 1.
  */
-public final class NodeGate implements MessageGate {
+public class NodeGate implements MessageGate {
   private final ClusterDirectory directory;
   private final FolderLevel folder;
   /** The data folders whose latest origin came with a stamp. */

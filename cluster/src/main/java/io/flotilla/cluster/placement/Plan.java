@@ -31,11 +31,11 @@ public record Plan(List<PlanStep> steps) {
     List<GroupEntry> groups = survey.groups().stream().filter(group -> group.desired().voters().contains(node)).toList();
     for (GroupEntry group : groups) {
       int needed = Math.min(group.desired().voters().size(), draining.wantedVoters(group));
-      boolean isStore = !group.id().equals(Registry.META);
-      if (isStore && others.size() < needed) {
+      boolean mayShrink = group.id().equals(Registry.META);
+      if (!mayShrink && others.size() < needed) {
         return Optional.of("%s needs %d nodes, but the other active nodes are only %s; add a node first".formatted(group.id(), needed, others));
       }
-      if (isStore && losesZone && zonesLeft < needed) {
+      if (!mayShrink && losesZone && zonesLeft < needed) {
         return Optional.of("it is the last active node in zone '%s', and the %d replicas of %s would have only %d zones; add a node there first"
             .formatted(survey.zoneOf(node), needed, group.id(), zonesLeft));
       }

@@ -7,6 +7,7 @@ import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.placement.NodeReport;
+import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.ShardLoad;
@@ -79,7 +80,8 @@ public final class Reporter {
   }
 
   private CompletionStage<List<ShardLoad>> shards(ClusterView view, Map<String, NodeReport.Replica> replicas) {
-    boolean hasOneGroup = view.members().size() <= 2; // in addition to meta. Its shards are neither split nor moved
+    // The shards of a single group are neither split nor moved.
+    boolean hasOneGroup = view.members().keySet().stream().filter(GroupKinds::isKv).count() <= 1;
     Map<String, List<KeyRange>> byGroup = view.shards().shards().stream()
         .filter(shard -> !hasOneGroup && replicas.containsKey(shard.group()) && replicas.get(shard.group()).leads())
         .collect(Collectors.groupingBy(Shard::group, TreeMap::new, Collectors.mapping(view.shards()::rangeOf, Collectors.toList())));

@@ -55,7 +55,7 @@ public record GroupEntry(String id, long createdNumber, String requestId, Sorted
 
   /** Whether shards may move to this group. */
   public boolean takesShards() {
-    return !leaving && !id.equals(Registry.META);
+    return !leaving && GroupKinds.isKv(id);
   }
 
   GroupEntry withPin(boolean isPinned) {

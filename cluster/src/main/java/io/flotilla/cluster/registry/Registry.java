@@ -49,7 +49,7 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
     removedGroups = Collections.unmodifiableSortedMap(new TreeMap<>(removedGroups));
   }
 
-  /** Whether a node or a group may have this id. */
+  /** Whether an operator may give a node or a group this id. The groups of services have others: see {@link GroupKinds}. */
   public static boolean isValidId(String id) {
     return ID.matcher(id).matches();
   }
@@ -74,8 +74,14 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
   }
 
   public Outcome<Registry, RegistryReply> apply(RegistryCommand command) {
-    Optional<String> invalid = idsIn(command).filter(id -> !isValidId(id)).findFirst();
+    Optional<String> invalid = idsIn(command).filter(id -> !isValidId(id) && !namesServiceGroup(command, id)).findFirst();
     return invalid.isPresent() ? refused(Reason.INVALID, "an id must be %s, not '%s'", ID_RULE, invalid.get()) : applyValid(command);
+  }
+
+  /** Only the id of an existing group counts. So a command from before the groups of services is refused as it was then. */
+  private boolean namesServiceGroup(RegistryCommand command, String id) {
+    boolean namesNode = command instanceof RegistryCommand.RegisterNode || command instanceof RegistryCommand.JoinNode;
+    return !namesNode && groups.containsKey(id);
   }
 
   private static Stream<String> idsIn(RegistryCommand command) {
@@ -85,6 +91,7 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
       case RegistryCommand.RegisterNode register -> Stream.of(register.id());
       case RegistryCommand.JoinNode join -> idsIn(join.node());
       case RegistryCommand.AddGroup add -> Stream.concat(Stream.of(add.id()), add.voters().stream());
+      case RegistryCommand.AddServiceGroup add -> add.voters().stream();
       case RegistryCommand.RemoveGroup(var id) -> Stream.of(id);
       case RegistryCommand.SetMembers(var id, var members) -> Stream.concat(Stream.of(id), members.all().stream());
       case RegistryCommand.RepairNode(var id, _) -> Stream.of(id);
@@ -101,6 +108,7 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
       case RegistryCommand.RegisterNode register -> onRegisterNode(register);
       case RegistryCommand.JoinNode join -> onRegisterNode(join.node());
       case RegistryCommand.AddGroup add -> onAddGroup(add);
+      case RegistryCommand.AddServiceGroup add -> onAddServiceGroup(add);
       case RegistryCommand.RemoveGroup remove -> onRemoveGroup(remove.id());
       case RegistryCommand.SetMembers set -> onSetMembers(set.id(), set.members(), true);
       case RegistryCommand.PlaceGroup place -> onSetMembers(place.id(), place.members(), false);
@@ -182,6 +190,12 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
     return changed(more, groups, removedGroups);
   }
 
+  /** The group's id serves as the id of the request, so the second node that asks changes nothing. */
+  private Outcome<Registry, RegistryReply> onAddServiceGroup(RegistryCommand.AddServiceGroup add) {
+    return GroupKinds.isOfService(add.id()) ? onAddGroup(new RegistryCommand.AddGroup(add.id(), add.voters(), add.id(), false))
+        : refused(Reason.INVALID, "the id of a service's group must be %s, not '%s'", GroupKinds.SERVICE_ID_RULE, add.id());
+  }
+
   private Outcome<Registry, RegistryReply> onAddGroup(RegistryCommand.AddGroup add) {
     String id = add.id();
     if (add.voters().isEmpty()) {
@@ -232,6 +246,9 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
     }
     if (id.equals(META)) {
       return refused(Reason.CONFLICT, "meta cannot be removed: it holds the registry of nodes and groups");
+    }
+    if (GroupKinds.isOfService(id)) {
+      return refused(Reason.CONFLICT, "%s cannot be removed: it holds the data of the service %s", id, GroupKinds.of(id));
     }
     if (groups.values().stream().noneMatch(other -> other.takesShards() && !other.id().equals(id))) {
       return refused(Reason.CONFLICT, "%s cannot be removed: no other group could take its shards", id);

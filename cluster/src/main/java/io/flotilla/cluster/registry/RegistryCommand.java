@@ -58,6 +58,14 @@ public sealed interface RegistryCommand {
     }
   }
 
+  /** Creates the group of a service, unless it exists. Several nodes may send this at the same time. */
+  @Since(2)
+  record AddServiceGroup(String id, SortedSet<String> voters) implements RegistryCommand {
+    public AddServiceGroup {
+      voters = Collections.unmodifiableSortedSet(new TreeSet<>(voters));
+    }
+  }
+
   /** Removes a group. If it has shards, it is only marked as leaving. The planner then moves them away and repeats this command. */
   record RemoveGroup(String id) implements RegistryCommand {}
 

@@ -35,8 +35,9 @@ final class ShardCommands {
     if (!registry.groups().containsKey(group)) {
       return registry.noGroup(group);
     }
-    if (group.equals(Registry.META)) {
-      return registry.refused(Reason.INVALID, "meta holds the registry and cannot serve shards");
+    if (!GroupKinds.isKv(group)) {
+      String content = group.equals(Registry.META) ? "the registry" : "the data of a service";
+      return registry.refused(Reason.INVALID, "%s holds %s and cannot serve shards", group, content);
     }
     if (shard.move().isPresent()) {
       return shard.move().get().stage() != Stage.CANCELLED && shard.move().get().to().equals(group)

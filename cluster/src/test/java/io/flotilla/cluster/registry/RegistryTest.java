@@ -196,4 +196,21 @@ class RegistryTest {
     registry = outcome.next();
     return outcome.reply();
   }
+
+  @Test
+  void theGroupOfAServiceIsCreatedOnceAndOnlyByItsOwnCommand() {
+    Registry before = RegistryFixture.threeNodes();
+    TreeSet<String> voters = new TreeSet<>(List.of("n1", "n2"));
+    RegistryCommand add = new RegistryCommand.AddServiceGroup("counter_1", voters);
+    RegistryCommand place = new RegistryCommand.SetMembers("counter_1", Members.ofVoters(List.of("n1", "n3")));
+
+    assertThat(List.of(new RegistryCommand.AddGroup("counter_1", voters, "r", false), place,
+        new RegistryCommand.AddServiceGroup("g2", voters), new RegistryCommand.AddServiceGroup("kv_1", voters)))
+        .allSatisfy(command -> assertThat(before.apply(command).reply()).asString().contains("INVALID"));
+    Registry with = before.apply(add).next();
+    assertThat(with.groups().get("counter_1").takesShards()).isFalse();
+    assertThat(with.apply(new RegistryCommand.AddServiceGroup("counter_1", new TreeSet<>(List.of("n3")))).next()).isEqualTo(with);
+    assertThat(with.apply(place).reply()).isInstanceOf(RegistryReply.Accepted.class);
+    assertThat(with.apply(RegistryFixture.register("counter_1", "folder")).reply()).asString().contains("INVALID");
+  }
 }

@@ -5,7 +5,7 @@ import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.DelayingClient;
 import io.flotilla.cluster.client.GroupClient;
-import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.kv.Claim;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvCommand;
@@ -54,7 +54,7 @@ final class RoutedClient implements KvClient {
 
   /** The histories of a node's groups share twice the configured size. Otherwise many groups would fill the node's memory with them. */
   private WriteCommand.Bounds boundsIn(ClusterView view) {
-    long groupsOfNode = view.members().entrySet().stream().filter(group -> !group.getKey().equals(Registry.META))
+    long groupsOfNode = view.members().entrySet().stream().filter(group -> GroupKinds.isKv(group.getKey()))
         .flatMap(group -> group.getValue().stream()).collect(Collectors.groupingBy(node -> node, Collectors.counting()))
         .values().stream().reduce(2L, Math::max);
     return settings.bounds().withHistory(2 * settings.bounds().maxHistoryBytes() / groupsOfNode);

@@ -9,6 +9,7 @@ import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.registry.EndedMove;
 import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.sharding.KeyRange;
@@ -165,10 +166,10 @@ public final class ShardAdmin implements KeySizes {
     return ChronoUnit.MICROS.between(Instant.EPOCH, now);
   }
 
-  /** Lets all groups continue at this revision. After a backup was restored, tokens, ETags and ids of watches would otherwise repeat. */
+  /** Lets all groups of the store continue at this revision. After a backup was restored, tokens, ETags and ids of watches would otherwise repeat. */
   public CompletionStage<AdminReply> raiseRevisions(long revision) {
     byte[] command = KvCommand.CODEC.encode(new KvCommand.RaiseRevision(revision));
-    return RegistryChanges.with(changes.read(), registry -> Asks.gather(registry.groups().keySet().stream().filter(id -> !id.equals(Registry.META))
+    return RegistryChanges.with(changes.read(), registry -> Asks.gather(registry.groups().keySet().stream().filter(GroupKinds::isKv)
         .map(id -> groups.send(new GroupRequest(id, GroupRequest.Kind.RECLAIMING_COMMAND, command, LIMIT, true))
             .thenApply(reply -> Optional.of(id).filter(_ -> !(reply instanceof GroupReply.Answered)))))
         .thenApply(silent -> silent.stream().flatMap(Optional::stream).findFirst()

@@ -4,6 +4,7 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.RangeSize;
+import io.flotilla.raft.machine.CopyOnWriteTree;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

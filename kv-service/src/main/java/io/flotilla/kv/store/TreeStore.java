@@ -2,6 +2,7 @@ package io.flotilla.kv.store;
 
 import io.flotilla.kv.Key;
 import io.flotilla.kv.LeaseId;
+import io.flotilla.raft.machine.CopyOnWriteTree;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;

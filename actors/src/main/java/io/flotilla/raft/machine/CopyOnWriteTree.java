@@ -1,4 +1,4 @@
-package io.flotilla.kv.store;
+package io.flotilla.raft.machine;
 
 import java.util.Arrays;
 import java.util.function.BiPredicate;
@@ -14,7 +14,7 @@ import java.util.function.BiPredicate;
  * <p>A node has up to {@value #CAPACITY} entries. If it becomes less than a quarter full, it is merged with a neighbour, provided that the result
  * is at most three quarters full. So a node can be small, but two small nodes are never neighbours.
  */
-final class CopyOnWriteTree<V> {
+public final class CopyOnWriteTree<V> {
   static final int CAPACITY = 64;
   private static final int SMALL = CAPACITY / 4;
   private static final int FITS = CAPACITY * 3 / 4;
@@ -24,7 +24,7 @@ final class CopyOnWriteTree<V> {
   private long count;
 
   /** The tree at the moment when the view was created. */
-  record View<V>(Node<V> root, long count) {}
+  public record View<V>(Node<V> root, long count) {}
 
   /**
    * A leaf or a branch. The values of a branch are its child nodes. Child i has the keys from {@code keys[i]} (inclusive) to {@code keys[i + 1]}
@@ -129,16 +129,16 @@ final class CopyOnWriteTree<V> {
     }
   }
 
-  long count() {
+  public long count() {
     return count;
   }
 
-  View<V> view() {
+  public View<V> view() {
     generation++;
     return new View<>(root, count);
   }
 
-  V get(byte[] key) {
+  public V get(byte[] key) {
     Node<V> node = root;
     while (!node.leaf) {
       node = node.child(node.childFor(key));
@@ -148,7 +148,7 @@ final class CopyOnWriteTree<V> {
   }
 
   /** Sets the value and returns the previous one, or null. */
-  V put(byte[] key, V value) {
+  public V put(byte[] key, V value) {
     root = own(root);
     if (root.size == CAPACITY) {
       Node<V> above = new Node<>(generation, false);
@@ -177,7 +177,7 @@ final class CopyOnWriteTree<V> {
   }
 
   /** Removes the key and returns its value, or null. */
-  V remove(byte[] key) {
+  public V remove(byte[] key) {
     if (get(key) == null) {
       return null; // Returns early, so that no node is copied.
     }
@@ -191,17 +191,17 @@ final class CopyOnWriteTree<V> {
   }
 
   /** Passes entries from the key {@code from} on to the visitor, in key order, until it returns false. */
-  void scan(byte[] from, BiPredicate<byte[], V> visitor) {
+  public void scan(byte[] from, BiPredicate<byte[], V> visitor) {
     scan(root, from, visitor);
   }
 
   /** Receives one entry, which stands for {@code count} adjacent entries. Returns whether it takes more. */
-  interface Sampler<V> {
+  public interface Sampler<V> {
     boolean visit(byte[] key, V value, int count);
   }
 
   /** Passes one entry of each leaf to the visitor, in key order from {@code from} on, until it returns false. */
-  void sample(byte[] from, Sampler<V> visitor) {
+  public void sample(byte[] from, Sampler<V> visitor) {
     sample(root, from, visitor);
   }
 
@@ -220,7 +220,7 @@ final class CopyOnWriteTree<V> {
   }
 
   /** Passes all entries of a view to the visitor, in key order, until it returns false. */
-  static <V> void scan(View<V> view, BiPredicate<byte[], V> visitor) {
+  public static <V> void scan(View<V> view, BiPredicate<byte[], V> visitor) {
     scan(view.root, new byte[0], visitor);
   }
 

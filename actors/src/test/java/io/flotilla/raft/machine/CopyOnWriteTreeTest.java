@@ -1,4 +1,4 @@
-package io.flotilla.kv.store;
+package io.flotilla.raft.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,39 @@
+package io.flotilla.cluster.access;
+
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.Service;
+import io.flotilla.raft.machine.StateMachine;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Access control on a node: the section of {@code meta} with the names and tokens, and the node's copy of it. */
+public final class AccessService implements Service {
+  public static final String NO_NAMES = "this node has not received the names from the group meta yet";
+
+  private final AccessClient client;
+  private final boolean isOn;
+
+  /** {@code isOn} says whether this node checks requests. If not, it keeps no copy, but operators can still change the names. */
+  public AccessService(NodeContext node, boolean isOn) {
+    this.client = new AccessClient(node.groups());
+    this.isOn = isOn;
+    if (isOn) {
+      client.follow(node.time());
+    }
+  }
+
+  public AccessClient client() {
+    return client;
+  }
+
+  @Override
+  public Map<Byte, Supplier<StateMachine>> sections() {
+    return Map.of(AccessStateMachine.TAG, AccessStateMachine::new);
+  }
+
+  @Override
+  public List<String> whyNotReady() {
+    return isOn && client.copy().isEmpty() ? List.of(NO_NAMES) : List.of();
+  }
+}

@@ -1,0 +1,188 @@
+package io.flotilla.cluster.node;
+
+import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.Contact;
+import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.Reachability;
+import io.flotilla.cluster.admin.ClusterAdmin;
+import io.flotilla.cluster.admin.PlacementAdmin;
+import io.flotilla.cluster.admin.RegistryAdmin;
+import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.client.GroupRouter;
+import io.flotilla.cluster.client.RoutingSettings;
+import io.flotilla.cluster.client.ViewFollower;
+import io.flotilla.cluster.client.ViewProtocol;
+import io.flotilla.cluster.host.GroupManager;
+import io.flotilla.cluster.host.NodeGate;
+import io.flotilla.cluster.host.Standing;
+import io.flotilla.cluster.host.Views;
+import io.flotilla.cluster.placement.PlacementSettings;
+import io.flotilla.cluster.planner.Overview;
+import io.flotilla.cluster.planner.Planner;
+import io.flotilla.cluster.planner.Reporter;
+import io.flotilla.cluster.upgrade.UpgradeAdmin;
+import io.flotilla.cluster.upgrade.Upgrader;
+import io.flotilla.cluster.upgrade.Upgrades;
+import io.flotilla.raft.Membership;
+import io.flotilla.raft.PeerId;
+import io.flotilla.raft.actor.NodeBudget;
+import io.flotilla.raft.actor.Pulses;
+import io.flotilla.raft.actor.RaftGroupSettings;
+import io.flotilla.raft.actor.ReplicaSpec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Props;
+
+/**
+ * The actors that every node has, whatever its services: router, pulses, group manager, reporter, planner and upgrader.
+ *
+ * <p>A node starts in three steps. The constructor starts the router, which the services need. Then each service starts
+ * and is {@linkplain #add added}. Last, {@link #start} runs the replicas, which need the services' state machines.
+ */
+public final class NodeCore {
+  /**
+   * The settings of the core.
+   *
+   * @param http base URL of the node's REST API
+   * @param zone may be empty
+   * @param contacts the nodes whose addresses are configured; may include this node
+   * @param founding the groups of a new cluster with their voters; empty if this node must not found a cluster
+   * @param version the program's version, for operators
+   */
+  public record Settings(Contact self, Optional<String> http, String zone, List<Contact> contacts,
+      SortedMap<String, SortedSet<String>> founding, RaftGroupSettings raft, RoutingSettings routing,
+      PlacementSettings placement, String version) {}
+
+  /** A node whose replicas run, with the interfaces for its operators. */
+  public record Running(ActorRef<GroupManager.Command> manager, ClusterAdmin admin, PlacementAdmin placement,
+      UpgradeAdmin upgrades) {}
+
+  /** A node that cannot carry out a change of the registry yet tries again after this time. */
+  private static final Duration REGISTRY_RETRY_INTERVAL = Duration.ofMillis(250);
+
+  private final Platform platform;
+  private final Settings settings;
+  private final NodeGate gate;
+  private final NodeContext node;
+  private final Reachability reachability;
+  private final NodeBudget budget;
+  private final Pulses pulses;
+  private final ServiceList services = new ServiceList();
+
+  public NodeCore(Platform platform, Settings settings) {
+    this.platform = platform;
+    this.settings = settings;
+    ClusterDirectory directory = new ClusterDirectory(Views.configured(settings.contacts()));
+    gate = platform.installGate(directory);
+    NodeActors actors = actorsAt(gate::mayAsk);
+    node = new NodeContext(platform, settings.self(), directory, actors, startRouter(directory, actors));
+    followViews();
+    reachability = platform.watchNodes(node, gate);
+    budget = new NodeBudget(settings.raft());
+    pulses = new Pulses(settings.self().id(), (to, message) -> node.send(to, Pulses.NAME, message));
+  }
+
+  private NodeActors actorsAt(Predicate<String> addresses) {
+    return platform.actors().restrictedTo(addresses, platform.time().system().ignoreRef());
+  }
+
+  private GroupClient startRouter(ClusterDirectory directory, NodeActors actors) {
+    RoutingSettings routing =
+        settings.routing().limitedBy(platform.time().system().settings().config(), settings.raft().maxCommandBytes());
+    ActorRef<GroupRouter.Command> router =
+        platform.spawn(GroupRouter.create(routing, Optional.of(settings.self().id()), actors), "group-router", Props.empty());
+    directory.follow(view -> router.tell(new GroupRouter.UseView(view)));
+    return GroupClient.of(router);
+  }
+
+  private void followViews() {
+    List<String> contacts = Stream.concat(Stream.of(settings.self()), settings.contacts().stream()).map(Contact::address).toList();
+    node.spawn(ViewProtocol.serve(node.directory()), ViewProtocol.NAME);
+    node.spawn(ViewFollower.create(actorsAt(gate::isTrusted), contacts, node.directory(), ViewFollower.REFRESH), "view-follower");
+  }
+
+  public NodeContext context() {
+    return node;
+  }
+
+  /**
+   * Adds a service that has just started, and returns it.
+   *
+   * @throws IllegalArgumentException if an earlier service has one of its kinds or sections, or a wanted group is not of its kinds
+   */
+  public <S extends Service> S add(S service) {
+    services.add(service);
+    return service;
+  }
+
+  /** Starts the replicas. {@code onPlan} gets the overview of each of the planner's rounds, while this node plans. */
+  public Running start(Consumer<Optional<Overview>> onPlan) {
+    node.spawn(pulses.exchange(settings.raft()), Pulses.NAME);
+    ActorRef<GroupManager.Command> manager = startManager();
+    startPlanning(onPlan);
+    add(new WantedGroups(node, services.wantedGroups())).start();
+    ClusterAdmin admin = new RegistryAdmin(node.system(), node.directory(), node.actors(), node.groups(), node.self().id(),
+        manager, reachability, node.clock());
+    return new Running(manager, admin, new PlacementAdmin(node.groups(), node.planner(), node.clock()), startUpgrader());
+  }
+
+  private ActorRef<GroupManager.Command> startManager() {
+    RandomGenerator random = node.newRandom();
+    String newFolderId = new UUID(random.nextLong(), random.nextLong()).toString();
+    GroupManager.Settings own = new GroupManager.Settings(settings.self(), settings.http(), settings.zone(), settings.founding(),
+        REGISTRY_RETRY_INTERVAL, newFolderId);
+    return node.spawnBlocking(GroupManager.create(own, node.directory(), platform.actors(), node.groups(), platform.nodeRecord(),
+        gate, this::specify, platform.host()), GroupManager.NAME);
+  }
+
+  private ReplicaSpec specify(String groupId, long generation, PeerId self, Membership bootstrap) {
+    return platform.specify(new ReplicaParts(groupId, generation, self, bootstrap, settings.raft(),
+        () -> platform.withLevels(groupId, generation, services.newMachine(groupId, generation)),
+        peer -> node.directory().latest().addressOf(peer).filter(gate::mayReplicateTo), budget, pulses));
+  }
+
+  private void startPlanning(Consumer<Optional<Overview>> onPlan) {
+    LongSupplier freeBytes = () -> platform.hasRoom() ? budget.freeStateBytes() : 0;
+    Reporter reporter = new Reporter(node.self(), node.directory(), node.actors(), services.shardMeter(), freeBytes, node.clock());
+    node.spawn(reporter.serve(), Reporter.NAME);
+    node.spawnBlocking(Planner.create(new Planner.Setup(node.self(), settings.placement(), node.directory(), node.actors(),
+        node.groups(), node.clock(), onPlan)), Planner.NAME);
+  }
+
+  private UpgradeAdmin startUpgrader() {
+    Upgrades upgrades = new Upgrades(node.system(), node.directory(), node.actors(), node.groups());
+    node.spawnBlocking(Upgrader.create(
+        new Upgrader.Setup(node.self(), settings.version(), gate, node.directory(), node.actors(), upgrades)), Upgrader.NAME);
+    return upgrades;
+  }
+
+  /** What the node knows about its place in a cluster. */
+  public Standing standing() {
+    return gate.standing();
+  }
+
+  public Reachability reachability() {
+    return reachability;
+  }
+
+  /** The reasons of all services. Empty if they are ready. */
+  public List<String> whyNotReady() {
+    return services.whyNotReady();
+  }
+
+  /** Stops the services that were added, in reverse order. The actors end with their system. */
+  public CompletionStage<?> stop() {
+    return services.stop();
+  }
+}

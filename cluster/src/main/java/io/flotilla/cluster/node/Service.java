@@ -1,0 +1,59 @@
+package io.flotilla.cluster.node;
+
+import io.flotilla.cluster.planner.ShardMeter;
+import io.flotilla.raft.machine.StateMachine;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * A part of a node with replicated state, such as the key-value store. Each start of a node creates a new instance, which
+ * spawns its actors through the {@link NodeContext}. All methods must be thread-safe.
+ */
+public interface Service {
+  /** Creates the empty state machine of a replica. */
+  @FunctionalInterface
+  interface MachineFactory {
+    /** {@code generation} distinguishes the group from earlier ones with the same id. */
+    StateMachine create(String groupId, long generation);
+  }
+
+  /**
+   * The state machines of the service's groups, by their {@linkplain GroupKinds kind}. A service that is off must still
+   * return them, because the planner may put a replica on any node. Their commands and queries must not
+   * begin with the byte -128, which belongs to the levels. A sealed interface of records never does.
+   */
+  default Map<String, MachineFactory> kinds() {
+    return Map.of();
+  }
+
+  /** Small state inside the group {@code meta}, by its tag. See {@link SectionedStateMachine}. */
+  default Map<Byte, Supplier<StateMachine>> sections() {
+    return Map.of();
+  }
+
+  /** The ids of the service's groups, such as {@code counter_1}. The node creates them, and is not ready until they exist. */
+  default SortedSet<String> wantedGroups() {
+    return Collections.emptySortedSet();
+  }
+
+  /** Measures shards for the planner. Only the service whose groups serve shards has a meter. */
+  default Optional<ShardMeter> shardMeter() {
+    return Optional.empty();
+  }
+
+  /** The reasons that {@code /readyz} shows. Empty if the service is ready. */
+  default List<String> whyNotReady() {
+    return List.of();
+  }
+
+  /** Releases what does not end with the node's actors, such as ports and threads. The replicas still run meanwhile. */
+  default CompletionStage<?> stop() {
+    return CompletableFuture.completedFuture(null);
+  }
+}

@@ -1,0 +1,84 @@
+package io.flotilla.cluster.node;
+
+import io.flotilla.cluster.Background;
+import io.flotilla.cluster.planner.ShardMeter;
+import io.flotilla.cluster.registry.GroupKinds;
+import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.registry.RegistryStateMachine;
+import io.flotilla.raft.machine.SectionedStateMachine;
+import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.UnknownEntryException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** The services of one node, in the order of their start. Thread-safe. */
+final class ServiceList {
+  private static final ShardMeter NO_SHARDS = (_, _) -> CompletableFuture.completedFuture(List.of());
+
+  private final List<Service> services = new CopyOnWriteArrayList<>();
+
+  /** Refuses a service that conflicts with an earlier one. It is kept anyway, so that it is stopped with the others. */
+  void add(Service service) {
+    List<Service> earlier = List.copyOf(services);
+    services.add(service);
+    for (Service other : earlier) {
+      requireDisjoint("kind of group", service.kinds().keySet(), other.kinds().keySet());
+      requireDisjoint("section of meta", service.sections().keySet(), other.sections().keySet());
+    }
+    for (String groupId : service.wantedGroups()) {
+      if (!GroupKinds.isOfService(groupId) || !service.kinds().containsKey(GroupKinds.of(groupId))) {
+        throw new IllegalArgumentException("a service wants the group %s: the id must be %s, and the kind one of %s"
+            .formatted(groupId, GroupKinds.SERVICE_ID_RULE, new TreeSet<>(service.kinds().keySet())));
+      }
+    }
+  }
+
+  private static void requireDisjoint(String what, Set<?> one, Set<?> other) {
+    one.stream().filter(other::contains).findFirst().ifPresent(both -> {
+      throw new IllegalArgumentException("two services have the %s %s".formatted(what, both));
+    });
+  }
+
+  /** Throws if no service has the group's kind. Then the replica stays stopped, and its data stays as it is. */
+  StateMachine newMachine(String groupId, long generation) {
+    if (groupId.equals(Registry.META)) {
+      Map<Byte, StateMachine> sections = new TreeMap<>();
+      services.forEach(service -> service.sections().forEach((tag, section) -> sections.put(tag, section.get())));
+      return new SectionedStateMachine(new RegistryStateMachine(), sections);
+    }
+    String kind = GroupKinds.of(groupId);
+    return services.stream().map(service -> service.kinds().get(kind)).filter(Objects::nonNull).findFirst()
+        .orElseThrow(() -> UnknownEntryException.ofKind(kind))
+        .create(groupId, generation);
+  }
+
+  List<String> wantedGroups() {
+    return services.stream().flatMap(service -> service.wantedGroups().stream()).toList();
+  }
+
+  ShardMeter shardMeter() {
+    return services.stream().flatMap(service -> service.shardMeter().stream()).findFirst().orElse(NO_SHARDS);
+  }
+
+  List<String> whyNotReady() {
+    return services.stream().flatMap(service -> service.whyNotReady().stream()).toList();
+  }
+
+  /** Stops one service after the other, the latest first. A failure is logged, and does not keep the others running. */
+  CompletionStage<?> stop() {
+    CompletionStage<?> stopped = CompletableFuture.completedFuture(null);
+    for (Service service : services.reversed()) {
+      CompletionStage<?> next = stopped.thenCompose(_ -> service.stop());
+      Background.watch("The stop of " + service.getClass().getSimpleName(), next);
+      stopped = next.handle((_, _) -> null);
+    }
+    return stopped;
+  }
+}

@@ -1,0 +1,54 @@
+package io.flotilla.kv.service;
+
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.Service;
+import io.flotilla.cluster.planner.ShardMeter;
+import io.flotilla.cluster.registry.GroupKinds;
+import io.flotilla.cluster.registry.Registry;
+import io.flotilla.kv.KvClient;
+import io.flotilla.kv.client.KvClients;
+import io.flotilla.kv.client.KvSettings;
+import io.flotilla.kv.coordination.CoordinationClient;
+import io.flotilla.kv.move.KvShardMeter;
+import io.flotilla.kv.move.MoveEvents;
+import io.flotilla.kv.move.ShardAdmin;
+import io.flotilla.kv.move.ShardMover;
+import io.flotilla.kv.store.KvStateMachine;
+import java.util.Map;
+import java.util.Optional;
+
+/** The key-value store on a node: the state machine of its groups, the node's own client, and the mover of shards. */
+public final class KvService implements Service {
+  private final CoordinationClient client;
+  private final ShardAdmin shards;
+  private final ShardMeter meter;
+
+  /** Starts the service. The mover copies at most {@code moveBytesPerSecond}. */
+  public KvService(NodeContext node, KvSettings settings, long moveBytesPerSecond, MoveEvents events) {
+    KvClient store = KvClients.inNode(node.groups(), node.directory(), settings, node.time(), node.newRandom());
+    client = new CoordinationClient(store, node.groups(), node.directory(), node.time(), node.newRandom(), node::spawn);
+    shards = new ShardAdmin(node.groups(), node.planner(), node.clock());
+    meter = new KvShardMeter(node.groups(), node.clock());
+    node.spawn(ShardMover.create(node.directory(), () -> node.localReplica(Registry.META), node.groups(), node.clock(),
+        moveBytesPerSecond, events), "shard-mover");
+  }
+
+  public CoordinationClient client() {
+    return client;
+  }
+
+  public ShardAdmin shards() {
+    return shards;
+  }
+
+  @Override
+  public Map<String, MachineFactory> kinds() {
+    return Map.of(GroupKinds.KV,
+        (groupId, generation) -> new KvStateMachine(groupId, generation, () -> client.resolver().wake(groupId)));
+  }
+
+  @Override
+  public Optional<ShardMeter> shardMeter() {
+    return Optional.of(meter);
+  }
+}

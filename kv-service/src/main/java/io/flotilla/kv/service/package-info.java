@@ -1,0 +1,2 @@
+/** Puts the store on a node: {@link io.flotilla.kv.service.KvService}. */
+package io.flotilla.kv.service;

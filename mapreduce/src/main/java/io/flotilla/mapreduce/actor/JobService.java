@@ -1,0 +1,66 @@
+package io.flotilla.mapreduce.actor;
+
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.Service;
+import io.flotilla.cluster.registry.Registry;
+import io.flotilla.mapreduce.job.JobClient;
+import io.flotilla.mapreduce.job.JobPlanner;
+import io.flotilla.mapreduce.job.MapReduceSettings;
+import io.flotilla.mapreduce.job.TaskRunner;
+import io.flotilla.raft.machine.StateMachine;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+
+/** MapReduce on a node: the section of {@code meta} with the jobs, a worker, and a coordinator, which is active on one node at a time. */
+public final class JobService implements Service {
+  /** The name of the coordinator's actor on every node. */
+  public static final String COORDINATOR = "mapreduce-coordinator";
+  /** The sections of {@code meta}, which every node must have even if it runs no jobs. */
+  public static final Map<Byte, Supplier<StateMachine>> SECTIONS = Map.of(JobsStateMachine.TAG, JobsStateMachine::new);
+
+  /**
+   * The parts that use files, and that the simulation replaces.
+   *
+   * @param slots how many tasks the node can run at the moment
+   */
+  public record Engine(TaskRunner runner, JobPlanner planner, IntSupplier slots) {}
+
+  private final TaskRunner runner;
+  private final Executor blocking;
+  private final JobClient client;
+
+  /** Starts the service. It closes the engine's runner when it stops. */
+  public JobService(NodeContext node, MapReduceSettings settings, Engine engine, MapReduceEvents events) {
+    String self = node.self().id();
+    KnownCoordinator coordinator = new KnownCoordinator();
+    runner = engine.runner();
+    blocking = node.system().dispatchers().lookup(DispatcherSelector.blocking());
+    client = new ClusterJobClient(node.system(), coordinator);
+    node.spawn(MapReduceWorker.create(new MapReduceWorker.Setup(self, engine.slots(), runner, settings, node.clock(), coordinator)),
+        MapReduceWorker.NAME);
+    node.spawn(MapReduceCoordinator.create(new MapReduceCoordinator.Setup(self,
+        () -> new TreeSet<>(node.directory().latest().addresses().keySet()),
+        (worker, message) -> node.send(worker, MapReduceWorker.NAME, message),
+        () -> node.localReplica(Registry.META), engine.planner(), settings, node.clock(), events)), COORDINATOR);
+  }
+
+  public JobClient client() {
+    return client;
+  }
+
+  @Override
+  public Map<Byte, Supplier<StateMachine>> sections() {
+    return SECTIONS;
+  }
+
+  @Override
+  public CompletionStage<?> stop() {
+    return CompletableFuture.runAsync(runner::close, blocking);
+  }
+}
