@@ -26,7 +26,7 @@ export function shards({ refresh }) {
   };
   return async () => {
     const [{ shards }, { moves }, { groups }] = await Promise.all(['shards', 'moves', 'groups'].map(get));
-    const ids = groups.map(group => group.id).filter(id => id !== 'meta').sort(byNumber);
+    const ids = groups.filter(group => group.kind === 'kv').map(group => group.id).sort(byNumber);
     const running = moves.filter(isRunning);
     const tools = button('Add a group', () => addGroup(ids), { class: 'primary' });
     return [heading('h1', { title: 'Shards', about: 'Each shard is a range of keys in one group.', tools }),

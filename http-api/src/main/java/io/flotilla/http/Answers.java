@@ -1,23 +1,10 @@
 package io.flotilla.http;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
-import io.flotilla.cluster.admin.ClusterAdmin;
-import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.http.Problem.Kind;
-import io.flotilla.kv.KvReply;
-import io.flotilla.mapreduce.job.JobClient.JobReply;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpCharsets;
@@ -25,137 +12,20 @@ import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.MediaTypes;
-import org.apache.pekko.http.javadsl.model.headers.Location;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.util.ByteString;
 
-/** Translates typed replies into HTTP responses. Only this class maps outcomes to status codes. */
-final class Answers {
+/** Builds responses with JSON and with problems. Each family of typed replies has a class that maps it to these. */
+public final class Answers {
   private static final ContentType PROBLEM_JSON = ContentTypes.create(
       MediaTypes.customWithFixedCharset("application", "problem+json", HttpCharsets.UTF_8, Map.of(), false));
   private static final HttpResponse OK = HttpResponse.create();
-  /** Otherwise a browser could run a stored page or script with the user's rights. */
-  private static final HttpHeader NO_SNIFF = RawHeader.create("X-Content-Type-Options", "nosniff");
-
   /** The body of RFC 9457. {@code members} follow the other fields, at the same level. */
   private record ProblemJson(String type, String title, int status, String detail, String outcome, @JsonAnyGetter Map<String, Object> members) {}
 
-  private record Jobs(List<JobJson> jobs) {}
-
   private Answers() {}
 
-  /** The response to one key-value operation. */
-  static HttpResponse of(KvReply reply) {
-    return switch (reply) {
-      case KvReply.Written written -> tagged(written.revision(), written(written, ""));
-      case KvReply.Deleted deleted -> json(deleted);
-      case KvReply.Found found -> found(found);
-      case KvReply.Scanned scanned -> json(scanned);
-      case KvReply.Listed listed -> json(listed);
-      case KvReply.BatchApplied applied -> numbers(batch(applied));
-      case KvReply.OfCoordination coordination -> ofCoordination(coordination);
-      case KvReply.NotFound _ -> problem(Problem.of(Kind.NOT_FOUND, "the key does not exist"));
-      case KvReply.ConditionFailed failed -> problem(conditionFailed(failed));
-      case KvReply.Invalid(var detail) -> problem(Problem.badRequest(detail));
-      case KvReply.TooLarge(var sizeBytes, var maxBytes) -> problem(Problem.of(Kind.TOO_LARGE,
-          "value: %d bytes, but at most %d are allowed".formatted(sizeBytes, maxBytes)));
-      case KvReply.Failed _ -> problem(Problem.of(Kind.INTERNAL_ERROR,
-          "the store failed on this request and did not apply it; the logs of the key's nodes state the cause"));
-      case KvReply.SequenceSuperseded(var latest) -> problem(Problem.superseded(
-          "header Flotilla-Sequence: must be at least %d, the session's latest number".formatted(latest))
-          .with(Map.of("latestSequence", latest)));
-      case KvReply.Unavailable(var reason, var retryAfter) -> problem(Problem.unavailable(because(reason), seconds(retryAfter)));
-      case KvReply.OutcomeUnknown _ -> problem(Problem.outcomeUnknown(
-          "the outcome is not known, after a timeout, or because a key is locked (see /v1/transactions) or a group is full; "
-              + "it is safe to retry only if the request had Flotilla-Session and Flotilla-Sequence, and with the same values"));
-    };
-  }
-
-  private static HttpResponse ofCoordination(KvReply.OfCoordination reply) {
-    return switch (reply) {
-      case KvReply.Granted(var lease, var ttl) -> json(new CoordinationJson.Granted(lease, Durations.format(ttl)));
-      case KvReply.Ended ended -> json(ended);
-      case KvReply.LeaseState lease -> json(CoordinationJson.of(lease));
-      case KvReply.Held(var lease, var token) -> json(new CoordinationJson.Held(token, lease));
-      case KvReply.Queued(var lease, var ahead, _) -> json(new CoordinationJson.Queued(ahead, lease)).withStatus(202);
-      case KvReply.LockState lock -> json(CoordinationJson.of(lock));
-      case KvReply.LocksScanned(var items, var cursor) -> json(new CoordinationJson.Locks(items.stream().map(CoordinationJson::of).toList(), cursor));
-      case KvReply.CheckFailed(var index, var version, var revision) -> problem(
-          Problem.of(Kind.PRECONDITION_FAILED, "the check at /if/%d does not hold".formatted(index))
-              .with(version == 0 ? Map.of("failedCheck", index) : new TreeMap<>(Map.of("failedCheck", index, "version", version, "revision", revision))));
-      case KvReply.NoLease _ -> problem(Problem.of(Kind.NOT_FOUND, "the lease has ended, or never existed"));
-      case KvReply.Taken _ -> problem(Problem.of(Kind.CONFLICT, "the lock has no free permit"));
-      case KvReply.Conflict(var detail) -> problem(Problem.of(Kind.CONFLICT, detail));
-      case KvReply.HistoryLost(var oldest, var latest) -> problem(Problem.of(Kind.GONE,
-          "the id is outside the history, which has the revisions %d to %d; get a new id, and then read the keys again".formatted(oldest, latest))
-          .with(Map.of("oldest", oldest)));
-      case KvReply.Renewed _, KvReply.AtRevision _ -> throw new IllegalStateException("only the node's client uses this reply: " + reply);
-    };
-  }
-
-  static HttpResponse ofGrant(KvReply reply) {
-    return reply instanceof KvReply.Granted granted ? of(reply).withStatus(201).addHeader(Location.create("/v1/leases/" + granted.lease())) : of(reply);
-  }
-
-  /** The response to an append, which also contains the new length. */
-  static HttpResponse ofAppend(KvReply reply) {
-    return reply instanceof KvReply.Written written
-        ? tagged(written.revision(), written(written, ",\"length\":" + written.lengthBytes()))
-        : of(reply);
-  }
-
-  /** The response to a batch. If a condition failed, it also names the operation. */
-  static HttpResponse ofBatch(KvReply reply) {
-    if (reply instanceof KvReply.ConditionFailed failed) {
-      Problem problem = conditionFailed(failed);
-      Map<String, Object> members = new LinkedHashMap<>(problem.members());
-      members.put("failedOp", failed.failedWrite());
-      return problem(problem.with(members));
-    }
-    return of(reply);
-  }
-
-  /** The response to an administrative operation. {@code done} is the response if the operation succeeded. */
-  static HttpResponse of(AdminReply reply, HttpResponse done) {
-    return switch (reply) {
-      case AdminReply.Done _ -> done;
-      case AdminReply.InProgress(var detail, var subject) -> json(Map.of("detail", detail)).withStatus(202).addHeader(Location.create("/v1/" + subject));
-      case AdminReply.NotFound(var detail) -> problem(Problem.of(Kind.NOT_FOUND, detail));
-      case AdminReply.Conflict(var detail) -> problem(Problem.of(Kind.CONFLICT, detail));
-      case AdminReply.Invalid(var detail) -> problem(Problem.badRequest(detail));
-      case AdminReply.Unavailable(var detail) -> problem(Problem.unavailable(detail, 1));
-      case AdminReply.OutcomeUnknown(var detail) -> problem(Problem.outcomeUnknown(detail));
-    };
-  }
-
-  /** Shows what {@code meta} or the planner has answered. */
-  static <T> CompletionStage<HttpResponse> show(CompletionStage<Optional<T>> answer, Function<T, CompletionStage<HttpResponse>> show) {
-    return answer.thenCompose(known -> known.map(show).orElseGet(() -> CompletableFuture.completedFuture(of(ClusterAdmin.NO_META_LEADER, OK))));
-  }
-
-  /** Shows the state after a change. If that state cannot be read, the response must not say that the change was not applied. */
-  static CompletionStage<HttpResponse> after(CompletionStage<AdminReply> change, Supplier<CompletionStage<HttpResponse>> show) {
-    return change.thenCompose(reply -> reply instanceof AdminReply.Done
-        ? show.get().thenApply(shown -> shown.status().isSuccess() ? shown : json(Map.of("detail", "done, but the new state cannot be shown")))
-        : CompletableFuture.completedFuture(of(reply, OK)));
-  }
-
-  /** The response to an operation on MapReduce jobs. */
-  static HttpResponse of(JobReply reply) {
-    return switch (reply) {
-      case JobReply.Submitted(var job) -> json(JobJson.of(job)).withStatus(202)
-          .addHeader(Location.create("/v1/mapreduce/jobs/" + PercentEncoding.encode(job.id())));
-      case JobReply.Found(var job) -> json(JobJson.of(job));
-      case JobReply.Listed(var jobs) -> json(new Jobs(jobs.stream().map(JobJson::of).toList()));
-      case JobReply.NotFound(var detail) -> problem(Problem.of(Kind.NOT_FOUND, detail));
-      case JobReply.Conflict(var detail) -> problem(Problem.of(Kind.CONFLICT, detail));
-      case JobReply.Invalid(var detail) -> problem(Problem.badRequest(detail));
-      case JobReply.Unavailable(var detail) -> problem(Problem.unavailable(detail, 1));
-      case JobReply.OutcomeUnknown(var detail) -> problem(Problem.outcomeUnknown(detail));
-    };
-  }
-
-  static HttpResponse problem(Problem problem) {
+  public static HttpResponse problem(Problem problem) {
     List<HttpHeader> headers = new ArrayList<>(2);
     problem.retryAfterSeconds().ifPresent(seconds -> headers.add(RawHeader.create("Retry-After", Long.toString(seconds))));
     if (!problem.allow().isEmpty()) {
@@ -170,94 +40,13 @@ final class Answers {
         .withEntity(HttpEntities.create(PROBLEM_JSON, ByteString.fromArrayUnsafe(body)));
   }
 
-  static HttpResponse of(Optional<ConsoleFile> found) {
-    return found.map(file -> OK.withEntity(ContentTypes.parse(file.contentType()), file.content())
-        .withHeaders(ConsoleFile.HEADERS.entrySet().stream().<HttpHeader>map(header -> RawHeader.create(header.getKey(), header.getValue())).toList()))
-        .orElseGet(() -> problem(Problem.of(Kind.NOT_FOUND, "path: the console has no such file")));
-  }
-
   /** A successful response. See {@link Json#write}. */
-  static HttpResponse json(Object document) {
+  public static HttpResponse json(Object document) {
     return ofBytes(Json.write(document));
   }
 
-  private static HttpResponse ofBytes(byte[] json) {
+  /** A successful response whose JSON is already written. */
+  public static HttpResponse ofBytes(byte[] json) {
     return OK.withEntity(HttpEntities.create(ContentTypes.APPLICATION_JSON, ByteString.fromArrayUnsafe(json)));
-  }
-
-  // Replies to writes are frequent and need no escaping, so they are built as strings, which is faster than a JSON generator.
-
-  private static HttpResponse numbers(String json) {
-    return ofBytes(json.getBytes(StandardCharsets.US_ASCII));
-  }
-
-  private static String written(KvReply.Written written, String more) {
-    return "{\"version\":" + written.version() + revision(written.revision()) + more
-        + written.newLease().map(lease -> ",\"lease\":\"" + lease + '"').orElse("") + '}';
-  }
-
-  private static String deleted(KvReply.Deleted deleted) {
-    return "{\"deleted\":" + deleted.deleted() + revision(deleted.revision()) + '}';
-  }
-
-  /** A write over several groups has no revision yet. */
-  private static String revision(long revision) {
-    return revision == 0 ? "" : ",\"revision\":" + revision;
-  }
-
-  private static String batch(KvReply.BatchApplied applied) {
-    StringBuilder json = new StringBuilder("{\"branch\":\"" + (applied.checksHeld() ? "then" : "else") + "\",\"results\":[");
-    for (KvReply reply : applied.replies()) {
-      json.append(json.charAt(json.length() - 1) == '[' ? "" : ",").append(switch (reply) {
-        case KvReply.Written written -> written(written, ",\"length\":" + written.lengthBytes());
-        case KvReply.Deleted deleted -> deleted(deleted);
-        case KvReply.Found found -> new String(Json.write(found), StandardCharsets.US_ASCII);
-        case KvReply.NotFound _ -> "{\"value\":null,\"version\":0,\"revision\":0}";
-        default -> throw new IllegalStateException("unexpected reply in an applied batch: " + reply);
-      });
-    }
-    return json.append("]}").toString();
-  }
-
-  private static HttpResponse tagged(long revision, String body) {
-    return numbers(body).withHeaders(List.of(entityTag(revision)));
-  }
-
-  private static HttpResponse found(KvReply.Found found) {
-    HttpHeader version = RawHeader.create("Flotilla-Version", Long.toString(found.version()));
-    return OK.withHeaders(List.of(entityTag(found.revision()), version, NO_SNIFF))
-        .withEntity(HttpEntities.create(ContentTypes.APPLICATION_OCTET_STREAM, ByteString.fromArrayUnsafe(found.value())));
-  }
-
-  static HttpResponse notModified(KvReply.Found found) {
-    return found(found).withEntity(HttpEntities.EMPTY).withStatus(304);
-  }
-
-  private static HttpHeader entityTag(long revision) {
-    return RawHeader.create("ETag", "\"" + revision + '"');
-  }
-
-  private static Problem conditionFailed(KvReply.ConditionFailed failed) {
-    Map<String, Object> members = new LinkedHashMap<>();
-    members.put("version", failed.version());
-    members.put("revision", failed.revision());
-    return Problem.of(Kind.PRECONDITION_FAILED, failed.version() == 0 ? "the condition does not hold: the key does not exist"
-        : "the condition does not hold: the key has version %d, revision %d".formatted(failed.version(), failed.revision()))
-        .with(members);
-  }
-
-  private static String because(KvReply.Reason reason) {
-    return switch (reason) {
-      case NO_LEADER -> "the key's group has no known leader at the moment";
-      case OVERLOADED -> "overloaded: too many requests in progress";
-      case STORE_FULL -> "the store has reached its size limit";
-      case DISKS_FULL -> "the disks of a majority of the key's nodes are full: only deletions are accepted until there is space";
-      case LOCKED -> "a key was not free in time, because of a transaction or a move; see /v1/transactions and /v1/moves";
-      case TIMED_OUT -> "the request could not be served in time";
-    };
-  }
-
-  private static long seconds(Duration retryAfter) {
-    return Math.max(1, retryAfter.plusMillis(999).toSeconds());
   }
 }

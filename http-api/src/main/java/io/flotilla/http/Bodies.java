@@ -12,7 +12,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.stream.Materializer;
 
 /** Reads request bodies, with limits on their size, their total memory and the time. */
-final class Bodies {
+public final class Bodies {
   /** The largest bodies of operators are lists of nodes. */
   private static final long MAX_ADMIN_BYTES = 64 * 1024;
 
@@ -20,7 +20,7 @@ final class Bodies {
   private final ByteBudget budget;
   private final Materializer materializer;
 
-  Bodies(HttpSettings settings, ByteBudget budget, Materializer materializer) {
+  public Bodies(HttpSettings settings, ByteBudget budget, Materializer materializer) {
     this.settings = settings;
     this.budget = budget;
     this.materializer = materializer;
@@ -31,7 +31,7 @@ final class Bodies {
    *
    * @param what names the body in error messages
    */
-  <T> CompletionStage<T> read(HttpRequest request, String what, long maxBytes, Function<byte[], CompletionStage<T>> use) {
+  public <T> CompletionStage<T> read(HttpRequest request, String what, long maxBytes, Function<byte[], CompletionStage<T>> use) {
     HttpEntity entity = request.entity();
     OptionalLong declaredBytes = entity.getContentLengthOption();
     declaredBytes.ifPresent(bytes -> checkSize(what, bytes, maxBytes));
@@ -49,13 +49,13 @@ final class Bodies {
   }
 
   /** Reads a small JSON object, which may have these fields. */
-  CompletionStage<HttpResponse> readObject(Call call, List<String> names, Function<JsonFields, CompletionStage<HttpResponse>> use) {
+  public CompletionStage<HttpResponse> readObject(Call call, List<String> names, Function<JsonFields, CompletionStage<HttpResponse>> use) {
     call.query();
     return readFields(call, names, use);
   }
 
   /** The same for a request that may have query parameters. */
-  <T> CompletionStage<T> readFields(Call call, List<String> names, Function<JsonFields, CompletionStage<T>> use) {
+  public <T> CompletionStage<T> readFields(Call call, List<String> names, Function<JsonFields, CompletionStage<T>> use) {
     call.checkJson();
     return read(call.request(), "body", MAX_ADMIN_BYTES, body -> {
       JsonFields fields = JsonFields.of("", Json.parse(body));
@@ -65,7 +65,7 @@ final class Bodies {
   }
 
   /** Reads an object with a single string that may be missing. Then the whole body may be missing too. */
-  CompletionStage<HttpResponse> readOptional(Call call, String name, Function<Optional<String>, CompletionStage<HttpResponse>> use) {
+  public CompletionStage<HttpResponse> readOptional(Call call, String name, Function<Optional<String>, CompletionStage<HttpResponse>> use) {
     call.query();
     return call.request().entity().isKnownEmpty() ? use.apply(Optional.empty())
         : readObject(call, List.of(name), body -> use.apply(body.optionalString(name)));
@@ -75,7 +75,7 @@ final class Bodies {
    * Reads and drops the body of a request, up to a limit, before the request is refused. Most clients read the response only after sending
    * their whole body. An earlier response would close the connection, and the client could lose the response (RFC 9112 §9.6).
    */
-  CompletionStage<Void> discard(HttpRequest request) {
+  public CompletionStage<Void> discard(HttpRequest request) {
     HttpEntity entity = request.entity();
     OptionalLong declared = entity.getContentLengthOption();
     boolean tooMuch = declared.isPresent() && declared.getAsLong() > BodyCollector.MAX_DISCARDED_BYTES;

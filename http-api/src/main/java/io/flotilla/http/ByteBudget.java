@@ -6,11 +6,11 @@ import java.util.concurrent.atomic.AtomicLong;
  * Limits the total memory of request bodies and large responses, so that many connections cannot fill the heap. A request reserves bytes
  * before its body is read and releases them once its response is known. A large response reserves its bytes until it has been sent.
  */
-final class ByteBudget {
+public final class ByteBudget {
   private final long maxBytes;
   private final AtomicLong takenBytes = new AtomicLong();
 
-  ByteBudget(long maxBytes) {
+  public ByteBudget(long maxBytes) {
     this.maxBytes = maxBytes;
   }
 
@@ -21,7 +21,7 @@ final class ByteBudget {
     return share;
   }
 
-  long takenBytes() {
+  public long takenBytes() {
     return takenBytes.get();
   }
 

@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
  * @param watchers requests that wait for changes
  * @param spare connections beyond those, which have sent no request yet or are about to get a 503
  */
-record ConnectionBudget(int served, int watchers, int spare) {
-  static final String MAX_CONNECTIONS = "flotilla.http.max-connections";
+public record ConnectionBudget(int served, int watchers, int spare) {
+  public static final String MAX_CONNECTIONS = "flotilla.http.max-connections";
 
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionBudget.class);
   private static final String MAX_WATCHERS = "flotilla.http.max-watchers";

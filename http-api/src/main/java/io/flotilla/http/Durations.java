@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses durations such as {@code 30s} or {@code 2h}. */
-final class Durations {
+public final class Durations {
   private static final Pattern FORM = Pattern.compile("([0-9]{1,9})(ms|s|m|h|d)");
   private static final Map<String, TimeUnit> UNITS =
       Map.of("ms", TimeUnit.MILLISECONDS, "s", TimeUnit.SECONDS, "m", TimeUnit.MINUTES, "h", TimeUnit.HOURS, "d", TimeUnit.DAYS);
@@ -16,7 +16,7 @@ final class Durations {
   private Durations() {}
 
   /** Refuses the request unless the text is a duration from {@code min} to {@code max}. {@code what} names the text in the message. */
-  static Duration parse(String what, String text, Duration min, Duration max) {
+  public static Duration parse(String what, String text, Duration min, Duration max) {
     Matcher form = FORM.matcher(text);
     return Optional.of(form).filter(Matcher::matches).map(_ -> Duration.of(Long.parseLong(form.group(1)), UNITS.get(form.group(2)).toChronoUnit()))
         .filter(duration -> duration.compareTo(min) >= 0 && duration.compareTo(max) <= 0)
@@ -25,7 +25,7 @@ final class Durations {
   }
 
   /** Uses the largest unit that is exact. */
-  static String format(Duration duration) {
+  public static String format(Duration duration) {
     long millis = duration.toMillis();
     return millis == 0 ? "0s" : UNITS.entrySet().stream().filter(unit -> millis % unit.getValue().toMillis(1) == 0).max(Map.Entry.comparingByValue())
         .map(unit -> unit.getValue().convert(duration) + unit.getKey()).orElseThrow();

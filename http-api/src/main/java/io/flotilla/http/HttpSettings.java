@@ -6,9 +6,7 @@ import io.flotilla.settings.SettingsReader;
 import io.flotilla.tls.TlsSettings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -27,10 +25,9 @@ import java.util.stream.Stream;
  * @param bodyTimeout for receiving a whole body
  * @param tls how to serve HTTPS; empty: plain HTTP
  * @param controlsAccess whether requests need a name, {@code flotilla.access}
- * @param jobFolders where the jobs of names other than administrators may read and write, {@code flotilla.mapreduce.folders}
  */
 public record HttpSettings(String host, int port, int maxConnections, int maxWatchers, int spareConnections, long maxRequestBytesInFlight,
-    long maxValueBytes, long maxBatchBytes, Duration bodyTimeout, Optional<TlsSettings> tls, boolean controlsAccess, List<Path> jobFolders) {
+    long maxValueBytes, long maxBatchBytes, Duration bodyTimeout, Optional<TlsSettings> tls, boolean controlsAccess) {
   /** If set, remoting listens here, and not at {@code flotilla.remoting.host}. */
   public static final String BIND_HOST = "pekko.remote.artery.bind.hostname";
 
@@ -66,8 +63,7 @@ public record HttpSettings(String host, int port, int maxConnections, int maxWat
         maxBatchBytes,
         reader.duration("flotilla.http.body-timeout", Duration.ofMillis(1), Duration.ofHours(1)),
         tls,
-        reader.isAuto("flotilla.access") ? !reader.isOn("flotilla.insecure") && !isLocal(reader) : reader.isOn("flotilla.access"),
-        reader.absolutePaths("flotilla.mapreduce.folders"));
+        reader.isAuto("flotilla.access") ? !reader.isOn("flotilla.insecure") && !isLocal(reader) : reader.isOn("flotilla.access"));
   }
 
   /** The value of {@link #BIND_HOST}, if it is set. */

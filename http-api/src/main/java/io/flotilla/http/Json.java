@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Parses JSON strictly, and writes it. */
-final class Json {
+public final class Json {
   /** Valid requests are at most three levels deep. Without a bound, a malicious document could overflow the stack. */
   private static final int MAX_NESTING_DEPTH = 16;
 
@@ -54,7 +54,7 @@ final class Json {
   private Json() {}
 
   /** Parses one document. If it is malformed, the error message contains the line and column. */
-  static JsonNode parse(byte[] body) {
+  public static JsonNode parse(byte[] body) {
     if (body.length == 0) {
       throw Problem.badRequest("body: empty, must be one JSON object").refused();
     }
@@ -76,7 +76,7 @@ final class Json {
   }
 
   /** Writes one document. The components of a record become fields with the same names, in the same order. */
-  static byte[] write(Object document) {
+  public static byte[] write(Object document) {
     try {
       return MAPPER.writeValueAsBytes(document);
     } catch (JsonProcessingException e) {

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads one JSON object of a request strictly. Error messages begin with the JSON pointer (RFC 6901) of the wrong value. */
-final class JsonFields {
+public final class JsonFields {
   private final String pointer;
   private final JsonNode object;
 
@@ -22,14 +22,14 @@ final class JsonFields {
     this.object = object;
   }
 
-  static JsonFields of(String pointer, JsonNode node) {
+  public static JsonFields of(String pointer, JsonNode node) {
     if (!node.isObject()) {
       throw Problem.badRequest("body%s: must be an object, not %s".formatted(at(pointer), kind(node))).refused();
     }
     return new JsonFields(pointer, node);
   }
 
-  void checkNames(List<String> allowed) {
+  public void checkNames(List<String> allowed) {
     for (var names = object.fieldNames(); names.hasNext();) {
       String name = names.next();
       if (!allowed.contains(name)) {
@@ -38,11 +38,11 @@ final class JsonFields {
     }
   }
 
-  boolean has(String name) {
+  public boolean has(String name) {
     return object.has(name);
   }
 
-  String string(String name) {
+  public String string(String name) {
     JsonNode node = required(name);
     if (!node.isTextual()) {
       throw refused(name, "must be a string, not %s".formatted(kind(node)));
@@ -58,15 +58,15 @@ final class JsonFields {
     return text;
   }
 
-  Optional<String> optionalString(String name) {
+  public Optional<String> optionalString(String name) {
     return has(name) ? Optional.of(string(name)) : Optional.empty();
   }
 
-  Key key(String name) {
+  public Key key(String name) {
     return Keys.of(pointer(name), string(name).getBytes(StandardCharsets.UTF_8));
   }
 
-  byte[] base64(String name, long maxBytes) {
+  public byte[] base64(String name, long maxBytes) {
     String text = string(name);
     byte[] value;
     try {
@@ -83,7 +83,7 @@ final class JsonFields {
     return value;
   }
 
-  boolean bool(String name) {
+  public boolean bool(String name) {
     JsonNode node = required(name);
     if (!node.isBoolean()) {
       throw refused(name, "must be true or false, not %s".formatted(kind(node)));
@@ -91,11 +91,11 @@ final class JsonFields {
     return node.booleanValue();
   }
 
-  long number(String name) {
+  public long number(String name) {
     return number(name, 0, Long.MAX_VALUE);
   }
 
-  long number(String name, long min, long max) {
+  public long number(String name, long min, long max) {
     JsonNode node = required(name);
     if (!node.isIntegralNumber() || !node.canConvertToLong() || node.longValue() < min || node.longValue() > max) {
       throw refused(name, "must be a whole number from %d to %d, not %s".formatted(min, max, node.isNumber() ? node.asText() : kind(node)));
@@ -103,7 +103,7 @@ final class JsonFields {
     return node.longValue();
   }
 
-  List<JsonNode> array(String name) {
+  public List<JsonNode> array(String name) {
     JsonNode node = required(name);
     if (!node.isArray()) {
       throw refused(name, "must be an array, not %s".formatted(kind(node)));
@@ -114,13 +114,13 @@ final class JsonFields {
   }
 
   /** An array of objects. Empty if the field is missing. */
-  List<JsonFields> objects(String name) {
+  public List<JsonFields> objects(String name) {
     List<JsonNode> elements = has(name) ? array(name) : List.of();
     return IntStream.range(0, elements.size()).mapToObj(i -> of(pointer + '/' + name + '/' + i, elements.get(i))).toList();
   }
 
   /** The only one of these fields that the object has. */
-  String oneOf(String... names) {
+  public String oneOf(String... names) {
     List<String> given = Stream.of(names).filter(this::has).toList();
     if (given.size() != 1) {
       throw Problem.badRequest("body%s: must have exactly one of %s, but has %s"
@@ -130,7 +130,7 @@ final class JsonFields {
   }
 
   /** An array of non-blank strings. Empty if the field is missing and not required. */
-  List<String> strings(String name, boolean required) {
+  public List<String> strings(String name, boolean required) {
     List<String> strings = new ArrayList<>();
     if (required || has(name)) {
       for (JsonNode element : array(name)) {
@@ -144,18 +144,18 @@ final class JsonFields {
   }
 
   /** An object whose values are strings. */
-  SortedMap<String, String> stringsByName(String name) {
+  public SortedMap<String, String> stringsByName(String name) {
     JsonFields inner = of(pointer + '/' + name, required(name));
     SortedMap<String, String> strings = new TreeMap<>();
     inner.object.fieldNames().forEachRemaining(field -> strings.put(field, inner.string(field)));
     return strings;
   }
 
-  String pointer(String name) {
+  public String pointer(String name) {
     return "body at " + pointer + '/' + name.replace("~", "~0").replace("/", "~1");
   }
 
-  RefusedException refused(String name, String detail) {
+  public RefusedException refused(String name, String detail) {
     return Problem.badRequest("%s: %s".formatted(pointer(name), detail)).refused();
   }
 

@@ -4,7 +4,7 @@ import io.flotilla.kv.Key;
 import io.flotilla.kv.KvLimits;
 
 /** Keys in requests. */
-final class Keys {
+public final class Keys {
   private Keys() {}
 
   /**
@@ -12,7 +12,7 @@ final class Keys {
    *
    * @param what names the part of the request in the error message
    */
-  static Key of(String what, byte[] utf8) {
+  public static Key of(String what, byte[] utf8) {
     if (utf8.length < KvLimits.MIN_KEY_BYTES || utf8.length > KvLimits.MAX_KEY_BYTES) {
       throw Problem.badRequest("%s: %d bytes of UTF-8, must be %d to %d"
           .formatted(what, utf8.length, KvLimits.MIN_KEY_BYTES, KvLimits.MAX_KEY_BYTES)).refused();

@@ -1,7 +1,7 @@
 package io.flotilla.http;
 
 /** Whole numbers in requests. */
-final class Numbers {
+public final class Numbers {
   private Numbers() {}
 
   /**
@@ -9,7 +9,7 @@ final class Numbers {
    *
    * @param what names the part of the request in the error message
    */
-  static long parse(String what, String text, long min, long max) {
+  public static long parse(String what, String text, long min, long max) {
     try {
       long value = Long.parseLong(text);
       if (value >= min && value <= max) {

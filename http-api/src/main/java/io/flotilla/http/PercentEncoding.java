@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Percent-encoded UTF-8 (RFC 3986 §2.1). Invalid UTF-8 is refused, not replaced. */
-final class PercentEncoding {
+public final class PercentEncoding {
   private static final Pattern MALFORMED = Pattern.compile("%(?!\\p{XDigit}{2}).{0,2}");
 
   private PercentEncoding() {}
@@ -42,7 +42,7 @@ final class PercentEncoding {
   }
 
   /** Encodes {@code text} as a path segment. */
-  static String encode(String text) {
+  public static String encode(String text) {
     return URLEncoder.encode(text, UTF_8).replace("+", "%20");
   }
 }

@@ -15,13 +15,13 @@ import java.util.OptionalLong;
  * @param retryAfterSeconds the {@code Retry-After} header
  * @param allow the {@code Allow} header; empty: none
  */
-record Problem(Kind kind, String detail, Outcome outcome, Map<String, Object> members, OptionalLong retryAfterSeconds,
+public record Problem(Kind kind, String detail, Outcome outcome, Map<String, Object> members, OptionalLong retryAfterSeconds,
     String allow) {
 
   private static final int MAX_DETAIL_LENGTH = 1024;
 
   /** The error statuses of the REST API. */
-  enum Kind {
+  public enum Kind {
     BAD_REQUEST(400, "Bad request"),
     UNAUTHORIZED(401, "Unauthorized"),
     INVALID_TOKEN(UNAUTHORIZED),
@@ -43,7 +43,7 @@ record Problem(Kind kind, String detail, Outcome outcome, Map<String, Object> me
     OUTCOME_UNKNOWN(504, "Outcome unknown"),
     HTTP_VERSION_NOT_SUPPORTED(505, "HTTP version not supported");
 
-    final int status;
+    public final int status;
     final String title;
     final String type;
 
@@ -83,56 +83,56 @@ record Problem(Kind kind, String detail, Outcome outcome, Map<String, Object> me
     }
   }
 
-  Problem {
+  public Problem {
     detail = detail.length() > MAX_DETAIL_LENGTH ? detail.substring(0, MAX_DETAIL_LENGTH) : detail;
     members = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(members));
   }
 
   /** A problem of a request that was not applied. */
-  static Problem of(Kind kind, String detail) {
+  public static Problem of(Kind kind, String detail) {
     return new Problem(kind, detail, Outcome.NOT_APPLIED, Map.of(), OptionalLong.empty(), "");
   }
 
-  static Problem badRequest(String detail) {
+  public static Problem badRequest(String detail) {
     return of(Kind.BAD_REQUEST, detail);
   }
 
-  static Problem tooManyFailures(long retryAfterSeconds) {
+  public static Problem tooManyFailures(long retryAfterSeconds) {
     return new Problem(Kind.TOO_MANY_FAILURES, "too many invalid credentials came from this address; valid ones still work", Outcome.NOT_APPLIED,
         Map.of(), OptionalLong.of(retryAfterSeconds), "");
   }
 
   /** The request was not applied. A later retry may succeed. */
-  static Problem unavailable(String detail, long retryAfterSeconds) {
+  public static Problem unavailable(String detail, long retryAfterSeconds) {
     return new Problem(Kind.UNAVAILABLE, detail, Outcome.NOT_APPLIED, Map.of(), OptionalLong.of(retryAfterSeconds), "");
   }
 
   /** The request may have been applied, or may still be applied later. */
-  static Problem outcomeUnknown(String detail) {
+  public static Problem outcomeUnknown(String detail) {
     return new Problem(Kind.OUTCOME_UNKNOWN, detail, Outcome.UNKNOWN, Map.of(), OptionalLong.empty(), "");
   }
 
   /** This attempt was not applied. An earlier attempt may have been, but its reply is no longer stored. */
-  static Problem superseded(String detail) {
+  public static Problem superseded(String detail) {
     return new Problem(Kind.CONFLICT, detail, Outcome.UNKNOWN, Map.of(), OptionalLong.empty(), "");
   }
 
-  static Problem methodNotAllowed(String detail, String allow) {
+  public static Problem methodNotAllowed(String detail, String allow) {
     return new Problem(Kind.METHOD_NOT_ALLOWED, detail, Outcome.NOT_APPLIED, Map.of(), OptionalLong.empty(), allow);
   }
 
   /** A bug in the node. The request may or may not have been applied. */
-  static Problem internalError() {
+  public static Problem internalError() {
     return new Problem(Kind.INTERNAL_ERROR, "internal error; the node's log has the details", Outcome.UNKNOWN, Map.of(),
         OptionalLong.empty(), "");
   }
 
-  Problem with(Map<String, Object> moreMembers) {
+  public Problem with(Map<String, Object> moreMembers) {
     return new Problem(kind, detail, outcome, moreMembers, retryAfterSeconds, allow);
   }
 
   /** An exception with this problem. */
-  RefusedException refused() {
+  public RefusedException refused() {
     return new RefusedException(this);
   }
 }

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /** The query of a request. Unknown and repeated parameters are refused. */
-final class QueryParameters {
+public final class QueryParameters {
   private static final QueryParameters NONE = new QueryParameters(Map.of());
   /** Less than the time after which an idle connection is closed. */
   private static final Duration MAX_WAIT = Duration.ofSeconds(50);
@@ -27,7 +27,7 @@ final class QueryParameters {
   }
 
   /** Parses {@code query}. Refuses parameters that are not in {@code allowed}. */
-  static QueryParameters parse(String query, List<String> allowed) {
+  public static QueryParameters parse(String query, List<String> allowed) {
     if (query.isEmpty()) {
       return NONE;
     }
@@ -51,18 +51,18 @@ final class QueryParameters {
   }
 
   /** A whole number from {@code min} to {@code max}. */
-  OptionalLong number(String name, long min, long max) {
+  public OptionalLong number(String name, long min, long max) {
     byte[] value = values.get(name);
     return value == null ? OptionalLong.empty()
         : OptionalLong.of(Numbers.parse("query parameter " + name, text(value), min, max));
   }
 
-  Optional<String> string(String name) {
+  public Optional<String> string(String name) {
     return Optional.ofNullable(values.get(name)).map(QueryParameters::text);
   }
 
   /** A key or key prefix. An empty value counts as not given. */
-  Optional<byte[]> keyBytes(String name) {
+  public Optional<byte[]> keyBytes(String name) {
     byte[] value = values.get(name);
     if (value == null || value.length == 0) {
       return Optional.empty();
@@ -74,18 +74,18 @@ final class QueryParameters {
     return Optional.of(value);
   }
 
-  KvRequest.Scan scan() {
+  public KvRequest.Scan scan() {
     return new KvRequest.Scan(keyBytes("prefix").orElse(new byte[0]), keyBytes("start"), keyBytes("end"),
         (int) number("limit", 1, KvLimits.MAX_SCAN_ITEMS).orElse(KvLimits.DEFAULT_SCAN_ITEMS),
         string("cursor").filter(cursor -> !cursor.isEmpty()), consistency());
   }
 
   /** How long the request may wait for a change. */
-  Optional<Duration> waitLimit() {
+  public Optional<Duration> waitLimit() {
     return string("wait").map(text -> Durations.parse("query parameter wait", text, Duration.ZERO, MAX_WAIT));
   }
 
-  Consistency consistency() {
+  public Consistency consistency() {
     byte[] value = values.get("consistency");
     if (value == null) {
       return Consistency.LINEARIZABLE;

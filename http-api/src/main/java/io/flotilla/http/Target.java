@@ -10,10 +10,10 @@ import java.util.List;
  * @param segments of the path, still percent-encoded; {@code /v1/kv/} has an empty third segment
  * @param query still percent-encoded, without the question mark
  */
-record Target(List<String> segments, String query) {
+public record Target(List<String> segments, String query) {
 
   /** Reads origin form ({@code /path?query}) and absolute form ({@code http://host/path?query}), RFC 9112 §3.2. */
-  static Target parse(String raw) {
+  public static Target parse(String raw) {
     int pathStart = raw.startsWith("/") ? 0 : pathStartOfAbsolute(raw);
     int question = raw.indexOf('?', pathStart);
     int pathEnd = question < 0 ? raw.length() : question;
@@ -36,15 +36,5 @@ record Target(List<String> segments, String query) {
       from = to + 1;
     }
     return segments;
-  }
-
-  /**
-   * Decodes a segment.
-   *
-   * @param what names the segment in the error message
-   */
-  String text(int segment, String what) {
-    byte[] utf8 = PercentEncoding.decodeSegment(what, segments.get(segment));
-    return new String(utf8, java.nio.charset.StandardCharsets.UTF_8);
   }
 }

@@ -14,7 +14,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** Limits the requests that wait for changes: streams, long polls and waits for locks. Ends them when the node stops. Thread-safe. */
-final class Watchers {
+public final class Watchers {
   /** A stream never starts if its connection is closed first. After this time, it no longer counts. */
   private static final int START_LIMIT_SECONDS = 10;
 
@@ -24,17 +24,17 @@ final class Watchers {
   private final Set<Runnable> enders = ConcurrentHashMap.newKeySet();
   private volatile boolean isStopping;
 
-  Watchers(int max) {
+  public Watchers(int max) {
     this.max = max;
     this.free = new Semaphore(max);
   }
 
-  int count() {
+  public int count() {
     return max - free.availablePermits();
   }
 
   /** Refuses the request (503) if the limit is reached. */
-  void checkRoom() {
+  public void checkRoom() {
     if (free.availablePermits() == 0) {
       throw overloaded();
     }
@@ -45,7 +45,7 @@ final class Watchers {
   }
 
   /** Waits for a result. Returns {@code otherwise} at once if the limit is reached, or when the node stops. */
-  <T> CompletionStage<T> await(Supplier<CompletionStage<T>> wait, T otherwise) {
+  public <T> CompletionStage<T> await(Supplier<CompletionStage<T>> wait, T otherwise) {
     if (isStopping || !free.tryAcquire()) {
       return CompletableFuture.completedFuture(otherwise);
     }
@@ -59,7 +59,7 @@ final class Watchers {
   }
 
   /** Counts a stream from now until it ends. Refuses the request (503) if the limit is reached. */
-  Source<ByteString, ?> stream(Source<ByteString, NotUsed> events) {
+  public Source<ByteString, ?> stream(Source<ByteString, NotUsed> events) {
     if (!free.tryAcquire()) {
       throw overloaded();
     }
@@ -75,7 +75,7 @@ final class Watchers {
         }));
   }
 
-  void stop() {
+  public void stop() {
     isStopping = true;
     streams.shutdown();
     enders.forEach(Runnable::run);

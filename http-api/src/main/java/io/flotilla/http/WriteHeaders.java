@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 
 /** The headers of a write, above all its session. A field is {@code null} if its header is missing. */
-final class WriteHeaders {
+public final class WriteHeaders {
   private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
   private final Caller caller;
@@ -25,7 +25,7 @@ final class WriteHeaders {
     this.caller = caller;
   }
 
-  static WriteHeaders of(Call call) {
+  public static WriteHeaders of(Call call) {
     WriteHeaders headers = new WriteHeaders(call.caller());
     for (HttpHeader header : call.request().getHeaders()) {
       switch (header.lowercaseName()) {
@@ -49,7 +49,7 @@ final class WriteHeaders {
   }
 
   /** The client's session and sequence number, if it uses a session. */
-  Optional<SessionStamp> stamp() {
+  public Optional<SessionStamp> stamp() {
     if (session == null && sequence == null) {
       return Optional.empty();
     }
@@ -66,13 +66,13 @@ final class WriteHeaders {
   }
 
   /** Checks the session's headers now, and returns a function that writes with them. */
-  Function<KvRequest.Write, CompletionStage<KvReply>> writer(KvClient client) {
+  public Function<KvRequest.Write, CompletionStage<KvReply>> writer(KvClient client) {
     Optional<SessionStamp> stamp = stamp();
     return write -> stamp.isPresent() ? client.execute(write, stamp.get()) : client.execute(write);
   }
 
   /** Refuses conditions in the headers of a batch, because they would not belong to any single key. */
-  void checkUnconditional() {
+  public void checkUnconditional() {
     if (condition != null) {
       throw Problem.badRequest("header %s: not allowed for a batch; put a condition into each operation instead".formatted(condition)).refused();
     }

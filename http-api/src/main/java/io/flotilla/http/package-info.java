@@ -1,15 +1,14 @@
 /**
- * The REST API of a node. It only translates between HTTP and the interfaces behind it.
+ * What all routes of the REST API use. Routes only translate between HTTP and the interfaces behind them.
  *
- * <p>Start at {@link io.flotilla.http.HttpServer#start}, then read {@code Api}. It parses each request into a {@code Target} and finds its
- * {@code Route}. The handler (a class whose name ends with {@code Routes}) calls a service, such as
- * {@link io.flotilla.kv.KvClient}, {@link io.flotilla.cluster.admin.ClusterAdmin} or {@link io.flotilla.mapreduce.job.JobClient}.
- * {@code Answers} turns the typed reply into a response. Only {@code Answers} maps outcomes to status codes.
+ * <p>Start at {@link io.flotilla.http.Route}: a method, a path, a permission and a handler. A handler gets a
+ * {@link io.flotilla.http.Call}. The packages {@code store}, {@code cluster}, {@code jobs} and {@code access} have the routes,
+ * each in a class whose name ends with {@code Routes}. The package {@code server} receives the requests.
  *
  * <p>An invalid request throws a {@code RefusedException}, whose {@code Problem} (RFC 9457) becomes the response. Input that is not valid HTTP
  * is answered by {@link io.flotilla.http.ProblemParsingErrorHandler}.
  *
- * <p>Memory is bounded: {@code Connections} limits the number of connections, {@code ByteBudget} limits the total size of request bodies and
- * large responses, and {@code Bodies} limits each body. No code in this package blocks a thread.
+ * <p>Memory is bounded: {@code ByteBudget} limits the total size of request bodies and large responses, and {@code Bodies} limits each body.
+ * No code in these packages blocks a thread.
  */
 package io.flotilla.http;

@@ -4,7 +4,7 @@ import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
-import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.kv.KvQuery;
 import io.flotilla.kv.StoreStatistics;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToDoubleFunction;
 
 /** Metrics of the leases, locks and history in this node's replicas, by group. Thread-safe. */
-public final class StoreGauges {
+public final class StoreGauges implements GaugeRefresh {
   private static final Duration LIMIT = Duration.ofMillis(250);
   private static final byte[] QUERY = KvQuery.CODEC.encode(new StoreStatistics.Query());
 
@@ -36,9 +36,10 @@ public final class StoreGauges {
   }
 
   /** Reads the figures from this node's replicas of these groups, and forgets all other groups. */
+  @Override
   public synchronized CompletionStage<?> refresh(Set<String> groupIds) {
     meters.keySet().stream().filter(id -> !groupIds.contains(id)).toList().forEach(id -> meters.remove(id).forEach(registry::remove));
-    return Asks.gather(groupIds.stream().filter(id -> !id.equals(Registry.META))
+    return Asks.gather(groupIds.stream().filter(GroupKinds::isKv)
         .map(id -> groups.send(new GroupRequest(id, GroupRequest.Kind.STALE_QUERY, QUERY, LIMIT, false)).thenAccept(reply -> onReply(id, reply))));
   }
 

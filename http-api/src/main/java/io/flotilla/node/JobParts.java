@@ -1,18 +1,14 @@
 package io.flotilla.node;
 
-import io.flotilla.cluster.ClusterDirectory;
-import io.flotilla.cluster.NodeActors;
-import io.flotilla.cluster.client.ClientTime;
-import io.flotilla.cluster.client.GroupClient;
-import io.flotilla.cluster.registry.Registry;
-import io.flotilla.kv.KeySizes;
+import com.typesafe.config.Config;
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.http.HttpContext;
+import io.flotilla.http.jobs.JobRoutes;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.client.KvClients;
-import io.flotilla.mapreduce.actor.ClusterJobClient;
-import io.flotilla.mapreduce.actor.KnownCoordinator;
-import io.flotilla.mapreduce.actor.MapReduceCoordinator;
-import io.flotilla.mapreduce.actor.MapReduceWorker;
-import io.flotilla.mapreduce.actor.WorkerProtocol;
+import io.flotilla.kv.client.KvSettings;
+import io.flotilla.kv.move.ShardAdmin;
+import io.flotilla.mapreduce.actor.JobService;
 import io.flotilla.mapreduce.builtin.Jobs;
 import io.flotilla.mapreduce.engine.LocalJobProbe;
 import io.flotilla.mapreduce.engine.LocalTaskRunner;
@@ -21,84 +17,72 @@ import io.flotilla.mapreduce.engine.TaskEnvironment;
 import io.flotilla.mapreduce.io.FileJobPlanner;
 import io.flotilla.mapreduce.io.RecordStore;
 import io.flotilla.mapreduce.io.WorkFolder;
-import io.flotilla.mapreduce.job.JobClient;
+import io.flotilla.mapreduce.job.JobPlanner;
 import io.flotilla.mapreduce.job.MapReduceSettings;
-import io.flotilla.mapreduce.job.TaskRunner;
 import io.flotilla.metrics.JobMetrics;
-import io.flotilla.raft.actor.RaftClock;
+import io.flotilla.persistence.rocksdb.PersistenceSettings;
+import io.flotilla.settings.SettingsReader;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import org.apache.pekko.Done;
-import org.apache.pekko.actor.CoordinatedShutdown;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
-/** Wires up the MapReduce parts of a node: a worker, a client, and a coordinator, which is active on one node at a time. */
-final class JobParts {
-  private static final String COORDINATOR = "mapreduce-coordinator";
+/** MapReduce on a real node: tasks that run on files and records, and the port for map output. */
+final class JobParts implements ServiceParts {
   private static final String JAR_JOBS = "mapreduce-jobs";
-
   /** A task fails if a read or write of records takes longer. */
   private static final Duration STORE_LIMIT = Duration.ofSeconds(30);
 
-  private JobParts() {}
+  private final MapReduceSettings settings;
+  private final KvSettings kv;
+  private final Path dataFolder;
+  /** Where the jobs of names other than administrators may read and write. */
+  private final List<Path> jobFolders;
 
-  /** Starts the parts. Throws if the folder for tasks cannot be used, or if the shuffle's host is not an address of this machine. */
-  static JobClient start(ActorContext<?> context, NodeSettings settings, ClusterDirectory directory, NodeActors actors, GroupClient groups,
-      KeySizes sizes, MeterRegistry metrics) {
-    ActorSystem<?> system = context.getSystem();
-    MapReduceSettings mapReduce = settings.mapReduce();
-    KvClient client = KvClients.patient(groups, directory, settings.kv(), STORE_LIMIT, new ClientTime(context.getSystem(), RaftClock.system()),
-        new SecureRandom());
-    Optional<RecordStore> store = Optional.of(new RecordStore(client));
-    NodeTaskRunner runner = runner(settings, client, store);
-    stopWithSystem(system, runner);
-    KnownCoordinator coordinator = new KnownCoordinator();
-    context.spawn(MapReduceWorker.create(new MapReduceWorker.Setup(settings.self().id(), () -> slots(settings, directory), runner, mapReduce,
-        RaftClock.system(), coordinator)), MapReduceWorker.NAME);
-    context.spawn(MapReduceCoordinator.create(new MapReduceCoordinator.Setup(settings.self().id(),
-        () -> new TreeSet<>(directory.latest().addresses().keySet()),
-        (node, message) -> directory.latest().addressOf(node)
-            .ifPresent(address -> actors.<WorkerProtocol>service(address, MapReduceWorker.NAME).tell(message)),
-        () -> actors.replica(settings.self().address(), Registry.META),
-        new FileJobPlanner(mapReduce, runner.probe(new LocalJobProbe(mapReduce, store, Jobs::builtIn)), store, sizes), mapReduce,
-        RaftClock.system(), new JobMetrics(metrics))), COORDINATOR);
-    return new ClusterJobClient(system, coordinator);
+  JobParts(Config config) {
+    settings = MapReduceSettings.from(config);
+    kv = KvSettings.from(config);
+    dataFolder = PersistenceSettings.from(config).directory();
+    jobFolders = SettingsReader.of(config).absolutePaths("flotilla.mapreduce.folders");
   }
 
-  private static NodeTaskRunner runner(NodeSettings settings, KvClient client, Optional<RecordStore> store) {
-    String configured = settings.mapReduce().directory();
-    WorkFolder folder = configured.isEmpty() ? new WorkFolder(settings.folder().resolve("mapreduce"))
-        : WorkFolder.within(Path.of(configured), settings.self().id(), settings.folder());
-    TaskEnvironment environment = new TaskEnvironment(settings.mapReduce(), settings.self().id(), folder, store);
+  @Override
+  public List<Port> ports() {
+    return List.of(new Port("map output (flotilla.mapreduce.shuffle.host)", "flotilla.mapreduce.shuffle", settings.shuffleHost(),
+        settings.shufflePort(), Optional.of(NodeSettings.REMOTING_TLS)));
+  }
+
+  /** Throws if the folder for tasks cannot be used, or if the shuffle's host is not an address of this machine. */
+  @Override
+  public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
+    KvClient client = KvClients.patient(node.groups(), node.directory(), kv, STORE_LIMIT, node.time(), node.newRandom());
+    Optional<RecordStore> store = Optional.of(new RecordStore(client));
+    NodeTaskRunner runner = runner(node.self().id(), client, store);
+    JobPlanner planner = new FileJobPlanner(settings, runner.probe(new LocalJobProbe(settings, store, Jobs::builtIn)), store,
+        new ShardAdmin(node.groups(), node.planner(), node.clock()));
+    JobService jobs = new JobService(node, settings, new JobService.Engine(runner, planner, () -> slots(node)), new JobMetrics(metrics));
+    return new Started(List.of(jobs), new JobRoutes(jobs.client(), jobFolders, http.bodies()).routes());
+  }
+
+  private NodeTaskRunner runner(String node, KvClient client, Optional<RecordStore> store) {
+    WorkFolder folder = settings.directory().isEmpty() ? new WorkFolder(dataFolder.resolve("mapreduce"))
+        : WorkFolder.within(Path.of(settings.directory()), node, dataFolder);
+    TaskEnvironment environment = new TaskEnvironment(settings, node, folder, store);
     try {
-      return new NodeTaskRunner(LocalTaskRunner.start(environment), client, environment, settings.folder().resolve(JAR_JOBS));
+      return new NodeTaskRunner(LocalTaskRunner.start(environment), client, environment, dataFolder.resolve(JAR_JOBS));
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot run MapReduce tasks in %s: %s".formatted(folder.root(), e.getMessage()), e);
     }
   }
 
   /** The number of task slots. Nodes on the same machine share its processors, and tasks share the node's heap. */
-  private static int slots(NodeSettings settings, ClusterDirectory directory) {
-    String here = settings.self().host() + ":";
-    long neighbours = directory.latest().addresses().values().stream().filter(address -> address.startsWith(here)).count();
+  private int slots(NodeContext node) {
+    String here = node.self().host() + ":";
+    long neighbours = node.directory().latest().addresses().values().stream().filter(address -> address.startsWith(here)).count();
     Runtime machine = Runtime.getRuntime();
-    return settings.mapReduce().slots(machine.availableProcessors(), (int) Math.max(1, neighbours), machine.maxMemory());
-  }
-
-  private static void stopWithSystem(ActorSystem<?> system, TaskRunner runner) {
-    CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseServiceStop(), "stop-tasks",
-        () -> CompletableFuture.supplyAsync(() -> {
-          runner.close();
-          return Done.getInstance();
-        }, system.dispatchers().lookup(DispatcherSelector.blocking())));
+    return settings.slots(machine.availableProcessors(), (int) Math.max(1, neighbours), machine.maxMemory());
   }
 }

@@ -26,8 +26,7 @@ public final class ListeningPorts {
     if (!host.startsWith("<")) { // Pekko replaces a value such as <getHostAddress>.
       check("the other nodes", host, bind.getString("port").isEmpty() ? node.self().port() : bind.getInt("port"));
     }
-    check("HTTP", node.http().host(), node.http().port());
-    check("map output (flotilla.mapreduce.shuffle.host)", node.mapReduce().shuffleHost(), node.mapReduce().shufflePort());
+    node.ports().forEach(port -> check(port.purpose(), port.host(), port.number()));
     warnOfOtherAddress(node.self(), node.contacts());
   }
 

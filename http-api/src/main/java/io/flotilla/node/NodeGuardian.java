@@ -3,13 +3,15 @@ package io.flotilla.node;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.host.HostCommand;
-import io.flotilla.http.HttpServer;
+import io.flotilla.http.Route;
+import io.flotilla.http.server.HttpServer;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.raft.actor.RaftPaths;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.raft.actor.ReplicaSupervisor;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -28,6 +30,9 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  */
 public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Command> {
   public sealed interface Command {}
+
+  /** Asks for all routes of the REST API, so that the manual can be compared with them. */
+  record GetRoutes(ActorRef<List<Route>> replyTo) implements Command {}
 
   private record Host(HostCommand command) implements Command {}
 
@@ -66,7 +71,7 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
         context.messageAdapter(ReplicaSupervisor.Stopped.class, stopped -> new ReplicaStopped(stopped.groupId()));
     this.replicaFailed =
         context.messageAdapter(ReplicaSupervisor.Failed.class, failed -> new ReplicaFailed(failed.groupId(), failed.cause()));
-    this.parts = NodeParts.start(context, settings, folder, context.messageAdapter(HostCommand.class, Host::new));
+    this.parts = new NodeParts(context, settings, folder, context.messageAdapter(HostCommand.class, Host::new));
     context.watch(parts.manager());
     context.pipeToSelf(RocksPersistence.get(context.getSystem()).failure(), (cause, _) -> new DiskFailed(cause));
     context.pipeToSelf(parts.serveHttp(), (binding, failure) -> failure == null ? new HttpBound(binding) : new HttpNotBound(failure));
@@ -99,6 +104,7 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
       case HttpNotBound(var cause) -> stop(new IllegalStateException(ListeningPorts.refusal("HTTP", settings.http().host(),
           settings.http().port(), Failures.describe(cause))));
       case DiskFailed(var cause) -> stop(cause);
+      case GetRoutes(var replyTo) -> onGetRoutes(replyTo);
       case LookWhetherReady _ -> lookWhetherReady();
       case Looked(var readiness) -> onLooked(readiness);
     };
@@ -147,8 +153,13 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
     return lookWhetherReady();
   }
 
+  private Behavior<Command> onGetRoutes(ActorRef<List<Route>> replyTo) {
+    replyTo.tell(parts.routes());
+    return this;
+  }
+
   private Behavior<Command> lookWhetherReady() {
-    context.pipeToSelf(parts.services().admin().readiness(), (readiness, _) -> new Looked(Optional.ofNullable(readiness)));
+    context.pipeToSelf(parts.readiness(), (readiness, _) -> new Looked(Optional.ofNullable(readiness)));
     return this;
   }
 

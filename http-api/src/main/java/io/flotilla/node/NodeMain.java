@@ -52,6 +52,16 @@ public final class NodeMain implements Callable<Integer> {
   @Option(names = "-D", paramLabel = "KEY=VALUE", description = "set a configuration key (flotilla.… or pekko.…)")
   private Map<String, String> settings = new LinkedHashMap<>();
 
+  private final List<ServiceParts.Factory> moreServices;
+
+  public NodeMain() {
+    this(List.of());
+  }
+
+  private NodeMain(List<ServiceParts.Factory> moreServices) {
+    this.moreServices = List.copyOf(moreServices);
+  }
+
   public static void main(String[] args) {
     LoggerFactory.getLogger(NodeMain.class); // initializes logging before other threads log
     System.exit(StandardStreams.run(args, NodeMain::run));
@@ -59,7 +69,12 @@ public final class NodeMain implements Callable<Integer> {
 
   /** Runs a node until it stops, and returns the exit status. */
   public static int run(String... args) {
-    return withConventions(new CommandLine(new NodeMain()), new CommandLine.RunLast()).execute(args);
+    return runWith(List.of(), args);
+  }
+
+  /** The same for a node that has these services in addition to Flotilla's own. */
+  public static int runWith(List<ServiceParts.Factory> services, String... args) {
+    return withConventions(new CommandLine(new NodeMain(services)), new CommandLine.RunLast()).execute(args);
   }
 
   /** Makes a command line read paths as {@link UserPaths} does, write UTF-8 in every locale, and end if its output cannot be written. */
@@ -91,7 +106,7 @@ public final class NodeMain implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "file does not exist or is not readable: " + file);
     }
     try {
-      NodeSettings node = NodeSettings.from(operatorConfig());
+      NodeSettings node = NodeSettings.from(operatorConfig(), moreServices);
       try (DataDirectory folder = DataDirectory.open(node.folder(), node.self().id())) {
         ListeningPorts.check(node);
         return new NodeRun(node, folder).run().map(this::fail).orElse(0);

@@ -5,11 +5,12 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.membership.ClusterMembers;
+import io.flotilla.cluster.node.NodeCore;
 import io.flotilla.cluster.placement.PlacementSettings;
 import io.flotilla.cluster.registry.Registry;
+import io.flotilla.http.BuildInfo;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.kv.client.KvSettings;
-import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.net.Hosts;
 import io.flotilla.net.RemotingLimits;
 import io.flotilla.net.TcpTap;
@@ -22,10 +23,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The complete configuration of a node. It is read and checked before anything is opened or started.
@@ -34,15 +37,21 @@ import java.util.TreeSet;
  * @param httpUrl the URL at which other machines reach its REST API
  * @param contacts the nodes whose addresses are configured; may include this node
  * @param founding the groups of a new cluster with their voters; empty if this node must not found a cluster
+ * @param services each has read its own settings
  * @param config the whole configuration, for the actor system
  */
 public record NodeSettings(Contact self, String zone, String httpUrl, Path folder, List<Contact> contacts,
     SortedMap<String, SortedSet<String>> founding, HttpSettings http, KvSettings kv, PlacementSettings placement,
-    RaftGroupSettings raft, MapReduceSettings mapReduce, Config config) {
+    RaftGroupSettings raft, List<ServiceParts> services, Config config) {
   /** The name of every node's actor system. It is part of the node's address. */
   public static final String SYSTEM = "flotilla";
   /** The most groups for keys that a cluster can have. */
   public static final int MAX_GROUPS = Registry.MAX_GROUPS;
+
+  static final String REMOTING_TLS = "flotilla.remoting.tls";
+
+  /** The services of every node, in the order of their start. */
+  private static final List<ServiceParts.Factory> SERVICES = List.of(KvParts::new, JobParts::new);
 
   private static final String NODE_CONFIG = "flotilla-node.conf";
   private static final String ID = "flotilla.node.id";
@@ -50,16 +59,13 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   private static final String CONTACTS = "flotilla.cluster.contacts";
   private static final String GROUPS = "flotilla.cluster.groups";
   private static final String BOOTSTRAP = "flotilla.cluster.bootstrap";
-  private static final String HTTP_HOST = "flotilla.http.host";
   private static final String HTTP_PORT = "flotilla.http.port";
-  private static final String INSECURE = "flotilla.insecure";
   private static final String REMOTING_HOST = "flotilla.remoting.host";
-  private static final String REMOTING_TLS = "flotilla.remoting.tls.certificate";
-  private static final String SHUFFLE_HOST = "flotilla.mapreduce.shuffle.host";
   private static final String ZONE = "flotilla.node.zone";
 
   public NodeSettings {
     contacts = List.copyOf(contacts);
+    services = List.copyOf(services);
     founding = Collections.unmodifiableSortedMap(new TreeMap<>(founding));
   }
 
@@ -71,6 +77,11 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
    * @throws ConfigException if the file is malformed
    */
   public static NodeSettings from(Config given) {
+    return from(given, List.of());
+  }
+
+  /** The same for a node that also has these services. */
+  static NodeSettings from(Config given, List<ServiceParts.Factory> more) {
     Config operator = OldKeys.translate(given);
     Config reference = ConfigFactory.defaultReference();
     Config base = operator.withFallback(ConfigFactory.parseResources(NODE_CONFIG)).withFallback(TcpTap.CONFIG).withFallback(reference).resolve();
@@ -84,13 +95,38 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     var _ = RemotingLimits.from(config);
     reader.integer(HTTP_PORT, 1, SettingsReader.MAX_PORT); // the port is published to other nodes, so it must not be chosen at random
     HttpSettings http = HttpSettings.from(config);
-    refuseOpenDoors(reader, http);
     KvSettings kv = KvSettings.from(config);
     RaftGroupSettings raft = RaftGroupSettings.from(config);
     MessageSizes.check(reader, kv, raft);
-    return new NodeSettings(self, reader.anyText(ZONE).isEmpty() ? "" : id(reader, ZONE), httpUrl(http, self), PersistenceSettings.from(config).directory(), all,
-        founding(reader, self.id(), initial), http, kv, PlacementSettings.from(config), raft, MapReduceSettings.from(config),
-        ConfigFactory.parseMap(ClusterMembers.settingsOf(self.id())).withFallback(config));
+    List<ServiceParts> services = Stream.concat(SERVICES.stream(), more.stream()).map(service -> service.read(config)).toList();
+    NodeSettings settings = new NodeSettings(self, reader.anyText(ZONE).isEmpty() ? "" : id(reader, ZONE), httpUrl(http, self),
+        PersistenceSettings.from(config).directory(), all, founding(reader, self.id(), initial), http, kv, PlacementSettings.from(config),
+        raft, services, ConfigFactory.parseMap(ClusterMembers.settingsOf(self.id())).withFallback(config));
+    settings.refuseOpenDoors(reader);
+    return settings;
+  }
+
+  NodeCore.Settings core() {
+    return new NodeCore.Settings(self, Optional.of(httpUrl), zone, contacts, founding, raft, kv.routing(), placement,
+        BuildInfo.version());
+  }
+
+  /** The ports of the services. */
+  public List<Port> servicePorts() {
+    return services.stream().flatMap(service -> service.ports().stream()).toList();
+  }
+
+  /** All ports except that of remoting, which may listen on another address than it advertises. */
+  List<Port> ports() {
+    Port rest = new Port("HTTP", "flotilla.http", http.host(), http.port(), Optional.of("flotilla.http.tls"));
+    return Stream.concat(servicePorts().stream(), Stream.of(rest)).toList();
+  }
+
+  private void refuseOpenDoors(SettingsReader reader) {
+    Port remoting = new Port("the other nodes", "flotilla.remoting", reader.text(REMOTING_HOST), self.port(), Optional.of(REMOTING_TLS));
+    remoting.refuseIfOpen(reader);
+    HttpSettings.remotingBindHost(reader).ifPresent(host -> remoting.refuseIfOpen(reader, HttpSettings.BIND_HOST, host));
+    ports().forEach(port -> port.refuseIfOpen(reader));
   }
 
   private static Contact self(SettingsReader reader) {
@@ -138,27 +174,5 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
       founding.put("g" + number, voters);
     }
     return founding;
-  }
-
-  /** Without TLS, anyone who can reach a port can read and change everything. So only loopback addresses are accepted by default. */
-  private static void refuseOpenDoors(SettingsReader reader, HttpSettings http) {
-    if (reader.isOn(INSECURE)) {
-      return;
-    }
-    if (reader.anyText(REMOTING_TLS).isEmpty() && reader.anyText("flotilla.remoting.tls.key-store").isEmpty()) {
-      requireLoopback(REMOTING_HOST, reader.text(REMOTING_HOST), REMOTING_TLS);
-      HttpSettings.remotingBindHost(reader).ifPresent(host -> requireLoopback(HttpSettings.BIND_HOST, host, REMOTING_TLS));
-      requireLoopback(SHUFFLE_HOST, reader.text(SHUFFLE_HOST), REMOTING_TLS);
-    }
-    if (http.tls().isEmpty()) {
-      requireLoopback(HTTP_HOST, http.host(), "flotilla.http.tls.certificate");
-    }
-  }
-
-  private static void requireLoopback(String key, String host, String tlsKey) {
-    if (!HttpSettings.hasAddress(host, InetAddress::isLoopbackAddress)) {
-      throw new IllegalArgumentException("%s = %s: must be a loopback address such as 127.0.0.1, unless %s is set or %s = on"
-          .formatted(key, host, tlsKey, INSECURE));
-    }
   }
 }

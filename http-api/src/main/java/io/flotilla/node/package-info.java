@@ -2,8 +2,8 @@
  * Starts, runs and stops one node.
  *
  * <p>Start at {@link io.flotilla.node.NodeMain}. It first reads and checks the configuration, {@link io.flotilla.node.NodeSettings}.
- * {@link io.flotilla.node.NodeGuardian} is the root actor, and this node's replicas are its children. {@code NodeParts} wires up the rest: the
- * group manager, the router and the REST API, and the order in which they stop.
+ * {@link io.flotilla.node.NodeGuardian} is the root actor, and this node's replicas are its children. {@code NodeParts} puts the rest
+ * together: the {@link io.flotilla.cluster.node.NodeCore} on a {@code ProcessPlatform}, each {@link io.flotilla.node.ServiceParts}, and the REST API.
  *
  * <p>Rules: if a setting cannot work, the node does not start, and one line names the setting. Raft starts without waiting for the Pekko
  * cluster or the registry.

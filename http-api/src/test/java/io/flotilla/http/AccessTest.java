@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -58,8 +59,13 @@ class AccessTest {
 
   @Test
   void theTableHasEveryRoute() throws IOException {
-    assertThat(table()).map(row -> row.method + Route.of(Target.parse(row.path), row.method).orElseThrow()).containsAll(Stream.of(Route.values())
-        .flatMap(route -> Stream.of("GET", "PUT", "POST", "DELETE").filter(route::allows).map(method -> method + route)).toList());
+    assertThat(table()).map(this::routeOf).containsAll(server.routes);
+  }
+
+  private Route routeOf(Row row) {
+    return server.routes.stream().filter(route -> route.method().equals(row.method.replace("HEAD", "GET")))
+        .filter(route -> route.template().matches(Target.parse(row.path).segments()))
+        .max(Comparator.comparingLong(route -> route.template().words())).orElseThrow();
   }
 
   @Test

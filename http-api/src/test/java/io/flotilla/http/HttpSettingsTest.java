@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.settings.SettingsReader;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,8 @@ class HttpSettingsTest {
 
   @Test
   void foldersCanBeGivenAsOneText() {
-    assertThat(HttpSettings.from(config("flotilla.mapreduce.folders = \"/a,/b\"")).jobFolders()).map(Object::toString).containsExactly("/a", "/b");
+    assertThat(SettingsReader.of(config("flotilla.mapreduce.folders = \"/a,/b\"")).absolutePaths("flotilla.mapreduce.folders"))
+        .map(Object::toString).containsExactly("/a", "/b");
   }
 
   @ParameterizedTest(name = "{0} = {1} is refused: {2}")
@@ -46,7 +48,6 @@ class HttpSettingsTest {
       "flotilla.http.max-batch-size | 0 | from 1 to 1073741824",
       "flotilla.http.body-timeout | 0 s | from 1 to 3600000 ms",
       "flotilla.http.body-timeout | soon | from 1 to 3600000 ms",
-      "flotilla.mapreduce.folders | /a,b | absolute paths",
       "flotilla.kv.max-value-size | 2 GiB | from 1 to 1073741824"})
   void anInvalidValueIsReportedWithItsKeyAndTheRange(String key, String value, String range) {
     assertThatThrownBy(() -> HttpSettings.from(config("%s = \"%s\"".formatted(key, value))))

@@ -2,6 +2,9 @@ package io.flotilla.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.http.jobs.JobParser;
+import io.flotilla.http.store.BatchParser;
+import io.flotilla.http.store.EntityTags;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -6,6 +6,7 @@ import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.access.AccessClient;
+import io.flotilla.cluster.access.AccessService;
 import io.flotilla.cluster.access.AccessStateMachine;
 import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.admin.Samples;
@@ -16,13 +17,27 @@ import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.cluster.upgrade.Upgrades;
+import io.flotilla.http.access.AccessRoutes;
+import io.flotilla.http.access.Credentials;
+import io.flotilla.http.access.Logins;
+import io.flotilla.http.cluster.ClusterRoutes;
+import io.flotilla.http.cluster.ConsoleRoutes;
+import io.flotilla.http.cluster.OperationsRoutes;
+import io.flotilla.http.cluster.PlacementRoutes;
+import io.flotilla.http.cluster.UpgradeRoutes;
+import io.flotilla.http.jobs.JobRoutes;
+import io.flotilla.http.server.HttpServer;
+import io.flotilla.http.store.StoreRoutes;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.move.ShardAdmin;
+import io.flotilla.metrics.GaugeRefresh;
 import io.flotilla.metrics.LoadMeter;
+import io.flotilla.metrics.ProcessMetrics;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.machine.SectionedStateMachine;
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.settings.SettingsReader;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -33,10 +48,13 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -59,6 +77,7 @@ final class TestServer implements AutoCloseable {
   final FakeStore store = new FakeStore();
   final FakeCluster cluster = new FakeCluster();
   final FakeJobs jobs = new FakeJobs();
+  final List<Route> routes;
   final HttpServer.Binding binding;
   private final ActorTestKit testKit;
   private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -68,18 +87,42 @@ final class TestServer implements AutoCloseable {
     Config root = ConfigFactory.parseString(config)
         .withFallback(ConfigFactory.parseString(TEST_CONFIG)).withFallback(ConfigFactory.load());
     testKit = ActorTestKit.create("http", root);
-    binding = start(testKit.system(), store, cluster, jobs);
+    HttpServer.Setup setup = setup(testKit.system(), store, cluster, jobs);
+    routes = setup.routes();
+    binding = HttpServer.start(testKit.system(), setup).toCompletableFuture().join();
   }
 
   static HttpServer.Binding start(ActorSystem<?> system, KvClient store, FakeCluster cluster, FakeJobs jobs) {
+    return HttpServer.start(system, setup(system, store, cluster, jobs)).toCompletableFuture().join();
+  }
+
+  private static HttpServer.Setup setup(ActorSystem<?> system, KvClient store, FakeCluster cluster, FakeJobs jobs) {
+    Config config = system.settings().config();
+    HttpSettings settings = HttpSettings.from(config);
+    HttpContext http = HttpContext.of(system, settings, new LoadMeter(Path.of(".")));
+    PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    ProcessMetrics.bindTo(metrics, BuildInfo.version());
     RaftClock clock = RaftClock.system();
-    CoordinationClient client = new CoordinationClient(store, NO_GROUPS, new ClusterDirectory(ClusterView.EMPTY), new ClientTime(system, clock),
+    ClusterDirectory directory = new ClusterDirectory(ClusterView.EMPTY);
+    NodeActors actors = NodeActors.remote(system, "none");
+    CoordinationClient client = new CoordinationClient(store, NO_GROUPS, directory, new ClientTime(system, clock),
         new Random(), (hub, name) -> system.systemActorOf(hub, name, Props.empty()));
-    return HttpServer.start(system, new HttpServer.Services(client, NO_GROUPS, cluster, new PlacementAdmin(NO_GROUPS, NO_PLANNER, clock),
-        new ShardAdmin(NO_GROUPS, NO_PLANNER, clock), jobs, accessInMemory(), LOCAL_TOKEN,
-        new Samples(system, new ClusterDirectory(ClusterView.EMPTY), NodeActors.remote(system, "none")), new LoadMeter(Path.of(".")),
-        new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), () -> cluster.standing,
-        new Upgrades(system, new ClusterDirectory(ClusterView.EMPTY), NodeActors.remote(system, "none"), NO_GROUPS)), HttpSettings.from(system.settings().config())).toCompletableFuture().join();
+    AccessClient access = accessInMemory();
+    Logins logins = new Logins(settings);
+    Supplier<List<String>> whyNotReady =
+        () -> settings.controlsAccess() && access.copy().isEmpty() ? List.of(AccessService.NO_NAMES) : List.of();
+    List<Route> routes = Stream.of(
+        StoreRoutes.of(client, new ShardAdmin(NO_GROUPS, NO_PLANNER, clock), http, metrics),
+        new JobRoutes(jobs, SettingsReader.of(config).absolutePaths("flotilla.mapreduce.folders"), http.bodies()).routes(),
+        new AccessRoutes(access, settings, http.bodies()).routes(),
+        logins.routes(),
+        new ClusterRoutes(cluster, () -> cluster.standing, http.bodies()).routes(),
+        new PlacementRoutes(new PlacementAdmin(NO_GROUPS, NO_PLANNER, clock), cluster, new Samples(system, directory, actors),
+            http.bodies()).routes(),
+        new UpgradeRoutes(new Upgrades(system, directory, actors, NO_GROUPS)).routes(),
+        new OperationsRoutes(cluster, whyNotReady, metrics, GaugeRefresh.NONE).routes(),
+        ConsoleRoutes.routes()).flatMap(List::stream).toList();
+    return new HttpServer.Setup(http, routes, new Credentials(settings, access, LOCAL_TOKEN, logins), () -> cluster.standing, metrics);
   }
 
   private static AccessClient accessInMemory() {

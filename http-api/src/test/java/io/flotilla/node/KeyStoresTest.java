@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.flotilla.mapreduce.io.WorkFolder;
 import io.flotilla.mapreduce.job.AttemptId;
 import io.flotilla.mapreduce.job.MapOutput;
+import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.mapreduce.job.TaskId;
 import io.flotilla.mapreduce.shuffle.SegmentServer;
 import io.flotilla.mapreduce.shuffle.Shuffle;
@@ -46,7 +47,7 @@ class KeyStoresTest {
     ActorTestKit node = ActorTestKit.create(NodeSettings.SYSTEM, ConfigFactory.parseString("""
         pekko { loglevel = OFF, actor.provider = remote, remote.artery.canonical.port = 0 }""")
         .withFallback(remoting("node", "node").config()));
-    TlsFiles stranger = new TlsFiles(remoting("stranger", "node").mapReduce().tls().orElseThrow());
+    TlsFiles stranger = new TlsFiles(jobsOf(remoting("stranger", "node")).tls().orElseThrow());
     try (Socket socket = stranger.context().getSocketFactory()
         .createSocket("127.0.0.1", node.system().address().getPort().orElseThrow())) {
       socket.setSoTimeout(60_000);
@@ -60,8 +61,8 @@ class KeyStoresTest {
   @ParameterizedTest
   @CsvSource({"node, no output of job", "stranger, PKIX"})
   void mapOutputIsFetchedOnlyFromTrustedNodes(String serverName, String reason) throws IOException, InterruptedException {
-    Optional<TlsFiles> serverTls = remoting(serverName, "node").mapReduce().tls().map(TlsFiles::new);
-    Optional<TlsSettings> taskTls = remoting("node", "node").mapReduce().withoutTlsKey().tls();
+    Optional<TlsFiles> serverTls = jobsOf(remoting(serverName, "node")).tls().map(TlsFiles::new);
+    Optional<TlsSettings> taskTls = jobsOf(remoting("node", "node")).withoutTlsKey().tls();
     WorkFolder work = new WorkFolder(folder.resolve("work"));
     try (SegmentServer server = SegmentServer.start(work, "127.0.0.1", 0, serverTls);
         Shuffle shuffle = new Shuffle(work, "n1", 0, folder, taskTls)) {
@@ -81,7 +82,7 @@ class KeyStoresTest {
         http { host = 10.0.0.1, tls { key-store = node.p12, password = own-secret } }""");
     assertThat(settings.httpUrl()).startsWith("https://");
     assertThat(settings.config().getString("pekko.remote.artery.transport")).isEqualTo("tls-tcp");
-    assertThat(settings.http().toString() + settings.mapReduce()).contains("node.p12").doesNotContain("own-secret");
+    assertThat(settings.http().toString() + jobsOf(settings)).contains("node.p12").doesNotContain("own-secret");
   }
 
   @ParameterizedTest
@@ -111,5 +112,9 @@ class KeyStoresTest {
   private static NodeSettings read(String settings) {
     return NodeSettings.from(
         ConfigFactory.parseString("flotilla { node.id = n1, persistence.directory = data, %s }".formatted(settings)));
+  }
+
+  private static MapReduceSettings jobsOf(NodeSettings node) {
+    return MapReduceSettings.from(node.config());
   }
 }

@@ -58,6 +58,7 @@ class NodeSettingsTest {
       "flotilla.http.port, 0, from 1",
       "flotilla.persistence.fsync, sometimes, always",
       "flotilla.raft.heartbeat-interval, soon, a positive duration",
+      "flotilla.mapreduce.folders, '/a,b', absolute paths",
       "flotilla.kv.max-value-size, 0, from 1"})
   void anInvalidValueIsReportedWithItsKeyAndTheRule(String key, String value, String allowed) {
     assertThatThrownBy(() -> NodeSettings.from(with("%s = \"%s\"".formatted(key, value))))

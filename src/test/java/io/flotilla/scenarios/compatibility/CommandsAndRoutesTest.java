@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.node.NodeMain;
 import io.flotilla.scenarios.compatibility.Ledger.Line;
 import java.io.IOException;
-import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +22,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Compares all commands, options and routes with {@code commands.txt}. {@link ExchangesTest} checks what they do. */
 class CommandsAndRoutesTest {
   private static final Set<String> OF_EVERY_COMMAND = Set.of("--help", "--version");
+  private static final Pattern ROUTE = Pattern.compile("(?m)^\\| `([A-Z]+ /\\S*)` \\| [a-z]+ \\|");
 
   private final Ledger ledger = new Ledger(Levels.FOLDER.resolve("commands.txt"));
 
@@ -51,20 +54,10 @@ class CommandsAndRoutesTest {
     return subject.substring(subject.indexOf(' ') + 1).replaceAll("\\{\\w+}", "[^/?]+") + "([ ?].*)?";
   }
 
-  private static List<Offer> routes() throws ReflectiveOperationException {
-    List<Offer> offers = new ArrayList<>();
-    for (Object route : Class.forName("io.flotilla.http.Route").getEnumConstants()) {
-      for (Object method : (List<?>) read(route, "methods")) {
-        offers.add(Offer.of("route %s %s".formatted(method, read(route, "template"))));
-      }
-    }
-    return offers;
-  }
-
-  private static Object read(Object route, String name) throws ReflectiveOperationException {
-    Field field = route.getClass().getDeclaredField(name);
-    field.setAccessible(true);
-    return field.get(route);
+  /** Only a running node has its routes. So this reads the guide's table, which {@code ManualTest} compares with a node. */
+  private static List<Offer> routes() throws IOException {
+    return ROUTE.matcher(Files.readString(Path.of("docs", "http-api-guide.md"))).results()
+        .map(row -> Offer.of("route " + row.group(1))).toList();
   }
 
   private static void addCommand(String name, CommandSpec command, List<Offer> offers) {

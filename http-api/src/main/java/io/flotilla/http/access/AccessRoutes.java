@@ -1,0 +1,148 @@
+package io.flotilla.http.access;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.cluster.access.AccessClient;
+import io.flotilla.cluster.access.AccessList;
+import io.flotilla.cluster.access.Permissions;
+import io.flotilla.cluster.access.Secrets;
+import io.flotilla.http.AdminAnswers;
+import io.flotilla.http.Answers;
+import io.flotilla.http.Bodies;
+import io.flotilla.http.Call;
+import io.flotilla.http.Durations;
+import io.flotilla.http.HttpSettings;
+import io.flotilla.http.JsonFields;
+import io.flotilla.http.Need;
+import io.flotilla.http.Problem;
+import io.flotilla.http.Route;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** {@code /v1/access}: names, their permissions and their tokens. */
+public final class AccessRoutes {
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
+  private static final int ID_LENGTH = 12;
+  private static final Duration MAX_LIFETIME = Duration.ofDays(3650);
+
+  // The responses. See Json.write.
+  private record Names(boolean accessControl, List<NameJson> names) {}
+
+  private record NameJson(String name, @JsonUnwrapped Permissions permissions, List<TokenJson> tokens) {}
+
+  private record TokenJson(String id, Optional<String> expires) {}
+
+  private record NewToken(String token, @JsonUnwrapped TokenJson stored) {}
+
+  private final AccessClient access;
+  private final HttpSettings settings;
+  private final Bodies bodies;
+
+  public AccessRoutes(AccessClient access, HttpSettings settings, Bodies bodies) {
+    this.access = access;
+    this.settings = settings;
+    this.bodies = bodies;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.get("/v1/access", Need.ADMIN, this::list),
+        Route.put("/v1/access/{name}", Need.ADMIN, this::put),
+        Route.delete("/v1/access/{name}", Need.ADMIN, this::remove),
+        Route.post("/v1/access/{name}/tokens", Need.ADMIN, this::addToken),
+        Route.delete("/v1/access/{name}/tokens/{token}", Need.ADMIN, this::revoke));
+  }
+
+  private CompletionStage<HttpResponse> list(Call call) {
+    call.query();
+    return AdminAnswers.show(access.read(), list -> CompletableFuture.completedFuture(
+        Answers.json(new Names(settings.controlsAccess(), list.names().keySet().stream().map(name -> json(list, name)).toList()))));
+  }
+
+  private CompletionStage<HttpResponse> put(Call call) {
+    String name = name(call);
+    return bodies.readObject(call, List.of("read", "write", "operate", "jobs", "admin"), body -> {
+      Predicate<String> isSet = flag -> body.has(flag) && body.bool(flag);
+      Permissions permissions =
+          new Permissions(prefixes(body, "read"), prefixes(body, "write"), isSet.test("operate"), isSet.test("jobs"), isSet.test("admin"));
+      UnaryOperator<AccessList> change = list -> list.withName(name, permissions);
+      return AdminAnswers.show(access.read(), list -> change(list, change, Answers.json(json(change.apply(list), name))));
+    });
+  }
+
+  private CompletionStage<HttpResponse> remove(Call call) {
+    String name = name(call);
+    return ofExisting(name, list -> change(list, current -> current.withoutName(name), Answers.json(Map.of("removed", true))));
+  }
+
+  private CompletionStage<HttpResponse> addToken(Call call) {
+    String name = name(call);
+    return bodies.readOptional(call, "expires", expires -> {
+      AccessList.Token token = new AccessList.Token(Secrets.create().substring(0, ID_LENGTH), name,
+          expires.map(text -> System.currentTimeMillis() + Durations.parse("body at /expires", text, Duration.ofSeconds(1), MAX_LIFETIME).toMillis()));
+      String secret = "flotilla_" + token.id() + "_" + Secrets.create();
+      return ofExisting(name, list -> change(list, current -> current.withToken(Secrets.hash(secret), token),
+          Answers.json(new NewToken(secret, json(token))).withStatus(201)));
+    });
+  }
+
+  private CompletionStage<HttpResponse> revoke(Call call) {
+    String name = name(call);
+    String id = call.text("token");
+    return ofExisting(name, list -> {
+      if (list.tokensOf(name).stream().noneMatch(token -> token.id().equals(id))) {
+        throw Problem.of(Problem.Kind.NOT_FOUND, "%s has no token with this id".formatted(name)).refused();
+      }
+      return change(list, current -> current.withoutToken(id), Answers.json(Map.of("revoked", true)));
+    });
+  }
+
+  private CompletionStage<HttpResponse> ofExisting(String name, Function<AccessList, CompletionStage<HttpResponse>> use) {
+    return AdminAnswers.show(access.read(), list -> {
+      if (!list.names().containsKey(name)) {
+        throw Problem.of(Problem.Kind.NOT_FOUND, "the name %s does not exist".formatted(name)).refused();
+      }
+      return use.apply(list);
+    });
+  }
+
+  private CompletionStage<HttpResponse> change(AccessList read, UnaryOperator<AccessList> change, HttpResponse done) {
+    return access.change(read, change).thenApply(reply -> AdminAnswers.of(reply, done));
+  }
+
+  private static String name(Call call) {
+    call.query();
+    String name = call.text("name");
+    if (!NAME.matcher(name).matches()) {
+      throw Problem.badRequest("name: must be a letter or digit, followed by up to 63 letters, digits and . _ @ -, not '%s'".formatted(name)).refused();
+    }
+    return name;
+  }
+
+  private static List<String> prefixes(JsonFields body, String field) {
+    List<JsonNode> elements = body.has(field) ? body.array(field) : List.of();
+    if (!elements.stream().allMatch(element -> element.isTextual() && StandardCharsets.UTF_8.newEncoder().canEncode(element.textValue()))) {
+      throw body.refused(field, "must be an array of prefixes, each a string of valid Unicode");
+    }
+    return elements.stream().map(JsonNode::textValue).toList();
+  }
+
+  private static NameJson json(AccessList list, String name) {
+    return new NameJson(name, list.names().get(name), list.tokensOf(name).stream().map(AccessRoutes::json).toList());
+  }
+
+  private static TokenJson json(AccessList.Token token) {
+    return new TokenJson(token.id(), token.expiresMillis().map(millis -> Instant.ofEpochMilli(millis).toString()));
+  }
+}

@@ -1,0 +1,60 @@
+package io.flotilla.http.access;
+
+import io.flotilla.http.Call;
+import io.flotilla.http.Json;
+import io.flotilla.http.Need;
+import io.flotilla.http.Problem;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.apache.pekko.http.javadsl.model.AttributeKeys;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.RemoteAddress;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs logins, refusals and administrative changes as JSON, without tokens, queries and bodies. Thread-safe. */
+public final class AuditLog {
+  private static final Logger LOG = LoggerFactory.getLogger("flotilla.audit");
+  /** A user may put a whole token where its id belongs. */
+  private static final Pattern SECRET = Pattern.compile("\\p{XDigit}{32,}");
+  private static final int MAX_PATH_LENGTH = 256;
+  /** In a minute. Otherwise any name could push the other lines out of the log. */
+  private static final int MAX_LOGINS = 60;
+
+  private record Line(String time, String address, String name, String token, String request, int status) {}
+
+  private final MinuteCounts repeats = new MinuteCounts();
+
+  static String addressOf(HttpRequest request) {
+    return request.getAttribute(AttributeKeys.remoteAddress).flatMap(RemoteAddress::getAddress).map(InetAddress::getHostAddress).orElse("");
+  }
+
+  public void onAnswered(Call call, int status) {
+    boolean isRefusal = status == Problem.Kind.UNAUTHORIZED.status || status == Problem.Kind.FORBIDDEN.status
+        || status == Problem.Kind.TOO_MANY_FAILURES.status;
+    if (isRefusal ? count(call, status) == 1 : isAdministrative(call) && !isRepeatedLogin(call, status)) {
+      String path = SECRET.matcher(String.join("/", call.target().segments())).replaceAll("...");
+      LOG.info("{}", new String(Json.write(new Line(Instant.now().toString(), addressOf(call.request()), call.caller().name(), call.caller().tokenId(),
+          call.route().method() + " /" + path.substring(0, Math.min(path.length(), MAX_PATH_LENGTH)), status)), StandardCharsets.UTF_8));
+    }
+  }
+
+  /** Logging in and out are the changes that any name may make. */
+  private boolean isRepeatedLogin(Call call, int status) {
+    return call.route().need() == Need.NAME && count(call, status) > MAX_LOGINS;
+  }
+
+  private long count(Call call, int status) {
+    return repeats.add(List.of(addressOf(call.request()), call.caller().name(), call.route(), status).toString());
+  }
+
+  private static boolean isAdministrative(Call call) {
+    return !call.caller().name().isEmpty() && !call.isRead() && switch (call.route().need()) {
+      case NAME, OPERATE, JOBS, ADMIN -> true;
+      case NOTHING, READ, WRITE -> false;
+    };
+  }
+}

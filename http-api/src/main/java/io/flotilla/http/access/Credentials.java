@@ -1,0 +1,87 @@
+package io.flotilla.http.access;
+
+import io.flotilla.cluster.access.AccessClient;
+import io.flotilla.cluster.access.AccessService;
+import io.flotilla.cluster.access.Permissions;
+import io.flotilla.cluster.access.Secrets;
+import io.flotilla.http.Caller;
+import io.flotilla.http.HttpSettings;
+import io.flotilla.http.Problem;
+import java.util.List;
+import java.util.Optional;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.headers.TlsSessionInfo;
+
+/** Finds the {@link Caller} of a request: by its token, or else by its cookie or its certificate. Thread-safe. */
+public final class Credentials {
+
+  /** No stored name has parentheses. */
+  private static final String LOCAL_NAME = "(local)";
+  private static final String BEARER = "Bearer ";
+  private static final int MAX_FAILURES = 10;
+
+  private final HttpSettings settings;
+  private final AccessClient access;
+  private final String localHash;
+  private final Logins logins;
+  private final MinuteCounts failures = new MinuteCounts();
+
+  public Credentials(HttpSettings settings, AccessClient access, String localToken, Logins logins) {
+    this.settings = settings;
+    this.access = access;
+    this.localHash = Secrets.hash(localToken);
+    this.logins = logins;
+  }
+
+  /** Refuses the request if it has no valid credential. The refusal does not tell what is wrong with it. */
+  public Caller callerOf(HttpRequest request) {
+    if (!settings.controlsAccess()) {
+      return Caller.UNCHECKED;
+    }
+    Optional<String> header = request.getHeader("Authorization").map(HttpHeader::value);
+    Optional<Caller> caller = header.isPresent()
+        ? header.filter(value -> value.regionMatches(true, 0, BEARER, 0, BEARER.length()))
+            .flatMap(value -> ofToken(Secrets.hash(value.substring(BEARER.length()).strip())))
+        : logins.callerOf(request).or(() -> commonNameOf(request).flatMap(this::ofCertificate));
+    return caller.orElseThrow(() -> refusalOf(request, header.isPresent()).refused());
+  }
+
+  private Problem refusalOf(HttpRequest request, boolean hasToken) {
+    if (access.copy().isEmpty()) {
+      return Problem.unavailable(AccessService.NO_NAMES, 1);
+    }
+    return hasToken && failures.add(AuditLog.addressOf(request)) > MAX_FAILURES ? Problem.tooManyFailures(MinuteCounts.WINDOW.toSeconds())
+        : Problem.of(hasToken ? Problem.Kind.INVALID_TOKEN : Problem.Kind.UNAUTHORIZED,
+            "the request must have a valid token (Authorization: Bearer) or client certificate");
+  }
+
+  private Optional<Caller> ofToken(String hash) {
+    if (hash.equals(localHash)) {
+      return Optional.of(new Caller(LOCAL_NAME, "local", Permissions.ALL, () -> ofToken(hash)));
+    }
+    return access.copy().flatMap(list -> Optional.ofNullable(list.tokens().get(hash))
+        .filter(token -> token.expiresMillis().orElse(Long.MAX_VALUE) > System.currentTimeMillis())
+        .map(token -> new Caller(token.name(), token.id(), list.names().get(token.name()), () -> ofToken(hash))));
+  }
+
+  private Optional<Caller> ofCertificate(String name) {
+    return access.copy().map(list -> list.names().get(name)).map(permissions -> new Caller(name, "", permissions, () -> ofCertificate(name)));
+  }
+
+  /** The library adds this header after the handshake has checked the certificate. A client cannot send a header of this class. */
+  private static Optional<String> commonNameOf(HttpRequest request) {
+    return request.getHeader(TlsSessionInfo.class).flatMap(tls -> {
+      try {
+        List<String> names = new LdapName(tls.getSession().getPeerPrincipal().getName()).getRdns().stream()
+            .filter(part -> part.getType().equals("CN")).map(part -> part.getValue().toString()).toList();
+        return names.size() == 1 ? Optional.of(names.getFirst()) : Optional.empty();
+      } catch (SSLPeerUnverifiedException | InvalidNameException _) {
+        return Optional.empty();
+      }
+    });
+  }
+}

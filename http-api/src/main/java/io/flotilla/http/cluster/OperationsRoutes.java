@@ -1,0 +1,75 @@
+package io.flotilla.http.cluster;
+
+import io.flotilla.cluster.admin.ClusterAdmin;
+import io.flotilla.http.Answers;
+import io.flotilla.http.Call;
+import io.flotilla.http.Need;
+import io.flotilla.http.Problem;
+import io.flotilla.http.Route;
+import io.flotilla.metrics.GaugeRefresh;
+import io.flotilla.metrics.ReplicaGauges;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.http.javadsl.model.ContentType;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** {@code /livez}, {@code /readyz}, {@code /metrics}: for orchestrators and monitoring. */
+public final class OperationsRoutes {
+  private static final ContentType PROMETHEUS_TEXT = ContentTypes.parse("text/plain; version=0.0.4; charset=utf-8");
+
+  private final ClusterAdmin admin;
+  private final Supplier<List<String>> whyNotReady;
+  private final PrometheusMeterRegistry registry;
+  private final ReplicaGauges gauges;
+  private final GaugeRefresh refresh;
+
+  /** {@code whyNotReady} and {@code refresh} ask the node's services. */
+  public OperationsRoutes(ClusterAdmin admin, Supplier<List<String>> whyNotReady, PrometheusMeterRegistry registry, GaugeRefresh refresh) {
+    this.admin = admin;
+    this.whyNotReady = whyNotReady;
+    this.registry = registry;
+    this.gauges = new ReplicaGauges(registry);
+    this.refresh = refresh;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.get("/livez", Need.NOTHING, this::livez),
+        Route.get("/readyz", Need.NOTHING, this::readyz),
+        Route.get("/metrics", Need.NAME, this::metrics));
+  }
+
+  private CompletionStage<HttpResponse> livez(Call call) {
+    call.query();
+    return CompletableFuture.completedFuture(status("alive"));
+  }
+
+  private CompletionStage<HttpResponse> readyz(Call call) {
+    call.query();
+    return admin.readiness().thenApply(readiness -> {
+      List<String> reasons = readiness.withServices(whyNotReady.get()).reasons();
+      return reasons.isEmpty() ? status("ready") : Answers.problem(Problem.unavailable(String.join("; ", reasons), 1)
+          .with(Map.of("reasons", reasons, "groupsWithoutLeader", readiness.groupsWithoutLeader())));
+    });
+  }
+
+  private CompletionStage<HttpResponse> metrics(Call call) {
+    call.query();
+    return admin.localReplicas().exceptionally(_ -> Collections.emptySortedMap()).thenCompose(replicas -> {
+      gauges.show(replicas);
+      return refresh.refresh(replicas.keySet());
+    }).thenApplyAsync(_ -> HttpResponse.create().withEntity(HttpEntities.create(PROMETHEUS_TEXT, registry.scrape().getBytes(StandardCharsets.UTF_8))));
+  }
+
+  private static HttpResponse status(String word) {
+    return Answers.json(Map.of("status", word));
+  }
+}

@@ -1,0 +1,161 @@
+package io.flotilla.http.cluster;
+
+import io.flotilla.cluster.admin.ClusterAdmin;
+import io.flotilla.cluster.admin.PlacementAdmin;
+import io.flotilla.cluster.admin.RegistryChanges;
+import io.flotilla.cluster.admin.Samples;
+import io.flotilla.cluster.placement.NodeReport;
+import io.flotilla.cluster.placement.Survey;
+import io.flotilla.cluster.planner.Overview;
+import io.flotilla.cluster.registry.NodeEntry;
+import io.flotilla.http.AdminAnswers;
+import io.flotilla.http.Answers;
+import io.flotilla.http.Bodies;
+import io.flotilla.http.Call;
+import io.flotilla.http.Durations;
+import io.flotilla.http.Need;
+import io.flotilla.http.Problem;
+import io.flotilla.http.Route;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** {@code /v1/nodes} and {@code /v1/balance}: tells the planner what operators want, and shows its plan. */
+public final class PlacementRoutes {
+  private static final Duration MAX_PAUSE = Duration.ofDays(30);
+
+  // The responses. See Json.write.
+
+  private record Nodes(List<NodeJson> nodes) {}
+
+  private record NodeJson(String id, String zone, String state, int replicas, long leaders, Optional<Long> freeBytes, List<String> waiting,
+      Optional<Samples.Heap> heap, Optional<Samples.Disk> disk, boolean expendable, List<String> neededBy, boolean reachable) {}
+
+  private record BalanceJson(boolean enabled, List<StepJson> planned, List<StepJson> waiting) {}
+
+  private record StepJson(String subject, String change, String reason, Optional<String> waitingFor) {}
+
+  private record Removed(String id, boolean removed) {}
+
+  private record Unpinned(String id, boolean pinned) {}
+
+  private final PlacementAdmin admin;
+  private final ClusterAdmin cluster;
+  private final Samples samples;
+  private final Bodies bodies;
+
+  public PlacementRoutes(PlacementAdmin admin, ClusterAdmin cluster, Samples samples, Bodies bodies) {
+    this.cluster = cluster;
+    this.samples = samples;
+    this.admin = admin;
+    this.bodies = bodies;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.get("/v1/nodes", Need.NAME, this::nodes),
+        Route.get("/v1/nodes/samples", Need.NAME, this::samples),
+        Route.get("/v1/nodes/{node}", Need.NAME, this::node),
+        Route.delete("/v1/nodes/{node}", Need.OPERATE, this::remove),
+        Route.postWithoutBody("/v1/nodes/{node}/drain", Need.OPERATE, this::drain),
+        Route.post("/v1/nodes/{node}/pause", Need.OPERATE, this::pause),
+        Route.postWithoutBody("/v1/nodes/{node}/resume", Need.OPERATE, this::resume),
+        Route.delete("/v1/groups/{group}/pin", Need.OPERATE, this::unpinGroup),
+        Route.get("/v1/balance", Need.OPERATE, this::balance),
+        Route.put("/v1/balance", Need.OPERATE, this::setBalance));
+  }
+
+  private CompletionStage<HttpResponse> nodes(Call call) {
+    call.query();
+    return showNodes(nodes -> Answers.json(new Nodes(nodes)));
+  }
+
+  private CompletionStage<HttpResponse> samples(Call call) {
+    return samples.after(call.query("after").number("after", 0, Long.MAX_VALUE).orElse(0)).thenApply(nodes -> Answers.json(Map.of("nodes", nodes)));
+  }
+
+  private CompletionStage<HttpResponse> node(Call call) {
+    call.query();
+    return node(call.id("node"));
+  }
+
+  private CompletionStage<HttpResponse> node(String id) {
+    return showNodes(nodes -> nodes.stream().filter(node -> node.id().equals(id)).findFirst().map(Answers::json)
+        .orElseGet(() -> Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, "node %s does not exist".formatted(id)))));
+  }
+
+  private CompletionStage<HttpResponse> drain(Call call) {
+    String id = call.id("node");
+    Duration wait = call.query("wait").string("wait").map(text -> Durations.parse("query parameter wait", text, Duration.ZERO, RegistryChanges.WAIT))
+        .orElse(RegistryChanges.WAIT);
+    return AdminAnswers.after(admin.drain(id, wait), () -> node(id));
+  }
+
+  private CompletionStage<HttpResponse> resume(Call call) {
+    call.query();
+    String id = call.id("node");
+    return AdminAnswers.after(admin.resume(id), () -> node(id));
+  }
+
+  private CompletionStage<HttpResponse> pause(Call call) {
+    String id = call.id("node");
+    return bodies.readObject(call, List.of("for"), body ->
+        AdminAnswers.after(admin.pause(id, Durations.parse(body.pointer("for"), body.string("for"), Duration.ofSeconds(1), MAX_PAUSE)), () -> node(id)));
+  }
+
+  private CompletionStage<HttpResponse> remove(Call call) {
+    call.query();
+    String id = call.id("node");
+    return admin.remove(id).thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Removed(id, true))));
+  }
+
+  private CompletionStage<HttpResponse> unpinGroup(Call call) {
+    call.query();
+    String id = call.groupId();
+    return admin.unpin(id).thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Unpinned(id, false))));
+  }
+
+  private CompletionStage<HttpResponse> balance(Call call) {
+    call.query();
+    return show(overview -> Answers.json(new BalanceJson(overview.survey().isBalancing(), stepsOf(overview, false), stepsOf(overview, true))));
+  }
+
+  private CompletionStage<HttpResponse> setBalance(Call call) {
+    return bodies.readObject(call, List.of("enabled"), body -> AdminAnswers.after(admin.setBalancing(body.bool("enabled")), () -> balance(call)));
+  }
+
+  private CompletionStage<HttpResponse> show(Function<Overview, HttpResponse> show) {
+    return AdminAnswers.show(admin.overview(), show.andThen(CompletableFuture::completedFuture));
+  }
+
+  private CompletionStage<HttpResponse> showNodes(Function<List<NodeJson>, HttpResponse> show) {
+    return AdminAnswers.show(admin.overview(), overview -> cluster.nodes().thenCombine(samples.after(0), (views, sampled) ->
+        show.apply(overview.survey().registry().currentNodes().stream().map(node -> json(node, overview, views, sampled)).toList())));
+  }
+
+  private static NodeJson json(NodeEntry node, Overview overview, List<ClusterAdmin.NodeView> views, List<Samples.OfNode> sampled) {
+    Survey survey = overview.survey();
+    String id = node.id();
+    List<String> neededBy = views.stream().filter(view -> view.id().equals(id)).flatMap(view -> view.neededBy().stream()).toList();
+    Optional<Samples.Sample> latest = sampled.stream().filter(of -> of.id().equals(id) && of.answered())
+        .flatMap(of -> of.samples().reversed().stream()).findFirst();
+    boolean isReachable = views.stream().anyMatch(view -> view.id().equals(id) && view.state().equals("up"));
+    return new NodeJson(id, node.zone(), survey.labelOf(node, isReachable), survey.registry().groupsOn(id).size(),
+        survey.registry().groups().values().stream().flatMap(group -> survey.leaderOf(group).stream()).filter(id::equals).count(),
+        Optional.ofNullable(survey.reports().get(id)).map(NodeReport::freeBytes),
+        overview.plan().steps().stream().filter(step -> step.nodes().contains(id))
+            .flatMap(step -> step.waitingFor().map(reason -> "%s (%s)".formatted(step.change(), reason)).stream()).toList(),
+        latest.map(Samples.Sample::heap), latest.map(Samples.Sample::disk), neededBy.isEmpty(), neededBy, isReachable);
+  }
+
+  private static List<StepJson> stepsOf(Overview overview, boolean waiting) {
+    return overview.plan().steps().stream().filter(step -> step.isWaiting() == waiting)
+        .map(step -> new StepJson(step.subject().name().toLowerCase(Locale.ROOT), step.change(), step.reason(), step.waitingFor())).toList();
+  }
+}

@@ -1,0 +1,39 @@
+package io.flotilla.http.jobs;
+
+import io.flotilla.http.Caller;
+import io.flotilla.http.Need;
+import io.flotilla.mapreduce.job.JobSpec;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The permissions that a job needs beyond its route's. Each method answers 403 if one is missing. */
+final class JobAccess {
+  /** The coordinator's node matches the inputs of a job. More of these could keep it busy for hours. */
+  private static final int MAX_INPUTS = 100;
+  private static final int MAX_WILDCARDS = 3;
+  private static final int MAX_COMMAS = 20;
+
+  private JobAccess() {}
+
+  /** The code in a jar can read all files of the node. */
+  static void checkJob(Caller caller, JobSpec job, List<Path> folders) {
+    job.jar().ifPresent(_ -> caller.check("jar", Need.ADMIN));
+    if (job.input().size() > MAX_INPUTS || job.input().stream().anyMatch(input -> count(input, "*{") > MAX_WILDCARDS || count(input, ",") > MAX_COMMAS)) {
+      caller.check("over %d inputs, or one with over %d of * and { or over %d commas".formatted(MAX_INPUTS, MAX_WILDCARDS, MAX_COMMAS), Need.ADMIN);
+    }
+    job.input().forEach(input -> checkJobData(caller, "input", input, false, folders));
+    checkJobData(caller, "output", job.output(), true, folders);
+  }
+
+  private static long count(String text, String characters) {
+    return text.chars().filter(character -> characters.indexOf(character) >= 0).count();
+  }
+
+  static void checkJobData(Caller caller, String place, String data, boolean writes, List<Path> folders) {
+    if (data.startsWith(JobSpec.STORE)) {
+      caller.checkKey(place, data.substring(JobSpec.STORE.length()), writes);
+    } else if (data.contains("..") || folders.stream().noneMatch(Path.of(data)::startsWith)) {
+      caller.check("%s '%s' contains '..' or is not within flotilla.mapreduce.folders".formatted(place, data), Need.ADMIN);
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.flotilla.http.server;
+
+import io.flotilla.http.ByteBudget;
+import io.flotilla.http.PathTemplate;
+import io.flotilla.http.Watchers;
+import io.flotilla.metrics.Latencies;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Counts and latencies by route, method and status. */
+final class HttpMetrics {
+  private static final Set<String> METHODS = Set.of("GET", "PUT", "POST", "DELETE");
+
+  private final Meter.MeterProvider<Timer> requests;
+
+  HttpMetrics(MeterRegistry registry, ByteBudget budget, Connections connections, Watchers watchers) {
+    requests = Timer.builder("flotilla.http.requests").description("count and latency of answered requests")
+        .serviceLevelObjectives(Latencies.buckets()).withRegistry(registry);
+    Gauge.builder("flotilla.http.request.bytes.in.flight", budget, ByteBudget::takenBytes)
+        .description("bytes of request bodies and large answers in memory").register(registry);
+    Gauge.builder("flotilla.http.connections", connections, Connections::open)
+        .description("open connections").register(registry);
+    Gauge.builder("flotilla.watchers", watchers, Watchers::count).description("streams, long polls and requests that wait for a lock").register(registry);
+  }
+
+  /** Records one response. {@code template} is empty if the path matches no route. */
+  void answered(Optional<PathTemplate> template, String method, int status, long startedNanos) {
+    requests.withTags("route", template.map(PathTemplate::toString).orElse("other"),
+        "method", METHODS.contains(method) ? method : "other", "status", Integer.toString(status))
+        .record(System.nanoTime() - startedNanos, TimeUnit.NANOSECONDS);
+  }
+}

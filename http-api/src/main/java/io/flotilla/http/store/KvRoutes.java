@@ -1,0 +1,122 @@
+package io.flotilla.http.store;
+
+import io.flotilla.http.Answers;
+import io.flotilla.http.Bodies;
+import io.flotilla.http.Call;
+import io.flotilla.http.HttpContext;
+import io.flotilla.http.HttpSettings;
+import io.flotilla.http.Need;
+import io.flotilla.http.Problem;
+import io.flotilla.http.QueryParameters;
+import io.flotilla.http.ReadAnswers;
+import io.flotilla.http.Route;
+import io.flotilla.http.WriteHeaders;
+import io.flotilla.kv.Key;
+import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvRequest;
+import io.flotilla.kv.Lifetime;
+import io.flotilla.kv.coordination.CoordinationClient;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** {@code /v1/kv}, {@code /v1/batch} and {@code /v1/transactions}. Invalid requests throw a {@link RefusedException}. */
+final class KvRoutes {
+  private final CoordinationClient client;
+  private final HttpSettings settings;
+  private final Bodies bodies;
+  private final ReadAnswers reads;
+
+  KvRoutes(CoordinationClient client, HttpContext http) {
+    this.client = client;
+    this.settings = http.settings();
+    this.bodies = http.bodies();
+    this.reads = http.reads();
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.get("/v1/kv/{key...}", Need.READ, this::get).asLoad(),
+        Route.put("/v1/kv/{key...}", Need.WRITE, this::put).asLoad(),
+        Route.delete("/v1/kv/{key...}", Need.WRITE, this::delete).asLoad(),
+        Route.post("/v1/kv/{key...}/append", Need.WRITE, this::append).asLoad(),
+        Route.get("/v1/kv", Need.READ, this::scan).asLoad(),
+        Route.post("/v1/batch", Need.READ, this::batch).asLoad(),
+        Route.get("/v1/transactions", Need.OPERATE, this::transactions));
+  }
+
+  private CompletionStage<HttpResponse> get(Call call) {
+    KvRequest.Get get = new KvRequest.Get(StoreAccess.keyOf(call, "key"), call.query("consistency").consistency());
+    Optional<EntityTags> ifMatch = EntityTags.ifMatchOfRead(call.request());
+    Optional<EntityTags> ifNoneMatch = EntityTags.ifNoneMatchOfRead(call.request());
+    return client.execute(get).thenApply(reply -> switch (reply) {
+      case KvReply.Found found when ifMatch.isPresent() && !ifMatch.get().match(found.revision()) ->
+          StoreAnswers.of(new KvReply.ConditionFailed(found.version(), found.revision(), 0));
+      case KvReply.Found found when ifNoneMatch.isPresent() && ifNoneMatch.get().match(found.revision()) -> StoreAnswers.notModified(found);
+      default -> StoreAnswers.ofRead(reply, reads);
+    });
+  }
+
+  private CompletionStage<HttpResponse> put(Call call) {
+    Key key = StoreAccess.keyOf(call, "key");
+    QueryParameters query = call.query("version", "ttl", "lease");
+    WriteHeaders headers = WriteHeaders.of(call);
+    Precondition precondition = precondition(call, query);
+    Lifetime lifetime = Lifetimes.of(call.caller(), key, query);
+    StoreAccess.checkLifetime(call.caller(), "lease", key, lifetime);
+    var writer = headers.writer(client);
+    return bodies.read(call.request(), "value", settings.maxValueBytes(), value ->
+        precondition.execute(key, client, writer, condition -> new KvRequest.Put(key, value, condition, lifetime)).thenApply(StoreAnswers::of));
+  }
+
+  private CompletionStage<HttpResponse> delete(Call call) {
+    WriteHeaders headers = WriteHeaders.of(call);
+    Key key = StoreAccess.keyOf(call, "key");
+    return precondition(call, call.query("version"))
+        .execute(key, client, headers.writer(client), condition -> new KvRequest.Delete(key, condition)).thenApply(StoreAnswers::of);
+  }
+
+  private CompletionStage<HttpResponse> append(Call call) {
+    Key key = StoreAccess.keyOf(call, "key");
+    WriteHeaders headers = WriteHeaders.of(call);
+    Precondition precondition = precondition(call, call.query("version"));
+    var writer = headers.writer(client);
+    return bodies.read(call.request(), "suffix", settings.maxValueBytes(), suffix ->
+        precondition.execute(key, client, writer, condition -> new KvRequest.Append(key, suffix, condition)).thenApply(StoreAnswers::ofAppend));
+  }
+
+  private CompletionStage<HttpResponse> scan(Call call) {
+    QueryParameters query = call.query("prefix", "start", "end", "limit", "cursor", "consistency", "delimiter", "values");
+    KvRequest.Scan scan = query.scan();
+    StoreAccess.checkScan(call.caller(), scan);
+    String delimiter = query.string("delimiter").orElse("");
+    String values = query.string("values").orElse("all");
+    if (!values.equals("all") && !values.equals("none")) {
+      throw Problem.badRequest("query parameter values: must be all or none, not '%s'".formatted(values)).refused();
+    }
+    return delimiter.isEmpty() && values.equals("all") ? client.execute(scan).thenApply(reply -> StoreAnswers.ofRead(reply, reads))
+        : client.execute(new KvRequest.ListKeys(scan, delimiter, values.equals("all"))).thenApply(StoreAnswers::of).thenApply(reads::counted);
+  }
+
+  private CompletionStage<HttpResponse> batch(Call call) {
+    call.query();
+    call.checkJson();
+    WriteHeaders headers = WriteHeaders.of(call);
+    headers.checkUnconditional();
+    var writer = headers.writer(client);
+    return bodies.read(call.request(), "body", settings.maxBatchBytes(), body -> {
+      KvRequest.Batch batch = BatchParser.parse(body, settings.maxValueBytes(), call.caller());
+      return writer.apply(batch).thenApply(StoreAnswers::ofBatch).thenApply(batch.onlyReads() ? reads::counted : reads::countedAfterWrite);
+    });
+  }
+
+  private CompletionStage<HttpResponse> transactions(Call call) {
+    call.query();
+    return client.resolver().undecided().thenApply(Answers::json);
+  }
+
+  private static Precondition precondition(Call call, QueryParameters query) {
+    return Precondition.of(call, query.number("version", 0, Long.MAX_VALUE));
+  }
+}

@@ -1,0 +1,66 @@
+package io.flotilla.http.store;
+
+import io.flotilla.http.Bodies;
+import io.flotilla.http.Call;
+import io.flotilla.http.Need;
+import io.flotilla.http.ReadAnswers;
+import io.flotilla.http.Route;
+import io.flotilla.http.WriteHeaders;
+import io.flotilla.kv.KvRequest;
+import io.flotilla.kv.LeaseId;
+import io.flotilla.kv.coordination.CoordinationClient;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** {@code /v1/leases}. HTTP clients renew their leases themselves. */
+final class LeaseRoutes {
+  private final CoordinationClient client;
+  private final Bodies bodies;
+  private final ReadAnswers reads;
+
+  LeaseRoutes(CoordinationClient client, Bodies bodies, ReadAnswers reads) {
+    this.client = client;
+    this.bodies = bodies;
+    this.reads = reads;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.post("/v1/leases", Need.WRITE, this::grant),
+        Route.get("/v1/leases/{lease}", Need.READ, this::show),
+        Route.delete("/v1/leases/{lease}", Need.WRITE, this::revoke),
+        Route.postWithoutBody("/v1/leases/{lease}/keepalive", Need.WRITE, this::keepAlive));
+  }
+
+  private CompletionStage<HttpResponse> grant(Call call) {
+    var writer = WriteHeaders.of(call).writer(client);
+    return bodies.readObject(call, List.of("key", "ttl"), body -> {
+      KvRequest.Grant grant = new KvRequest.Grant(body.key("key"), Lifetimes.ttl(call.caller(), body.pointer("ttl"), body.string("ttl")));
+      StoreAccess.checkLifetime(call.caller(), body.pointer("key"), grant.key(), grant.ttl());
+      return writer.apply(grant).thenApply(StoreAnswers::ofGrant);
+    });
+  }
+
+  private CompletionStage<HttpResponse> keepAlive(Call call) {
+    return client.keepAlive(lease(call)).thenApply(StoreAnswers::of);
+  }
+
+  private CompletionStage<HttpResponse> show(Call call) {
+    return client.execute(new KvRequest.InspectLease(lease(call))).thenApply(StoreAnswers::of).thenApply(reads::counted);
+  }
+
+  private CompletionStage<HttpResponse> revoke(Call call) {
+    return WriteHeaders.of(call).writer(client).apply(new KvRequest.Revoke(lease(call))).thenApply(StoreAnswers::of);
+  }
+
+  private static LeaseId lease(Call call) {
+    call.query();
+    LeaseId lease = Lifetimes.id("lease", call.text("lease"));
+    StoreAccess.permitted(call, "lease", lease.unit());
+    if (!call.isRead()) {
+      StoreAccess.checkOwner(call.caller(), "lease", lease);
+    }
+    return lease;
+  }
+}

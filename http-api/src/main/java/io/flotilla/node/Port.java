@@ -1,0 +1,41 @@
+package io.flotilla.node;
+
+import io.flotilla.http.HttpSettings;
+import io.flotilla.settings.SettingsReader;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A port on which a node listens. The node checks that it is free, and that it is on loopback unless it has TLS.
+ *
+ * @param purpose completes the words "the port for"
+ * @param block the configuration block with the keys {@code host} and {@code port}
+ * @param number 0: any free port
+ * @param tlsBlock the block whose {@code certificate} or {@code key-store} turns TLS on; empty if the port never has TLS
+ */
+public record Port(String purpose, String block, String host, int number, Optional<String> tlsBlock) {
+  private static final String INSECURE = "flotilla.insecure";
+
+  public String numberKey() {
+    return block + ".port";
+  }
+
+  /** Without TLS, anyone who can reach a port can read and change everything. So only loopback addresses are accepted by default. */
+  void refuseIfOpen(SettingsReader reader) {
+    refuseIfOpen(reader, block + ".host", host);
+  }
+
+  /** The same for another address of this port, which {@code key} has set. */
+  void refuseIfOpen(SettingsReader reader, String key, String address) {
+    if (!reader.isOn(INSECURE) && !hasTls(reader) && !HttpSettings.hasAddress(address, InetAddress::isLoopbackAddress)) {
+      throw new IllegalArgumentException("%s = %s: must be a loopback address such as 127.0.0.1, unless %s%s = on"
+          .formatted(key, address, tlsBlock.map(tls -> tls + ".certificate is set or ").orElse(""), INSECURE));
+    }
+  }
+
+  private boolean hasTls(SettingsReader reader) {
+    return tlsBlock.stream().flatMap(tls -> Stream.of(tls + ".certificate", tls + ".key-store"))
+        .anyMatch(key -> !reader.anyText(key).isEmpty());
+  }
+}

@@ -1,0 +1,117 @@
+package io.flotilla.node;
+
+import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.Reachability;
+import io.flotilla.cluster.client.ClientTime;
+import io.flotilla.cluster.host.HostCommand;
+import io.flotilla.cluster.host.NodeGate;
+import io.flotilla.cluster.membership.ClusterMembers;
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.Platform;
+import io.flotilla.cluster.node.ReplicaParts;
+import io.flotilla.net.LinkWatch;
+import io.flotilla.persistence.DurableRecord;
+import io.flotilla.persistence.FolderLevel;
+import io.flotilla.persistence.kryo.KryoSerializer;
+import io.flotilla.persistence.rocksdb.RocksPersistence;
+import io.flotilla.raft.RaftAlgorithm;
+import io.flotilla.raft.actor.ArteryNetwork;
+import io.flotilla.raft.actor.FileSnapshotSpool;
+import io.flotilla.raft.actor.RaftClock;
+import io.flotilla.raft.actor.ReplicaSpec;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+
+/** The platform of a real node: RocksDB, Pekko's remoting and failure detector, and the system's clock. */
+final class ProcessPlatform implements Platform {
+  private final ActorContext<?> guardian;
+  private final ActorSystem<?> system;
+  private final Path dataFolder;
+  private final FolderLevel level;
+  private final ActorRef<HostCommand> host;
+  private final RocksPersistence persistence;
+  private final ClientTime time;
+
+  /** Throws if the database cannot be opened. */
+  ProcessPlatform(ActorContext<?> guardian, Path dataFolder, FolderLevel level, ActorRef<HostCommand> host) {
+    this.guardian = guardian;
+    this.system = guardian.getSystem();
+    this.dataFolder = dataFolder;
+    this.level = level;
+    this.host = host;
+    this.persistence = RocksPersistence.get(system);
+    this.time = new ClientTime(system, RaftClock.system());
+  }
+
+  @Override
+  public ClientTime time() {
+    return time;
+  }
+
+  @Override
+  public RandomGenerator newRandom() {
+    return new SecureRandom();
+  }
+
+  @Override
+  public <T> ActorRef<T> spawn(Behavior<T> behavior, String name, Props props) {
+    return guardian.spawn(behavior, name, props);
+  }
+
+  @Override
+  public NodeActors actors() {
+    return NodeActors.remote(system, NodeSettings.SYSTEM);
+  }
+
+  @Override
+  public ActorRef<HostCommand> host() {
+    return host;
+  }
+
+  @Override
+  public NodeGate installGate(ClusterDirectory directory) {
+    NodeGate gate = new NodeGate(directory, level);
+    KryoSerializer.install(system, gate);
+    return gate;
+  }
+
+  @Override
+  public Reachability watchNodes(NodeContext node, NodeGate gate) {
+    AtomicReference<Set<String>> reachable = new AtomicReference<>(Set.of());
+    node.spawn(ClusterMembers.create(new ClusterMembers.Setup(() -> gate.standing().peers(), level::level, node.directory(),
+        node.groups(), reachable::set)), "cluster-members");
+    node.spawn(LinkWatch.create(), LinkWatch.NAME);
+    return address -> reachable.get().contains(address);
+  }
+
+  @Override
+  public DurableRecord nodeRecord() {
+    return persistence.nodeRecord();
+  }
+
+  @Override
+  public boolean hasRoom() {
+    return persistence.hasRoom();
+  }
+
+  @Override
+  public ReplicaSpec specify(ReplicaParts replica) {
+    ArteryNetwork network = new ArteryNetwork(system, replica.groupId(),
+        peer -> replica.addresses().apply(peer.node()).map(address -> "pekko://%s@%s".formatted(NodeSettings.SYSTEM, address)));
+    return new ReplicaSpec(replica.groupId(), replica.self(), replica.bootstrap(), replica.settings(), replica.machines(), network,
+        persistence.journalArchive(), persistence.snapshotArchive(),
+        new FileSnapshotSpool(dataFolder.resolve("spool").resolve(replica.groupId())), persistence::hasRoom, replica.budget(),
+        Optional.of(replica.pulses()), time.clock(), new SplittableRandom(), RaftAlgorithm.CORE);
+  }
+}

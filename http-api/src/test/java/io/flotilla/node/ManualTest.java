@@ -1,0 +1,148 @@
+package io.flotilla.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.flotilla.http.Route;
+import io.flotilla.persistence.DataDirectory;
+import io.flotilla.tls.TlsSettings;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares the routes and metrics in the manual with those of a running node. */
+@Tag("slow")
+class ManualTest {
+  private static final Pattern ROUTE_ROW = Pattern.compile("(?m)^\\| `([A-Z]+ /\\S*)` \\| ([a-z]+) \\|");
+  private static final Pattern METRIC_ROW = Pattern.compile("(?m)^\\| `(flotilla_\\w+)` \\| (\\w+) \\| ([^|]*)\\|");
+  private static final Pattern METRIC_TYPE = Pattern.compile("(?m)^# TYPE (flotilla_\\w+)(?<!_max) (\\w+)$");
+  private static final Pattern LABEL = Pattern.compile("[{,](\\w+)=\"");
+  private static final Duration LIMIT = Duration.ofMinutes(3);
+
+  @TempDir
+  private Path folder;
+  private final HttpClient http = HttpClient.newHttpClient();
+  private final ActorTestKit testKit = ActorTestKit.create(ConfigFactory.parseString("pekko.actor.provider = local"));
+  private String url;
+
+  @AfterEach
+  void stop() {
+    http.close();
+    testKit.shutdownTestKit();
+  }
+
+  @Test
+  void theManualListsEveryRouteWithItsPermissionAndEveryMetricWithItsLabels() throws Exception {
+    NodeSettings settings = settings();
+    url = settings.httpUrl();
+    try (DataDirectory data = DataDirectory.open(settings.folder(), "n1")) {
+      ActorSystem<NodeGuardian.Command> node =
+          ActorSystem.create(NodeGuardian.create(settings, data, new CompletableFuture<>()), NodeSettings.SYSTEM, settings.config());
+      try {
+        TestProbe<List<Route>> routes = testKit.createTestProbe();
+        node.tell(new NodeGuardian.GetRoutes(routes.ref()));
+        assertThat(rowsOf("http-api-guide.md", ROUTE_ROW).map(row -> row.group(1) + " " + row.group(2)))
+            .containsExactlyInAnyOrderElementsOf(routes.receiveMessage(LIMIT).stream()
+                .map(route -> route + " " + route.need().name().toLowerCase(Locale.ROOT)).toList());
+        compareMetrics();
+      } finally {
+        node.terminate();
+        node.getWhenTerminated().toCompletableFuture().join();
+      }
+    }
+  }
+
+  /** Some metrics exist only with TLS, or after a move or a job with a failed task. */
+  private void compareMetrics() throws IOException {
+    List<String> documented = rowsOf("metrics.md", METRIC_ROW)
+        .map(row -> "%s %s %s".formatted(row.group(1), row.group(2), namesIn(row.group(3), Pattern.compile("`(\\w+)`")))).toList();
+    Path text = Files.writeString(folder.resolve("text"), "some words\n");
+    Path tooDeep = Files.writeString(folder.resolve("too-deep"), "a".repeat(200_000) + "\n"); // The pattern overflows the stack.
+    expect("GET", "/readyz", "");
+    expect("POST", "/v1/shards/s1/move", "{'group':'g2'}");
+    for (Path input : List.of(text, tooDeep)) {
+      expect("POST", "/v1/mapreduce/jobs",
+          "{'job':'grep','params':{'pattern':'(a|b)*o'},'input':['%s'],'output':'%<s.out'}".formatted(input));
+    }
+    await(() -> {
+      String metrics = send("GET", "/metrics", "").body();
+      return assertThat(documented).containsExactlyInAnyOrderElementsOf(METRIC_TYPE.matcher(metrics).results()
+          .map(type -> "%s %s %s".formatted(type.group(1), type.group(2), labelsOf(type.group(1), metrics))).toList());
+    });
+  }
+
+  private static SortedSet<String> labelsOf(String metric, String metrics) {
+    return namesIn(metrics.lines().filter(line -> line.matches(metric + "(_count)?[{ ].*")).findFirst().orElse(""), LABEL);
+  }
+
+  private static SortedSet<String> namesIn(String text, Pattern name) {
+    return name.matcher(text).results().map(found -> found.group(1)).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static Stream<MatchResult> rowsOf(String page, Pattern row) throws IOException {
+    return row.matcher(Files.readString(Path.of("..", "docs", page))).results();
+  }
+
+  private NodeSettings settings() throws IOException, InterruptedException {
+    Authority authority = Authority.create(folder);
+    TlsSettings tls = authority.issue("node", "flotilla");
+    try (ServerSocket one = freePort(); ServerSocket other = freePort()) {
+      return NodeSettings.from(ConfigFactory.parseString("""
+          flotilla {
+            node.id = n1
+            persistence.directory = "%s"
+            http.port = %d
+            remoting { port = %3$d, tls { certificate = "%4$s", key = "%5$s", ca = "%6$s" } }
+            cluster { initial-nodes = [{ id = n1, host = 127.0.0.1, port = %3$d }], groups = 2, balance = off }
+          }
+          """.formatted(folder.resolve("data"), one.getLocalPort(), other.getLocalPort(), tls.certificate(), tls.key(),
+          authority.certificate())));
+    }
+  }
+
+  private static ServerSocket freePort() throws IOException {
+    return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+  }
+
+  /** Repeats a request until it succeeds. A repeated job gets 409, because the output exists. */
+  private void expect(String method, String path, String body) {
+    await(() -> {
+      HttpResponse<String> answer = send(method, path, body);
+      return assertThat(answer.statusCode()).as(answer.body()).isIn(200, 202, 409);
+    });
+  }
+
+  private void await(Supplier<?> assertion) {
+    testKit.createTestProbe().awaitAssert(LIMIT, Duration.ofMillis(200), assertion::get);
+  }
+
+  private HttpResponse<String> send(String method, String path, String body) {
+    HttpRequest request = HttpRequest.newBuilder(URI.create(url + path)).header("Content-Type", "application/json")
+        .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'))).build();
+    return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+  }
+}
