@@ -1,5 +1,9 @@
 package io.flotilla.scenarios;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -8,6 +12,9 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.flotilla.cluster.host.GroupManager;
+import io.flotilla.cluster.planner.Planner;
+import io.flotilla.cluster.upgrade.Upgrader;
 import java.time.Duration;
 
 /** Checks that dependencies between modules go in one direction, and that the pure packages depend on no actors, clocks or I/O. */
@@ -41,6 +48,15 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.flotilla.(**)").should().beFreeOfCycles()
       .ignoreDependency("io.flotilla.simulation.law.LawBroken", "io.flotilla.simulation.LawBroken"); // its former name
+
+  @ArchTest
+  static final ArchRule THE_HTTP_SERVER_KNOWS_NO_ROUTES = noClasses().that().resideInAPackage("io.flotilla.http.server")
+      .should().dependOnClassesThat().haveSimpleNameEndingWith("Routes");
+
+  @ArchTest
+  static final ArchRule ONLY_THE_CORE_WIRES_A_NODE = noClasses().that().resideOutsideOfPackage("io.flotilla.cluster..")
+      .should().callMethodWhere(target(name("create")).and(target(owner(belongToAnyOf(GroupManager.class, Planner.class, Upgrader.class)))))
+      .because("real and simulated nodes must share one wiring");
 
   @ArchTest
   static final ArchRule THE_CONSENSUS_CORE_IS_PURE = noClasses().that().resideInAPackage("io.flotilla.raft")

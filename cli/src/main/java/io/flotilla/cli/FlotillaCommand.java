@@ -1,6 +1,25 @@
 package io.flotilla.cli;
 
 import io.flotilla.bench.BenchCommand;
+import io.flotilla.cli.admin.AccessCommand;
+import io.flotilla.cli.admin.BalanceCommand;
+import io.flotilla.cli.admin.GroupsCommand;
+import io.flotilla.cli.admin.MovesCommand;
+import io.flotilla.cli.admin.NodesCommand;
+import io.flotilla.cli.admin.RestoredCommand;
+import io.flotilla.cli.admin.ShardsCommand;
+import io.flotilla.cli.admin.TransactionsCommand;
+import io.flotilla.cli.admin.UpgradeCommand;
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.jobs.MapReduceCommand;
+import io.flotilla.cli.local.DownCommand;
+import io.flotilla.cli.local.StatusCommand;
+import io.flotilla.cli.local.UpCommand;
+import io.flotilla.cli.simulate.SimulateCommand;
+import io.flotilla.cli.store.KvCommand;
+import io.flotilla.cli.store.LeaseCommand;
+import io.flotilla.cli.store.LockCommand;
+import io.flotilla.cli.store.WatchCommand;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.node.NodeMain;
 import io.flotilla.os.StandardStreams;
@@ -77,17 +96,12 @@ final class FlotillaCommand {
   private static int onFailure(Exception failure, CommandLine commandLine, CommandLine.ParseResult parsed) throws Exception {
     switch (failure) {
       case CommandFailedException expected -> commandLine.getErr().println(expected.getMessage());
-      case FileSystemException file -> commandLine.getErr().println(describe(file));
+      case FileSystemException file -> commandLine.getErr().println(CommandFailedException.describe(file));
       case IOException io -> commandLine.getErr().println(io.getMessage() == null ? io.toString() : io.getMessage());
       case StandardStreams.OutputFailedException _ -> { } // StandardStreams reports it.
       case InterruptedException _ -> Thread.currentThread().interrupt();
       default -> throw failure;
     }
     return CommandLine.ExitCode.SOFTWARE;
-  }
-
-  static String describe(FileSystemException failure) {
-    return "%s cannot be used: %s".formatted(failure.getFile(),
-        failure.getReason() == null ? failure.getClass().getSimpleName().replace("Exception", "") : failure.getReason());
   }
 }

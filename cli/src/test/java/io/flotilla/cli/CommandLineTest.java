@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.flotilla.cli.common.ClusterPlan;
+import io.flotilla.cli.common.NodesFile;
 import io.flotilla.http.BuildInfo;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -187,7 +190,7 @@ class CommandLineTest {
   void upFailsAtOnceIfANodeHasLostItsData() throws IOException {
     ProcessHandle self = ProcessHandle.current();
     ClusterPlan.founding(1, 1).with(new ClusterPlan.Node("n1", node.getAddress().getPort(), freePort())).whenFormed().write(folder);
-    NodesFile.write(folder, List.of(new NodesFile.Entry("n1", self.pid(), url(), "", self.info().startInstant().orElseThrow().toEpochMilli())));
+    NodesFile.write(folder, List.of(new NodesFile.Entry("n1", self.pid(), url(), "", self.info().startInstant().orElseThrow().toEpochMilli(), Map.of())));
     status = 503;
     body = "{\"detail\":\"g1: this node has lost its replica; to create a new one, run: flotilla nodes repair n1\"}";
     assertThat(flotilla.run("up", "--nodes", "1", "--detach", "--data", folder.toString())).isEqualTo(1);

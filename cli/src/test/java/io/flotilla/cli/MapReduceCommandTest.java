@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.flotilla.cli.jobs.JobView;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.simulation.kernel.Kernel;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.ScenarioRun;
-import io.flotilla.simulation.scenario.Scenarios;
+import io.flotilla.simulation.scenario.all.Scenarios;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

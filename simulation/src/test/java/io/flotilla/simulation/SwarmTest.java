@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.simulation.scenario.Players;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.ScenarioRun;
-import io.flotilla.simulation.scenario.Swarm;
+import io.flotilla.simulation.scenario.all.Swarm;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;

@@ -1,6 +1,7 @@
 package io.flotilla.simulation.cluster;
 
 import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.registry.NodeEntry;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.codec.Level;
@@ -8,7 +9,6 @@ import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.MoveCommand;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.raft.machine.LevelProtocol;
-import io.flotilla.raft.machine.LeveledStateMachine;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.simulation.world.World;
 import java.io.IOException;
@@ -40,18 +40,23 @@ public final class LevelWatch {
   /** The highest level that a replica of the group has reached. */
   public int of(String groupId) {
     GroupEntry group = registry.latest().groups().get(groupId);
-    return levels.getOrDefault(groupId + "/" + (group == null ? 0 : group.generation()), Level.FIRST);
+    return levels.getOrDefault(ClusterLaws.logOf(groupId, group == null ? 0 : group.generation()), Level.FIRST);
   }
 
   void onStarted(String node, FolderLevel folder) {
     folders.computeIfAbsent(node, _ -> new ArrayList<>()).add(folder);
   }
 
-  /** Wraps the machine of a replica as its program does, and observes it. {@code key} names the group and its generation. */
-  StateMachine around(StateMachine inner, String key, Installation program, FolderLevel folder) {
-    StateMachine machine = program.isOfFirstLevel() ? inner : new LeveledStateMachine(inner);
+  /** Observes the machine of a replica, with its levels if the program has any. {@code key} names the group's log. */
+  StateMachine around(StateMachine machine, String groupId, String key, Installation program, FolderLevel folder) {
+    int firstLevel = GroupKinds.firstLevelOf(groupId);
+    if (firstLevel > Level.FIRST) {
+      world.check(firstLevel <= folder.level(), LAW, "%s begins above the level of the folder of %s", key, program.id());
+      levels.putIfAbsent(key, firstLevel);
+      raisedAt.put(key, 0L);
+    }
     return new ObservedMachine(machine) {
-      private int level = Level.FIRST;
+      private int level = firstLevel;
 
       @Override
       public byte[] apply(long index, long timeMillis, byte[] command) {
@@ -64,9 +69,9 @@ public final class LevelWatch {
         if (isRaise) {
           onLevel(index, LevelProtocol.levelIn(reply));
         }
-        if (key.startsWith(Registry.META + "/")) {
+        if (groupId.equals(Registry.META)) {
           checkNodes(level);
-        } else if (!isRaise) {
+        } else if (!isRaise && GroupKinds.isKv(groupId)) {
           checkMove(level, command);
         }
         return reply;

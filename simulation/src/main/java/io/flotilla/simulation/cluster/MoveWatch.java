@@ -18,7 +18,6 @@ import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.Vote;
 import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.WriteCommand;
-import io.flotilla.kv.store.KvStateMachine;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.simulation.world.World;
 import java.util.ArrayList;
@@ -58,9 +57,9 @@ public final class MoveWatch {
     return Collections.unmodifiableList(applied);
   }
 
-  StateMachine newMachine(String groupId, long generation, Runnable onOverdueVotes) {
-    String log = groupId + "/" + generation;
-    return new ObservedMachine(new KvStateMachine(groupId, generation, onOverdueVotes)) {
+  /** Observes the machine of a group that stores keys. */
+  StateMachine around(StateMachine store, String groupId, String log) {
+    return new ObservedMachine(store) {
       @Override
       public byte[] apply(long index, long timeMillis, byte[] command) {
         if (index <= latestIndexes.getOrDefault(log, 0L)) {

@@ -5,7 +5,6 @@ import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryReply;
-import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.simulation.world.World;
@@ -24,13 +23,15 @@ final class RegistryWatch {
     return latest;
   }
 
-  StateMachine newMachine() {
-    return new ObservedMachine(new RegistryStateMachine()) {
+  /** Observes the machine of {@code meta}. */
+  StateMachine around(StateMachine meta) {
+    return new ObservedMachine(meta) {
       @Override
       public byte[] apply(long index, long timeMillis, byte[] command) {
         byte[] reply = super.apply(index, timeMillis, command);
+        boolean isOfSection = command[0] < 0;
         // The machine refuses some commands because of its level, which the registry does not know.
-        if (index > latestIndex && RegistryReply.CODEC.decodeTrusted(reply) instanceof RegistryReply.Accepted) {
+        if (index > latestIndex && !isOfSection && RegistryReply.CODEC.decodeTrusted(reply) instanceof RegistryReply.Accepted) {
           onCommand(RegistryCommand.CODEC.decodeTrusted(command));
         }
         latestIndex = Math.max(latestIndex, index);

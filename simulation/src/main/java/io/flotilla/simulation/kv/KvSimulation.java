@@ -16,7 +16,7 @@ import io.flotilla.kv.client.KvSettings;
 import io.flotilla.kv.store.KvStateMachine;
 import io.flotilla.raft.PeerId;
 import io.flotilla.simulation.Simulation;
-import io.flotilla.simulation.cluster.Services;
+import io.flotilla.simulation.cluster.SimulatedActors;
 import io.flotilla.simulation.law.LawBroken;
 import io.flotilla.simulation.linearizability.Call;
 import io.flotilla.simulation.linearizability.LinearizabilityChecker;
@@ -142,7 +142,7 @@ public final class KvSimulation {
 
     private void run(Node here) {
       ActorRef<GroupRouter.Command> router =
-          here.spawn(GroupRouter.create(settings.routing(), Optional.empty(), new Services(world, here, world::node)), "router");
+          here.spawn(GroupRouter.create(settings.routing(), Optional.empty(), new SimulatedActors(world, here, world::node)), "router");
       SortedMap<String, String> addresses = new TreeMap<>();
       simulation.peers().stream().map(PeerId::node).forEach(id -> addresses.put(id, id));
       ClusterView view = new ClusterView(1, new TreeMap<>(Map.of(GROUP, new TreeSet<>(addresses.keySet()))), addresses, ShardMap.FIRST);

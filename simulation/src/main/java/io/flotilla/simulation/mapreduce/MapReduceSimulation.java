@@ -2,13 +2,11 @@ package io.flotilla.simulation.mapreduce;
 
 import static io.flotilla.simulation.law.LawBroken.require;
 
-import io.flotilla.cluster.registry.RegistryStateMachine;
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.registry.Registry;
 import io.flotilla.mapreduce.actor.CoordinatorProtocol;
-import io.flotilla.mapreduce.actor.JobsStateMachine;
-import io.flotilla.mapreduce.actor.KnownCoordinator;
-import io.flotilla.mapreduce.actor.MapReduceCoordinator;
+import io.flotilla.mapreduce.actor.JobService;
 import io.flotilla.mapreduce.actor.MapReduceEvents;
-import io.flotilla.mapreduce.actor.MapReduceWorker;
 import io.flotilla.mapreduce.job.AttemptId;
 import io.flotilla.mapreduce.job.InputRange.FileRange;
 import io.flotilla.mapreduce.job.InputSplit;
@@ -21,10 +19,7 @@ import io.flotilla.mapreduce.job.MapOutput;
 import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.mapreduce.job.TaskId;
 import io.flotilla.mapreduce.job.TaskWork;
-import io.flotilla.raft.PeerId;
-import io.flotilla.raft.actor.RaftPeer;
-import io.flotilla.raft.machine.SectionedStateMachine;
-import io.flotilla.simulation.Simulation;
+import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
@@ -38,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -46,15 +40,17 @@ import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * Simulates MapReduce on a group that stands for {@code meta}. Each node has the real coordinator and worker, but planning and tasks are
+ * Simulates MapReduce on a cluster of three nodes. Each node has the real coordinator and worker, but planning and tasks are
  * simulated. Checks these laws: no attempt is started twice, each part of the output contains every map task's share once, a job that has ended
  * keeps its state, and a job that succeeded has all its parts.
  */
 public final class MapReduceSimulation {
-  private static final String COORDINATOR = "mapreduce-coordinator";
+  private static final int NODES = 3;
+  private static final int SLOTS = 2;
+  private static final Duration START_LIMIT = Duration.ofMinutes(1);
   private static final Duration CLIENT_PAUSE = Duration.ofMillis(300);
 
-  private final Simulation simulation;
+  private final ClusterSimulation cluster;
   private final World world;
   private final MapReduceSettings settings;
   private final int maps;
@@ -68,25 +64,26 @@ public final class MapReduceSimulation {
   private double slowTasks;
   private double failures;
 
-  private MapReduceSimulation(Simulation simulation, int maps, int reducers) {
-    this.simulation = simulation;
-    this.world = simulation.world();
+  private MapReduceSimulation(World world, int maps, int reducers) {
+    this.cluster = ClusterSimulation.of(world, NODES, 0);
+    this.world = world;
     this.maps = maps;
     this.reducers = reducers;
     this.settings = MapReduceSettings.from(world.kernel().system().settings().config());
   }
 
-  /** Starts the group with all actors for MapReduce. Each job has this many tasks. */
-  public static MapReduceSimulation start(Simulation prepared, int maps, int reducers) {
-    MapReduceSimulation mapReduce = new MapReduceSimulation(prepared, maps, reducers);
-    prepared.stateMachine(() -> new SectionedStateMachine(new RegistryStateMachine(), Map.of(JobsStateMachine.TAG, new JobsStateMachine())))
-        .beside(mapReduce::run).start();
+  /** Starts the nodes, and waits until they have founded the cluster. Each job has this many tasks. */
+  public static MapReduceSimulation start(World world, int maps, int reducers) {
+    MapReduceSimulation mapReduce = new MapReduceSimulation(world, maps, reducers);
+    ClusterSimulation cluster = mapReduce.cluster.withJobs(mapReduce::startService);
+    world.nodes().forEach(Node::start);
+    require(world.kernel().until(() -> cluster.registry().nodes().size() == NODES, START_LIMIT), "Progress",
+        "the cluster is not founded within %s", START_LIMIT);
     return mapReduce;
   }
 
-  /** The Raft group. */
-  public Simulation group() {
-    return simulation;
+  public World world() {
+    return world;
   }
 
   /** Sets how long tasks take on average. The fraction {@code slow} takes twenty times as long, and the fraction {@code failing} fails. */
@@ -97,20 +94,15 @@ public final class MapReduceSimulation {
     return this;
   }
 
-  private void run(Node node) {
-    PlayedTasks runner = new PlayedTasks(this, node, world.newRandom());
-    runners.put(node.id(), runner);
-    node.offer(MapReduceWorker.NAME, node.spawn(MapReduceWorker.create(new MapReduceWorker.Setup(node.id(), () -> 2, runner, settings,
-        node.clock(), new KnownCoordinator())), MapReduceWorker.NAME));
-    int incarnation = node.incarnation();
-    ActorRef<RaftPeer.Command> replica = world.ref("meta-" + node, message -> node.deliver(Simulation.service("g1"), message));
-    node.offer(COORDINATOR, node.spawn(MapReduceCoordinator.create(new MapReduceCoordinator.Setup(node.id(),
-        () -> simulation.peers().stream().map(PeerId::node).collect(Collectors.toCollection(TreeSet::new)),
-        (to, message) -> {
-          if (node.isUp() && node.incarnation() == incarnation) {
-            world.network().send(node, world.node(to), MapReduceWorker.NAME, message);
-          }
-        }, () -> replica, new PlayedPlanner(), settings, node.clock(), MapReduceEvents.NONE)), COORDINATOR));
+  private JobService startService(NodeContext node) {
+    PlayedTasks runner = new PlayedTasks(this, world.node(node.self().id()), node.newRandom());
+    runners.put(node.self().id(), runner);
+    return new JobService(node, settings, new JobService.Engine(runner, new PlayedPlanner(), () -> SLOTS), MapReduceEvents.NONE);
+  }
+
+  /** Asks the node that leads {@code meta} to hand it over, and with it the coordination. Does not wait. */
+  public void moveCoordinator(Node to) {
+    coordinator().ifPresent(leader -> cluster.admin(leader).transferLeadership(Registry.META, to.id()));
   }
 
   // What clients do
@@ -138,9 +130,13 @@ public final class MapReduceSimulation {
 
   private void askAgain(CoordinatorProtocol request, boolean[] answered) {
     if (!answered[0]) {
-      simulation.peers().stream().map(simulation::node).filter(Node::isUp).forEach(node -> node.deliver(COORDINATOR, request));
+      tellAll(request);
       world.after(CLIENT_PAUSE, () -> askAgain(request, answered));
     }
+  }
+
+  private void tellAll(CoordinatorProtocol request) {
+    world.nodes().forEach(node -> node.deliver(JobService.COORDINATOR, request));
   }
 
   /** Polls all jobs regularly. */
@@ -150,8 +146,7 @@ public final class MapReduceSimulation {
         listed.forEach(this::seen);
       }
     });
-    simulation.peers().stream().map(simulation::node).filter(Node::isUp)
-        .forEach(node -> node.deliver(COORDINATOR, new CoordinatorProtocol.ListJobs(replyTo)));
+    tellAll(new CoordinatorProtocol.ListJobs(replyTo));
     world.after(CLIENT_PAUSE, this::watch);
   }
 
@@ -178,7 +173,7 @@ public final class MapReduceSimulation {
 
   /** The node of the current coordinator. */
   public Optional<String> coordinator() {
-    return simulation.leader().map(PeerId::node);
+    return cluster.leader(Registry.META);
   }
 
   /** How often each task was started. */

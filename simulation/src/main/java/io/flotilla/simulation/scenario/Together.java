@@ -5,15 +5,15 @@ import io.flotilla.simulation.law.LawBroken;
 import java.time.Duration;
 
 /** Runs several fibers concurrently and waits for them. */
-final class Together {
+public final class Together {
   private final Simulation simulation;
   private int underWay;
 
-  Together(Simulation simulation) {
+  public Together(Simulation simulation) {
     this.simulation = simulation;
   }
 
-  void go(String name, Runnable body) {
+  public void go(String name, Runnable body) {
     underWay++;
     simulation.go(name, () -> {
       body.run();
@@ -21,7 +21,7 @@ final class Together {
     });
   }
 
-  int underWay() {
+  public int underWay() {
     return underWay;
   }
 
@@ -30,7 +30,7 @@ final class Together {
     return simulation.until(() -> underWay == 0, atMost);
   }
 
-  void join(Duration atMost) {
+  public void join(Duration atMost) {
     LawBroken.require(ended(atMost), "Progress", "%d fibers have not ended within %s%n%s", underWay, atMost, simulation.describe());
   }
 }

@@ -1,7 +1,7 @@
 /**
- * The scenarios. Most families follow the lab suites of the course MIT 6.5840. Start with {@link io.flotilla.simulation.scenario.Scenarios}, which
+ * The scenarios. Most families follow the lab suites of the course MIT 6.5840. Start with {@code all.Scenarios}, which
  * lists them all. Then read {@link io.flotilla.simulation.scenario.Scenario} and {@link io.flotilla.simulation.scenario.ScenarioRun}.
- * {@code RaftPersistenceScenarios} is an example for Raft, and {@code KvServerScenarios} for the store.
+ * Each subject has a package with its scenarios, their shared steps (stories), and its swarm of random faults.
  *
  * <p>Differences between this simulation and the suites, in all scenarios:
  * <ul>

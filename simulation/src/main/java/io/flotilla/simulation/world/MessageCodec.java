@@ -1,14 +1,11 @@
 package io.flotilla.simulation.world;
 
-import io.flotilla.cluster.client.ViewProtocol;
-import io.flotilla.cluster.host.GroupManager;
-import io.flotilla.cluster.planner.Planner;
-import io.flotilla.cluster.planner.Reporter;
-import io.flotilla.cluster.upgrade.Upgrader;
-import io.flotilla.mapreduce.actor.WorkerProtocol;
-import io.flotilla.raft.actor.RaftClientProtocol.Requests;
-import io.flotilla.raft.actor.RaftPeer;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.serialization.Serialization;
@@ -17,6 +14,13 @@ import org.apache.pekko.serialization.Serializer;
 
 /** Encodes messages like the product, and decodes them again. So nodes share no objects, and the bytes can be counted. */
 final class MessageCodec {
+  private static final ClassValue<Optional<Shape>> SHAPES = new ClassValue<>() {
+    @Override
+    protected Optional<Shape> computeValue(Class<?> type) {
+      return Shape.of(type);
+    }
+  };
+
   private final Serialization serialization;
 
   MessageCodec(ActorSystem system) {
@@ -32,41 +36,54 @@ final class MessageCodec {
     return serializer.fromBinary(bytes);
   }
 
-  /** The reply address in the message. */
+  /** The reply address in the message: the component of a record that is an actor's address. */
   static Optional<ActorRef<?>> replyTo(Object message) {
-    return switch (message) {
-      case Requests requests -> Optional.of(requests.replyTo());
-      case RaftPeer.GetStatus get -> Optional.of(get.replyTo());
-      case RaftPeer.ChangeMembership change -> Optional.of(change.replyTo());
-      case RaftPeer.TransferLeadership transfer -> Optional.of(transfer.replyTo());
-      case ViewProtocol.GetView get -> Optional.of(get.replyTo());
-      case GroupManager.GetOrigin get -> Optional.of(get.replyTo());
-      case Reporter.GetReport get -> Optional.of(get.replyTo());
-      case Planner.GetOverview get -> Optional.of(get.replyTo());
-      case Upgrader.GetVersion get -> Optional.of(get.replyTo());
-      case Upgrader.RaiseFolder raise -> Optional.of(raise.replyTo());
-      case WorkerProtocol.Announce announce -> Optional.of(announce.coordinator());
-      default -> Optional.empty();
-    };
+    return SHAPES.get(message.getClass()).map(shape -> (ActorRef<?>) shape.read(message, shape.address));
   }
 
   /** Returns the message with another reply address. */
   static Object readdressed(Object message, ActorRef<?> replyTo) {
-    return switch (message) {
-      case Requests requests -> new Requests(requests.requests(), replyTo.unsafeUpcast());
-      case RaftPeer.GetStatus _ -> new RaftPeer.GetStatus(replyTo.unsafeUpcast());
-      case RaftPeer.ChangeMembership change ->
-          new RaftPeer.ChangeMembership(change.voters(), change.learners(), replyTo.unsafeUpcast());
-      case RaftPeer.TransferLeadership transfer -> new RaftPeer.TransferLeadership(transfer.target(), replyTo.unsafeUpcast());
-      case ViewProtocol.GetView _ -> new ViewProtocol.GetView(replyTo.unsafeUpcast());
-      case Reporter.GetReport _ -> new Reporter.GetReport(replyTo.unsafeUpcast());
-      case Planner.GetOverview _ -> new Planner.GetOverview(replyTo.unsafeUpcast());
-      case GroupManager.GetOrigin _ -> new GroupManager.GetOrigin(replyTo.unsafeUpcast());
-      case Upgrader.GetVersion _ -> new Upgrader.GetVersion(replyTo.unsafeUpcast());
-      case Upgrader.RaiseFolder raise -> new Upgrader.RaiseFolder(raise.level(), replyTo.unsafeUpcast());
-      case WorkerProtocol.Announce announce ->
-          new WorkerProtocol.Announce(announce.epoch(), announce.node(), replyTo.unsafeUpcast());
-      default -> throw new IllegalArgumentException("message without a reply address:  " + message);
-    };
+    return SHAPES.get(message.getClass()).orElseThrow().copy(message, replyTo);
+  }
+
+  /** A class of records with a reply address, which is the component at the position {@code address}. */
+  private record Shape(Constructor<?> constructor, List<Method> accessors, int address) {
+    static Optional<Shape> of(Class<?> type) {
+      List<RecordComponent> components = type.isRecord() ? List.of(type.getRecordComponents()) : List.of();
+      List<Class<?>> types = components.stream().<Class<?>>map(RecordComponent::getType).toList();
+      int address = types.indexOf(ActorRef.class);
+      if (address < 0) {
+        return Optional.empty();
+      }
+      if (address != types.lastIndexOf(ActorRef.class)) {
+        throw new IllegalArgumentException(type.getName() + ": a simulated message must have at most one address");
+      }
+      try {
+        Constructor<?> constructor = type.getDeclaredConstructor(types.toArray(Class<?>[]::new));
+        List<Method> accessors = components.stream().map(RecordComponent::getAccessor).toList();
+        constructor.setAccessible(true);
+        accessors.forEach(accessor -> accessor.setAccessible(true));
+        return Optional.of(new Shape(constructor, accessors, address));
+      } catch (NoSuchMethodException impossible) {
+        throw new IllegalStateException(impossible);
+      }
+    }
+
+    Object read(Object message, int position) {
+      try {
+        return accessors.get(position).invoke(message);
+      } catch (ReflectiveOperationException failure) {
+        throw new IllegalStateException(failure);
+      }
+    }
+
+    Object copy(Object message, ActorRef<?> replyTo) {
+      Object[] values = IntStream.range(0, accessors.size()).mapToObj(i -> i == address ? replyTo : read(message, i)).toArray();
+      try {
+        return constructor.newInstance(values);
+      } catch (ReflectiveOperationException failure) {
+        throw new IllegalStateException(failure);
+      }
+    }
   }
 }

@@ -27,7 +27,7 @@ import javax.tools.ToolProvider;
 
 /**
  * Replaces classes of this JVM by those of one mutant at a time. A debugger replaces code in the same way. So the product needs no hooks
- * for mutants, and one actor system serves all of them. But a mutant can change only the bodies of methods (decision 0071).
+ * for mutants, and one actor system serves all of them. But a mutant can change only the bodies of methods (decision 0070).
  *
  * <p>The JVM must be started with this class as its agent.
  */

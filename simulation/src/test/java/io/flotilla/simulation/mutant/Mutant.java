@@ -1,7 +1,7 @@
 package io.flotilla.simulation.mutant;
 
 import io.flotilla.simulation.scenario.Scenario;
-import io.flotilla.simulation.scenario.Scenarios;
+import io.flotilla.simulation.scenario.all.Scenarios;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.flotilla.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.simulation.scenario.all.Scenarios;
 import java.util.Locale;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;

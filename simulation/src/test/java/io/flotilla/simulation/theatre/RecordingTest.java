@@ -3,7 +3,7 @@ package io.flotilla.simulation.theatre;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.simulation.scenario.ScenarioRun;
-import io.flotilla.simulation.scenario.Scenarios;
+import io.flotilla.simulation.scenario.all.Scenarios;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

@@ -1,0 +1,95 @@
+package io.flotilla.cli.admin;
+
+import static io.flotilla.cli.common.AdminRequests.path;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.cli.common.AdminRequests;
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.Endpoints.Request;
+import io.flotilla.cli.common.Tables;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code flotilla access}: names, permissions and tokens. */
+@Command(name = "access", preprocessor = AdminRequests.ShowByDefault.class, description = "Shows and changes who may use the REST API.",
+    footer = {"", "The first administrator, on a node's machine:", "  flotilla access add NAME --admin --token --data DIR [--endpoint URL]"})
+public final class AccessCommand {
+  static final class PermissionOptions {
+    @Option(names = "--read", paramLabel = "PREFIX", description = "read and watch the keys and locks with this prefix; '' for all")
+    private List<String> read = new ArrayList<>();
+
+    @Option(names = "--write", paramLabel = "PREFIX", description = "also change them")
+    private List<String> write = new ArrayList<>();
+
+    @Option(names = "--operate", description = "see and change shards, groups and nodes")
+    private boolean operate;
+
+    @Option(names = "--jobs", description = "run built-in jobs on the name's own prefixes and in flotilla.mapreduce.folders")
+    private boolean jobs;
+
+    @Option(names = "--admin", description = "everything, including this command and jobs from a jar")
+    private boolean admin;
+  }
+
+  @Command(name = "list", description = "Shows the names with their permissions and the ids of their tokens.")
+  void list(@Mixin AdminRequests cluster) throws IOException {
+    JsonNode access = cluster.send(Request.get(path("access")));
+    Tables table = new Tables("NAME", "PERMISSIONS", "TOKENS");
+    access.path("names").forEach(name -> table.row(name.path("name").asText(), permissionsOf(name), name.path("tokens").valueStream()
+        .map(token -> token.path("id").asText() + (token.hasNonNull("expires") ? " until " + token.path("expires").asText() : ""))
+        .collect(Collectors.joining(", "))));
+    cluster.print(access, table.text() + (access.path("accessControl").asBoolean() ? "" : "\nThis node checks no names: flotilla.access is not on."));
+  }
+
+  @Command(name = "add", description = "Adds a name, or replaces its permissions.")
+  void add(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NAME") String name, @Mixin PermissionOptions may,
+      @Option(names = "--token", description = "also create a token, and print only that to standard output") boolean withToken) throws IOException {
+    JsonNode added = cluster.send(Request.json("PUT", path("access", name),
+        Map.of("read", may.read, "write", may.write, "operate", may.operate, "jobs", may.jobs, "admin", may.admin)));
+    String summary = "The permissions of %s: %s.".formatted(name, permissionsOf(added));
+    if (withToken) {
+      cluster.sayProgress(summary);
+      token(cluster, name, Optional.empty());
+    } else {
+      cluster.print(added, summary);
+      cluster.warnIfOpen();
+    }
+  }
+
+  @Command(name = "remove", description = "Removes a name with its tokens. Its certificates no longer work either.")
+  void remove(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NAME") String name) throws IOException {
+    cluster.print(cluster.send(Request.of("DELETE", path("access", name))), name + " is removed.");
+    cluster.warnIfOpen();
+  }
+
+  @Command(name = "token", description = "Creates a token and prints it. It cannot be shown again.")
+  void token(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NAME") String name,
+      @Option(names = "--expires", paramLabel = "TIME", description = "such as 90d (default: never)") Optional<String> expires) throws IOException {
+    JsonNode created = cluster.send(Request.json("POST", path("access", name, "tokens"), expires.map(time -> Map.of("expires", time)).orElse(Map.of())));
+    cluster.print(created, created.path("token").asText());
+    cluster.warnIfOpen();
+  }
+
+  @Command(name = "revoke", description = "Ends a token, with its logins and watches.")
+  void revoke(@Mixin AdminRequests cluster, @Parameters(paramLabel = "TOKEN-ID", description = "the ID in flotilla_ID_SECRET") String id) throws IOException {
+    String name = cluster.send(Request.get(path("access"))).path("names").valueStream().filter(entry -> entry.findValuesAsText("id").contains(id))
+        .findFirst().orElseThrow(() -> new CommandFailedException("no token has this id; 'access list' shows the ids")).path("name").asText();
+    cluster.print(cluster.send(Request.of("DELETE", path("access", name, "tokens", id))), "The token %s of %s is revoked.".formatted(id, name));
+    cluster.warnIfOpen();
+  }
+
+  private static String permissionsOf(JsonNode name) {
+    return Stream.concat(Stream.of("admin", "operate", "jobs").filter(flag -> name.path(flag).asBoolean()),
+        Stream.of("read", "write").flatMap(kind -> name.path(kind).valueStream().map(prefix -> kind + " " + prefix)))
+        .reduce((left, right) -> left + ", " + right).orElse("none");
+  }
+}

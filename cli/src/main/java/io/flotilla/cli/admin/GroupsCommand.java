@@ -1,0 +1,61 @@
+package io.flotilla.cli.admin;
+
+import static io.flotilla.cli.common.AdminRequests.path;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.cli.common.AdminRequests;
+import io.flotilla.cli.common.Endpoints.Request;
+import io.flotilla.cli.common.Tables;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code flotilla groups}: Raft groups, their members and leaders. */
+@Command(name = "groups", preprocessor = AdminRequests.ShowByDefault.class, description = "Shows, adds, removes and changes Raft groups.")
+public final class GroupsCommand {
+  private record Members(List<String> voters, List<String> learners) {}
+
+  @Command(name = "list", description = "Shows groups with their leaders and replicas.")
+  void list(@Mixin AdminRequests cluster) throws IOException {
+    JsonNode groups = cluster.send(Request.get(path("groups")));
+    cluster.print(groups, Tables.groups(groups).text());
+  }
+
+  @Command(name = "add", description = "Adds a group. It then gets its share of the shards.")
+  void add(@Mixin AdminRequests cluster, @Parameters(paramLabel = "GROUP") String group,
+      @Option(names = "--replicas", split = ",", paramLabel = "NODE", description = "pin it to these nodes (default: the cluster chooses)")
+      List<String> replicas) throws IOException {
+    JsonNode added = cluster.begin(Request.json("POST", path("groups"), replicas == null ? Map.of("id", group) : Map.of("id", group, "replicas", replicas)));
+    cluster.print(added, "%s runs on %s.".formatted(group, added.path("voters").valueStream().map(JsonNode::asText).collect(Collectors.joining(", "))));
+  }
+
+  @Command(name = "remove", description = "Moves a group's shards to the other groups, and removes it. After Ctrl-C, the removal continues.")
+  void remove(@Mixin AdminRequests cluster, @Parameters(paramLabel = "GROUP") String group) throws IOException {
+    cluster.print(cluster.complete(Request.of("DELETE", path("groups", group))), group + " is removed.");
+  }
+
+  @Command(name = "members", description = "Pins a group to these members. Returns once they are in force. After Ctrl-C, the change continues.")
+  void members(@Mixin AdminRequests cluster, @Parameters(paramLabel = "GROUP") String group,
+      @Option(names = "--voters", required = true, split = ",", paramLabel = "NODE", description = "nodes that vote") List<String> voters,
+      @Option(names = "--learners", split = ",", paramLabel = "NODE", description = "nodes that only hold a copy") List<String> learners)
+      throws IOException {
+    Members members = new Members(voters, learners == null ? List.of() : learners);
+    cluster.print(cluster.complete(Request.json("PUT", path("groups", group, "members"), members)), group + " is pinned to these members.");
+  }
+
+  @Command(name = "unpin", description = "Lets the cluster choose a group's members again.")
+  void unpin(@Mixin AdminRequests cluster, @Parameters(paramLabel = "GROUP") String group) throws IOException {
+    cluster.print(cluster.send(Request.of("DELETE", path("groups", group, "pin"))), group + " is not pinned.");
+  }
+
+  @Command(name = "transfer", description = "Transfers a group's leadership to a node. The balancing may move it again.")
+  void transfer(@Mixin AdminRequests cluster, @Parameters(paramLabel = "GROUP") String group, @Parameters(paramLabel = "NODE") String node)
+      throws IOException {
+    cluster.print(cluster.begin(Request.json("POST", path("groups", group, "leader"), Map.of("node", node))), "%s leads %s.".formatted(node, group));
+  }
+}

@@ -1,0 +1,87 @@
+package io.flotilla.cli.admin;
+
+import static io.flotilla.cli.common.AdminRequests.path;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.cli.common.AdminRequests;
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.Endpoints.Request;
+import io.flotilla.cli.common.Quantities;
+import io.flotilla.cli.common.Tables;
+import io.flotilla.terminal.Pause;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code flotilla nodes}: the nodes of a cluster, and what each of them waits for. */
+@Command(name = "nodes", preprocessor = AdminRequests.ShowByDefault.class, description = "Shows, drains, pauses, removes and repairs nodes.")
+public final class NodesCommand {
+  private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+
+  @Command(name = "list", description = "Shows the nodes with their replicas and leaders, and what they wait for.")
+  void list(@Mixin AdminRequests cluster) throws IOException {
+    JsonNode nodes = cluster.send(Request.get(path("nodes")));
+    Tables table = new Tables("NODE", "ZONE", "STATE", "REPLICAS", "LEADERS", "FREE", "WAITING");
+    for (JsonNode node : nodes.path("nodes")) {
+      String zone = node.path("zone").asText();
+      int more = node.path("waiting").size() - 1;
+      table.row(node.path("id").asText(), zone.isEmpty() ? "-" : zone, node.path("state").asText(), node.path("replicas"), node.path("leaders"),
+          node.hasNonNull("freeBytes") ? Quantities.bytes(node.path("freeBytes").asLong()) : "?",
+          node.path("waiting").path(0).asText("-") + (more > 0 ? ", and %d more".formatted(more) : ""));
+    }
+    cluster.print(nodes, table.text());
+  }
+
+  @Command(name = "drain", description = "Moves all replicas away from a node. After Ctrl-C, the drain continues; 'resume' ends it.")
+  void drain(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NODE") String id,
+      @Option(names = "--detach", description = "return as soon as the drain has begun") boolean detach) throws IOException, InterruptedException {
+    cluster.begin(Request.of("POST", path("nodes", id, "drain") + "?wait=0s"));
+    JsonNode node = cluster.send(Request.get(path("nodes", id)));
+    int total = node.path("replicas").asInt();
+    String said = "";
+    while (!detach && node.path("state").asText().equals("draining")) {
+      String progress = "%s: %s of %d replicas left%s".formatted(id, node.path("replicas"), total,
+          node.path("waiting").isEmpty() ? "" : "; " + node.path("waiting").path(0).asText());
+      if (!progress.equals(said)) {
+        cluster.sayProgress(progress);
+      }
+      said = progress;
+      Pause.of(LOOK_AGAIN);
+      node = cluster.send(Request.get(path("nodes", id)));
+    }
+    if (!node.path("state").asText().startsWith("drain")) {
+      throw new CommandFailedException(id + " was resumed in the meantime");
+    }
+    printState(cluster, node);
+  }
+
+  @Command(name = "pause", description = "Keeps a node's replicas even if it is silent, for example during maintenance.")
+  void pause(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NODE") String id,
+      @Option(names = "--for", required = true, paramLabel = "TIME", description = "how long, such as 30m or 2h") String time) throws IOException {
+    printState(cluster, cluster.begin(Request.json("POST", path("nodes", id, "pause"), Map.of("for", time))));
+  }
+
+  @Command(name = "resume", description = "Ends a drain or a pause. The node then gets its share of the replicas again.")
+  void resume(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NODE") String id) throws IOException {
+    printState(cluster, cluster.begin(Request.of("POST", path("nodes", id, "resume"))));
+  }
+
+  @Command(name = "remove", description = "Removes a node without replicas from the cluster.")
+  void remove(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NODE") String id) throws IOException {
+    cluster.print(cluster.send(Request.of("DELETE", path("nodes", id))), id + " is removed. You can stop it and delete its data folder.");
+  }
+
+  @Command(name = "repair",
+      description = "Replaces the replicas of a node that has lost its data. Returns once the new ones have caught up. After Ctrl-C, the repair continues.")
+  void repair(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NODE") String id) throws IOException {
+    cluster.print(cluster.complete(Request.of("POST", path("nodes", id, "repair"))), id + " has all of its replicas.");
+  }
+
+  private static void printState(AdminRequests cluster, JsonNode node) {
+    cluster.print(node, "%s is %s.".formatted(node.path("id").asText(), node.path("state").asText()));
+  }
+}

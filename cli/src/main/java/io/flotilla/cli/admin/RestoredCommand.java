@@ -1,0 +1,24 @@
+package io.flotilla.cli.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.cli.common.AdminRequests;
+import io.flotilla.cli.common.Endpoints;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code flotilla restored}: the last step of restoring a backup. */
+@Command(name = "restored", description = "Raises all revisions after you have restored a backup, so that tokens and ids of watches do not repeat.")
+public final class RestoredCommand implements Callable<Integer> {
+  @Mixin
+  private AdminRequests cluster;
+
+  @Override
+  public Integer call() throws IOException {
+    JsonNode raised = cluster.begin(Endpoints.Request.json("POST", AdminRequests.path("cluster", "restored"), Map.of()));
+    cluster.print(raised, "All groups continue at revision %s. Clients may connect again.".formatted(raised.path("revision")));
+    return 0;
+  }
+}

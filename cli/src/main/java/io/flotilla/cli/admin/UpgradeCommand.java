@@ -1,0 +1,102 @@
+package io.flotilla.cli.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.cli.common.AdminRequests;
+import io.flotilla.cli.common.Endpoints;
+import io.flotilla.cli.common.Endpoints.Request;
+import io.flotilla.cli.common.Tables;
+import io.flotilla.cli.local.FolderConversion;
+import io.flotilla.cli.local.LocalCluster;
+import io.flotilla.terminal.Pause;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code flotilla upgrade}: brings a cluster and its data to this version. */
+@Command(name = "upgrade",
+    description = {"Shows each node's version, the cluster's level, and the next step of an upgrade.",
+      "Converts the data of a stopped cluster if it has format 1."},
+    footer = {"", "To upgrade, restart one node after another with the new version. Then run 'flotilla upgrade finish'. "
+        + "If Java clients of level 1 are connected, stop the nodes of level 1 with 'kill -9'; see docs/compatibility.md.", "",
+      "In a conversion, every key keeps its value, version and revision. The old folders stay beside the new ones, as "
+          + "NAME.format-1. After a crash or Ctrl-C, repeat the command."})
+public final class UpgradeCommand implements Callable<Integer> {
+  private static final String PATH = AdminRequests.path("cluster", "upgrade");
+  private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+
+  @Spec
+  private CommandSpec spec;
+
+  @Mixin
+  private AdminRequests cluster;
+
+  @Parameters(paramLabel = "FOLDER", arity = "0..*", description = "data folders of all nodes to convert, instead of --data")
+  private List<Path> folders = List.of();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    CommandLine.ParseResult given = spec.commandLine().getParseResult();
+    if (!folders.isEmpty() && (given.hasMatchedOption("--data") || given.hasMatchedOption("--endpoint"))) {
+      throw new ParameterException(spec.commandLine(), "FOLDER cannot be combined with --data or --endpoint");
+    }
+    Optional<Path> local = cluster.localFolder();
+    List<Path> named = folders.isEmpty() ? local.stream().toList() : folders;
+    if (!named.isEmpty() && new FolderConversion(spec.commandLine()).run(named) != FolderConversion.Result.NOTHING_TO_CONVERT) {
+      return 0;
+    }
+    if (folders.isEmpty() && (local.isEmpty() || isRunning(local.get()))) {
+      JsonNode status = Endpoints.ok(cluster.sendToNewer(Request.get(PATH)));
+      cluster.print(status, describe(status));
+      return 0;
+    }
+    for (Path folder : named) {
+      FolderConversion.requireData(folder);
+      spec.commandLine().getOut().println(folder + " needs no conversion.");
+    }
+    return 0;
+  }
+
+  @Command(name = "finish", description = {"Raises the cluster's level, once all nodes run the new version. This turns the new features on.",
+    "Afterwards no node can go back to the older version. The command may be repeated."})
+  void finish(@Mixin AdminRequests requests) throws IOException, InterruptedException {
+    if (!spec.commandLine().getParseResult().matchedArgs().isEmpty()) {
+      throw new ParameterException(spec.commandLine(), "options must follow 'finish'"); // Otherwise another cluster could be raised.
+    }
+    Request finish = Request.json("POST", PATH, Map.of());
+    Endpoints.Answer answer = requests.sendToNewer(finish);
+    while (answer.status() == HttpURLConnection.HTTP_ACCEPTED) {
+      requests.sayProgress(answer.json().path("detail").asText());
+      Pause.of(LOOK_AGAIN);
+      answer = requests.sendToNewer(finish);
+    }
+    JsonNode finished = Endpoints.ok(answer);
+    requests.print(finished, "The cluster is at level %s.".formatted(finished.path("level")));
+  }
+
+  private static boolean isRunning(Path folder) throws IOException {
+    return Files.isDirectory(folder) && !new LocalCluster(folder).running().isEmpty();
+  }
+
+  private static String describe(JsonNode status) {
+    Tables nodes = new Tables("NODE", "VERSION", "HIGHEST LEVEL", "FOLDER LEVEL");
+    for (JsonNode node : status.path("nodes")) {
+      nodes.row(node.path("id").asText(), node.path("version").asText("no answer"), node.path("highestLevel").asText("?"),
+          node.path("folderLevel").asText("?"));
+    }
+    String next = status.hasNonNull("next") ? "Next: " + status.path("next").asText() : "Nothing is left to do.";
+    return "%s%n%nThe cluster is at level %s. %s".formatted(nodes.text(), status.path("level").asText("?"), next);
+  }
+}

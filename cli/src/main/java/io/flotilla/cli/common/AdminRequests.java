@@ -1,0 +1,104 @@
+package io.flotilla.cli.common;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.cli.common.Endpoints.Request;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.Stack;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Sends an operator's requests, and prints the answers. Commands use it as a mixin, which gives them the options that select a cluster. */
+public final class AdminRequests {
+  /** A node answers within a minute, even if the change takes longer. */
+  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(70);
+  private static final int ACCEPTED = 202;
+
+  /** Lets a command without a subcommand run the one that only shows the state. */
+  public static final class ShowByDefault implements CommandLine.IParameterPreprocessor {
+    private static final Set<String> OWN_OPTIONS = Set.of("--help", "--version");
+
+    @Override
+    public boolean preprocess(Stack<String> args, CommandSpec command, CommandLine.Model.ArgSpec option, Map<String, Object> info) {
+      if (args.isEmpty() || (args.peek().startsWith("--") && !OWN_OPTIONS.contains(args.peek()))) {
+        args.push(command.subcommands().containsKey("list") ? "list" : "status");
+      }
+      return false;
+    }
+  }
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  @Mixin
+  private EndpointOptions endpoints;
+
+  @Option(names = "--json", description = "print JSON")
+  private boolean json;
+
+  /** A path of the REST API, with these segments. */
+  public static String path(String... segments) {
+    return Arrays.stream(segments).map(Endpoints::encode).collect(Collectors.joining("/", "/v1/", ""));
+  }
+
+  public JsonNode send(Request request) throws IOException {
+    return Endpoints.ok(endpoints.open().send(request));
+  }
+
+  /** The folder of the local cluster. Empty if the operator has named endpoints. */
+  public Optional<Path> localFolder() {
+    return endpoints.localFolder();
+  }
+
+  /** Sends a request whose route the nodes of an older version lack. */
+  public Endpoints.Answer sendToNewer(Request request) throws IOException {
+    return endpoints.open(ANSWER_LIMIT).sendToNewer(request);
+  }
+
+  /** Requests a change, and waits for the node's answer. The change may still be in progress then. */
+  public JsonNode begin(Request change) throws IOException {
+    return Endpoints.ok(endpoints.open(ANSWER_LIMIT).send(change));
+  }
+
+  /** Repeats the request for as long as the change is in progress. */
+  public JsonNode complete(Request change) throws IOException {
+    Endpoints nodes = endpoints.open(ANSWER_LIMIT);
+    Endpoints.Answer answer = nodes.send(change);
+    while (answer.status() == ACCEPTED) {
+      sayProgress(answer.json().path("detail").asText());
+      answer = nodes.send(change);
+    }
+    return Endpoints.ok(answer);
+  }
+
+  /** Otherwise an operator could take a new token for protection. */
+  public void warnIfOpen() throws IOException {
+    List<URI> open = endpoints.open().withoutAccessControl();
+    if (!open.isEmpty()) {
+      sayProgress("Access control is still off at %s: anybody can read and write there. Restart the nodes with flotilla.access = on."
+          .formatted(open.stream().map(URI::toString).collect(Collectors.joining(", "))));
+    }
+  }
+
+  public void sayProgress(String line) {
+    spec.commandLine().getErr().println(line);
+    spec.commandLine().getErr().flush();
+  }
+
+  /** Prints the answer itself if the operator wants JSON, and otherwise the text. An answer with a {@code detail} has nothing else to show. */
+  public void print(JsonNode answer, String text) {
+    spec.commandLine().getOut().println(json ? answer.toString() : answer.path("detail").asText(text));
+    spec.commandLine().getOut().flush();
+  }
+}

@@ -1,0 +1,108 @@
+package io.flotilla.cli.common;
+
+import static io.flotilla.cli.common.Json.JSON;
+
+import com.fasterxml.jackson.databind.SerializationFeature;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * {@code cluster.json}: the cluster that {@code up} created in a data folder. Later starts use the same ports and settings. The groups
+ * begin with the founders as members. Nodes that are added later join a group by a membership change.
+ *
+ * @param founders ids of the first nodes
+ * @param groups number of groups for keys when the cluster was created
+ * @param formed whether the cluster was ever ready. After that, a founder with an empty data folder has lost its data
+ * @param heap heap size of each node's JVM, such as {@code 512m}
+ * @param zones the nodes get these zones in turn
+ * @param settings configuration keys, each with the value that was given last
+ * @param nodes all nodes ever started here
+ */
+public record ClusterPlan(List<String> founders, int groups, boolean formed, String heap, List<String> zones, Map<String, String> settings, List<Node> nodes) {
+  public static final String NAME = "cluster.json";
+  public static final String DEFAULT_HEAP = "512m";
+
+  /** n10 comes after n9. */
+  public static final Comparator<String> BY_NUMBER = Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+
+  /** One node's ports on this machine. */
+  public record Node(String id, int httpPort, int remotingPort) {
+    public String url() {
+      return "http://%s:%d".formatted(NodeConfig.HOST, httpPort);
+    }
+  }
+
+  /** The file of an earlier version may have no heap, zones or settings. */
+  public ClusterPlan {
+    founders = List.copyOf(founders);
+    heap = heap == null ? DEFAULT_HEAP : heap;
+    zones = zones == null ? List.of() : List.copyOf(zones);
+    settings = settings == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(settings));
+    nodes = List.copyOf(nodes);
+  }
+
+  /** Reads the folder's plan. Empty if the folder has none yet. */
+  public static Optional<ClusterPlan> read(Path folder) throws IOException {
+    Path file = folder.resolve(NAME);
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(JSON.readValue(file.toFile(), ClusterPlan.class));
+    } catch (IOException e) {
+      throw new IOException("%s cannot be read: %s".formatted(file, e.getMessage()), e);
+    }
+  }
+
+  public void write(Path folder) throws IOException {
+    NodesFile.replace(folder.resolve(NAME), JSON.writer(SerializationFeature.INDENT_OUTPUT).writeValueAsBytes(this));
+  }
+
+  /** The plan of a new cluster. Its nodes have no ports yet. */
+  public static ClusterPlan founding(int nodes, int groups) {
+    List<String> founders = new ArrayList<>();
+    for (int number = 1; number <= nodes; number++) {
+      founders.add("n" + number);
+    }
+    return new ClusterPlan(founders, groups, false, DEFAULT_HEAP, List.of(), Map.of(), List.of());
+  }
+
+  public List<Node> nodesWithout(Set<String> ids) {
+    return nodes.stream().filter(node -> !ids.contains(node.id())).toList();
+  }
+
+  public Optional<Node> find(String id) {
+    return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
+  }
+
+  public String zoneOf(Node node) {
+    return zones.isEmpty() ? "" : zones.get(nodes.indexOf(node) % zones.size());
+  }
+
+  public ClusterPlan with(Node node) {
+    List<Node> more = new ArrayList<>(nodes.stream().filter(other -> !other.id().equals(node.id())).toList());
+    more.add(node);
+    more.sort(Comparator.comparing(Node::id, BY_NUMBER));
+    return new ClusterPlan(founders, groups, formed, heap, zones, settings, more);
+  }
+
+  public ClusterPlan whenFormed() {
+    return new ClusterPlan(founders, groups, true, heap, zones, settings, nodes);
+  }
+
+  /** Returns this plan with the new heap, zones and settings. Settings that are not given again keep their values. */
+  public ClusterPlan with(Optional<String> newHeap, List<String> newZones, Map<String, String> newSettings) {
+    Map<String, String> merged = new TreeMap<>(settings);
+    merged.putAll(newSettings);
+    return new ClusterPlan(founders, groups, formed, newHeap.orElse(heap), newZones.isEmpty() ? zones : newZones, merged, nodes);
+  }
+}

@@ -1,0 +1,22 @@
+package io.flotilla.cli.common;
+
+import java.nio.file.FileSystemException;
+
+/** A command failed for an expected reason. The user sees only the message, and the exit status is 1. */
+public final class CommandFailedException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  public CommandFailedException(String message) {
+    super(message);
+  }
+
+  public CommandFailedException(String message, Throwable cause) {
+    super(message, cause);
+  }
+
+  /** The message for a file that cannot be used. */
+  public static String describe(FileSystemException failure) {
+    return "%s cannot be used: %s".formatted(failure.getFile(),
+        failure.getReason() == null ? failure.getClass().getSimpleName().replace("Exception", "") : failure.getReason());
+  }
+}

@@ -1,0 +1,311 @@
+package io.flotilla.cli.common;
+
+import static io.flotilla.cli.common.Json.JSON;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.terminal.Pause;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocketFactory;
+
+/**
+ * Sends requests to the nodes of a cluster, over HTTP. Every node can answer every request, so if one is unreachable, the next is tried.
+ * Only {@link #write} and {@link Request#withSession} add a session, which makes it safe to send a change again.
+ */
+public final class Endpoints {
+  private static final int SERVICE_UNAVAILABLE = 503;
+  private static final int FIRST_ERROR = 400;
+  private static final int ROUNDS = 2;
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
+  private static final int MAX_CONNECT_MILLIS = 2_000;
+  private static final byte[] NO_BODY = new byte[0];
+
+  /** A request, without the node that it is sent to. */
+  public record Request(String method, String path, Map<String, String> headers, byte[] body) {
+    public Request {
+      headers = Map.copyOf(headers);
+    }
+
+    public static Request get(String path) {
+      return of("GET", path);
+    }
+
+    public static Request of(String method, String path) {
+      return new Request(method, path, Map.of(), NO_BODY);
+    }
+
+    public static Request json(String method, String path, Object body) throws IOException {
+      return new Request(method, path, Map.of("Content-Type", "application/json"), JSON.writeValueAsBytes(body));
+    }
+
+    private boolean isChange() {
+      return !method.equals("GET");
+    }
+
+    /** Adds a session, by which the cluster recognises a retry of this request. */
+    public Request withSession() {
+      Map<String, String> more = new HashMap<>(headers);
+      more.putIfAbsent("Content-Type", "application/octet-stream"); // otherwise HttpURLConnection declares the value as a form
+      more.put("Flotilla-Session", UUID.randomUUID().toString());
+      more.put("Flotilla-Sequence", "0");
+      return new Request(method, path, more, body);
+    }
+  }
+
+  /**
+   * A node's response.
+   *
+   * @param headers by name in lower case
+   */
+  public record Answer(int status, Map<String, String> headers, byte[] body) {
+    public Answer {
+      headers = Map.copyOf(headers);
+    }
+
+    public boolean isOk() {
+      return status >= 200 && status < 300;
+    }
+
+    public JsonNode json() throws IOException {
+      return JSON.readTree(body);
+    }
+
+    /** The detail of a problem document, or else the status. */
+    public String problem() {
+      if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
+        return "the node needs a valid credential: set %s, or use --token-file, --cert or the node's --data".formatted(Tokens.VARIABLE);
+      }
+      return Problem.text(body).orElse("status " + status);
+    }
+  }
+
+  /** Reads problem documents (RFC 9457). */
+  public static final class Problem {
+    private Problem() {}
+
+    /** The document's detail, followed by the outcome of a write. */
+    public static Optional<String> text(byte[] body) {
+      return read(body).flatMap(problem -> problem.hasNonNull("outcome")
+          ? detail(problem).map(text -> text + " (" + problem.path("outcome").asText() + ")") : detail(problem));
+    }
+
+    /** The document's detail, or else its title. */
+    public static Optional<String> detail(byte[] body) {
+      return read(body).flatMap(Problem::detail);
+    }
+
+    /** Why a node is not ready. */
+    public static List<String> reasons(byte[] body) {
+      return read(body).stream().flatMap(problem -> problem.path("reasons").valueStream()).map(JsonNode::asText).toList();
+    }
+
+    private static Optional<String> detail(JsonNode problem) {
+      return Optional.ofNullable(problem.path("detail").asText(problem.path("title").asText(null)));
+    }
+
+    private static Optional<JsonNode> read(byte[] body) {
+      try {
+        return Optional.of(JSON.readTree(body));
+      } catch (IOException _) {
+        return Optional.empty();
+      }
+    }
+  }
+
+  private final List<URI> nodes;
+  private final Duration timeout;
+  private final Optional<SSLSocketFactory> trusted;
+  private final Tokens tokens;
+  /** Index of the node that answered last. It is tried first, because an unreachable node can cost a whole timeout. */
+  private volatile int first;
+
+  /**
+   * Creates a client of these nodes.
+   *
+   * @param timeout time limit for each response. After this time in total, no node is tried again
+   * @param trusted creates the sockets for HTTPS, instead of the JVM's default factory
+   */
+  public Endpoints(List<URI> nodes, Duration timeout, Optional<SSLSocketFactory> trusted, Tokens tokens) {
+    this.tokens = tokens;
+    this.nodes = List.copyOf(nodes);
+    this.timeout = timeout;
+    this.trusted = trusted;
+  }
+
+  /** A client of the running nodes of a local cluster, with their own tokens. */
+  public static Endpoints ofLocal(List<LocalNode> nodes, Duration timeout, Path folder) {
+    return new Endpoints(nodes.stream().map(node -> URI.create(node.entry().http())).toList(), timeout, Optional.empty(),
+        new Tokens(Optional.empty(), false, Optional.of(folder)));
+  }
+
+  /** The same nodes with another time limit. */
+  public Endpoints withTimeout(Duration limit) {
+    return new Endpoints(nodes, limit, trusted, tokens);
+  }
+
+  /** The nodes that accept requests without any name. A node that does not answer is left out. */
+  public List<URI> withoutAccessControl() {
+    return nodes.stream().filter(node -> {
+      try {
+        Answer session = new Endpoints(List.of(node), Duration.ofMillis(MAX_CONNECT_MILLIS), trusted, tokens).send(Request.get("/v1/session"));
+        return session.isOk() && !session.json().path("accessControl").asBoolean();
+      } catch (IOException _) {
+        return false;
+      }
+    }).toList();
+  }
+
+  /** Repeats a request until it is answered, for commands that run for long. Reports the first failure. */
+  public Answer untilAnswered(Request request, PrintWriter err) throws InterruptedException {
+    for (boolean isFirst = true;; isFirst = false) {
+      String problem;
+      try {
+        Answer answer = send(request);
+        if (answer.status() < HttpURLConnection.HTTP_INTERNAL_ERROR) {
+          return answer;
+        }
+        problem = answer.problem();
+      } catch (IOException e) {
+        problem = e.getMessage();
+      }
+      if (isFirst) {
+        err.println("trying again: " + problem);
+      }
+      Pause.of(RETRY_PAUSE);
+    }
+  }
+
+  /** Writes keys. The write is applied at most once, however often it is sent. */
+  public Answer write(Request request) throws IOException {
+    return send(request.withSession());
+  }
+
+  /**
+   * Tries one node after another until one gives a response other than 503.
+   *
+   * @return that response, or else the last 503
+   * @throws IOException no node answered in time. If a change reached a node that then did not answer, the message says that the outcome
+   *     is unknown, even if other nodes refused the change: they cannot know whether the first node applied it
+   */
+  public Answer send(Request request) throws IOException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    IOException refused = new IOException("no endpoint");
+    IOException lost = null;
+    Answer unavailable = null;
+    int begin = first;
+    for (int attempt = 0; attempt < nodes.size() || mayAskAgain(attempt, deadline); attempt++) {
+      int index = (begin + attempt) % nodes.size();
+      URI node = nodes.get(index);
+      HttpURLConnection connection = connection(node, request);
+      try {
+        connection.connect();
+      } catch (SSLException e) {
+        refused = new IOException("%s: no secure connection (%s); use --cacert to name the certificates to trust".formatted(node,
+            e.getMessage()), e);
+        continue;
+      } catch (IOException e) {
+        refused = new IOException("%s does not answer".formatted(node), e);
+        continue;
+      }
+      try {
+        Answer answer = exchange(connection, request);
+        if (answer.status() != SERVICE_UNAVAILABLE) {
+          first = index;
+          return answer;
+        }
+        unavailable = answer;
+      } catch (IOException e) {
+        lost = new IOException("%s: %s%s".formatted(node, e.getMessage(), request.isChange() ? " (unknown)" : ""), e);
+      }
+    }
+    if (unavailable != null && (lost == null || !request.isChange())) {
+      return unavailable;
+    }
+    throw lost == null ? refused : lost;
+  }
+
+  /** Like {@link #send}, but skips the nodes that do not know the path, because they run an older version. */
+  public Answer sendToNewer(Request request) throws IOException {
+    for (int skipped = 0; skipped < nodes.size(); skipped++) {
+      Answer answer = send(request);
+      if (answer.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+        return answer;
+      }
+      first = (first + 1) % nodes.size();
+    }
+    throw new CommandFailedException("the nodes that answer run an older version; restart one after another with this version");
+  }
+
+  private boolean mayAskAgain(int attempt, long deadline) {
+    return attempt < nodes.size() * ROUNDS && System.nanoTime() - deadline < 0;
+  }
+
+  /** Uses the JDK's old HTTP client. The new one takes a quarter of a second to load, which is most of a command's run time. */
+  private HttpURLConnection connection(URI node, Request request) throws IOException {
+    HttpURLConnection connection = (HttpURLConnection) node.resolve(request.path()).toURL().openConnection();
+    if (connection instanceof HttpsURLConnection secure) {
+      trusted.ifPresent(secure::setSSLSocketFactory);
+    }
+    connection.setConnectTimeout((int) Math.min(timeout.toMillis(), MAX_CONNECT_MILLIS));
+    connection.setReadTimeout((int) timeout.toMillis());
+    tokens.tokenFor(node).ifPresent(token -> connection.setRequestProperty("Authorization", "Bearer " + token));
+    connection.setRequestMethod(request.method());
+    request.headers().forEach(connection::setRequestProperty);
+    if (request.isChange()) {
+      connection.setDoOutput(true);
+      connection.setFixedLengthStreamingMode(request.body().length); // also disables the client's own retries
+    }
+    return connection;
+  }
+
+  private static Answer exchange(HttpURLConnection connection, Request request) throws IOException {
+    if (request.isChange()) {
+      try (OutputStream out = connection.getOutputStream()) {
+        out.write(request.body());
+      }
+    }
+    int status = connection.getResponseCode();
+    Map<String, String> headers = new HashMap<>();
+    connection.getHeaderFields().forEach((name, values) -> {
+      if (name != null) { // the status line
+        headers.put(name.toLowerCase(Locale.ROOT), values.getFirst());
+      }
+    });
+    try (InputStream in = status < FIRST_ERROR ? connection.getInputStream() : connection.getErrorStream()) {
+      return new Answer(status, headers, in == null ? NO_BODY : in.readAllBytes());
+    }
+  }
+
+  /** Encodes text as one segment of a path, or as the value of a query parameter. */
+  public static String encode(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+  }
+
+  /**
+   * Returns the body of a successful response.
+   *
+   * @throws CommandFailedException the response reports a problem
+   */
+  public static JsonNode ok(Answer answer) throws IOException {
+    if (!answer.isOk()) {
+      throw new CommandFailedException(answer.problem());
+    }
+    return answer.json();
+  }
+}

@@ -1,0 +1,63 @@
+package io.flotilla.cli.common;
+
+import io.flotilla.text.RawText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The process and the log files of one node of a local cluster. */
+public record LocalNode(NodesFile.Entry entry, ProcessHandle process) {
+  /** Two readings of one process's start time can differ by the resolution of the system clock. */
+  private static final Duration START_TOLERANCE = Duration.ofSeconds(2);
+
+  private static final int LAST_LINES = 15;
+
+  /** Finds the process of an entry, if it is still running. Compares the start time too, because the system may have reused the pid. */
+  public static Optional<LocalNode> running(NodesFile.Entry entry) {
+    return ProcessHandle.of(entry.pid())
+        .filter(Processes::isAlive)
+        .filter(process -> process.info().startInstant().map(start -> isClose(start, entry.startedMillis())).orElse(false))
+        .map(process -> new LocalNode(entry, process));
+  }
+
+  public boolean isAlive() {
+    return Processes.isAlive(process);
+  }
+
+  public String id() {
+    return entry.id();
+  }
+
+  private static boolean isClose(Instant start, long startedMillis) {
+    return Duration.between(start, Instant.ofEpochMilli(startedMillis)).abs().compareTo(START_TOLERANCE) <= 0;
+  }
+
+  /** The node's current log file. Older ones are in the same folder. */
+  public static Path logFile(Path folder, String id) {
+    return folder.resolve("logs").resolve(id + ".log");
+  }
+
+  /** The output of a node's JVM. If a node ended unexpectedly, the reason is here. */
+  public static Path outputFile(Path folder, String id) {
+    return folder.resolve("logs").resolve(id + ".out");
+  }
+
+  /** The failure of a node that ended before it was ready. The message contains the last lines of its output. */
+  public static CommandFailedException endedWhileStarting(Path folder, String id) {
+    return new CommandFailedException("%s ended while starting. Its last output:%n  %s%nIts log is %s".formatted(id,
+        String.join(System.lineSeparator() + "  ", lastOutput(folder, id)), logFile(folder, id)));
+  }
+
+  private static List<String> lastOutput(Path folder, String id) {
+    try {
+      List<String> lines = RawText.of(Files.readAllBytes(outputFile(folder, id))).lines().toList();
+      return lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
+    } catch (IOException e) {
+      return List.of("(" + e.getMessage() + ")");
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package io.flotilla.cli.common;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigRenderOptions;
+import io.flotilla.node.NodeMain;
+import io.flotilla.node.NodeSettings;
+import io.flotilla.text.RawText;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The configuration file that {@code up} writes for each node. {@code flotilla node --config} accepts it too. */
+public final class NodeConfig {
+  /** Where nodes started by {@code up} listen. */
+  public static final String HOST = "127.0.0.1";
+
+  private static final String HEADER = "# Written by 'flotilla up'";
+  private static final String ID = "flotilla.node.id";
+  private static final String ZONE = "flotilla.node.zone";
+  private static final String DIRECTORY = "flotilla.persistence.directory";
+  private static final String HTTP_PORT = "flotilla.http.port";
+  private static final String HTTPS = "flotilla.http.tls";
+  private static final String REMOTING_PORT = "flotilla.remoting.port";
+  private static final String GROUPS = "flotilla.cluster.groups";
+  private static final String BOOTSTRAP = "flotilla.cluster.bootstrap";
+  private static final String INITIAL_NODES = "flotilla.cluster.initial-nodes";
+  private static final String CONTACTS = "flotilla.cluster.contacts";
+  private static final Set<String> PLANNED =
+      Set.of(ID, ZONE, DIRECTORY, HTTP_PORT, REMOTING_PORT, GROUPS, BOOTSTRAP, INITIAL_NODES, CONTACTS);
+
+  private NodeConfig() {}
+
+  /** Whether {@code up} chooses the value of this key. Such a value differs between nodes or follows from the plan, so -D cannot set it. */
+  public static boolean isPlanned(String key) {
+    return PLANNED.contains(key);
+  }
+
+  /** Whether this key would turn on HTTPS. {@code up} and the readers of {@code nodes.json} connect by plain HTTP. */
+  public static boolean isHttps(String key) {
+    return key.startsWith(HTTPS);
+  }
+
+  /** Whether the nodes use TLS between each other. */
+  public static boolean hasTls(ClusterPlan plan) {
+    return plan.settings().entrySet().stream().anyMatch(setting -> setting.getKey().startsWith("flotilla.remoting.tls") && !setting.getValue().isEmpty());
+  }
+
+  /** Whether {@code up} has written this file. */
+  public static boolean isOurs(Path file) throws IOException {
+    return Files.isRegularFile(file) && RawText.of(Files.readAllBytes(file)).startsWith(HEADER);
+  }
+
+  public static Path fileOf(Path folder, String id) {
+    return folder.resolve("conf").resolve(id + ".conf");
+  }
+
+  public static Path write(Path folder, ClusterPlan plan, ClusterPlan.Node node) throws IOException {
+    Path file = fileOf(folder, node.id());
+    Files.createDirectories(file.getParent());
+    String text = HEADER + " at each start.\n"
+        + of(folder, plan, node).root().render(ConfigRenderOptions.concise().setFormatted(true).setJson(false));
+    NodesFile.replace(file, text.getBytes(StandardCharsets.UTF_8));
+    return file;
+  }
+
+  /** Names every node that was ever started here, so that this node finds the others, whichever of them are running. */
+  public static Config of(Path folder, ClusterPlan plan, ClusterPlan.Node node) {
+    return ConfigFactory.parseMap(new TreeMap<>(Map.of(
+        ZONE, plan.zoneOf(node),
+        DIRECTORY, folder.resolve(node.id()).toString(),
+        HTTP_PORT, node.httpPort(),
+        REMOTING_PORT, node.remotingPort(),
+        GROUPS, plan.groups(),
+        BOOTSTRAP, !plan.formed(),
+        INITIAL_NODES, contacts(plan, true),
+        CONTACTS, contacts(plan, false))));
+  }
+
+  /** The same with the operator's settings, which take precedence. This is the whole configuration that the node will read. */
+  static Config withSettings(Path folder, ClusterPlan plan, ClusterPlan.Node node) {
+    Config config = ConfigFactory.parseMap(Map.of(ID, node.id()));
+    for (Map.Entry<String, String> setting : plan.settings().entrySet()) {
+      config = config.withFallback(NodeMain.setting(setting.getKey(), setting.getValue()));
+    }
+    return config.withFallback(of(folder, plan, node));
+  }
+
+  /** The settings that the node will have. Fails if the node would refuse them. */
+  public static NodeSettings checked(Path folder, ClusterPlan plan, ClusterPlan.Node node) {
+    try {
+      return NodeSettings.from(withSettings(folder, plan, node));
+    } catch (ConfigException | IllegalArgumentException refused) {
+      throw new CommandFailedException(refused.getMessage());
+    }
+  }
+
+  private static List<Map<String, Object>> contacts(ClusterPlan plan, boolean founders) {
+    return plan.nodes().stream().filter(node -> plan.founders().contains(node.id()) == founders).map(NodeConfig::contact).toList();
+  }
+
+  private static Map<String, Object> contact(ClusterPlan.Node node) {
+    return new TreeMap<>(Map.of("id", node.id(), "host", HOST, "port", node.remotingPort()));
+  }
+}

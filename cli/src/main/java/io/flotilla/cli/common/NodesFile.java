@@ -1,0 +1,83 @@
+package io.flotilla.cli.common;
+
+import static io.flotilla.cli.common.Json.JSON;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.type.TypeReference;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * {@code nodes.json}: lists the running nodes of a data folder, for scripts and for other commands. It exists only while nodes are
+ * running. It is replaced atomically, so a reader never sees a partial file.
+ */
+public final class NodesFile {
+  public static final String NAME = "nodes.json";
+
+  /**
+   * One running node.
+   *
+   * @param http base URL of its REST interface
+   * @param remoting host and port of its actor system
+   * @param startedMillis start time of its process, to distinguish it from a later process with the same pid
+   * @param ports the fixed ports of its services, by their configuration keys
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Entry(String id, long pid, String http, String remoting, long startedMillis,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Integer> ports) {
+    /** A file has no {@code ports} if there are none. */
+    public Entry {
+      ports = ports == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(ports));
+    }
+  }
+
+  private NodesFile() {}
+
+  /** Reads the folder's file. Empty if there is none. */
+  public static List<Entry> read(Path folder) throws IOException {
+    Path file = folder.resolve(NAME);
+    if (!Files.exists(file)) {
+      return List.of();
+    }
+    try {
+      return List.copyOf(JSON.readValue(file.toFile(), new TypeReference<List<Entry>>() {}));
+    } catch (IOException e) {
+      throw new IOException("%s cannot be read: %s".formatted(file, e.getMessage()), e);
+    }
+  }
+
+  /** Replaces the file, or deletes it if no node is running. */
+  public static void write(Path folder, List<Entry> nodes) throws IOException {
+    Path file = folder.resolve(NAME);
+    if (nodes.isEmpty()) {
+      Files.deleteIfExists(file);
+    } else {
+      replace(file, JSON.writeValueAsBytes(nodes));
+    }
+  }
+
+  /** Replaces a file atomically: a reader sees either the old content or the new. */
+  public static void replace(Path file, byte[] content) throws IOException {
+    Path next = file.resolveSibling(file.getFileName() + ".next");
+    Files.write(next, content);
+    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  /** The URLs of the running nodes. */
+  public static List<URI> endpoints(Path folder) throws IOException {
+    List<Entry> nodes = read(folder);
+    if (nodes.isEmpty()) {
+      throw new CommandFailedException("no cluster is running in %s (there is no %s): start one with 'up', or use --endpoint"
+          .formatted(folder, folder.resolve(NAME)));
+    }
+    return nodes.stream().map(node -> URI.create(node.http())).toList();
+  }
+}

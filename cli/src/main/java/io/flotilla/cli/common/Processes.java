@@ -1,0 +1,60 @@
+package io.flotilla.cli.common;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/** What the JDK does not tell about processes. Linux shows it in {@code /proc}. On other systems, the answers are empty or false. */
+public final class Processes {
+  private static final int STATE = 0;
+  private static final int GROUP = 2;
+  private static final int TERMINAL = 4;
+
+  private Processes() {}
+
+  /**
+   * A process that has ended stays in the process table as a zombie until its parent reads its exit status. The parent of an orphan may be a
+   * process that never does this, such as the first process of a container.
+   */
+  public static boolean isAlive(ProcessHandle process) {
+    return process.isAlive() && !field(process, STATE).equals(Optional.of("Z"));
+  }
+
+  public static OptionalLong groupOf(ProcessHandle process) {
+    return field(process, GROUP).stream().mapToLong(Long::parseLong).findFirst();
+  }
+
+  /** Whether this process has a controlling terminal. */
+  public static boolean hasTerminal() {
+    return field(ProcessHandle.current(), TERMINAL).filter(device -> !device.equals("0")).isPresent();
+  }
+
+  /** Whether the process was started with this {@code NAME=VALUE}. */
+  public static boolean hasInEnvironment(ProcessHandle process, String variable) {
+    return read(process, "environ").filter(all -> ("\0" + all).contains("\0" + variable + "\0")).isPresent();
+  }
+
+  /** The path of a program. */
+  public static Optional<String> onPath(String program) {
+    return Stream.of(System.getenv().getOrDefault("PATH", "/usr/bin:/bin").split(File.pathSeparator, -1))
+        .map(folder -> new File(folder.isEmpty() ? "." : folder, program)).filter(File::canExecute).map(File::getPath).findFirst();
+  }
+
+  /** The fields follow the program's name, which is in parentheses. */
+  private static Optional<String> field(ProcessHandle process, int number) {
+    return read(process, "stat").filter(stat -> !stat.isEmpty()).map(stat -> stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[number]);
+  }
+
+  private static Optional<String> read(ProcessHandle process, String file) {
+    try {
+      return Optional.of(Files.readString(Path.of("/proc", Long.toString(process.pid()), file), StandardCharsets.ISO_8859_1));
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,196 @@
+package io.flotilla.cli.jobs;
+
+import static io.flotilla.cli.common.Json.JSON;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.mapreduce.job.JobSpec;
+import io.flotilla.os.UserPaths;
+import io.flotilla.terminal.Pause;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code flotilla mr run}: submits a job and follows it until it ends, even if nodes fail in the meantime. */
+@Command(name = "run", mixinStandardHelpOptions = true, description = "Submits a job, shows its progress and waits until it ends.",
+    footer = {"", "Built-in jobs:",
+      "  wordcount  counts words (sequences of letters):          word<TAB>count",
+      "  grep       finds lines that match --param pattern=REGEX: file:byteoffset<TAB>line",
+      "  index      lists the files that contain each word:       word<TAB>n<TAB>file1,file2,...",
+      "  sort       sorts all lines by their bytes, in one order across all output files",
+      "Input may be compressed with gzip, bzip2, xz or zstd, and may be UTF-16 with a byte order mark. Globs work as in the shell.",
+      "Any other JOB is the name of a class in --jar. Paths must lead to the same files on all nodes.",
+      "", "  flotilla mr run wordcount --input 'books/*.txt' --output counts --reducers 4",
+      "", "After Ctrl-C the job keeps running, unless --cancel-on-interrupt is given.",
+      "Exit status: 0 the job succeeded (with --no-wait: was accepted), 1 failed or cancelled, 2 wrong usage."})
+final class MapReduceRunCommand implements Callable<Integer> {
+  private static final String GLOB_CHARACTERS = "[\\\\*?\\[\\]{}]";
+  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
+  /** Time for a cluster that has lost its majority to recover. */
+  private static final Duration PATIENCE_WHILE_FOLLOWING = Duration.ofMinutes(2);
+
+  @Spec
+  private CommandSpec spec;
+
+  @Mixin
+  private EndpointOptions endpoints;
+
+  @Parameters(paramLabel = "JOB", description = "wordcount, grep, index, sort, or a class in --jar")
+  private String job;
+
+  @Option(names = "--input", required = true, arity = "1..*", paramLabel = "GLOB",
+      description = "input files, or kv:PREFIX to read from the key-value store. Takes all words up to the next option, so give JOB first")
+  private List<String> input;
+
+  @Option(names = "--output", required = true, paramLabel = "DIR",
+      description = "a folder that does not exist yet, or kv:PREFIX to write to the key-value store")
+  private String output;
+
+  @Option(names = "--reducers", paramLabel = "R",
+      description = "number of reduce tasks, each of which writes one output file (default: set in the cluster's configuration)")
+  private Integer reducers;
+
+  @Option(names = "--jar", paramLabel = "FILE", description = "JAR file with the class JOB and its dependencies")
+  private String jar;
+
+  @Option(names = "--param", paramLabel = "KEY=VALUE", description = "parameter for the job; may be repeated")
+  private Map<String, String> params = new LinkedHashMap<>();
+
+  @Option(names = "--no-wait", description = "return once the job is accepted")
+  private boolean noWait;
+
+  @Option(names = "--cancel-on-interrupt", description = "Ctrl-C cancels the job")
+  private boolean cancelOnInterrupt;
+
+  @Option(names = "--json", description = "print the job as JSON when it ends")
+  private boolean json;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    ObjectNode submission = submission();
+    JobsApi jobs = new JobsApi(endpoints.open());
+    JobView accepted = jobs.submit(submission, MapReduceCommand.PATIENCE);
+    if (noWait) {
+      out().println(json ? accepted.json() : accepted.id());
+      return 0;
+    }
+    say("%s submitted".formatted(accepted.id()));
+    JobView ended = follow(jobs, accepted);
+    if (json) {
+      out().println(ended.json());
+    } else {
+      JobSummary.print(out(), ended);
+    }
+    return ended.hasSucceeded() ? 0 : 1;
+  }
+
+  private ObjectNode submission() {
+    if (reducers != null && (reducers < 1 || reducers > JobSpec.MAX_REDUCERS)) {
+      throw usage("--reducers is 1 to %d, not %d".formatted(JobSpec.MAX_REDUCERS, reducers));
+    }
+    ObjectNode submission = JSON.createObjectNode().put("job", job);
+    ArrayNode globs = submission.putArray("input");
+    input.forEach(glob -> globs.add(absoluteGlob(glob)));
+    submission.put("output", output.startsWith(JobSpec.STORE) ? output : absolute("--output", output).toString());
+    if (reducers != null) {
+      submission.put("reducers", reducers);
+    }
+    submission.set("params", JSON.valueToTree(params));
+    if (jar != null) {
+      submission.put("jar", absolute("--jar", jar).toString());
+    }
+    return submission;
+  }
+
+  /** Makes a glob absolute. If a file with exactly this name exists, the shell has already expanded the glob, so the name is escaped. */
+  private String absoluteGlob(String glob) {
+    if (glob.startsWith(JobSpec.STORE)) {
+      return glob;
+    }
+    Path file = absolute("--input", glob);
+    return Files.exists(file) ? escaped(file)
+        : Path.of(escaped(Path.of("").toAbsolutePath())).resolve(UserPaths.of(glob)).normalize().toString();
+  }
+
+  private static String escaped(Path path) {
+    return path.toString().replaceAll(GLOB_CHARACTERS, "\\\\$0");
+  }
+
+  private Path absolute(String option, String path) {
+    try {
+      return UserPaths.of(path).toAbsolutePath().normalize();
+    } catch (IllegalArgumentException e) {
+      throw usage("%s is not a valid path: %s".formatted(option, e.getMessage()));
+    }
+  }
+
+  private JobView follow(JobsApi jobs, JobView accepted) throws IOException, InterruptedException {
+    AtomicBoolean ended = new AtomicBoolean();
+    Thread onInterrupt = new Thread(() -> {
+      if (!ended.get()) {
+        onInterrupt(jobs, accepted.id());
+      }
+    }, "on-interrupt");
+    Runtime.getRuntime().addShutdownHook(onInterrupt);
+    try (JobProgress progress = JobProgress.of(err())) {
+      JobView job = accepted;
+      while (!job.hasEnded()) {
+        Pause.of(BETWEEN_LOOKS);
+        job = jobs.status(job.id(), PATIENCE_WHILE_FOLLOWING);
+        progress.show(job);
+      }
+      return job;
+    } catch (IOException e) {
+      throw new IOException("%s; %s may still be running".formatted(e.getMessage(), accepted.id()), e);
+    } finally {
+      ended.set(true);
+    }
+  }
+
+  private void onInterrupt(JobsApi jobs, String id) {
+    if (!cancelOnInterrupt) {
+      say("%n%s keeps running: 'flotilla mr status %s' shows it, 'flotilla mr cancel %s' cancels it.".formatted(id, id, id));
+      return;
+    }
+    try {
+      say("%n%s".formatted(jobs.cancel(id, MapReduceCommand.PATIENCE).cancellation()));
+    } catch (IOException | CommandFailedException e) {
+      say("%n%s could not be cancelled and may still be running: %s".formatted(id, e.getMessage()));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private ParameterException usage(String message) {
+    return new ParameterException(spec.commandLine(), message);
+  }
+
+  private void say(String line) {
+    err().println(line);
+    err().flush();
+  }
+
+  private PrintWriter out() {
+    return spec.commandLine().getOut();
+  }
+
+  private PrintWriter err() {
+    return spec.commandLine().getErr();
+  }
+}

@@ -1,0 +1,49 @@
+package io.flotilla.cli.local;
+
+import io.flotilla.cli.common.ClusterPlan;
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.NodeConfig;
+import io.flotilla.node.ListeningPorts;
+import io.flotilla.settings.SettingsReader;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Finds free ports on this machine. */
+final class Ports {
+  /** Distance from a node's HTTP port to its remoting port. The result stays below the ports that systems use for outgoing connections. */
+  private static final int REMOTING_OFFSET = 10_000;
+  private static final int ATTEMPTS = 1_000;
+
+  private Ports() {}
+
+  /** Whether no program is listening on this port. */
+  static boolean isFree(int port) {
+    return ListeningPorts.isFree(NodeConfig.HOST, port);
+  }
+
+  /**
+   * The ports of a node's services, by their configuration keys. The first node gets the configured number, and the others
+   * the next ones. Ports with the number 0 are left out, because each node chooses a free one itself.
+   */
+  static SortedMap<String, Integer> ofServices(Path folder, ClusterPlan plan, ClusterPlan.Node node) {
+    SortedMap<String, Integer> ports = new TreeMap<>();
+    if (!plan.settings().isEmpty()) { // By default no service has a fixed port, and reading all settings would delay the start.
+      NodeConfig.checked(folder, plan, node).servicePorts().stream().filter(port -> port.number() != 0)
+          .forEach(port -> ports.put(port.numberKey(), port.number() + plan.nodes().indexOf(node)));
+    }
+    return ports;
+  }
+
+  /** Finds a free port that is not in {@code taken}, for the actor system of the node with this HTTP port. */
+  static int forRemoting(int httpPort, Set<Integer> taken) {
+    int first = httpPort + REMOTING_OFFSET <= SettingsReader.MAX_PORT - ATTEMPTS ? httpPort + REMOTING_OFFSET : httpPort - REMOTING_OFFSET;
+    for (int port = first; port < first + ATTEMPTS; port++) {
+      if (!taken.contains(port) && isFree(port)) {
+        return port;
+      }
+    }
+    throw new CommandFailedException("no free port from %d to %d for remoting".formatted(first, first + ATTEMPTS - 1));
+  }
+}

@@ -1,0 +1,137 @@
+package io.flotilla.cli.local;
+
+import static io.flotilla.cli.common.Json.JSON;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.flotilla.cli.common.ClusterPlan;
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.cli.common.Endpoints;
+import io.flotilla.cli.common.LocalNode;
+import io.flotilla.cli.common.Tables;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code flotilla status}: shows the nodes of a cluster, and the groups as one of the nodes reports them. */
+@Command(name = "status", mixinStandardHelpOptions = true, description = "Shows the nodes and groups of a cluster.",
+    footer = {"", "Exit status: 0 all nodes are running, 1 some are not, 2 wrong usage."})
+public final class StatusCommand implements Callable<Integer> {
+  private static final Endpoints.Request CLUSTER = Endpoints.Request.get("/v1/cluster");
+
+  /** Only a node that {@code up} has started has a known pid. */
+  private record Row(String id, boolean isRunning, Optional<Long> pid, String url) {}
+
+  @Spec
+  private CommandSpec spec;
+
+  @Mixin
+  private EndpointOptions endpoints;
+
+  @Option(names = "--json", description = "print JSON")
+  private boolean json;
+
+  @Override
+  public Integer call() throws IOException {
+    Optional<Path> folder = endpoints.localFolder();
+    if (folder.isPresent()) {
+      return showLocal(new LocalCluster(folder.get()));
+    }
+    JsonNode cluster = Endpoints.ok(endpoints.open().send(CLUSTER));
+    return show(reportedIn(cluster), Optional.of(cluster), true);
+  }
+
+  private int showLocal(LocalCluster local) throws IOException {
+    ClusterPlan plan = ClusterPlan.read(local.folder()).orElseThrow(() ->
+        new CommandFailedException("there is no cluster in %s; --endpoint names any other cluster".formatted(local.folder())));
+    Map<String, Long> pids = local.running().stream().collect(Collectors.toMap(LocalNode::id, node -> node.entry().pid()));
+    List<ClusterPlan.Node> planned = plan.nodesWithout(RemovedNodes.read(local.folder()));
+    List<ClusterPlan.Node> listening = planned.stream().filter(node -> pids.containsKey(node.id()) || !Ports.isFree(node.httpPort())).toList();
+    Optional<String> obstacle = FolderConversion.obstacle(local.folder());
+    // Another program may use the port of a node that is down, so only nodes with a known process are asked.
+    Optional<JsonNode> cluster = obstacle.isPresent() ? Optional.empty()
+        : ask(planned.stream().filter(node -> pids.containsKey(node.id())).toList());
+    Map<String, Row> rows = new TreeMap<>(ClusterPlan.BY_NUMBER);
+    cluster.map(StatusCommand::reportedIn).orElse(List.of()).forEach(row -> rows.put(row.id, row));
+    boolean knowsMembers = cluster.filter(found -> !found.path("groups").isEmpty()).isPresent();
+    for (ClusterPlan.Node node : planned) {
+      Optional<Long> pid = Optional.ofNullable(pids.get(node.id()));
+      Row reported = rows.get(node.id());
+      boolean runsByHand = reported != null && reported.isRunning && (listening.contains(node) || !reported.url.equals(node.url()));
+      if (pid.isPresent() || (!runsByHand && (reported != null || !knowsMembers))) {
+        rows.put(node.id(), new Row(node.id(), pid.isPresent(), pid, node.url()));
+      }
+    }
+    int status = show(List.copyOf(rows.values()), cluster, obstacle.isEmpty());
+    obstacle.ifPresent(spec.commandLine().getErr()::println);
+    return status;
+  }
+
+  private Optional<JsonNode> ask(List<ClusterPlan.Node> nodes) {
+    try {
+      return Optional.of(Endpoints.ok(endpoints.openLocal(nodes.stream().map(node -> URI.create(node.url())).toList()).send(CLUSTER)));
+    } catch (IOException | CommandFailedException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static List<Row> reportedIn(JsonNode cluster) {
+    return cluster.path("nodes").valueStream()
+        .map(node -> new Row(node.path("id").asText(), node.path("state").asText().equals("up"), Optional.empty(), node.path("http").asText("-")))
+        .sorted(Comparator.comparing(Row::id, ClusterPlan.BY_NUMBER)).toList();
+  }
+
+  private int show(List<Row> nodes, Optional<JsonNode> cluster, boolean withGroups) {
+    PrintWriter out = spec.commandLine().getOut();
+    if (json) {
+      out.println(toJson(nodes, cluster));
+    } else {
+      Tables table = new Tables("NODE", "STATE", "PID", "URL");
+      nodes.forEach(node -> table.row(node.id, node.isRunning ? "runs" : "down", node.pid.map(Object::toString).orElse("-"), node.url));
+      table.print(out);
+      if (withGroups) {
+        printGroups(cluster);
+      }
+    }
+    return !nodes.isEmpty() && nodes.stream().allMatch(Row::isRunning) ? 0 : 1;
+  }
+
+  private void printGroups(Optional<JsonNode> groups) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.println();
+    groups.ifPresentOrElse(found -> Tables.groups(found).print(out), () -> out.println("No node answers, so the groups are unknown."));
+    groups.filter(found -> !found.path("groups").isEmpty()).ifPresent(found -> out.printf("%n%s%n", tolerance(found.path("nodes"))));
+  }
+
+  private static String tolerance(JsonNode nodes) {
+    List<String> needed = nodes.valueStream().filter(node -> !node.path("neededBy").isEmpty())
+        .map(node -> "%s is needed for the majority of %s.".formatted(node.path("id").asText(), Tables.list(node.path("neededBy")))).toList();
+    return needed.isEmpty() ? "You can lose any one node." : String.join(System.lineSeparator(), needed);
+  }
+
+  private static ObjectNode toJson(List<Row> rows, Optional<JsonNode> groups) {
+    ObjectNode all = JSON.createObjectNode();
+    ArrayNode nodes = all.putArray("nodes");
+    for (Row row : rows) {
+      ObjectNode entry = nodes.addObject().put("id", row.id).put("http", row.url).put("running", row.isRunning);
+      row.pid.ifPresent(pid -> entry.put("pid", pid));
+    }
+    all.set("groups", groups.map(found -> found.path("groups")).orElseGet(JSON::createArrayNode));
+    return all;
+  }
+}

@@ -1,0 +1,233 @@
+package io.flotilla.cli.local;
+
+import static io.flotilla.cli.common.Json.JSON;
+
+import com.typesafe.config.ConfigFactory;
+import io.flotilla.cli.common.ClusterPlan;
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.Endpoints;
+import io.flotilla.cli.common.LocalNode;
+import io.flotilla.cli.common.NodeConfig;
+import io.flotilla.cli.common.Tables;
+import io.flotilla.node.NodeMain;
+import io.flotilla.node.NodeSettings;
+import io.flotilla.settings.SettingsReader;
+import io.flotilla.terminal.Interruption;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code flotilla up}: runs a cluster on this machine, with one JVM for each node. Starts the nodes that are not running yet. */
+@Command(name = "up", mixinStandardHelpOptions = true, description = "Starts a cluster on this machine and waits until it is ready.",
+    footer = {"", "If DIR already has a cluster, 'up' continues with its data. It starts only the nodes that are not running, with the same",
+      "ports, heap and settings as before. Without --detach, Ctrl-C stops all nodes.",
+      "DIR contains nodes.json (the running nodes), cluster.json (all nodes, with ports, heap and settings), conf/ and logs/",
+      "with files for each node, and a data folder for each node. A node that was removed from the cluster is not started.",
+      "If a setting fixes the port of a service, the first node gets that port, and the others the next ones.",
+      "The environment variable FLOTILLA_NODE_OPTIONS adds JVM options for the nodes."})
+public final class UpCommand implements Callable<Integer> {
+  static final int MAX_NODES = 9;
+  private static final long MIN_HEAP_MIB = 64;
+  private static final Duration LONG = Duration.ofDays(1);
+
+  @Spec
+  private CommandSpec spec;
+
+  @Option(names = "--nodes", paramLabel = "N",
+      description = "1 to " + MAX_NODES + " nodes (default: as many as DIR has, otherwise " + ClusterPlanner.DEFAULT_NODES + ")")
+  private Integer nodes;
+
+  @Option(names = "--data", defaultValue = ".flotilla", paramLabel = "DIR", description = "data folder (default: ${DEFAULT-VALUE})")
+  private Path data;
+
+  @Option(names = "--http-port", paramLabel = "PORT",
+      description = "port of the first node; the others use the next ports (default: as before in DIR, otherwise "
+          + ClusterPlanner.DEFAULT_HTTP_PORT + ")")
+  private Integer httpPort;
+
+  @Option(names = "--groups", paramLabel = "N", defaultValue = "1",
+      description = "number of Raft groups g1 to gN of a new cluster, in addition to meta; see 'flotilla shards' (default: 1)")
+  private int groups;
+
+  @Option(names = "--zones", split = ",", paramLabel = "ZONE", description = "zones that the nodes get in turn (default: as before in DIR, otherwise none)")
+  private List<String> zones = List.of();
+
+  @Option(names = "--heap", paramLabel = "SIZE",
+      description = "heap of each node that is started, at least 64m (default: as before in DIR, otherwise " + ClusterPlan.DEFAULT_HEAP + ")")
+  private String heap;
+
+  @Option(names = "--detach", description = "return once the cluster is ready; 'down' stops it")
+  private boolean detach;
+
+  @Option(names = "--json", description = "print the nodes as JSON once ready")
+  private boolean json;
+
+  @Option(names = "-D", paramLabel = "KEY=VALUE",
+      description = "set a configuration key (flotilla.… or pekko.…) for the nodes that are started now or later; "
+          + "see application.conf")
+  private Map<String, String> settings = new LinkedHashMap<>();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    validate();
+    return Interruption.reaching(this::run);
+  }
+
+  private int run() throws IOException, InterruptedException {
+    LocalCluster cluster = new LocalCluster(data);
+    List<LocalNode> toStop = new ArrayList<>();
+    try {
+      List<LocalNode> all = cluster.alone(() -> bringUp(cluster, toStop::add));
+      print(all);
+      if (!detach) {
+        toStop.clear();
+        toStop.addAll(all);
+        say("Ctrl-C stops all nodes.");
+        awaitEnds(cluster, all);
+      }
+      return 0;
+    } catch (InterruptedException | ClosedByInterruptException e) {
+      Thread.interrupted(); // a ClosedByInterruptException leaves the flag set
+      cluster.stop(toStop.stream().filter(LocalNode::isAlive).toList(), this::say);
+      throw e;
+    }
+  }
+
+  private void validate() {
+    require(nodes == null || (nodes >= 1 && nodes <= MAX_NODES), "--nodes = %d: must be from 1 to %d", nodes, MAX_NODES);
+    require(groups >= 1 && groups <= NodeSettings.MAX_GROUPS, "--groups = %d: must be from 1 to %d", groups, NodeSettings.MAX_GROUPS);
+    require(httpPort == null || (httpPort >= 1 && httpPort <= SettingsReader.MAX_PORT - MAX_NODES), "--http-port = %d: must be from 1 to %d",
+        httpPort, SettingsReader.MAX_PORT - MAX_NODES);
+    for (String key : settings.keySet()) {
+      NodeMain.requireKey(spec.commandLine(), key);
+      require(!NodeConfig.isPlanned(key), "-D%s: 'up' sets this key itself, from its other options", key);
+      require(!NodeConfig.isHttps(key), "-D%s: nodes of 'up' serve only plain HTTP, on this machine; use 'flotilla node' for HTTPS",
+          key);
+    }
+    require(heap == null || isHeap(heap), "--heap = %s: must be a size of at least %dm, such as 512m", heap, MIN_HEAP_MIB);
+  }
+
+  /** Whether a node can start with this heap size. */
+  private static boolean isHeap(String size) {
+    return size.matches("\\d{1,9}[kmgKMG]") && ConfigFactory.parseMap(Map.of("size", size)).getBytes("size") >= MIN_HEAP_MIB << 20;
+  }
+
+  private void require(boolean holds, String format, Object... values) {
+    if (!holds) {
+      throw new ParameterException(spec.commandLine(), format.formatted(values));
+    }
+  }
+
+  private List<LocalNode> bringUp(LocalCluster cluster, Consumer<LocalNode> onStarted) throws IOException, InterruptedException {
+    FolderConversion.obstacle(cluster.folder()).ifPresent(obstacle -> {
+      throw new CommandFailedException(obstacle);
+    });
+    Optional<ClusterPlan> before = ClusterPlan.read(cluster.folder());
+    if (before.isEmpty()) {
+      cluster.refuseForeignFiles();
+    }
+    List<LocalNode> running = cluster.running();
+    running.forEach(node -> say("%s is already running (pid %d, %s)".formatted(node.id(), node.entry().pid(), node.entry().http())));
+    SortedSet<String> removed = RemovedNodes.read(cluster.folder());
+    ClusterPlan plan = planner().plan(cluster.folder(), running, removed).with(Optional.ofNullable(heap), zones, settings);
+    checkSettings(cluster.folder(), plan);
+    refuseTlsForSome(before, plan, running);
+    plan.write(cluster.folder());
+    RemovedNodes.write(cluster.folder(), removed);
+    if (!running.isEmpty() && (heap != null || httpPort != null || !zones.isEmpty() || !settings.isEmpty())) {
+      say("Running nodes keep their ports. The new heap, zones and settings apply to them after a restart.");
+    }
+    int size = plan.nodesWithout(removed).size();
+    if (nodes != null && nodes < size) {
+      say("%s keeps its %d nodes; use 'nodes drain' to empty one.".formatted(cluster.folder(), size));
+    }
+    // A node without its folder has either lost its data or was removed. Only the cluster knows which.
+    List<String> inDoubt = !plan.formed() || (nodes != null && nodes == size) ? List.of()
+        : plan.nodesWithout(removed).stream().map(ClusterPlan.Node::id).filter(id -> !Files.exists(cluster.folder().resolve(id))).toList();
+    List<LocalNode> all = new ClusterStart(cluster, plan, removed, onStarted, spec.commandLine().getErr()).run(running, inDoubt);
+    plan.whenFormed().write(cluster.folder());
+    requireAccessControl(cluster.folder(), plan, all);
+    return all;
+  }
+
+  /** The running nodes would stay open, and the others could not talk to them. */
+  private static void refuseTlsForSome(Optional<ClusterPlan> before, ClusterPlan plan, List<LocalNode> running) {
+    if (!running.isEmpty() && NodeConfig.hasTls(plan) && before.filter(NodeConfig::hasTls).isEmpty()) {
+      throw new CommandFailedException("TLS between the nodes is still off, and cannot be turned on while they run. Run 'down' first.");
+    }
+  }
+
+  private void requireAccessControl(Path folder, ClusterPlan plan, List<LocalNode> all) {
+    boolean isWanted = plan.settings().containsKey("flotilla.access")
+        && NodeConfig.checked(folder, plan, plan.nodes().getFirst()).http().controlsAccess();
+    List<URI> open = isWanted ? Endpoints.ofLocal(all, Duration.ZERO, folder).withoutAccessControl() : List.of();
+    if (!open.isEmpty()) {
+      throw new CommandFailedException(("Access control is still off at %s: anybody can read and write there. The setting is saved; "
+          + "run 'down' and then 'up' to apply it.").formatted(open.stream().map(URI::toString).collect(Collectors.joining(", "))));
+    }
+  }
+
+  private ClusterPlanner planner() {
+    return new ClusterPlanner(Optional.ofNullable(nodes), Optional.ofNullable(httpPort), groups);
+  }
+
+  /** Refuses settings that a node would refuse, before they are saved in the plan and before any node starts. */
+  private void checkSettings(Path folder, ClusterPlan plan) {
+    if (!settings.isEmpty() || !zones.isEmpty()) {
+      plan.nodes().forEach(node -> NodeConfig.checked(folder, plan, node));
+    }
+  }
+
+  private void print(List<LocalNode> all) throws IOException {
+    PrintWriter out = spec.commandLine().getOut();
+    if (json) {
+      out.println(JSON.writeValueAsString(all.stream().map(LocalNode::entry).toList()));
+      return;
+    }
+    Tables table = new Tables("NODE", "PID", "URL");
+    all.stream().sorted(Comparator.comparing(LocalNode::id))
+        .forEach(node -> table.row(node.id(), node.entry().pid(), node.entry().http()));
+    table.print(out);
+    say("Open %s in a browser to see the cluster. Each node serves this console.".formatted(all.getFirst().entry().http()));
+  }
+
+  /** Reports each node that ends, until the last one has ended. */
+  private void awaitEnds(LocalCluster cluster, List<LocalNode> all) throws InterruptedException {
+    List<LocalNode> alive = new ArrayList<>(all);
+    while (!alive.isEmpty()) {
+      LocalCluster.awaitAnyEnd(alive, LONG);
+      alive.removeIf(node -> {
+        boolean ended = !node.isAlive();
+        if (ended) {
+          say("%s ended; its log is %s".formatted(node.id(), LocalNode.logFile(cluster.folder(), node.id())));
+        }
+        return ended;
+      });
+    }
+  }
+
+  private void say(String line) {
+    PrintWriter err = spec.commandLine().getErr();
+    err.println(line);
+    err.flush();
+  }
+}

@@ -1,0 +1,4 @@
+/**
+ * The commands for keys, leases, locks and watches. Start at {@code KvCommand}.
+ */
+package io.flotilla.cli.store;

@@ -1,0 +1,2 @@
+/** Scenarios of leases, locks and watches. */
+package io.flotilla.simulation.scenario.coordination;

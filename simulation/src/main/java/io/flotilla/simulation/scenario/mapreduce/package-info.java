@@ -1,0 +1,2 @@
+/** Scenarios of MapReduce jobs. */
+package io.flotilla.simulation.scenario.mapreduce;

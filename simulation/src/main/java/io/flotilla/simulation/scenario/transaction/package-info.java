@@ -1,0 +1,2 @@
+/** Scenarios of transactions over several groups. */
+package io.flotilla.simulation.scenario.transaction;
