@@ -7,11 +7,11 @@ import io.flotilla.terminal.Interruption;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -51,12 +51,8 @@ public final class BenchCommand implements Callable<Integer> {
   @Spec
   private CommandSpec spec;
 
-  @Option(names = "--endpoint", converter = PlainNodeUrl.class, split = ",", paramLabel = "URL",
-      description = "URLs of the nodes (default: the nodes of --data)")
-  private List<URI> endpoints;
-
-  @Option(names = "--data", defaultValue = ".flotilla", description = "data folder of a local cluster (default: ${DEFAULT-VALUE})")
-  private Path data;
+  @Mixin
+  private NodeOptions cluster;
 
   @Option(names = "--client", defaultValue = "http", description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})")
   private ClientKind client;
@@ -118,7 +114,7 @@ public final class BenchCommand implements Callable<Integer> {
   }
 
   private int run() throws IOException, InterruptedException {
-    List<URI> nodes = endpoints != null ? endpoints : Cluster.ofFolder(data);
+    List<URI> nodes = cluster.urls();
     return switch (client) {
       case http -> measure(httpEngine(nodes));
       case java -> measureWithJavaClient(nodes);

@@ -2,11 +2,11 @@ package io.flotilla.bench;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -19,12 +19,8 @@ final class FailoverCommand implements Callable<Integer> {
   @Spec
   private CommandSpec spec;
 
-  @Option(names = "--endpoint", converter = PlainNodeUrl.class, split = ",", paramLabel = "URL",
-      description = "URLs of the nodes (default: the nodes of --data)")
-  private List<URI> endpoints;
-
-  @Option(names = "--data", defaultValue = ".flotilla", description = "data folder of a local cluster (default: ${DEFAULT-VALUE})")
-  private Path data;
+  @Mixin
+  private NodeOptions cluster;
 
   @Option(names = "--duration", defaultValue = "15s", converter = DurationOption.class,
       description = "duration of the run (default: ${DEFAULT-VALUE})")
@@ -41,7 +37,7 @@ final class FailoverCommand implements Callable<Integer> {
     if (valueSizeBytes < 0) {
       throw new ParameterException(spec.commandLine(), "--value-size = %d: must not be negative".formatted(valueSizeBytes));
     }
-    List<URI> nodes = endpoints != null ? endpoints : Cluster.ofFolder(data);
+    List<URI> nodes = cluster.urls();
     Failover.Result result = new Failover(nodes).run(duration, valueSizeBytes);
     new Report(spec.commandLine().getOut(), json, "http").printGaps(result);
     return result.successes() > 0 && result.recovered() ? 0 : 1;

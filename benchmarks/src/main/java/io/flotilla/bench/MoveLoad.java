@@ -8,7 +8,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -32,9 +31,8 @@ final class MoveLoad {
   }
 
   MoveTimeline run(int moves) throws IOException, InterruptedException {
-    List<String> groups = new ArrayList<>();
-    Cluster.get(endpoints, "/v1/groups").path("groups").forEach(group -> groups.add(group.path("id").asText()));
-    groups.remove("meta");
+    List<String> groups = Cluster.get(endpoints, "/v1/groups").path("groups").valueStream()
+        .filter(MoveLoad::storesKeys).map(group -> group.path("id").asText()).toList();
     if (groups.size() < 2) {
       throw new IOException("the cluster has only the group %s for keys, but moves need two: start it with 'up --groups 2'".formatted(groups));
     }
@@ -67,6 +65,11 @@ final class MoveLoad {
       }
     }
     return timeline;
+  }
+
+  /** A node of level 1 shows no kind, and has no kinds but these two. */
+  private static boolean storesKeys(JsonNode group) {
+    return group.path("kind").asText(group.path("id").asText().equals("meta") ? "meta" : "kv").equals("kv");
   }
 
   private static String prefix(int shard) {

@@ -2,13 +2,12 @@ package io.flotilla.bench;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -23,12 +22,8 @@ final class MovesCommand implements Callable<Integer> {
   @Spec
   private CommandSpec spec;
 
-  @Option(names = "--endpoint", converter = PlainNodeUrl.class, split = ",", paramLabel = "URL",
-      description = "URLs of the nodes (default: the nodes of --data)")
-  private List<URI> endpoints;
-
-  @Option(names = "--data", defaultValue = ".flotilla", description = "data folder of a local cluster (default: ${DEFAULT-VALUE})")
-  private Path data;
+  @Mixin
+  private NodeOptions cluster;
 
   @Option(names = "--moves", defaultValue = "20", description = "number of moves, one after the other (default: ${DEFAULT-VALUE})")
   private int moves;
@@ -44,7 +39,7 @@ final class MovesCommand implements Callable<Integer> {
     if (moves < 1 || moves > MAX_MOVES) {
       throw new ParameterException(spec.commandLine(), "--moves = %d: must be from 1 to %d".formatted(moves, MAX_MOVES));
     }
-    MoveTimeline timeline = new MoveLoad(endpoints != null ? endpoints : Cluster.ofFolder(data)).run(moves);
+    MoveTimeline timeline = new MoveLoad(cluster.urls()).run(moves);
     if (picture != null) {
       Files.writeString(picture, timeline.toSvg());
     }
