@@ -2,8 +2,10 @@ package io.flotilla.scenarios.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -64,6 +66,16 @@ public final class NodeProcess implements AutoCloseable {
   /** Like {@link #start(String, String)}, after this command of the shell, such as {@code ulimit -n 1024}. */
   public void startAfter(String shellCommand, String data, String config) throws IOException {
     start(Stream.concat(Stream.of("sh", "-c", shellCommand + " && exec \"$@\"", "sh"), Cli.nodeCommand().stream()).toList(), data, config);
+  }
+
+  /** Starts a main class of the tests, which runs a node. */
+  public void start(Class<?> main, String data, String config) throws IOException, URISyntaxException {
+    List<String> command = new ArrayList<>(Cli.nodeCommand());
+    int classPath = command.indexOf("-cp") + 1;
+    Path tests = Path.of(main.getProtectionDomain().getCodeSource().getLocation().toURI());
+    command.set(classPath, command.get(classPath) + File.pathSeparator + tests);
+    command.set(command.indexOf(Program.NODE.mainClass()), main.getName());
+    start(command, data, config);
   }
 
   public void start(Release release, String data, String config) throws IOException {
