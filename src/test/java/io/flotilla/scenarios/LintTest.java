@@ -1,0 +1,71 @@
+package io.flotilla.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Runs ESLint and ShellCheck. Without one of these programs its test is skipped, unless {@code FLOTILLA_REQUIRE_LINTERS} names it.
+ * {@code .ci/eslint.config.mjs} has the rules for JavaScript. The files in {@code .ci/not-linted} are older than the checks.
+ */
+@Tag("slow")
+class LintTest {
+  private static final Path HOME = Path.of(System.getProperty("flotilla.home", "")).toAbsolutePath();
+  private static final Set<String> NOT_SOURCES = Set.of("target", "node_modules", ".git", ".flotilla");
+
+  @Test
+  void javaScriptPassesEslint() throws Exception {
+    lint(List.of("eslint", "--max-warnings", "0", "--config", ".ci/eslint.config.mjs"), file -> file.toString().matches(".*\\.m?js"));
+  }
+
+  @Test
+  void shellScriptsPassShellCheck() throws Exception {
+    lint(List.of("shellcheck", "--external-sources"), file -> file.toString().endsWith(".sh") || hasShebangOfShell(file));
+  }
+
+  private static void lint(List<String> linter, Predicate<Path> isChecked) throws IOException, InterruptedException {
+    String program = linter.getFirst();
+    boolean isInstalled = Stream.of(System.getenv("PATH").split(File.pathSeparator))
+        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+    if (!isInstalled) {
+      System.out.printf("Skipping the check by %s, because it is not on the PATH.%n", program);
+    }
+    assumeTrue(isInstalled || System.getenv().getOrDefault("FLOTILLA_REQUIRE_LINTERS", "").contains(program), "needs " + program);
+    List<String> exempt = Files.readAllLines(HOME.resolve(".ci/not-linted"));
+    List<String> files = sourcesIn(HOME).filter(isChecked).map(file -> HOME.relativize(file).toString())
+        .filter(file -> !exempt.contains(file)).toList();
+    assertThat(files).isNotEmpty();
+
+    Process process = new ProcessBuilder(Stream.concat(linter.stream(), files.stream()).toList())
+        .directory(HOME.toFile()).redirectErrorStream(true).start();
+    String findings = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(findings.replace("%", "%%")).isZero();
+  }
+
+  private static Stream<Path> sourcesIn(Path folder) {
+    return Stream.of(folder.toFile().listFiles()).filter(file -> !NOT_SOURCES.contains(file.getName())).map(File::toPath)
+        .flatMap(file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS) ? sourcesIn(file) : Stream.of(file).filter(Files::isRegularFile));
+  }
+
+  private static boolean hasShebangOfShell(Path file) {
+    try (InputStream content = Files.newInputStream(file)) {
+      return new String(content.readNBytes(40), StandardCharsets.ISO_8859_1).matches("(?s)#![^\n]*[/ ](ba)?sh\\b.*");
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+}
