@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.flotilla</groupId>
   <artifactId>flotilla-benchmarks-mapreduce-peers</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <name>Flotilla benchmarks: MapReduce peers</name>
 
   <properties>
