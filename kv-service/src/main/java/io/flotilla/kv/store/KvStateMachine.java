@@ -100,6 +100,11 @@ public final class KvStateMachine implements StateMachine {
     parked.clear();
   }
 
+  /** The state for a tool that has replayed a log. It is outdated after {@link #restore}. */
+  public ReplayedStore replayed() {
+    return new ReplayedStore(store, moves, votes);
+  }
+
   @Override
   public void useLevel(int next) {
     level = next;

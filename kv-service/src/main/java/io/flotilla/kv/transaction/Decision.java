@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** How a transaction ends. It is a pure function of the votes, so any number of coordinators and resolvers decide alike. */
-sealed interface Decision {
+public sealed interface Decision {
   /** The reply may be a refusal, such as a failed check. Then the transaction is committed without any write. */
   record Commit(KvReply reply) implements Decision {}
 
