@@ -27,6 +27,7 @@ class ArchitectureTest {
       .layer("convert").definedBy("io.flotilla.convert..")
       .layer("tls").definedBy("io.flotilla.tls..", "io.flotilla.net..")
       .layer("http-api").definedBy("io.flotilla.http..", "io.flotilla.metrics..", "io.flotilla.node..")
+      .layer("backup").definedBy("io.flotilla.backup..")
       .layer("benchmarks").definedBy("io.flotilla.bench..", "io.flotilla.terminal..")
       .layer("simulation").definedBy("io.flotilla.simulation..")
       .layer("mapreduce").definedBy("io.flotilla.mapreduce..")
@@ -38,11 +39,12 @@ class ArchitectureTest {
       .whereLayer("cli").mayNotBeAccessedByAnyLayer()
       .whereLayer("convert").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("http-api").mayOnlyBeAccessedByLayers("cli")
+      .whereLayer("backup").mayOnlyBeAccessedByLayers("cli", "convert", "http-api")
       .whereLayer("benchmarks").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("simulation").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("mapreduce").mayOnlyBeAccessedByLayers("http-api", "simulation")
-      .whereLayer("kv-service").mayOnlyBeAccessedByLayers("cli", "convert", "http-api", "benchmarks", "simulation", "mapreduce")
-      .whereLayer("cluster").mayOnlyBeAccessedByLayers("convert", "http-api", "simulation", "mapreduce", "kv-service")
+      .whereLayer("kv-service").mayOnlyBeAccessedByLayers("cli", "convert", "http-api", "backup", "benchmarks", "simulation", "mapreduce")
+      .whereLayer("cluster").mayOnlyBeAccessedByLayers("convert", "http-api", "backup", "simulation", "mapreduce", "kv-service")
       .whereLayer("actors").mayOnlyBeAccessedByLayers("convert", "http-api", "simulation", "mapreduce", "kv-service", "cluster");
 
   @ArchTest

@@ -27,8 +27,17 @@ public final class Terminal {
 
   /** The same, but also if standard input is redirected. Linux shows the device of standard output as a link. */
   public static boolean showsOutput() {
+    return isThere() || isTerminal(1);
+  }
+
+  /** Whether standard error is a terminal. Other systems than Linux only show whether standard input and output are one. */
+  public static boolean showsErrors() {
+    return Files.isDirectory(Path.of("/proc/self/fd")) ? isTerminal(2) : isThere();
+  }
+
+  private static boolean isTerminal(int descriptor) {
     try {
-      return isThere() || Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString().matches("/dev/(pts/|tty).*");
+      return Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString().matches("/dev/(pts/|tty).*");
     } catch (IOException _) {
       return false;
     }

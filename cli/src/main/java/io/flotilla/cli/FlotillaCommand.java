@@ -10,6 +10,7 @@ import io.flotilla.cli.admin.RestoredCommand;
 import io.flotilla.cli.admin.ShardsCommand;
 import io.flotilla.cli.admin.TransactionsCommand;
 import io.flotilla.cli.admin.UpgradeCommand;
+import io.flotilla.cli.backup.BackupCommand;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.jobs.MapReduceCommand;
 import io.flotilla.cli.local.DownCommand;
@@ -39,7 +40,8 @@ import picocli.CommandLine.ScopeType;
     description = "A strongly consistent, replicated data platform.",
     subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class, UpgradeCommand.class, KvCommand.class, WatchCommand.class,
       LeaseCommand.class, LockCommand.class, GroupsCommand.class, NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class,
-      TransactionsCommand.class, AccessCommand.class, RestoredCommand.class, MapReduceCommand.class, BenchCommand.class, SimulateCommand.class},
+      TransactionsCommand.class, AccessCommand.class, BackupCommand.class, RestoredCommand.class,
+      MapReduceCommand.class, BenchCommand.class, SimulateCommand.class},
     footer = {"", "Exit status: 0 success, 1 failed, 2 wrong usage."})
 final class FlotillaCommand {
   private static final Set<String> BINARY_LABELS = Set.of("VALUE", "SUFFIX", "COMMAND", "TEXT");

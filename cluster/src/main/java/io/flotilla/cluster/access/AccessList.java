@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * All names and tokens. Immutable.
@@ -15,6 +16,7 @@ import java.util.TreeMap;
 public record AccessList(long number, SortedMap<String, Permissions> names, SortedMap<String, Token> tokens) {
   public static final RecordCodec<AccessList> CODEC = RecordCodec.of(AccessList.class);
   public static final AccessList EMPTY = new AccessList(0, new TreeMap<>(), new TreeMap<>());
+  public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
 
   /** {@code expiresMillis} is a time of the wall clock. */
   public record Token(String id, String name, Optional<Long> expiresMillis) {}

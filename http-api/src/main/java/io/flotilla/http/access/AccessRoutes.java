@@ -27,12 +27,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** {@code /v1/access}: names, their permissions and their tokens. */
 public final class AccessRoutes {
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
   private static final int ID_LENGTH = 12;
   private static final Duration MAX_LIFETIME = Duration.ofDays(3650);
 
@@ -124,7 +122,7 @@ public final class AccessRoutes {
   private static String name(Call call) {
     call.query();
     String name = call.text("name");
-    if (!NAME.matcher(name).matches()) {
+    if (!AccessList.NAME.matcher(name).matches()) {
       throw Problem.badRequest("name: must be a letter or digit, followed by up to 63 letters, digits and . _ @ -, not '%s'".formatted(name)).refused();
     }
     return name;

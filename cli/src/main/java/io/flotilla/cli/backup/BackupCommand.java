@@ -1,0 +1,8 @@
+package io.flotilla.cli.backup;
+
+import picocli.CommandLine.Command;
+
+/** {@code flotilla backup}: lists its subcommands. */
+@Command(name = "backup", description = "Creates, verifies and restores backups.",
+    subcommands = {VerifyCommand.class})
+public final class BackupCommand {}

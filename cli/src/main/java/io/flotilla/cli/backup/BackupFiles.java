@@ -1,0 +1,49 @@
+package io.flotilla.cli.backup;
+
+import static io.flotilla.cli.common.Json.JSON;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.flotilla.backup.BackupReader;
+import io.flotilla.backup.BackupSummary;
+import io.flotilla.backup.BadFileException;
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.InputFile;
+import io.flotilla.cli.common.ProgressDisplay;
+import io.flotilla.cli.common.Quantities;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+
+/** Verifies and describes backups, for all subcommands. */
+public final class BackupFiles {
+  private BackupFiles() {}
+
+  /** Reads the whole file, and shows the progress. A failure names the file, the line and the reason. */
+  public static BackupSummary verify(Path file, PrintWriter err) throws IOException {
+    try {
+      return read(file, err);
+    } catch (BadFileException bad) {
+      throw new CommandFailedException(InputFile.nameOf(file) + ": " + bad.getMessage(), bad);
+    }
+  }
+
+  /** Such as "2 keys (14 B) and 1 name, from 2030-01-31T12:00:00Z". */
+  public static String describe(BackupSummary summary) {
+    return "%s (%s) and %s, from %s".formatted(Quantities.count(summary.keys(), "key"), Quantities.bytes(summary.bytes()),
+        Quantities.count(summary.names(), "name"), summary.header().time().truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  public static ObjectNode jsonOf(BackupSummary summary) {
+    return JSON.createObjectNode().put("time", summary.header().time().toString()).put("version", summary.header().version())
+        .put("revision", summary.header().revision()).put("keys", summary.keys()).put("bytes", summary.bytes())
+        .put("names", summary.names()).put("sha256", summary.sha256());
+  }
+
+  static BackupSummary read(Path file, PrintWriter err) throws IOException {
+    try (ProgressDisplay progress = ProgressDisplay.ofFile(err, "verifying", file);
+        BackupReader reader = BackupReader.open(progress.counting(InputFile.open(file)))) {
+      return reader.summary();
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package io.flotilla.cli.common;
+
+import io.flotilla.text.Printable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/** A file or pipe that the user has named. {@code -} is standard input. */
+public final class InputFile {
+  private InputFile() {}
+
+  public static boolean isStandardInput(Path file) {
+    return file.toString().equals("-");
+  }
+
+  public static String nameOf(Path file) {
+    return isStandardInput(file) ? "standard input" : Printable.line(file.toString());
+  }
+
+  public static InputStream open(Path file) throws IOException {
+    if (isStandardInput(file)) {
+      return System.in;
+    }
+    if (Files.isDirectory(file)) {
+      throw new CommandFailedException(nameOf(file) + " is a folder: must be a file");
+    }
+    try {
+      return Files.newInputStream(file);
+    } catch (NoSuchFileException missing) {
+      throw new CommandFailedException(nameOf(file) + " does not exist", missing);
+    }
+  }
+}

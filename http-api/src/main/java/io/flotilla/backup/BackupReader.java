@@ -1,0 +1,145 @@
+package io.flotilla.backup;
+
+import io.flotilla.cluster.access.AccessList;
+import io.flotilla.kv.Key;
+import io.flotilla.kv.SavedKey;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+
+/**
+ * Reads and verifies a backup, also one that was unpacked or compressed again. Each method throws a {@link BadFileException}
+ * if the file breaks a rule. Only the last line proves the earlier ones, so read a file to its end before you use its keys.
+ */
+public final class BackupReader implements Closeable {
+  private final Content content;
+  private final Lines lines;
+  private final Checksum checksum = new Checksum();
+  private final BackupHeader header;
+  private final AccessList access;
+  /** The first line that is not used yet. */
+  private Fields line;
+  private Optional<Key> previous = Optional.empty();
+  private Optional<BackupSummary> summary = Optional.empty();
+  private long keys;
+  private long bytes;
+
+  /** Reads the header, the names and the tokens. Closes the stream if that fails. */
+  public static BackupReader open(InputStream in) throws IOException {
+    return open(Content.of(in));
+  }
+
+  public static BackupReader open(Content content) throws IOException {
+    try {
+      if (content.kind() != Content.Kind.BACKUP) {
+        throw new BadFileException("line 1", "not a backup, but " + content.description());
+      }
+      return new BackupReader(content);
+    } catch (IOException failure) {
+      content.close();
+      throw failure;
+    }
+  }
+
+  private BackupReader(Content content) throws IOException {
+    this.content = content;
+    lines = new Lines(content);
+    advance();
+    header = BackupHeader.of(line);
+    AccessLines names = new AccessLines();
+    for (advance(); AccessLines.isOne(line); advance()) {
+      names.add(line);
+    }
+    access = names.list();
+  }
+
+  public BackupHeader header() {
+    return header;
+  }
+
+  /** The names and tokens. The list has the number 0. */
+  public AccessList access() {
+    return access;
+  }
+
+  /** The next key. Empty once the last line and the end of the input are verified. */
+  public Optional<SavedKey> next() throws IOException {
+    if (summary.isPresent()) {
+      return Optional.empty();
+    }
+    if (keys > 0) {
+      advance();
+    }
+    if (isLast(line)) {
+      verifyEnd();
+      return Optional.empty();
+    }
+    return Optional.of(readKey());
+  }
+
+  /** The line of the key that {@link #next} has just returned. */
+  public long lineNumber() {
+    return lines.number();
+  }
+
+  /** Reads and verifies the rest of the file, if any. */
+  public BackupSummary summary() throws IOException {
+    while (summary.isEmpty()) {
+      next();
+    }
+    return summary.get();
+  }
+
+  /** Also closes the stream. */
+  @Override
+  public void close() throws IOException {
+    content.close();
+  }
+
+  private void advance() throws IOException {
+    byte[] text = lines.next().orElseThrow(() -> new BadFileException("line " + (lines.number() + 1),
+        "the file is cut off: the last line, with the checksum, is missing"));
+    line = lines.parse(text);
+    if (!isLast(line)) {
+      checksum.add(text);
+    }
+  }
+
+  private static boolean isLast(Fields line) {
+    return line.has("sha256");
+  }
+
+  private SavedKey readKey() throws BadFileException {
+    if (!line.has("key")) {
+      throw line.refused(AccessLines.isOne(line) ? "names and tokens must come before the keys"
+          : "unknown kind of line, with the fields " + line.names());
+    }
+    SavedKey saved = KeyLines.read(line);
+    if (previous.isPresent() && previous.get().compareTo(saved.key()) >= 0) {
+      throw line.wrong("key", "must be above the previous key, " + Fields.quoted(previous.get()));
+    }
+    if (saved.revision() > header.revision()) {
+      throw line.wrong("revision", "must be at most the header's revision, " + header.revision());
+    }
+    previous = Optional.of(saved.key());
+    keys++;
+    bytes += saved.key().utf8().length + saved.value().length;
+    return saved;
+  }
+
+  private void verifyEnd() throws IOException {
+    line.allowOnly("keys", "sha256");
+    if (line.number("keys", 0, Long.MAX_VALUE) != keys) {
+      throw line.wrong("keys", "the file has " + keys + ", so it is damaged or was edited");
+    }
+    String sha256 = checksum.finish();
+    if (!line.text("sha256").equals(sha256)) {
+      throw line.refused("sha256 does not match the earlier lines, so the file is damaged or was edited");
+    }
+    if (lines.next().isPresent()) {
+      throw new BadFileException("line " + lines.number(), "nothing may follow the line with the checksum");
+    }
+    summary = Optional.of(new BackupSummary(header, keys, bytes, access.names().size(), sha256));
+  }
+}

@@ -1,0 +1,60 @@
+package io.flotilla.backup;
+
+import io.flotilla.cluster.access.AccessList;
+import io.flotilla.kv.Key;
+import io.flotilla.kv.SavedKey;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Optional;
+
+/** Writes a backup. One thread at a time may use it. It never closes the stream that it writes to. */
+public final class BackupWriter implements AutoCloseable {
+  private final SealedGzip.Output out;
+  private final Checksum checksum = new Checksum();
+  private Optional<Key> previous = Optional.empty();
+  private long keys;
+
+  public BackupWriter(OutputStream target, BackupHeader header, AccessList access) throws IOException {
+    out = new SealedGzip.Output(target);
+    add(header.toLine());
+    add(AccessLines.write(access));
+  }
+
+  /**
+   * Adds a key. Some of its bytes may reach the stream only with later keys.
+   *
+   * @throws IllegalArgumentException the key is not above the previous one
+   */
+  public void write(SavedKey saved) throws IOException {
+    if (previous.isPresent() && previous.get().compareTo(saved.key()) >= 0) {
+      throw new IllegalArgumentException("the key '%s' must be above '%s'".formatted(saved.key(), previous.get()));
+    }
+    byte[] line = KeyLines.write(saved);
+    if (line.length > Lines.MAX_BYTES) {
+      throw new IOException("the value of '%s' is too large for a backup: its line must have at most %s MiB"
+          .formatted(saved.key(), Lines.MAX_BYTES >> 20));
+    }
+    add(line);
+    previous = Optional.of(saved.key());
+    keys++;
+  }
+
+  /** Completes the file, and closes this writer. */
+  public void finish() throws IOException {
+    try (out) {
+      out.write(Fields.lineOf(Fields.newObject().put("keys", keys).put("sha256", checksum.finish())));
+      out.finish();
+    }
+  }
+
+  /** Frees the native memory. Without {@link #finish}, the file stays cut off, and no reader accepts it. */
+  @Override
+  public void close() {
+    out.close();
+  }
+
+  private void add(byte[] lines) throws IOException {
+    checksum.add(lines);
+    out.write(lines);
+  }
+}

@@ -1,0 +1,92 @@
+package io.flotilla.backup;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.flotilla.text.FileKind;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The text of a file with keys, as UTF-8 without a byte order mark. The file may be gzipped, and may be in UTF-16 or UTF-32.
+ * Its first bytes decide what it is, because names are often wrong.
+ */
+public final class Content extends FilterInputStream {
+  /** What a file seems to be. */
+  public enum Kind {
+    BACKUP("\\{\\s*\"flotilla\"", "a backup"),
+    EXPORT("\\{\\s*\"(key|value)\"", "an export of keys; 'flotilla kv import' reads it"),
+    ETCD("\\{\\s*\"(header|kvs)\"", "the JSON of etcdctl; 'flotilla kv import --from etcd' reads it"),
+    CONSUL("\\[\\s*(\\{|])", "a JSON array; if it is Consul's export, 'flotilla kv import --from consul' reads it"),
+    EMPTY("\\z", "an empty file"),
+    OTHER("", "a file of an unknown kind");
+
+    private final Pattern start;
+    private final String description;
+
+    Kind(String start, String description) {
+      this.start = Pattern.compile("\\s*+" + start);
+      this.description = description;
+    }
+  }
+
+  /** etcd's database has the magic number of bbolt after a page header of 16 bytes. */
+  private static final Pattern ETCD_SNAPSHOT = Pattern.compile("(?s).{16}\u00ed\u00da\f\u00ed");
+
+  private final Kind kind;
+
+  private Content(InputStream text, Kind kind) {
+    super(text);
+    this.kind = kind;
+  }
+
+  /** Reads the first bytes. Closes the stream if that fails. */
+  public static Content of(InputStream in) throws IOException {
+    try {
+      Peeked file = new Peeked(in);
+      boolean isGzip = FileKind.of(file.head()).equals(new FileKind.Compressed(FileKind.Compression.GZIP));
+      return ofUnpacked(isGzip ? new Peeked(new SealedGzip.Input(file)) : file);
+    } catch (IOException failure) {
+      in.close();
+      throw failure instanceof BadFileException ? new BadFileException("line 1", failure.getMessage()) : failure;
+    }
+  }
+
+  private static Content ofUnpacked(Peeked file) throws IOException {
+    if (ETCD_SNAPSHOT.matcher(new String(file.head(), ISO_8859_1)).lookingAt()) {
+      throw new BadFileException("the file is a snapshot of etcd; start etcd with it, and then use 'flotilla kv import --from etcd'");
+    }
+    return switch (FileKind.of(file.head())) {
+      case FileKind.Text(var charset, var markBytes) -> {
+        file.skipNBytes(markBytes);
+        yield ofText(new Peeked(charset.equals(UTF_8) ? file : new Transcoded(file, charset)));
+      }
+      case FileKind.Compressed packed -> throw new BadFileException("the file is %s; unpack it first".formatted(packed.description()));
+      case FileKind.Unreadable(var what, var remedy) -> throw new BadFileException("the file is %s; %s".formatted(what, remedy));
+    };
+  }
+
+  private static Content ofText(Peeked text) throws BadFileException {
+    String head = new String(text.head(), 0, Math.min(text.head().length, FileKind.HEAD_BYTES), ISO_8859_1);
+    Kind kind = Stream.of(Kind.values()).filter(known -> known.start.matcher(head).lookingAt()).findFirst().orElseThrow();
+    if (kind == Kind.EMPTY && head.length() == FileKind.HEAD_BYTES) { // More may follow these blank lines.
+      kind = Kind.OTHER;
+    }
+    if (kind == Kind.EMPTY || kind == Kind.OTHER) {
+      text.requireUndamaged();
+    }
+    return new Content(text, kind);
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  /** For messages, as in "the file is …". It names the command that reads such a file. */
+  public String description() {
+    return kind.description;
+  }
+}
