@@ -41,7 +41,7 @@ import picocli.CommandLine.ScopeType;
     subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class, UpgradeCommand.class, KvCommand.class, WatchCommand.class,
       LeaseCommand.class, LockCommand.class, GroupsCommand.class, NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class,
       TransactionsCommand.class, AccessCommand.class, BackupCommand.class, RestoredCommand.class,
-      MapReduceCommand.class, BenchCommand.class, SimulateCommand.class},
+      MapReduceCommand.class, BenchCommand.class, SimulateCommand.class, CompletionCommand.class},
     footer = {"", "Exit status: 0 success, 1 failed, 2 wrong usage."})
 final class FlotillaCommand {
   private static final Set<String> BINARY_LABELS = Set.of("VALUE", "SUFFIX", "COMMAND", "TEXT");
