@@ -29,6 +29,8 @@
     <module>benchmarks</module>
     <module>http-api</module>
     <module>cli</module>
+    <module>bom</module>
+    <module>dist</module>
   </modules>
 
   <dependencies>
@@ -37,6 +39,11 @@
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cli</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <!-- The jar that scenarios submit. -->
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-examples</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <!-- The archive that a scenario unpacks. -->
+    <dependency>
+      <groupId>io.flotilla</groupId><artifactId>flotilla-dist</artifactId><version>${project.version}</version>
+      <type>pom</type><scope>test</scope>
+    </dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
   </dependencies>

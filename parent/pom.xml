@@ -113,10 +113,23 @@
               <configuration>
                 <includeScope>runtime</includeScope>
                 <outputDirectory>${project.build.directory}/lib</outputDirectory>
-                <overWriteSnapshots>true</overWriteSnapshots>
               </configuration>
             </execution>
           </executions>
+        </plugin>
+        <!-- These two keep their jars out of the folder from which the launcher takes its class path. -->
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.3.1</version>
+          <configuration><outputDirectory>${project.build.directory}/attached</outputDirectory></configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId><version>3.12.0</version>
+          <configuration>
+            <jarOutputDirectory>${project.build.directory}/attached</jarOutputDirectory>
+            <doclint>all,-missing</doclint>
+            <detectOfflineLinks>false</detectOfflineLinks>
+            <quiet>true</quiet>
+          </configuration>
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
@@ -192,6 +205,25 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Class paths and the archive take all jars of these folders, so no jar of an earlier build may stay. -->
+            <id>remove-old-jars</id><phase>prepare-package</phase><goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes><include>*.jar</include><include>lib/*.jar</include></includes>
+                  <excludes><exclude>${project.build.finalName}.jar</exclude></excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.1.0</version>
         <configuration>
           <java>
@@ -228,6 +260,22 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Gives each library a jar of sources and one of Javadoc. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId>
+            <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId>
+            <executions><execution><goals><goal>jar</goal></goals></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- "mvn test -Dmutants=…" plays these mutants. -->
       <id>chosen-mutants</id>

@@ -8,7 +8,7 @@ import { bytes, count, duration, some, visible } from './format.js';
 import { badge, empty, facts, heading, keyText, long, marked, numeric, progress, table } from './widgets.js';
 
 const TONES = { succeeded: 'good', failed: 'failure', cancelled: 'quiet' };
-const EXAMPLE = "./flotilla mr run wordcount --input 'docs/*.md' --output words";
+const EXAMPLE = "flotilla mr run wordcount --input 'docs/*.md' --output words";
 
 export function jobs() {
   return async () => {

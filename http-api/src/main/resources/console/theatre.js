@@ -120,8 +120,8 @@ class Player {
     });
     if (!this.scenarios) {
       return html.div({ class: 'card stack' }, html.div(file), !this.replay && empty('A node contains no simulation',
-        ['Run ', html.code('./flotilla simulate --watch')],
-        ['Or open the output of ', html.code('./flotilla simulate --trace --json')]));
+        ['Run ', html.code('flotilla simulate --watch')],
+        ['Or open the output of ', html.code('flotilla simulate --trace --json')]));
     }
     const names = this.scenarios.map(({ id, title }) => `${id} ${title}`);
     const { scenario, seed } = this.replay?.run ?? { scenario: 'PLAY', seed: 1 };

@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 
 /** Runs the command line in a separate process. It starts like the launcher, but with the classes under test. */
 public final class Cli {
+  private static final Path NODE_OPTIONS = Program.HOME.resolve("http-api/jvm/node.options");
+
   private Cli() {}
 
   /** The exit status and the output of a command. */
@@ -59,7 +61,7 @@ public final class Cli {
 
   /** The {@code java} program with the JVM options of a node. Commands use the same options here. */
   static List<String> java() {
-    return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "@" + Program.HOME.resolve("http-api/jvm/node.options"));
+    return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "@" + NODE_OPTIONS);
   }
 
   /** Starts {@code flotilla} with these arguments and does not wait. Its output goes into the file. */
@@ -85,7 +87,7 @@ public final class Cli {
     return run(builder(workingFolder, program, arguments));
   }
 
-  private static Result run(ProcessBuilder builder) throws IOException, InterruptedException {
+  static Result run(ProcessBuilder builder) throws IOException, InterruptedException {
     Path out = Files.createTempFile(builder.directory().toPath(), "cli", ".out");
     Path err = Files.createTempFile(builder.directory().toPath(), "cli", ".err");
     Process process = builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
@@ -101,7 +103,7 @@ public final class Cli {
     StartupCache.of(program).ifPresent(cache ->
         command.addAll(List.of("-XX:AOTCache=" + cache, "-Xlog:aot=off", "-Xlog:cds=off")));
     StartupCache.of(Program.NODE).ifPresent(cache -> command.add("-Dflotilla.node.aot=" + cache));
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Dflotilla.home=" + Program.HOME,
+    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Dflotilla.node.jvm-options=" + NODE_OPTIONS,
         "-Dflotilla.node.classpath=" + Program.NODE.classPath(), "-cp", program.classPath(), program.mainClass()));
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command).directory(workingFolder.toFile());

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 /** Starts a node's JVM. It keeps running when this process ends, and Ctrl-C in the terminal does not reach it. */
 final class NodeProcess {
   /** A system property that the launcher script {@code flotilla} sets, like the next two. */
-  static final String HOME = "flotilla.home";
+  private static final String OPTIONS_FILE = "flotilla.node.jvm-options";
   private static final String CLASS_PATH = "flotilla.node.classpath";
   private static final String AOT_CACHE = "flotilla.node.aot";
   /** An environment variable with more JVM options. The launcher reads it too, for {@code flotilla node}. */
@@ -67,9 +67,9 @@ final class NodeProcess {
   private static List<String> javaCommand(String heap) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    String home = System.getProperty(HOME);
-    if (home != null) {
-      command.add("@" + Path.of(home, "http-api", "jvm", "node.options"));
+    String optionsFile = System.getProperty(OPTIONS_FILE);
+    if (optionsFile != null) {
+      command.add("@" + optionsFile);
     }
     String aotCache = System.getProperty(AOT_CACHE);
     if (aotCache != null && Files.exists(Path.of(aotCache))) {

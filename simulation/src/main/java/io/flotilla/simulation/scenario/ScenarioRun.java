@@ -51,9 +51,10 @@ public record ScenarioRun(Scenario scenario, long seed, long traceHash, Duration
     return Duration.ofNanos(world.nowNanos());
   }
 
-  /** The command that repeats this run with a trace. */
+  /** The command that repeats this run with a trace. The launcher tells how it was called; tests run without it. */
   public String replayCommand() {
-    return "./flotilla simulate --scenario %s --seeds %d..%d --trace".formatted(scenario.id(), seed, seed);
+    String launcher = System.getProperty("flotilla.launcher", "./flotilla");
+    return "%s simulate --scenario %s --seeds %d..%d --trace".formatted(launcher, scenario.id(), seed, seed);
   }
 
   @Override

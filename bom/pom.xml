@@ -1,0 +1,25 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <!-- It has no parent, because a project that imports it would also get the versions of Flotilla's test libraries. -->
+  <groupId>io.flotilla</groupId>
+  <artifactId>flotilla-bom</artifactId>
+  <version>1.0.0</version>
+  <packaging>pom</packaging>
+  <name>Flotilla bill of materials</name>
+  <description>Gives all of Flotilla's libraries the same version in a project that imports it.</description>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-persistence</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-actors</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cluster</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-kv-service</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-mapreduce</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-simulation</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-http-api</artifactId><version>${project.version}</version></dependency>
+    </dependencies>
+  </dependencyManagement>
+</project>

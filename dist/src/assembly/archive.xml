@@ -1,0 +1,19 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- The archive for machines that have Java. -->
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
+  <id>archive</id>
+  <formats><format>tar.gz</format></formats>
+  <includeBaseDirectory>false</includeBaseDirectory>
+  <fileSets>
+    <fileSet>
+      <directory>target/content</directory><outputDirectory>flotilla-${project.version}</outputDirectory>
+      <excludes><exclude>bin/*</exclude></excludes>
+      <fileMode>0644</fileMode><directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>target/content</directory><outputDirectory>flotilla-${project.version}</outputDirectory>
+      <includes><include>bin/*</include></includes>
+      <fileMode>0755</fileMode>
+    </fileSet>
+  </fileSets>
+</assembly>

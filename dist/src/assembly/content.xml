@@ -1,0 +1,45 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- What both archives contain. They are packed from this folder, so that each of its folders has an entry with a mode. Otherwise the umask
+     of the user who unpacks would decide. -->
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
+  <id>content</id>
+  <formats><format>dir</format></formats>
+  <includeBaseDirectory>false</includeBaseDirectory>
+  <files>
+    <file><source>../flotilla</source><outputDirectory>bin</outputDirectory></file>
+    <file><source>../application.conf</source><outputDirectory>conf</outputDirectory></file>
+    <file><source>../http-api/jvm/node.options</source><outputDirectory>conf</outputDirectory></file>
+    <file><source>../http-api/target/flotilla-http-api-${project.version}.jar</source><outputDirectory>lib</outputDirectory></file>
+    <file><source>target/rocksdbjni-${rocksdb.version}.jar</source><outputDirectory>lib</outputDirectory></file>
+    <file><source>../examples/target/flotilla-examples.jar</source><outputDirectory>examples</outputDirectory></file>
+    <file><source>../README.md</source></file>
+    <file><source>../LICENSE</source></file>
+  </files>
+  <fileSets>
+    <fileSet>
+      <!-- The class path of nodes. -->
+      <directory>../http-api/target/lib</directory><outputDirectory>lib</outputDirectory>
+      <excludes><exclude>rocksdbjni-*</exclude></excludes>
+    </fileSet>
+    <fileSet>
+      <directory>../cli/jvm</directory><outputDirectory>conf</outputDirectory>
+      <includes><include>*.options</include></includes>
+    </fileSet>
+    <fileSet><directory>../deploy</directory><outputDirectory>deploy</outputDirectory></fileSet>
+    <fileSet>
+      <directory>../docs</directory><outputDirectory>docs</outputDirectory>
+      <excludes><exclude>screenshots</exclude></excludes>
+    </fileSet>
+    <fileSet><directory>../examples/src/main</directory><outputDirectory>examples/src/main</outputDirectory></fileSet>
+    <fileSet><directory>licenses</directory><outputDirectory>licenses</outputDirectory></fileSet>
+  </fileSets>
+  <dependencySets>
+    <dependencySet>
+      <!-- What commands need in addition. -->
+      <outputDirectory>lib/cli</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <useTransitiveFiltering>true</useTransitiveFiltering>
+      <excludes><exclude>io.flotilla:flotilla-http-api</exclude><exclude>io.flotilla:flotilla-examples</exclude></excludes>
+    </dependencySet>
+  </dependencySets>
+</assembly>

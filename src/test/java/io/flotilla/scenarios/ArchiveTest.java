@@ -1,0 +1,170 @@
+package io.flotilla.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.flotilla.scenarios.cluster.Cli;
+import io.flotilla.scenarios.cluster.Installation;
+import io.flotilla.scenarios.cluster.LocalCluster;
+import io.flotilla.scenarios.cluster.Program;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Uses the archive as somebody who has installed it. These are the tests that run the whole launcher. */
+@Tag("slow")
+class ArchiveTest {
+  private static final String WITH_CACHE = "export XDG_CACHE_HOME=\"$PWD/my cache\"\n";
+
+  private static Installation installation;
+  private Path work;
+
+  @BeforeAll
+  static void unpack(@TempDir Path folder) throws Exception {
+    installation = Installation.unpack(folder);
+  }
+
+  @BeforeEach
+  void createWorkingFolder() throws IOException {
+    work = installation.newWorkingFolder();
+  }
+
+  @Test
+  void theArchiveHasLessThan100MegabytesAndRocksDbForTheSupportedPlatforms() throws IOException {
+    assertThat(Files.size(Installation.ARCHIVE)).isLessThan(100_000_000);
+    String name = jarsIn("lib").filter(jar -> jar.startsWith("rocksdbjni-")).findFirst().orElseThrow();
+    try (JarFile jar = new JarFile(installation.home().resolve("lib").resolve(name).toFile())) {
+      assertThat(jar.stream().map(JarEntry::getName).filter(entry -> entry.startsWith("librocksdbjni-")))
+          .map(entry -> entry.replaceAll("librocksdbjni-|\\..*", ""))
+          .containsExactlyInAnyOrder(
+              "linux64", "linux64-musl", "linux-aarch64", "linux-aarch64-musl", "osx-x86_64", "osx-arm64");
+    }
+  }
+
+  @Test
+  void bothProgramsHaveTheJarsOfTheCheckoutAndEachJarIsThereOnce() {
+    assertThat(jarsIn("lib")).containsExactlyInAnyOrderElementsOf(namesOf(Program.NODE.jars()));
+    assertThat(jarsIn("lib", "lib/cli")).containsExactlyInAnyOrderElementsOf(namesOf(Program.COMMAND.jars()));
+  }
+
+  @Test
+  void theListOfLicencesNamesEachLibrary() throws IOException {
+    String list = Files.readString(installation.home().resolve("licenses/README.md"));
+    String names = Pattern.compile("`([\\w-]+)`[, ]").matcher(list).results().map(name -> name.group(1))
+        .collect(Collectors.joining("|"));
+    assertThat(jarsIn("lib", "lib/cli")).as("dist/licenses/README.md must name each jar")
+        .allMatch(jar -> jar.matches("(flotilla|%s)[-_].*".formatted(names)));
+  }
+
+  @Test
+  void anOrdinaryUserTakesTheTourOfTheReadme() throws Exception {
+    int port = LocalCluster.freePorts(3);
+    try {
+      succeed(WITH_CACHE + "./flotilla up --detach --http-port " + port);
+      assertThat(cachesOf(work)).containsExactlyInAnyOrder("cli.aot", "node.aot");
+
+      assertThat(succeed(WITH_CACHE + tour(port)))
+          .contains("{\"version\":1,", "hello", "\"status\":412", "\"length\":11", "\"leader\"");
+      assertThat(work.resolve("words/part-r-00000")).isNotEmptyFile();
+
+      ProcessHandle leader = leaderOfG1();
+      assertThat(leader.info().commandLine().orElseThrow()).contains("-XX:AOTCache=", "/conf/node.options");
+      leader.destroyForcibly();
+      assertThat(succeed(WITH_CACHE + """
+          ./flotilla kv get greeting
+          ./flotilla up --detach > /dev/null
+          ./flotilla bench --warmup 0ms --duration 10ms --connections 1 > /dev/null
+          """)).isEqualTo("hello world");
+    } finally {
+      installation.run(work, WITH_CACHE + "./flotilla down");
+    }
+  }
+
+  @Test
+  void commandsThatStartTogetherCreateOneCacheAndLeaveTheirInputAlone() throws Exception {
+    String out = succeed(WITH_CACHE + """
+        echo first | { ./flotilla --version > /dev/null && cat; } &
+        echo second | { ./flotilla --version > /dev/null && cat; }
+        wait $!
+        """);
+    assertThat(out.lines()).containsExactlyInAnyOrder("first", "second");
+    assertThat(cachesOf(work)).containsExactly("cli.aot");
+  }
+
+  @Test
+  void aNodeMakesNoTrialRun() throws Exception {
+    assertThat(succeed(WITH_CACHE + "./flotilla node --help")).contains("--config");
+    assertThat(cachesOf(work)).isEmpty();
+  }
+
+  /** It also shows that commands need no folder for caches. */
+  @Test
+  void bashCompletesCommandsAndOptions() throws Exception {
+    String out = succeed("""
+        eval "$(./flotilla completion)"
+        set +e
+        offer() {
+          COMP_WORDS=("$@") COMP_CWORD=$(($# - 1)) COMP_LINE="$*"
+          "$(complete -p flotilla | sed 's/.*-F \\([^ ]*\\).*/\\1/')"
+          echo "${COMPREPLY[*]}"
+        }
+        offer flotilla sim
+        offer flotilla kv sc
+        offer flotilla up --det
+        offer flotilla node --conf
+        """);
+    assertThat(out.lines()).containsExactly("simulate", "scan", "--detach", "--config");
+  }
+
+  /** The blocks of commands in the README's tour, for a cluster whose first node has this port. */
+  private static String tour(int port) throws IOException {
+    String readme = Files.readString(installation.home().resolve("README.md"));
+    String section = readme.replaceFirst("(?s).*\n## A tour\n(.*?)\n## .*", "$1");
+    String commands = Pattern.compile("(?s)```\n(.*?)```").matcher(section).results().map(block -> block.group(1))
+        .collect(Collectors.joining());
+    return Pattern.compile(":808(\\d)").matcher(commands).replaceAll(url -> ":" + (port + Integer.parseInt(url.group(1))));
+  }
+
+  private ProcessHandle leaderOfG1() throws Exception {
+    JsonNode status = new ObjectMapper().readTree(succeed(WITH_CACHE + "./flotilla status --json"));
+    JsonNode group = withId(status.path("groups"), "g1");
+    return ProcessHandle.of(withId(status.path("nodes"), group.path("leader").asText()).path("pid").asLong()).orElseThrow();
+  }
+
+  private static JsonNode withId(JsonNode list, String id) {
+    return list.valueStream().filter(item -> item.path("id").asText().equals(id)).findFirst().orElseThrow();
+  }
+
+  private String succeed(String script) throws IOException, InterruptedException {
+    Cli.Result result = installation.run(work, script);
+    assertThat(result.status()).as("%s%n%s", script, result).isZero();
+    return result.out();
+  }
+
+  /** The names in the user's folder of caches, without their fingerprints. An empty file marks a failed trial run. */
+  private static List<String> cachesOf(Path work) {
+    return Stream.of(work.resolve("my cache/flotilla").toFile().listFiles())
+        .map(file -> file.getName().replaceFirst("\\d+-", file.length() == 0 ? "empty " : "")).toList();
+  }
+
+  private static Stream<String> jarsIn(String... folders) {
+    return Stream.of(folders).flatMap(folder -> Stream.of(installation.home().resolve(folder).toFile().list()))
+        .filter(name -> name.endsWith(".jar"));
+  }
+
+  private static List<String> namesOf(List<Path> jars) {
+    return jars.stream().map(jar -> jar.getFileName().toString()).toList();
+  }
+}
