@@ -29,7 +29,7 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
   public static final int FORMAT_VERSION = 2;
 
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
-  private static final String LOCK_FILE = "LOCK";
+  static final String LOCK_FILE = "LOCK";
   /** What a node creates, replaces and deletes in its folder, apart from the database. */
   private static final List<String> OWN_NAMES = List.of("reserve", "spool", "mapreduce", "mapreduce-jobs", "access-token");
   private static final int MAX_HOLDER_BYTES = 64;
@@ -149,7 +149,7 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
     FileChannel file = FileChannel.open(
         path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
     try {
-      Optional<FileLock> lock = tryLock(file);
+      Optional<FileLock> lock = tryLock(file, false);
       if (lock.isEmpty()) {
         throw new RefusedException(path, "process %s uses it".formatted(holder(file)));
       }
@@ -163,15 +163,15 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
     }
   }
 
-  private static Optional<FileLock> tryLock(FileChannel file) throws IOException {
+  static Optional<FileLock> tryLock(FileChannel file, boolean isShared) throws IOException {
     try {
-      return Optional.ofNullable(file.tryLock());
+      return Optional.ofNullable(file.tryLock(0, Long.MAX_VALUE, isShared));
     } catch (OverlappingFileLockException e) {
       return Optional.empty(); // locked by another instance in this process
     }
   }
 
-  private static String holder(FileChannel file) throws IOException {
+  static String holder(FileChannel file) throws IOException {
     String written = new String(read(file), StandardCharsets.US_ASCII);
     return written.isEmpty() ? "(unknown)" : written;
   }

@@ -15,6 +15,10 @@ final class NodeRecordStore implements DurableRecord {
 
   @Override
   public Optional<byte[]> read() {
+    return read(database);
+  }
+
+  static Optional<byte[]> read(RocksDatabase database) {
     byte[] key = KeyLayout.nodeRecord();
     return database.get(key)
         .map(record -> Checksum.verify(() -> database.directory() + ", the node's own record", key, record));

@@ -38,6 +38,8 @@ final class RocksDatabase implements AutoCloseable {
     boolean visit(byte[] key, byte[] value);
   }
 
+  private enum Access { WRITE, READ, READ_DAMAGED }
+
   private static final byte[] CONTENT_NAME = "snapshot-content".getBytes(StandardCharsets.UTF_8);
 
   private final Path directory;
@@ -71,15 +73,21 @@ final class RocksDatabase implements AutoCloseable {
    * @throws UncheckedIOException the folder cannot be used, or another process uses it
    */
   static RocksDatabase open(PersistenceSettings settings) {
-    return open(settings, false);
+    return open(settings, Access.WRITE);
   }
 
   /** Like {@link #open}, for a database that exists. No file is changed, and writes fail. */
   static RocksDatabase openReadOnly(PersistenceSettings settings) {
-    return open(settings, true);
+    return open(settings, Access.READ);
   }
 
-  private static RocksDatabase open(PersistenceSettings settings, boolean readOnly) {
+  /** Like {@link #openReadOnly}, but finds damage only when it is read. The write-ahead log ends at its first damaged record. */
+  static RocksDatabase openDamaged(PersistenceSettings settings) {
+    return open(settings, Access.READ_DAMAGED);
+  }
+
+  private static RocksDatabase open(PersistenceSettings settings, Access access) {
+    boolean readOnly = access != Access.WRITE;
     Path directory = settings.directory().resolve("rocksdb");
     NativeLibrary.load(settings.directory());
     RocksOptions options = new RocksOptions(settings);
@@ -87,7 +95,11 @@ final class RocksDatabase implements AutoCloseable {
     try {
       PrivateFolders.create(settings.directory());
       PrivateFolders.create(directory);
-      DatabaseCheck.verify(directory, options);
+      if (access == Access.READ_DAMAGED) {
+        options.database().setParanoidChecks(false); // Otherwise one missing table would make all others unreadable.
+      } else {
+        DatabaseCheck.verify(directory, options);
+      }
       List<ColumnFamilyHandle> families = new ArrayList<>();
       List<ColumnFamilyDescriptor> descriptors = List.of(
           new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, options.records()),

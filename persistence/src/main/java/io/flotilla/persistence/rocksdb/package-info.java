@@ -7,7 +7,7 @@
  * <p>{@link RocksDatabase} owns the native resources. {@link KeyLayout} defines the keys. Pekko Serialization
  * encodes events and snapshots, and {@link Checksum} protects every record. {@link DatabaseCheck} finds damage before the database is opened, and
  * {@link LogFileCheck} distinguishes it from a torn tail. {@link Format1Conversion} converts an application's database
- * of the first release, and {@link Format1Database} reads that of a node.
+ * of the first release, and {@link Format1Database} reads that of a node. {@link StoppedDatabase} reads a node's database for a salvage.
  *
  * <p>Rules:
  * <ul>

@@ -1,0 +1,71 @@
+package io.flotilla.kv.salvage;
+
+import io.flotilla.cluster.sharding.KeyRange;
+import io.flotilla.codec.MalformedException;
+import io.flotilla.kv.KvCommand;
+import io.flotilla.kv.MoveCommand;
+import io.flotilla.kv.store.KvStateMachine;
+import io.flotilla.kv.store.ReplayedStore;
+import io.flotilla.kv.store.ReplayedStore.Holding;
+import io.flotilla.kv.store.ReplayedStore.OpenVote;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * What is left of a group that stores keys, without the keys themselves.
+ *
+ * @param holdings by their first keys
+ * @param deleting the moves after which the group has begun to delete keys. That takes several commands, and the state
+ *     shows it only after the last one
+ */
+public record Survivor(Election election, long revision, NavigableMap<String, Holding> holdings, Set<Long> deleting,
+    List<OpenVote> votes) {
+  static Survivor replay(Election election) throws IOException {
+    Set<Long> deleting = new HashSet<>();
+    ReplayedStore store = storeOf(election.winner(), command -> moveThatDeletes(command).ifPresent(deleting::add));
+    NavigableMap<String, Holding> holdings = new TreeMap<>(KeyRange.ORDER);
+    store.holdings().forEach(holding -> holdings.put(holding.range().start(), holding));
+    return new Survivor(election, store.revision(), holdings, deleting, store.openVotes());
+  }
+
+  public GroupId id() {
+    return election.winner().group();
+  }
+
+  /** Replays the log again, this time for the keys. */
+  ReplayedStore load() throws IOException {
+    return storeOf(election.winner(), _ -> { });
+  }
+
+  Holding holdingOf(String key) {
+    return holdings.floorEntry(key).getValue();
+  }
+
+  /** No key of the group has a higher revision, even if all its open transactions commit. */
+  long highestRevision() {
+    long copied = holdings.values().stream().flatMap(holding -> holding.copy().stream())
+        .mapToLong(copy -> copy.current().revision()).max().orElse(0);
+    return Math.max(revision + votes.size(), copied);
+  }
+
+  private static ReplayedStore storeOf(Replica replica, Consumer<byte[]> commands) throws IOException {
+    KvStateMachine machine = new KvStateMachine(replica.group().name(), replica.group().generation());
+    replica.replay(machine, commands);
+    return machine.replayed();
+  }
+
+  private static Optional<Long> moveThatDeletes(byte[] command) {
+    try {
+      return KvCommand.CODEC.decode(command) instanceof MoveCommand.Advance(var move, _, _, var step)
+          && (step == MoveCommand.Step.RELEASE || step == MoveCommand.Step.DISCARD) ? Optional.of(move) : Optional.empty();
+    } catch (MalformedException _) {
+      return Optional.empty(); // It changes the level, or the state machine refuses it too.
+    }
+  }
+}
