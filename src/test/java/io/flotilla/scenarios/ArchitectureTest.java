@@ -24,7 +24,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule MODULES_DEPEND_ONLY_ON_LOWER_ONES = layeredArchitecture().consideringOnlyDependenciesInLayers()
       .layer("cli").definedBy("io.flotilla.cli..")
-      .layer("convert").definedBy("io.flotilla.convert..")
+      .layer("convert").definedBy("io.flotilla.convert..", "io.flotilla.salvage..")
       .layer("tls").definedBy("io.flotilla.tls..", "io.flotilla.net..")
       .layer("http-api").definedBy("io.flotilla.http..", "io.flotilla.metrics..", "io.flotilla.node..")
       .layer("backup").definedBy("io.flotilla.backup..")

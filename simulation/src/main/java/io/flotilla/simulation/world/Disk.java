@@ -2,6 +2,7 @@ package io.flotilla.simulation.world;
 
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.persistence.FolderLevel;
+import io.flotilla.persistence.SavedHistory;
 import io.flotilla.persistence.StoredContent;
 import io.flotilla.persistence.StreamedSnapshot;
 import io.flotilla.raft.BrokenInvariant;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.persistence.SelectedSnapshot;
@@ -351,6 +353,23 @@ public final class Disk {
   /** Reads the content of a snapshot, to send it to other nodes. This takes no time. */
   public Optional<StoredContent> find(String persistenceId, long sequenceNr) {
     return Optional.ofNullable(snapshots.computeIfAbsent(persistenceId, _ -> new TreeMap<>()).get(sequenceNr)).map(Disk::content);
+  }
+
+  /** What a replica would recover from if its node lost power now. This takes no time. */
+  public SavedHistory historyOf(String persistenceId) {
+    Optional<SavedSnapshot> latest = newest(persistenceId, SnapshotSelectionCriteria.latest());
+    List<Object> events = read(persistenceId, latest.map(saved -> saved.metadata.sequenceNr()).orElse(0L) + 1, Long.MAX_VALUE);
+    return new SavedHistory() {
+      @Override
+      public Optional<StreamedSnapshot> snapshot() {
+        return latest.map(saved -> new StreamedSnapshot(records.decode(saved.header), content(saved)));
+      }
+
+      @Override
+      public void forEachEvent(Consumer<Object> reader) {
+        events.forEach(reader);
+      }
+    };
   }
 
   private static StoredContent content(SavedSnapshot saved) {

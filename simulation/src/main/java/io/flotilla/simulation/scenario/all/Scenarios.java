@@ -36,6 +36,7 @@ import io.flotilla.simulation.scenario.raft.RaftLogScenarios;
 import io.flotilla.simulation.scenario.raft.RaftPersistenceScenarios;
 import io.flotilla.simulation.scenario.raft.RaftSnapshotScenarios;
 import io.flotilla.simulation.scenario.raft.SnapshotPitfallScenarios;
+import io.flotilla.simulation.scenario.transaction.SalvageScenario;
 import io.flotilla.simulation.scenario.transaction.TransactionFailures;
 import io.flotilla.simulation.scenario.transaction.TransactionScenarios;
 import java.util.List;
@@ -54,7 +55,7 @@ public final class Scenarios {
       IdentityScenarios.all(), UpgradeScenarios.all(),
       ShardScenarios.all(), MoverScenarios.all(), MovePitfallScenarios.all(), ControllerScenarios.all(), PlacementScenarios.all(),
       CoordinationScenarios.all(), TransactionFailures.all(), TransactionScenarios.all(), MapReduceScenarios.all(),
-      List.of(AccessScenario.scenario(), Playground.scenario()))
+      List.of(AccessScenario.scenario(), Playground.scenario(), SalvageScenario.scenario()))
       .flatMap(List::stream).toList();
 
   private Scenarios() {}

@@ -1,0 +1,109 @@
+package io.flotilla.cli.backup;
+
+import io.flotilla.backup.BackupReader;
+import io.flotilla.backup.BackupSummary;
+import io.flotilla.backup.BadFileException;
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.InputFile;
+import io.flotilla.cli.common.ProgressDisplay;
+import io.flotilla.cli.common.Quantities;
+import io.flotilla.http.BuildInfo;
+import io.flotilla.salvage.Folders;
+import io.flotilla.salvage.Rescue;
+import io.flotilla.salvage.Spool;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code flotilla backup salvage}. */
+@Command(name = "salvage",
+    description = "Makes a backup from the data folders of stopped nodes, after a group has lost its majority. Only reads them.")
+final class SalvageCommand implements Callable<Integer> {
+  @Spec
+  private CommandSpec spec;
+
+  @Parameters(index = "0", paramLabel = "FILE", description = "the new backup")
+  private Path target;
+
+  @Parameters(index = "1..*", arity = "1..*", paramLabel = "FOLDER", description = "the data folders that are left, or copies of them")
+  private List<Path> paths;
+
+  @Option(names = "--base", paramLabel = "BACKUP", description = "an earlier backup of the cluster, for the keys that the folders lack")
+  private Optional<Path> base = Optional.empty();
+
+  @Option(names = "--accept-loss", description = "write the backup even if ranges of keys are lost, incomplete or outdated")
+  private boolean acceptsLoss;
+
+  @Override
+  public Integer call() throws IOException {
+    try {
+      salvage(spec.commandLine().getOut(), spec.commandLine().getErr());
+      return 0;
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    } catch (OutOfMemoryError e) {
+      throw new CommandFailedException(("A group does not fit into the heap of %s. Allow as much as a node had, "
+          + "such as JDK_JAVA_OPTIONS=-Xmx8g.").formatted(Quantities.bytes(Runtime.getRuntime().maxMemory())), e);
+    }
+  }
+
+  private void salvage(PrintWriter out, PrintWriter err) throws IOException {
+    requireTargetOutside();
+    if (base.isPresent() && !InputFile.isStandardInput(base.get()) && Files.notExists(base.get())) {
+      throw new CommandFailedException(InputFile.nameOf(base.get()) + " does not exist");
+    }
+    try (NewBackupFile file = NewBackupFile.create(target);
+        Spool spool = new Spool(target.toAbsolutePath().getParent());
+        Folders folders = Folders.open(paths, err::println)) {
+      Rescue rescue = new Rescue(folders, spool, err::println);
+      if (base.isPresent()) {
+        addBase(rescue, base.get(), err);
+      }
+      if (rescue.hasLoss() && !acceptsLoss) {
+        rescue.describeLoss().forEach(err::println);
+        throw new CommandFailedException(
+            "No backup was written. Name more folders, or an earlier backup with --base. To go on without these keys, add --accept-loss.");
+      }
+      try (ProgressDisplay progress = new ProgressDisplay(err, "writing", ProgressDisplay.Unit.KEYS, rescue.collect())) {
+        rescue.write(file.out(), Instant.now(), BuildInfo.version(), () -> progress.advance(1));
+      }
+      BackupSummary summary = file.commit(err);
+      rescue.describe().forEach(out::println);
+      out.printf("%nWrote %s: %s.%n", target, BackupFiles.describe(summary));
+      out.println("Next, start a new cluster with empty data folders, and run: flotilla backup restore " + target);
+    }
+  }
+
+  /** Otherwise the command would change a folder, and the backup could be deleted with it. */
+  private void requireTargetOutside() throws IOException {
+    Path parent = target.toAbsolutePath().getParent();
+    if (parent == null || !Files.isDirectory(parent)) {
+      return; // NewBackupFile refuses it.
+    }
+    for (Path folder : paths) {
+      if (Files.isDirectory(folder.resolve("rocksdb")) && parent.toRealPath().startsWith(folder.toRealPath())) {
+        throw new CommandFailedException("%s is in the data folder %s: must be outside the folders".formatted(target, folder));
+      }
+    }
+  }
+
+  private static void addBase(Rescue rescue, Path file, PrintWriter err) throws IOException {
+    try (ProgressDisplay progress = ProgressDisplay.ofFile(err, "reading the base", file);
+        BackupReader reader = BackupReader.open(progress.counting(InputFile.open(file)))) {
+      rescue.addBase(InputFile.nameOf(file), reader);
+    } catch (BadFileException bad) {
+      throw new CommandFailedException(InputFile.nameOf(file) + ": " + bad.getMessage(), bad);
+    }
+  }
+}
