@@ -16,6 +16,9 @@ import java.util.Optional;
  * Snapshots contain the digest, so a replica that installed a snapshot is checked too.
  */
 public final class WatchedMachine implements StateMachine {
+  /** A snapshot has so many bytes before the content of the real machine. */
+  public static final int HEADER_BYTES = 3 * Long.BYTES;
+
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
   private final StateMachine machine;

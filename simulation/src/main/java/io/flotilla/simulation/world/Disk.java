@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -355,9 +356,14 @@ public final class Disk {
     return Optional.ofNullable(snapshots.computeIfAbsent(persistenceId, _ -> new TreeMap<>()).get(sequenceNr)).map(Disk::content);
   }
 
-  /** What a replica would recover from if its node lost power now. This takes no time. */
-  public SavedHistory historyOf(String persistenceId) {
-    Optional<SavedSnapshot> latest = newest(persistenceId, SnapshotSelectionCriteria.latest());
+  /**
+   * What a replica would recover from if its node lost power now. This takes no time.
+   *
+   * @param skippedBytes the snapshot's content begins after so many bytes
+   */
+  public SavedHistory historyOf(String persistenceId, int skippedBytes) {
+    Optional<SavedSnapshot> latest = newest(persistenceId, SnapshotSelectionCriteria.latest()).map(saved ->
+        new SavedSnapshot(saved.metadata, saved.header, Arrays.copyOfRange(saved.content, skippedBytes, saved.content.length)));
     List<Object> events = read(persistenceId, latest.map(saved -> saved.metadata.sequenceNr()).orElse(0L) + 1, Long.MAX_VALUE);
     return new SavedHistory() {
       @Override

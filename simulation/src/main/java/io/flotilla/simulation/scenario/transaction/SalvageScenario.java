@@ -13,6 +13,7 @@ import io.flotilla.kv.salvage.Salvage;
 import io.flotilla.kv.salvage.Source;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.simulation.cluster.ClusterSimulation;
+import io.flotilla.simulation.raft.WatchedMachine;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.cluster.ShardStory;
 import io.flotilla.simulation.scenario.cluster.ShardSwarm;
@@ -97,7 +98,7 @@ public final class SalvageScenario {
 
   private void salvage() {
     while (!isEnding) {
-      story.advance(random.nextInt(story.isMoving() ? 30 : 300));
+      story.advance(random.nextInt(story.isMoving() ? 100 : 600));
       String lost = "n" + (1 + random.nextInt(3));
       try {
         check(valuesWithout(lost));
@@ -129,7 +130,7 @@ public final class SalvageScenario {
     Disk disk = node.disk();
     return StoredNode.decode(node.id(), disk.nodeRecord().read().orElseThrow()).replicas().stream()
         .map(stored -> new Replica(node.id(), new GroupId(stored.groupId(), stored.generation()), stored.peer(), true,
-            disk.historyOf(ReplicaSpec.persistenceId(stored.groupId(), stored.peer())))).toList();
+            disk.historyOf(ReplicaSpec.persistenceId(stored.groupId(), stored.peer()), WatchedMachine.HEADER_BYTES))).toList();
   }
 
   private void check(Map<String, String> values) {
