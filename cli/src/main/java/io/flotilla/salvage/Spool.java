@@ -20,8 +20,10 @@ import java.nio.file.StandardOpenOption;
  * the file. On Unix it loses its name at once, so not even {@code kill -9} leaves it behind.
  */
 public final class Spool implements Closeable {
-  private static final RecordCodec<SavedKey> CODEC = RecordCodec.of(SavedKey.class);
+  private static final RecordCodec<Entry> CODEC = RecordCodec.of(Entry.class);
   private static final int BUFFER_BYTES = 64 << 10;
+
+  record Entry(SavedKey key) {}
 
   /** Consecutive keys in the file. */
   record Section(long offsetBytes, long keys, long highestRevision) {
@@ -55,7 +57,7 @@ public final class Spool implements Closeable {
    * @throws UncheckedIOException the disk is full or has failed
    */
   void add(SavedKey key) {
-    byte[] encoded = CODEC.encode(key);
+    byte[] encoded = CODEC.encode(new Entry(key));
     try {
       out.writeInt(encoded.length);
       out.write(encoded);
@@ -82,7 +84,7 @@ public final class Spool implements Closeable {
     DataInputStream in = new DataInputStream(
         new BufferedInputStream(Channels.newInputStream(file.position(section.offsetBytes)), BUFFER_BYTES));
     for (long left = section.keys; left > 0; left--) {
-      sink.accept(CODEC.decode(in.readNBytes(in.readInt())));
+      sink.accept(CODEC.decode(in.readNBytes(in.readInt())).key());
     }
   }
 

@@ -20,9 +20,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 final class EncodedTypes {
   /**
    * These never reach another version. A node starts its children from its own jars, and deletes its files of map output
-   * when it starts.
+   * when it starts. A salvage deletes its spool.
    */
-  private static final Set<String> LOCAL = Set.of("ChildMessage", "SegmentFile.Index");
+  private static final Set<String> LOCAL = Set.of("ChildMessage", "SegmentFile.Index", "Spool.Entry");
 
   private EncodedTypes() {}
 
