@@ -46,6 +46,11 @@
     </dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
+    <!-- The libraries of the client that GeneratedClientTest generates. -->
+    <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>jakarta.annotation</groupId><artifactId>jakarta.annotation-api</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -61,8 +66,34 @@
             <!-- There are no main classes here, and so no folder of them on the class path. -->
             <arg>-Xlint:-path</arg>
           </compilerArgs>
+          <!-- The scenarios share one class with the tests of http-api. -->
+          <compileSourceRoots>
+            <root>${project.basedir}/src/test/java</root>
+            <root>${project.basedir}/http-api/src/test/java</root>
+          </compileSourceRoots>
+          <testIncludes>
+            <include>io/flotilla/scenarios/**/*.java</include>
+            <include>io/flotilla/http/ApiContract.java</include>
+          </testIncludes>
         </configuration>
         <executions><execution><phase>test-compile</phase><goals><goal>testCompile</goal></goals></execution></executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <!-- The parent's execution collects the jars of a program, and there is none here. -->
+          <execution><id>default</id><phase>none</phase></execution>
+          <execution>
+            <id>openapi-generator</id><phase>process-test-resources</phase><goals><goal>copy</goal></goals>
+            <configuration>
+              <skip>${maven.test.skip}</skip>
+              <artifact>org.openapitools:openapi-generator-cli:${openapi-generator.version}</artifact>
+              <outputDirectory>${project.build.directory}/openapi</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

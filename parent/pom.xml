@@ -35,6 +35,11 @@
     <junit.version>5.14.1</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
+    <swagger-parser.version>2.1.49</swagger-parser.version>
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
+    <openapi-generator.version>7.27.0</openapi-generator.version>
+    <httpclient.version>5.6.3</httpclient.version>
+    <jakarta-annotation.version>2.1.1</jakarta-annotation.version>
     <errorprone.version>2.50.0</errorprone.version>
     <!-- What the gates let through; a module may add to it, with a reason. -->
     <errorprone.options>-XepDisableWarningsInGeneratedCode -Xep:RemoveUnusedImports:WARN -Xep:ArrayRecordComponent:OFF -Xep:AnnotateFormatMethod:OFF</errorprone.options>
@@ -88,6 +93,23 @@
       </dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
+      <!-- Without the exclusions, these libraries of tests would choose the versions of the product's libraries. -->
+      <dependency>
+        <groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><version>${swagger-parser.version}</version>
+        <exclusions>
+          <exclusion><groupId>commons-io</groupId><artifactId>commons-io</artifactId></exclusion>
+          <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema-validator.version}</version>
+        <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>${httpclient.version}</version>
+        <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency><groupId>jakarta.annotation</groupId><artifactId>jakarta.annotation-api</artifactId><version>${jakarta-annotation.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
 

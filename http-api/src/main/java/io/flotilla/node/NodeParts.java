@@ -16,6 +16,7 @@ import io.flotilla.http.cluster.ConsoleRoutes;
 import io.flotilla.http.cluster.OperationsRoutes;
 import io.flotilla.http.cluster.PlacementRoutes;
 import io.flotilla.http.cluster.UpgradeRoutes;
+import io.flotilla.http.openapi.OpenApiRoutes;
 import io.flotilla.http.server.HttpServer;
 import io.flotilla.metrics.GaugeRefresh;
 import io.flotilla.metrics.LoadMeter;
@@ -111,6 +112,7 @@ final class NodeParts {
         new PlacementRoutes(running.placement(), running.admin(), samples, http.bodies()).routes(),
         new UpgradeRoutes(running.upgrades()).routes(),
         new OperationsRoutes(running.admin(), core::whyNotReady, metrics, gauges).routes(),
+        OpenApiRoutes.routes(),
         ConsoleRoutes.routes());
     return Stream.concat(services.stream().map(ServiceParts.Started::routes), own).flatMap(List::stream).toList();
   }

@@ -6,7 +6,9 @@ import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvRequest.Condition;
+import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.SessionStamp;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +99,10 @@ final class FakeStore implements KvClient {
       }
       case KvRequest.Scan scan -> scan(scan);
       case KvRequest.GetRevision get -> new KvReply.AtRevision(get.range(), revisions.get());
+      case KvRequest.Grant grant -> new KvReply.Granted(new LeaseId(grant.key().unit(), 1, ""), Duration.ofSeconds(1));
+      case KvRequest.GetLock get -> new KvReply.LockState(get.key(), 0, List.of());
+      case KvRequest.ScanLocks _ -> new KvReply.LocksScanned(List.of(), Optional.empty());
+      case KvRequest.ListKeys _ -> new KvReply.Listed(List.of(), Optional.empty());
       default -> new KvReply.NoLease();
     };
   }

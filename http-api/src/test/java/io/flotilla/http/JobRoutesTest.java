@@ -128,11 +128,20 @@ class JobRoutesTest {
   void eachErrorHasItsOwnStatus(JobReply reply, int status, String outcome) {
     server.jobs.answerWith(reply);
 
-    assertThat(List.of(submit(WORDCOUNT), server.get(JOBS), server.get(JOBS + "/j"), server.send("DELETE", JOBS + "/j", "")))
+    assertThat(sendAllThatCanGet(reply))
         .allSatisfy(response -> {
           assertThat(response.statusCode()).isEqualTo(status);
           assertThat(response.body()).contains("\"outcome\":\"" + outcome + '"');
           assertThat(response.headers().firstValue("Retry-After").isPresent()).isEqualTo(status == 503);
         });
+  }
+
+  private List<HttpResponse<String>> sendAllThatCanGet(JobReply reply) {
+    return switch (reply) {
+      case JobReply.Conflict _ -> List.of(submit(WORDCOUNT));
+      case JobReply.NotFound _ -> List.of(server.get(JOBS + "/j"), server.send("DELETE", JOBS + "/j", ""));
+      default ->
+          List.of(submit(WORDCOUNT), server.get(JOBS), server.get(JOBS + "/j"), server.send("DELETE", JOBS + "/j", ""));
+    };
   }
 }

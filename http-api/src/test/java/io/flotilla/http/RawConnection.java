@@ -6,16 +6,23 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** A plain socket, for requests that an HTTP client library would not send. */
+/** A plain socket, for requests that an HTTP client library would not send. Its answers must be as described. */
 final class RawConnection implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 60_000;
+  private static final Pattern REQUEST_LINE = Pattern.compile("([A-Z]+) (\\S+) HTTP/");
 
   private final Socket socket;
+  /** The latest request, without its body. Input that is not HTTP has no method. */
+  private volatile ApiContract.Request request = new ApiContract.Request("", "/", "");
 
   /** A response. The header names are in lower case. */
   record Response(int status, Map<String, String> headers, String body) {}
@@ -30,6 +37,10 @@ final class RawConnection implements AutoCloseable {
   }
 
   RawConnection send(String text) {
+    Matcher line = REQUEST_LINE.matcher(text);
+    if (line.lookingAt()) {
+      request = new ApiContract.Request(line.group(1), line.group(2), "");
+    }
     return send(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 
@@ -63,10 +74,21 @@ final class RawConnection implements AutoCloseable {
         headers.put(header.substring(0, colon).toLowerCase(Locale.ROOT), header.substring(colon + 1).strip());
       }
       byte[] body = in.readNBytes(Integer.parseInt(headers.getOrDefault("content-length", "0")));
-      return new Response(Integer.parseInt(statusLine.substring(9, 12)), headers, new String(body, StandardCharsets.UTF_8));
+      int status = Integer.parseInt(statusLine.substring(9, 12));
+      return checked(new Response(status, headers, new String(body, StandardCharsets.UTF_8)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private Response checked(Response response) {
+    if (response.status != 100) { // The answer follows after "100 Continue".
+      Map<String, List<String>> headers = new TreeMap<>();
+      response.headers.forEach((name, value) -> headers.put(name, List.of(value)));
+      ApiContract.check(request,
+          new ApiContract.Response(response.status, HttpHeaders.of(headers, (_, _) -> true), response.body));
+    }
+    return response;
   }
 
   /** Whether the server has closed the connection. Blocks until it closes the connection or sends data. */

@@ -26,6 +26,7 @@ import io.flotilla.http.cluster.OperationsRoutes;
 import io.flotilla.http.cluster.PlacementRoutes;
 import io.flotilla.http.cluster.UpgradeRoutes;
 import io.flotilla.http.jobs.JobRoutes;
+import io.flotilla.http.openapi.OpenApiRoutes;
 import io.flotilla.http.server.HttpServer;
 import io.flotilla.http.store.StoreRoutes;
 import io.flotilla.kv.KvClient;
@@ -121,6 +122,7 @@ final class TestServer implements AutoCloseable {
             http.bodies()).routes(),
         new UpgradeRoutes(new Upgrades(system, directory, actors, NO_GROUPS)).routes(),
         new OperationsRoutes(cluster, whyNotReady, metrics, GaugeRefresh.NONE).routes(),
+        OpenApiRoutes.routes(),
         ConsoleRoutes.routes()).flatMap(List::stream).toList();
     return new HttpServer.Setup(http, routes, new Credentials(settings, access, LOCAL_TOKEN, logins), () -> cluster.standing, metrics);
   }
@@ -141,7 +143,7 @@ final class TestServer implements AutoCloseable {
     jobs.reset();
   }
 
-  /** Sends a request. {@code headers} has alternating names and values. */
+  /** Sends a request, and compares it and its answer with the description. {@code headers} has names and values. */
   HttpResponse<String> send(String method, String path, String body, String... headers) {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:%d%s".formatted(port(), path)))
         .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
@@ -149,7 +151,7 @@ final class TestServer implements AutoCloseable {
       request.header(headers[i], headers[i + 1]);
     }
     try {
-      return client.send(request.build(), BodyHandlers.ofString());
+      return ApiContract.checked(client.send(request.build(), BodyHandlers.ofString()), body);
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(method + ' ' + path, e);
     }

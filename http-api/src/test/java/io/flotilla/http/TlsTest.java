@@ -93,7 +93,8 @@ class TlsTest {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("https://localhost:" + server.port() + path)).header("Content-Type", "application/json")
         .method(method, HttpRequest.BodyPublishers.ofString(method.equals("GET") ? "" : "{}"));
     try (HttpClient client = HttpClient.newBuilder().sslContext(new TlsFiles(as).context()).build()) {
-      return client.send((header.length == 0 ? request : request.headers(header)).build(), HttpResponse.BodyHandlers.ofString());
+      HttpRequest whole = (header.length == 0 ? request : request.headers(header)).build();
+      return ApiContract.checked(client.send(whole, HttpResponse.BodyHandlers.ofString()), "");
     }
   }
 }

@@ -3,6 +3,7 @@ package io.flotilla.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.http.ApiContract;
 import io.flotilla.http.Route;
 import io.flotilla.persistence.DataDirectory;
 import io.flotilla.tls.TlsSettings;
@@ -17,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares the routes and metrics in the manual with those of a running node. */
+/** Compares the routes and metrics in the manual, and the OpenAPI description, with those of a running node. */
 @Tag("slow")
 class ManualTest {
   private static final Pattern ROUTE_ROW = Pattern.compile("(?m)^\\| `([A-Z]+ /\\S*)` \\| ([a-z]+) \\|");
@@ -65,9 +65,10 @@ class ManualTest {
       try {
         TestProbe<List<Route>> routes = testKit.createTestProbe();
         node.tell(new NodeGuardian.GetRoutes(routes.ref()));
+        List<String> served = routes.receiveMessage(LIMIT).stream().map(ApiContract::lineOf).toList();
         assertThat(rowsOf("http-api-guide.md", ROUTE_ROW).map(row -> row.group(1) + " " + row.group(2)))
-            .containsExactlyInAnyOrderElementsOf(routes.receiveMessage(LIMIT).stream()
-                .map(route -> route + " " + route.need().name().toLowerCase(Locale.ROOT)).toList());
+            .containsExactlyInAnyOrderElementsOf(served);
+        assertThat(ApiContract.operations()).as("the OpenAPI description").containsExactlyInAnyOrderElementsOf(served);
         compareMetrics();
       } finally {
         node.terminate();
@@ -141,8 +142,9 @@ class ManualTest {
   }
 
   private HttpResponse<String> send(String method, String path, String body) {
+    String json = body.replace('\'', '"');
     HttpRequest request = HttpRequest.newBuilder(URI.create(url + path)).header("Content-Type", "application/json")
-        .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'))).build();
-    return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+        .method(method, HttpRequest.BodyPublishers.ofString(json)).build();
+    return ApiContract.checked(http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join(), json);
   }
 }

@@ -87,7 +87,8 @@ public final class Cli {
     return run(builder(workingFolder, program, arguments));
   }
 
-  static Result run(ProcessBuilder builder) throws IOException, InterruptedException {
+  /** Runs any program in the builder's folder, and waits until it ends. */
+  public static Result run(ProcessBuilder builder) throws IOException, InterruptedException {
     Path out = Files.createTempFile(builder.directory().toPath(), "cli", ".out");
     Path err = Files.createTempFile(builder.directory().toPath(), "cli", ".err");
     Process process = builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.flotilla.http.ApiContract;
 import io.flotilla.node.LocalToken;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -285,14 +286,14 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   public HttpResponse<String> get(String id, String path) throws IOException {
-    return send(request(id, path).timeout(PATIENCE).build());
+    return send(request(id, path).timeout(PATIENCE).build(), "");
   }
 
   /** Sends a JSON body. The time limit is long, because a node answers an administrative request only when the change is done. */
   public HttpResponse<String> sendJson(String id, String method, String path, String body, String... headers) throws IOException {
     HttpRequest.Builder request = request(id, path).timeout(Await.LIMIT).header("Content-Type", "application/json")
         .method(method, HttpRequest.BodyPublishers.ofString(body));
-    return send((headers.length == 0 ? request : request.headers(headers)).build());
+    return send((headers.length == 0 ? request : request.headers(headers)).build(), body);
   }
 
   /** Sends JSON with single quotes to a running node, and checks the status. Retries after a 503, which an election on a busy machine may cause. */
@@ -323,9 +324,9 @@ public final class LocalCluster implements AutoCloseable {
     return HttpRequest.newBuilder(url(id).resolve(path)).header("Authorization", "Bearer " + (Files.exists(token) ? Files.readString(token).strip() : ""));
   }
 
-  private HttpResponse<String> send(HttpRequest request) throws IOException {
+  private HttpResponse<String> send(HttpRequest request, String body) throws IOException {
     try {
-      return http.send(request, HttpResponse.BodyHandlers.ofString());
+      return ApiContract.checked(http.send(request, HttpResponse.BodyHandlers.ofString()), body);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);

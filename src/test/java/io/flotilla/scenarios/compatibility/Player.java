@@ -3,6 +3,8 @@ package io.flotilla.scenarios.compatibility;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.http.ApiContract;
 import io.flotilla.node.LocalToken;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
@@ -143,8 +145,10 @@ final class Player implements AutoCloseable {
     HEADERS.forEach(name -> response.headers().firstValue(name).ifPresent(value -> headers.put(name, value)));
     try (InputStream body = response.body()) {
       boolean isStream = headers.getOrDefault("Content-Type", "").startsWith("text/event-stream");
-      return new Answer(response.statusCode(), headers,
-          isStream ? readEvents(exchange, body) : new String(body.readAllBytes(), UTF_8), "");
+      String text = isStream ? readEvents(exchange, body) : new String(body.readAllBytes(), UTF_8);
+      ApiContract.check(new ApiContract.Request(request.method(), request.uri().toString(), bodyOf(exchange)),
+          new ApiContract.Response(response.statusCode(), response.headers(), text));
+      return new Answer(response.statusCode(), headers, text, "");
     }
   }
 
@@ -168,15 +172,16 @@ final class Player implements AutoCloseable {
     if (Files.exists(token)) {
       request.header("Authorization", "Bearer " + Files.readString(token).strip());
     }
-    String body = "";
-    if (exchange.body() != null && exchange.body().isTextual()) {
-      body = exchange.body().asText();
-    } else if (exchange.body() != null) {
-      body = exchange.body().toString();
+    if (exchange.body() != null && !exchange.body().isTextual()) {
       request.header("Content-Type", "application/json");
     }
     exchange.headers().forEach((name, value) -> request.setHeader(name, expand(value)));
-    return request.method(line[0], HttpRequest.BodyPublishers.ofString(expand(body))).build();
+    return request.method(line[0], HttpRequest.BodyPublishers.ofString(bodyOf(exchange))).build();
+  }
+
+  private String bodyOf(Exchange exchange) {
+    JsonNode body = exchange.body();
+    return body == null ? "" : expand(body.isTextual() ? body.asText() : body.toString());
   }
 
   /** Sends a request whose answer never comes, because the node is stopped before that. */

@@ -1,0 +1,30 @@
+package io.flotilla.http.openapi;
+
+import io.flotilla.http.Answers;
+import io.flotilla.http.Call;
+import io.flotilla.http.Need;
+import io.flotilla.http.Route;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** {@code /v1/openapi.json}. The description contains no data of the cluster, so it needs no token. */
+public final class OpenApiRoutes {
+  /** Built at the first request, so that a node starts without the YAML parser. All requests share its bytes. */
+  private static final class Lazy {
+    static final CompletionStage<HttpResponse> ANSWER =
+        CompletableFuture.supplyAsync(() -> Answers.json(OpenApiDocument.read()));
+  }
+
+  private OpenApiRoutes() {}
+
+  public static List<Route> routes() {
+    return List.of(Route.get("/v1/openapi.json", Need.NOTHING, OpenApiRoutes::description));
+  }
+
+  private static CompletionStage<HttpResponse> description(Call call) {
+    call.query();
+    return Lazy.ANSWER;
+  }
+}

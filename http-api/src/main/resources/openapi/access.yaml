@@ -1,0 +1,215 @@
+tags:
+  - name: access
+    description: Names, their permissions and their tokens.
+
+paths:
+  /v1/access:
+    get:
+      operationId: listNames
+      tags: [access]
+      summary: List the names
+      security: [token: [admin]]
+      responses:
+        '200':
+          description: All names, with the ids of their tokens.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NameList'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/access/{name}:
+    parameters:
+      - $ref: '#/components/parameters/Name'
+    put:
+      operationId: putName
+      tags: [access]
+      summary: Create a name, or replace all its permissions
+      security: [token: [admin]]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Permissions'}
+      responses:
+        '200':
+          description: The name.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NameEntry'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: removeName
+      tags: [access]
+      summary: Remove a name with its tokens
+      security: [token: [admin]]
+      responses:
+        '200':
+          description: The name is removed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NameRemoval'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/access/{name}/tokens:
+    parameters:
+      - $ref: '#/components/parameters/Name'
+    post:
+      operationId: createToken
+      tags: [access]
+      summary: Create a token
+      security: [token: [admin]]
+      requestBody:
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/TokenRequest'}
+      responses:
+        '201':
+          description: The token. It is shown only once, because the cluster stores only its hash.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NewToken'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/access/{name}/tokens/{token}:
+    parameters:
+      - $ref: '#/components/parameters/Name'
+      - {name: token, in: path, required: true, schema: {type: string}, description: The id of the token.}
+    delete:
+      operationId: revokeToken
+      tags: [access]
+      summary: Revoke a token
+      security: [token: [admin]]
+      responses:
+        '200':
+          description: The token is revoked.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TokenRevocation'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/session:
+    get:
+      operationId: getCaller
+      tags: [access]
+      summary: Show the caller's name and permissions
+      security: [token: []]
+      responses:
+        '200':
+          description: The caller.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Caller'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: logIn
+      tags: [access]
+      summary: Turn a token into a cookie
+      security: [token: []]
+      responses:
+        '200':
+          description: Only this node accepts the cookie, for 12 hours.
+          headers:
+            Set-Cookie: {required: true, schema: {type: string}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Caller'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: logOut
+      tags: [access]
+      summary: End the login of a cookie
+      security: [token: []]
+      responses:
+        '200':
+          description: The cookie is no longer valid.
+          headers:
+            Set-Cookie: {required: true, schema: {type: string}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Caller'}
+        default: {$ref: '#/components/responses/Problem'}
+
+components:
+  parameters:
+    Name:
+      name: name
+      in: path
+      required: true
+      description: The name of a person or a program.
+      schema: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._@-]{0,63}$'}
+
+  schemas:
+    Permissions:
+      type: object
+      properties:
+        read: {type: array, items: {type: string}, description: Prefixes of keys and locks. The empty one means all.}
+        write: {type: array, items: {type: string}, description: Prefixes that the name may read and change.}
+        operate: {type: boolean, description: 'Seeing and changing shards, moves, groups and nodes.'}
+        jobs: {type: boolean, description: Running built-in jobs.}
+        admin: {type: boolean, description: Everything.}
+    NameList:
+      type: object
+      required: [accessControl, names]
+      properties:
+        accessControl: {type: boolean, description: Whether the answering node checks permissions.}
+        names:
+          type: array
+          items: {$ref: '#/components/schemas/NameEntry'}
+    NameEntry:
+      type: object
+      required: [name, read, write, operate, jobs, admin, tokens]
+      properties:
+        name: {type: string}
+        read: {type: array, items: {type: string}}
+        write: {type: array, items: {type: string}}
+        operate: {type: boolean}
+        jobs: {type: boolean}
+        admin: {type: boolean}
+        tokens:
+          type: array
+          items: {$ref: '#/components/schemas/TokenEntry'}
+    NameRemoval:
+      type: object
+      required: [removed]
+      properties:
+        removed: {type: boolean}
+    TokenEntry:
+      type: object
+      required: [id, expires]
+      properties:
+        id: {type: string}
+        expires: {type: [string, 'null'], format: date-time}
+    TokenRequest:
+      type: object
+      properties:
+        expires: {$ref: '#/components/schemas/Duration', description: 1 s to 3650 days. The default is never.}
+    NewToken:
+      type: object
+      required: [token, id, expires]
+      properties:
+        token: {type: string, description: The secret for the header `Authorization`.}
+        id: {type: string}
+        expires: {type: [string, 'null'], format: date-time}
+    TokenRevocation:
+      type: object
+      required: [revoked]
+      properties:
+        revoked: {type: boolean}
+    Caller:
+      type: object
+      required: [accessControl, name, read, write, operate, jobs, admin]
+      properties:
+        accessControl: {type: boolean, description: Whether the answering node checks permissions.}
+        name: {type: string, description: Empty without access control.}
+        read: {type: array, items: {type: string}}
+        write: {type: array, items: {type: string}}
+        operate: {type: boolean}
+        jobs: {type: boolean}
+        admin: {type: boolean}

@@ -1,0 +1,620 @@
+tags:
+  - name: cluster
+    description: The state of the whole cluster, its balance and its upgrades.
+  - name: groups
+    description: The Raft groups and their members.
+  - name: nodes
+    description: The nodes and their maintenance.
+
+paths:
+  /v1/cluster:
+    get:
+      operationId: getCluster
+      tags: [cluster]
+      summary: Show the nodes and the groups
+      description: This works even if the group `meta` has no leader.
+      security: [token: []]
+      responses:
+        '200':
+          description: The cluster, as the answering node sees it.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Cluster'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/cluster/upgrade:
+    get:
+      operationId: getUpgrade
+      tags: [cluster]
+      summary: Show the nodes' versions and the cluster's level
+      security: [token: []]
+      responses:
+        '200':
+          description: The state of the upgrade.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Upgrade'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: finishUpgrade
+      tags: [cluster]
+      summary: Raise the cluster's level
+      description: Afterwards no node can go back to an older version.
+      security: [token: [admin]]
+      responses:
+        '200':
+          description: All groups have the new level.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/UpgradeResult'}
+        '202': {$ref: '#/components/responses/InProgress'}
+        '409':
+          $ref: '#/components/responses/Conflict'
+          description: A node is old, or does not answer.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/balance:
+    get:
+      operationId: getBalance
+      tags: [cluster]
+      summary: Show the planned changes
+      security: [token: [operate]]
+      responses:
+        '200':
+          description: The plan.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Balance'}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: setBalance
+      tags: [cluster]
+      summary: Turn balancing on or off
+      security: [token: [operate]]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BalanceRequest'}
+      responses:
+        '200':
+          description: The new plan.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BalanceOrNote'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/groups:
+    get:
+      operationId: listGroups
+      tags: [groups]
+      summary: List the groups
+      security: [token: []]
+      responses:
+        '200':
+          description: All groups, ordered by id.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/GroupList'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: addGroup
+      tags: [groups]
+      summary: Create a group
+      security: [token: [operate]]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/GroupRequest'}
+      responses:
+        '201':
+          description: The group has a leader.
+          headers:
+            Location: {$ref: '#/components/headers/Location'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/GroupOrNote'}
+        '202': {$ref: '#/components/responses/InProgress'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409':
+          $ref: '#/components/responses/Conflict'
+          description: The group exists, or too few nodes are active and have room.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/groups/{group}:
+    parameters:
+      - $ref: '#/components/parameters/Group'
+    get:
+      operationId: getGroup
+      tags: [groups]
+      summary: Show a group
+      security: [token: []]
+      responses:
+        '200':
+          description: The group.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Group'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: removeGroup
+      tags: [groups]
+      summary: Remove a group
+      security: [token: [operate]]
+      responses:
+        '200':
+          description: Its shards have moved away, and the group is removed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Removal'}
+        '202': {$ref: '#/components/responses/InProgress'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409':
+          $ref: '#/components/responses/Conflict'
+          description: The cluster needs this group.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/groups/{group}/leader:
+    parameters:
+      - $ref: '#/components/parameters/Group'
+    post:
+      operationId: transferLeadership
+      tags: [groups]
+      summary: Make a voter the leader
+      security: [token: [operate]]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LeaderRequest'}
+      responses:
+        '200':
+          description: The node leads the group.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LeaderResult'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/groups/{group}/members:
+    parameters:
+      - $ref: '#/components/parameters/Group'
+    put:
+      operationId: changeMembers
+      tags: [groups]
+      summary: Choose the members of a group
+      description: This pins the group, and replaces a change that is in progress.
+      security: [token: [operate]]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/MembersRequest'}
+      responses:
+        '200':
+          description: Only the new members are in force.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MembersResult'}
+        '202': {$ref: '#/components/responses/InProgress'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/groups/{group}/pin:
+    parameters:
+      - $ref: '#/components/parameters/Group'
+    delete:
+      operationId: unpinGroup
+      tags: [groups]
+      summary: Let the cluster choose the members of a group
+      security: [token: [operate]]
+      responses:
+        '200':
+          description: The group is not pinned.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/UnpinResult'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/nodes:
+    get:
+      operationId: listNodes
+      tags: [nodes]
+      summary: List the nodes
+      security: [token: []]
+      responses:
+        '200':
+          description: All nodes.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NodeList'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/nodes/samples:
+    get:
+      operationId: listSamples
+      tags: [nodes]
+      summary: Show the load of the last 15 minutes
+      security: [token: []]
+      parameters:
+        - name: after
+          in: query
+          description: Only the samples after this time, in milliseconds since 1970.
+          schema: {type: integer, format: int64, minimum: 0}
+      responses:
+        '200':
+          description: One sample for each node and each 5 s.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SampleList'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/nodes/{node}:
+    parameters:
+      - $ref: '#/components/parameters/Node'
+    get:
+      operationId: getNode
+      tags: [nodes]
+      summary: Show a node
+      security: [token: []]
+      responses:
+        '200':
+          description: The node.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Node'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: removeNode
+      tags: [nodes]
+      summary: Remove a node
+      security: [token: [operate]]
+      responses:
+        '200':
+          description: The node is removed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Removal'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409':
+          $ref: '#/components/responses/Conflict'
+          description: The node still has replicas.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/nodes/{node}/drain:
+    parameters:
+      - $ref: '#/components/parameters/Node'
+    post:
+      operationId: drainNode
+      tags: [nodes]
+      summary: Move all replicas away from a node
+      security: [token: [operate]]
+      parameters:
+        - name: wait
+          in: query
+          description: How long to wait until the node is empty. The default and the limit are 50 s.
+          schema: {$ref: '#/components/schemas/Duration'}
+      responses:
+        '200':
+          description: The node is empty.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NodeOrNote'}
+        '202': {$ref: '#/components/responses/InProgress'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409':
+          $ref: '#/components/responses/Conflict'
+          description: Too few nodes or zones would remain, or too little room.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/nodes/{node}/pause:
+    parameters:
+      - $ref: '#/components/parameters/Node'
+    post:
+      operationId: pauseNode
+      tags: [nodes]
+      summary: Keep a node's replicas while it is down
+      security: [token: [operate]]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PauseRequest'}
+      responses:
+        '200':
+          description: The node is paused.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NodeOrNote'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/nodes/{node}/resume:
+    parameters:
+      - $ref: '#/components/parameters/Node'
+    post:
+      operationId: resumeNode
+      tags: [nodes]
+      summary: End a pause or a drain
+      security: [token: [operate]]
+      responses:
+        '200':
+          description: The node is neither paused nor draining.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NodeOrNote'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/nodes/{node}/repair:
+    parameters:
+      - $ref: '#/components/parameters/Node'
+    post:
+      operationId: repairNode
+      tags: [nodes]
+      summary: Replace the replicas that a node has lost
+      security: [token: [operate]]
+      responses:
+        '200':
+          description: The new replicas have caught up.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RepairResult'}
+        '202': {$ref: '#/components/responses/InProgress'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+
+components:
+  parameters:
+    Group: {name: group, in: path, required: true, schema: {type: string, examples: [g1]}}
+    Node: {name: node, in: path, required: true, schema: {type: string, examples: [n1]}}
+
+  schemas:
+    Cluster:
+      type: object
+      required: [nodes, groups, id]
+      properties:
+        nodes:
+          type: array
+          items: {$ref: '#/components/schemas/ClusterNode'}
+        groups:
+          type: array
+          items: {$ref: '#/components/schemas/Group'}
+        id: {type: [string, 'null'], description: Null while the node does not know it.}
+    ClusterNode:
+      type: object
+      required: [id, address, http, state, groups, shards, neededBy, zone]
+      properties:
+        id: {type: string}
+        address: {type: string, description: Where other nodes and Java clients reach the node.}
+        http: {type: [string, 'null'], description: The URL of its REST API.}
+        state: {type: string, description: '`up` or `unreachable`.'}
+        groups: {type: array, items: {type: string}, description: The groups with a replica on the node.}
+        shards: {type: integer, description: The number of shards that these groups serve.}
+        neededBy: {type: array, items: {type: string}, description: The groups that have no majority without the node.}
+        zone: {type: string, description: Empty if it has none.}
+    Upgrade:
+      type: object
+      required: [level, highestLevel, finished, next, nodes, groups]
+      properties:
+        level: {type: [integer, 'null'], description: The cluster's level; null if it is not known.}
+        highestLevel: {type: integer, description: The highest level of the answering node.}
+        finished: {type: boolean}
+        next: {type: [string, 'null'], description: What the operator should do next.}
+        nodes:
+          type: array
+          items: {$ref: '#/components/schemas/NodeLevel'}
+        groups:
+          type: array
+          items: {$ref: '#/components/schemas/GroupLevel'}
+    NodeLevel:
+      type: object
+      description: The version and the levels are null if the node has not answered.
+      required: [id, answered, version, highestLevel, folderLevel]
+      properties:
+        id: {type: string}
+        answered: {type: boolean}
+        version: {type: [string, 'null']}
+        highestLevel: {type: [integer, 'null']}
+        folderLevel: {type: [integer, 'null']}
+    GroupLevel:
+      type: object
+      required: [id, level]
+      properties:
+        id: {type: string}
+        level: {type: [integer, 'null'], description: Null if the group has not answered.}
+    UpgradeResult:
+      type: object
+      required: [level, finished]
+      properties:
+        level: {type: integer}
+        finished: {type: boolean}
+    BalanceRequest:
+      type: object
+      required: [enabled]
+      properties:
+        enabled: {type: boolean}
+    Balance:
+      type: object
+      required: [enabled, planned, waiting]
+      properties:
+        enabled: {type: boolean}
+        planned:
+          type: array
+          items: {$ref: '#/components/schemas/BalanceStep'}
+        waiting:
+          type: array
+          items: {$ref: '#/components/schemas/BalanceStep'}
+          description: The steps that are in progress or not possible yet.
+    BalanceOrNote:
+      anyOf: [$ref: '#/components/schemas/Balance', $ref: '#/components/schemas/Note']
+    BalanceStep:
+      type: object
+      required: [subject, change, reason, waitingFor]
+      properties:
+        subject: {type: string, description: '`node`, `replicas`, `shard` or `leader`.'}
+        change: {type: string}
+        reason: {type: string}
+        waitingFor: {type: [string, 'null']}
+    GroupRequest:
+      type: object
+      required: [id]
+      properties:
+        id: {type: string, pattern: '^[a-z0-9][a-z0-9-]{0,31}$'}
+        replicas:
+          type: array
+          items: {type: string}
+          minItems: 1
+          description: The nodes to which the group is pinned. Without this field, the cluster chooses them.
+    GroupList:
+      type: object
+      required: [groups]
+      properties:
+        groups:
+          type: array
+          items: {$ref: '#/components/schemas/Group'}
+    Group:
+      type: object
+      required: [id, leader, term, voters, learners, replicas, pinned, kind]
+      properties:
+        id: {type: string}
+        leader: {type: [string, 'null'], description: Null if there is none.}
+        term: {type: integer, format: int64}
+        voters: {type: array, items: {type: string}}
+        learners: {type: array, items: {type: string}}
+        replicas:
+          type: array
+          items: {$ref: '#/components/schemas/Replica'}
+          description: Replicas that do not answer are left out.
+        pinned: {type: boolean, description: Whether an operator has chosen its members.}
+        kind: {type: string, description: '`kv` if it stores keys, `meta`, or the kind of another service.'}
+    GroupOrNote:
+      anyOf: [$ref: '#/components/schemas/Group', $ref: '#/components/schemas/Note']
+    Replica:
+      type: object
+      required: [node, role, term, commitIndex, lastApplied, lastIndex, snapshotIndex]
+      properties:
+        node: {type: string}
+        role:
+          type: string
+          description: '`follower`, `pre-candidate`, `candidate`, `leader`, `recovering` or `stopped`.'
+        term: {type: integer, format: int64}
+        commitIndex: {type: integer, format: int64}
+        lastApplied: {type: integer, format: int64}
+        lastIndex: {type: integer, format: int64}
+        snapshotIndex: {type: integer, format: int64}
+    LeaderRequest:
+      type: object
+      required: [node]
+      properties:
+        node: {type: string}
+    LeaderResult:
+      type: object
+      required: [id, leader]
+      properties:
+        id: {type: string}
+        leader: {type: string}
+    MembersRequest:
+      type: object
+      required: [voters]
+      properties:
+        voters: {type: array, items: {type: string}, minItems: 1}
+        learners: {type: array, items: {type: string}}
+    MembersResult:
+      type: object
+      required: [id, voters, learners]
+      properties:
+        id: {type: string}
+        voters: {type: array, items: {type: string}}
+        learners: {type: array, items: {type: string}}
+    UnpinResult:
+      type: object
+      required: [id, pinned]
+      properties:
+        id: {type: string}
+        pinned: {type: boolean}
+    NodeList:
+      type: object
+      required: [nodes]
+      properties:
+        nodes:
+          type: array
+          items: {$ref: '#/components/schemas/Node'}
+    Node:
+      type: object
+      required: [id, zone, state, replicas, leaders, freeBytes, waiting, heap, disk, expendable, neededBy, reachable]
+      properties:
+        id: {type: string}
+        zone: {type: string, description: Empty if it has none.}
+        state: {type: string, description: '`active`, `silent`, `lost`, `paused`, `draining` or `drained`.'}
+        replicas: {type: integer}
+        leaders: {type: integer}
+        freeBytes: {type: [integer, 'null'], format: int64, description: How much more state its memory can take.}
+        waiting: {type: array, items: {type: string}, description: Its planned changes that must wait.}
+        heap:
+          anyOf: [$ref: '#/components/schemas/Heap', type: 'null']
+        disk:
+          anyOf: [$ref: '#/components/schemas/Disk', type: 'null']
+        expendable: {type: boolean, description: Whether `neededBy` is empty.}
+        neededBy: {type: array, items: {type: string}, description: The groups that have no majority without the node.}
+        reachable: {type: boolean}
+    NodeOrNote:
+      anyOf: [$ref: '#/components/schemas/Node', $ref: '#/components/schemas/Note']
+    Heap:
+      type: object
+      required: [usedBytes, maxBytes]
+      properties:
+        usedBytes: {type: integer, format: int64}
+        maxBytes: {type: integer, format: int64}
+    Disk:
+      type: object
+      required: [freeBytes, totalBytes]
+      properties:
+        freeBytes: {type: integer, format: int64}
+        totalBytes: {type: integer, format: int64}
+    SampleList:
+      type: object
+      required: [nodes]
+      properties:
+        nodes:
+          type: array
+          items: {$ref: '#/components/schemas/NodeSamples'}
+    NodeSamples:
+      type: object
+      required: [id, answered, samples]
+      properties:
+        id: {type: string}
+        answered: {type: boolean, description: The samples of a silent node end at its last answer.}
+        samples:
+          type: array
+          items: {$ref: '#/components/schemas/Sample'}
+    Sample:
+      type: object
+      required: [timeMillis, requestsPerSecond, p99Millis, heap, disk]
+      properties:
+        timeMillis: {type: integer, format: int64}
+        requestsPerSecond: {type: number, format: double}
+        p99Millis: {type: number, format: double}
+        heap: {$ref: '#/components/schemas/Heap'}
+        disk: {$ref: '#/components/schemas/Disk'}
+    PauseRequest:
+      type: object
+      required: [for]
+      properties:
+        for: {$ref: '#/components/schemas/Duration', description: 1 s to 30 days.}
+    RepairResult:
+      type: object
+      required: [id, repaired]
+      properties:
+        id: {type: string}
+        repaired: {type: boolean}

@@ -1,0 +1,143 @@
+# The description of the REST API. OpenApiDocument joins the files of this folder, and adds the version.
+#
+# - 'security' names a route's permission. An empty list of permissions means any valid name.
+# - Each operation lists its own statuses, and has the 'default' answer for those that any request can get.
+# - Generated clients must survive new fields and new states. So no answer forbids further fields, and a list of
+#   states that may grow is in a description, not in an 'enum'. The tests still refuse a field that is missing here.
+# - Clients get their names from operationIds, tags and schemas. Keep these names once they are released.
+#   Add a parameter at the end of its list, because generated methods take them by position.
+openapi: 3.1.0
+info:
+  title: Flotilla
+  description: |
+    A replicated key-value store with transactions, leases, locks, watches and MapReduce jobs.
+    Every node answers every request.
+
+    - Answers may gain fields in later versions. Requests with unknown fields or query parameters are refused.
+    - Every error is a problem document (RFC 9457). Its `outcome` says whether a write may have been applied.
+    - `HEAD` works wherever `GET` does.
+servers:
+  - url: /
+    description: Any node, such as http://127.0.0.1:8080
+
+components:
+  securitySchemes:
+    token:
+      type: http
+      scheme: bearer
+      description: |
+        A token from `flotilla access token`. It is needed only if access control is on. A client certificate or the
+        cookie from `logIn` can replace it. Each operation names the permission that it needs: `read`, `write`,
+        `operate`, `jobs` or `admin`. If it names none, any valid token works. `read`, `write` and `jobs` are also
+        checked for each key and path. `admin` includes all other permissions.
+
+  parameters:
+    Session:
+      name: Flotilla-Session
+      in: header
+      description: |
+        A UUID of the client's choice. A request that is repeated with the same session and sequence number is applied
+        only once, and gets the first answer. A session has one request in progress at a time.
+      schema: {type: string, format: uuid}
+    Sequence:
+      name: Flotilla-Sequence
+      in: header
+      description: One higher for each request of the session. Send it together with `Flotilla-Session`.
+      schema: {type: integer, format: int64, minimum: 0}
+
+  headers:
+    Location:
+      description: The path that shows the resource.
+      required: true
+      schema: {type: string}
+
+  responses:
+    Problem:
+      description: |
+        A problem that any request can have.
+
+        - 400, 414, 422, 431, 505: the request is malformed. `detail` gives the place and the rule.
+        - 401, 403, 429: access control has refused the request.
+        - 408, 413, 415: the body is too slow, is too large, or has the wrong type or encoding.
+        - 500: a bug. The node's log has the cause.
+        - 503: not applied. Repeat the request after `Retry-After` seconds.
+        - 504: the outcome is unknown. Repeat a write only with the same session and sequence number.
+      x-statuses: [400, 401, 403, 408, 413, 414, 415, 422, 429, 431, 500, 503, 504, 505]
+      headers:
+        Retry-After:
+          description: Seconds, with 429 and 503.
+          schema: {type: integer}
+        WWW-Authenticate:
+          description: The challenge of RFC 6750, with 401 and 403.
+          schema: {type: string}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    NotFound:
+      description: Something that the request names does not exist.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    Conflict:
+      description: The change conflicts with the current state, or with another change.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    Gone:
+      description: The requested state is no longer known.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    InProgress:
+      description: The change has begun and continues. `Location` shows its progress.
+      headers:
+        Location: {$ref: '#/components/headers/Location'}
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Note'}
+
+  schemas:
+    Problem:
+      type: object
+      description: Why a request failed (RFC 9457).
+      required: [type, title, status, detail, outcome]
+      properties:
+        type: {type: string, examples: ['urn:flotilla:problem:bad-request']}
+        title: {type: string}
+        status: {type: integer}
+        detail: {type: string, description: An explanation for people.}
+        outcome:
+          type: string
+          enum: [not-applied, unknown]
+          description: With `unknown`, the write may have been applied, or may still be applied later.
+        version: {type: integer, format: int64, description: With 412. The key's current version; 0 if it is absent.}
+        revision: {type: integer, format: int64, description: With 412. The key's current revision; 0 if it is absent.}
+        failedOp: {type: integer, description: With 412 of a batch. The index of the operation.}
+        failedCheck: {type: integer, description: With 412 of a batch. The index of the check.}
+        latestSequence: {type: integer, format: int64, description: With 409. The session's latest sequence number.}
+        oldest: {type: integer, format: int64, description: With 410 of a watch. The history's first revision.}
+        reasons:
+          type: array
+          items: {type: string}
+          description: With 503 of `/readyz`. Why the node is not ready.
+        groupsWithoutLeader:
+          type: array
+          items: {type: string}
+          description: With 503 of `/readyz`. The groups whose replicas on the node know no leader.
+    Note:
+      type: object
+      description: The answer to a change that continues, or that is done while its new state cannot be read.
+      required: [detail]
+      properties:
+        detail: {type: string}
+    Removal:
+      type: object
+      required: [id, removed]
+      properties:
+        id: {type: string}
+        removed: {type: boolean}
+    Duration:
+      type: string
+      description: A whole number with one of the units `ms`, `s`, `m`, `h` and `d`.
+      pattern: '^[0-9]{1,9}(ms|s|m|h|d)$'
+      examples: [30s]

@@ -1,0 +1,165 @@
+tags:
+  - name: jobs
+    description: MapReduce jobs.
+
+paths:
+  /v1/mapreduce/jobs:
+    get:
+      operationId: listJobs
+      tags: [jobs]
+      summary: List the jobs
+      security: [token: [jobs]]
+      responses:
+        '200':
+          description: The jobs, the newest first.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JobList'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: submitJob
+      tags: [jobs]
+      summary: Start a job
+      description: A job from a jar needs the permission `admin`.
+      security: [token: [jobs]]
+      parameters:
+        - $ref: '#/components/parameters/Session'
+        - $ref: '#/components/parameters/Sequence'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/JobRequest'}
+      responses:
+        '202':
+          description: The job is accepted.
+          headers:
+            Location: {$ref: '#/components/headers/Location'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Job'}
+        '409':
+          $ref: '#/components/responses/Conflict'
+          description: The output already exists.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/mapreduce/jobs/{job}:
+    parameters:
+      - {name: job, in: path, required: true, schema: {type: string}, description: The id of the job.}
+    get:
+      operationId: getJob
+      tags: [jobs]
+      summary: Show a job
+      security: [token: [jobs]]
+      responses:
+        '200':
+          description: The job.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Job'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: cancelJob
+      tags: [jobs]
+      summary: Cancel a job, and delete its output
+      description: A job that has already ended does not change.
+      security: [token: [jobs]]
+      responses:
+        '200':
+          description: The job. Its state is `cancelled` once its tasks have ended.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Job'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        default: {$ref: '#/components/responses/Problem'}
+
+components:
+  schemas:
+    JobRequest:
+      type: object
+      required: [job, input, output]
+      properties:
+        job: {type: string, description: '`wordcount`, `grep`, `index`, `sort`, or the name of a class in `jar`.'}
+        input:
+          type: array
+          items: {type: string}
+          minItems: 1
+          description: Globs of absolute paths that are the same on all nodes, or `kv:PREFIX` for keys of the store.
+        output:
+          type: string
+          description: |
+            The absolute path of a folder that does not exist yet, or `kv:PREFIX` if no key begins with PREFIX yet.
+            If the job fails or is cancelled, all keys that begin with PREFIX are deleted.
+        reducers: {type: integer, minimum: 1, maximum: 10000, description: The number of reduce tasks and output files.}
+        params:
+          type: object
+          additionalProperties: {type: string}
+          examples: [pattern: error]
+        jar: {type: string, description: The absolute path of the jar with the job's class.}
+    JobList:
+      type: object
+      required: [jobs]
+      properties:
+        jobs:
+          type: array
+          items: {$ref: '#/components/schemas/Job'}
+    Job:
+      type: object
+      description: In a list, and after the job has ended, long values of `input` and `params` are cut.
+      required: [id, job, input, output, reducers, params, jar, state, coordinator, submitted, ended, map, reduce,
+        counters, failure, slowest, skipped]
+      properties:
+        id: {type: string}
+        job: {type: string}
+        input: {type: array, items: {type: string}}
+        output: {type: string}
+        reducers: {type: integer, description: 0 if the request did not give it.}
+        params:
+          type: object
+          additionalProperties: {type: string}
+        jar: {type: [string, 'null']}
+        state: {type: string, description: '`planning`, `running`, `succeeded`, `failed` or `cancelled`.'}
+        coordinator: {type: string, description: The node that coordinates jobs now.}
+        submitted: {type: string, format: date-time}
+        ended: {type: [string, 'null'], format: date-time, description: Null while the job runs.}
+        map: {$ref: '#/components/schemas/JobPhase'}
+        reduce: {$ref: '#/components/schemas/JobPhase'}
+        counters:
+          type: object
+          additionalProperties: {type: integer, format: int64}
+        failure: {type: [string, 'null'], description: 'Which task failed, where and why.'}
+        slowest:
+          type: array
+          items: {$ref: '#/components/schemas/SlowTask'}
+        skipped:
+          type: array
+          items: {$ref: '#/components/schemas/SkippedRecord'}
+          description: The first bad records that were skipped.
+    JobPhase:
+      type: object
+      required: [tasks, idle, inProgress, done, fraction, retries, backups]
+      properties:
+        tasks: {type: integer}
+        idle: {type: integer}
+        inProgress: {type: integer}
+        done: {type: integer}
+        fraction: {type: number, format: double, description: The progress from 0 to 1.}
+        retries: {type: integer}
+        backups: {type: integer, description: The second attempts that were started for slow tasks.}
+    SlowTask:
+      type: object
+      required: [task, node, millis, medianMillis]
+      properties:
+        task: {type: string}
+        node: {type: string}
+        millis: {type: integer, format: int64}
+        medianMillis: {type: integer, format: int64}
+    SkippedRecord:
+      type: object
+      required: [task, source, offset, reason]
+      properties:
+        task: {type: string}
+        source: {type: string}
+        offset: {type: integer, format: int64, description: In bytes.}
+        reason: {type: string}
