@@ -117,7 +117,7 @@ public final class BackupReader implements Closeable {
     }
     SavedKey saved = KeyLines.read(line);
     if (previous.isPresent() && previous.get().compareTo(saved.key()) >= 0) {
-      throw line.wrong("key", "must be above the previous key, " + Fields.quoted(previous.get()));
+      throw line.wrong("key", "must be above the previous key, " + Fields.quoted(previous.get().toString()));
     }
     if (saved.revision() > header.revision()) {
       throw line.wrong("revision", "must be at most the header's revision, " + header.revision());

@@ -19,7 +19,7 @@ public final class Content extends FilterInputStream {
   public enum Kind {
     BACKUP("\\{\\s*\"flotilla\"", "a backup"),
     EXPORT("\\{\\s*\"(key|value)\"", "an export of keys; 'flotilla kv import' reads it"),
-    ETCD("\\{\\s*\"(header|kvs)\"", "the JSON of etcdctl; 'flotilla kv import --from etcd' reads it"),
+    ETCD("\\{\\s*\"(header|kvs|count)\"", "the JSON of etcdctl; 'flotilla kv import --from etcd' reads it"),
     CONSUL("\\[\\s*(\\{|])", "a JSON array; if it is Consul's export, 'flotilla kv import --from consul' reads it"),
     EMPTY("\\z", "an empty file"),
     OTHER("", "a file of an unknown kind");
@@ -35,6 +35,8 @@ public final class Content extends FilterInputStream {
 
   /** etcd's database has the magic number of bbolt after a page header of 16 bytes. */
   private static final Pattern ETCD_SNAPSHOT = Pattern.compile("(?s).{16}\u00ed\u00da\f\u00ed");
+  /** Consul's snapshot is a tar archive that begins with this file. */
+  private static final String CONSUL_SNAPSHOT = "meta.json\0";
 
   private final Kind kind;
 
@@ -56,7 +58,11 @@ public final class Content extends FilterInputStream {
   }
 
   private static Content ofUnpacked(Peeked file) throws IOException {
-    if (ETCD_SNAPSHOT.matcher(new String(file.head(), ISO_8859_1)).lookingAt()) {
+    String head = textOf(file.head());
+    if (head.startsWith(CONSUL_SNAPSHOT)) {
+      throw new BadFileException("the file is a snapshot of Consul; restore it there, and then use 'flotilla kv import --from consul'");
+    }
+    if (ETCD_SNAPSHOT.matcher(head).lookingAt()) {
       throw new BadFileException("the file is a snapshot of etcd; start etcd with it, and then use 'flotilla kv import --from etcd'");
     }
     return switch (FileKind.of(file.head())) {
@@ -70,7 +76,7 @@ public final class Content extends FilterInputStream {
   }
 
   private static Content ofText(Peeked text) throws BadFileException {
-    String head = new String(text.head(), 0, Math.min(text.head().length, FileKind.HEAD_BYTES), ISO_8859_1);
+    String head = textOf(text.head());
     Kind kind = Stream.of(Kind.values()).filter(known -> known.start.matcher(head).lookingAt()).findFirst().orElseThrow();
     if (kind == Kind.EMPTY && head.length() == FileKind.HEAD_BYTES) { // More may follow these blank lines.
       kind = Kind.OTHER;
@@ -79,6 +85,11 @@ public final class Content extends FilterInputStream {
       text.requireUndamaged();
     }
     return new Content(text, kind);
+  }
+
+  /** One character for each byte. */
+  private static String textOf(byte[] head) {
+    return new String(head, 0, Math.min(head.length, FileKind.HEAD_BYTES), ISO_8859_1);
   }
 
   public Kind kind() {

@@ -34,7 +34,7 @@ public final class Fields {
   private static final Instant END_OF_TIME = Instant.parse("9999-12-31T23:59:59Z");
   /** Parts of the library's messages that only make sense to a Java programmer. */
   private static final Pattern INTERNALS =
-      Pattern.compile(", from `[^`]*`| \\((start marker at|maybe|for \\w+ starting) .*|: (enable `|maybe a ).*", Pattern.DOTALL);
+      Pattern.compile(", from `[^`]*`| \\((start marker at|maybe|consider|for \\w+ starting) .*|: (enable `|maybe a ).*", Pattern.DOTALL);
   private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactory.builder()
       .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).maxStringLength(Lines.MAX_BYTES).build())
       .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build());
@@ -65,13 +65,13 @@ public final class Fields {
 
   /** Why the parser has failed, for users. */
   public static String reasonOf(JsonProcessingException malformed) {
-    return malformed.getOriginalMessage().startsWith("Unexpected end-of-input") ? "the JSON is cut off"
+    return isCutOff(malformed) ? "the JSON is cut off"
         : "malformed JSON: " + shown(INTERNALS.matcher(malformed.getOriginalMessage()).replaceAll(""), 2 * MAX_SHOWN_LENGTH);
   }
 
-  /** A key for a message. A long one is shortened. */
-  public static String quoted(Key key) {
-    return "'" + shown(key.toString()) + "'";
+  /** A key or a name for a message. A long one is shortened. */
+  public static String quoted(String text) {
+    return "'" + shown(text) + "'";
   }
 
   static Fields parse(String place, String line) throws BadFileException {
@@ -82,7 +82,7 @@ public final class Fields {
       }
       return of(place, node);
     } catch (JsonProcessingException malformed) {
-      throw new BadFileException(place, reasonOf(malformed));
+      throw new BadFileException(place, reasonOf(malformed) + (isCutOff(malformed) ? ", or does not end on this line" : ""));
     } catch (BadFileException refused) {
       throw refused;
     } catch (IOException e) {
@@ -221,6 +221,10 @@ public final class Fields {
       throw wrong(name, "must be valid Unicode, without an unpaired surrogate");
     }
     return node.textValue();
+  }
+
+  private static boolean isCutOff(JsonProcessingException malformed) {
+    return malformed.getOriginalMessage().startsWith("Unexpected end-of-input");
   }
 
   private static String shown(String text) {

@@ -60,10 +60,15 @@ public final class Endpoints {
 
     /** Adds a session, by which the cluster recognises a retry of this request. */
     public Request withSession() {
+      return withSession(UUID.randomUUID().toString(), 0);
+    }
+
+    /** The same for one of several writes in a session. */
+    public Request withSession(String session, long sequence) {
       Map<String, String> more = new HashMap<>(headers);
       more.putIfAbsent("Content-Type", "application/octet-stream"); // otherwise HttpURLConnection declares the value as a form
-      more.put("Flotilla-Session", UUID.randomUUID().toString());
-      more.put("Flotilla-Sequence", "0");
+      more.put("Flotilla-Session", session);
+      more.put("Flotilla-Sequence", Long.toString(sequence));
       return new Request(method, path, more, body);
     }
   }

@@ -8,6 +8,8 @@ import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
+import io.flotilla.cli.transfer.ExportCommand;
+import io.flotilla.cli.transfer.ImportCommand;
 import io.flotilla.kv.Key;
 import io.flotilla.terminal.Terminal;
 import io.flotilla.text.Printable;
@@ -36,6 +38,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** {@code flotilla kv}: runs single operations on the store, over HTTP. */
 @Command(name = "kv", mixinStandardHelpOptions = true, description = "Reads and writes keys.",
+    subcommands = {ExportCommand.class, ImportCommand.class},
     footer = {"", "Use '-' as the value to read it from standard input.",
       "Put '--' before a key or value that begins with a hyphen: put -- KEY -VALUE",
       "Exit status: 0 success, 1 failed or key not found, 2 wrong usage."})

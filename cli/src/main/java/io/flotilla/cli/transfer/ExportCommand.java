@@ -1,0 +1,84 @@
+package io.flotilla.cli.transfer;
+
+import static io.flotilla.cli.common.Json.JSON;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.cli.common.Endpoints;
+import io.flotilla.cli.common.ProgressDisplay;
+import io.flotilla.cli.common.Quantities;
+import io.flotilla.kv.KvLimits;
+import io.flotilla.terminal.Terminal;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code flotilla kv export}. */
+@Command(name = "export", description = "Prints keys and values as JSON Lines, which 'kv import' reads.",
+    footer = {"", "Example: flotilla kv export --prefix config/ > config.jsonl",
+      "", "An export is a scan, so it does not show one moment. A backup does."})
+public final class ExportCommand implements Callable<Integer> {
+  private static final String LINE_END = "}\n";
+
+  @Spec
+  private CommandSpec spec;
+
+  @Mixin
+  private EndpointOptions endpoints;
+
+  @Option(names = "--prefix", defaultValue = "", paramLabel = "P", description = "only keys with this prefix")
+  private String prefix;
+
+  private long keys;
+  private long leased;
+
+  @Override
+  public Integer call() throws IOException {
+    PrintWriter err = spec.commandLine().getErr();
+    Retries nodes = new Retries(endpoints.open(), Retries.USUAL_LIMIT, err);
+    // Only a scan with a delimiter has both values and leases. No key contains this one.
+    String scan = "/v1/kv?limit=%s&delimiter=%s&prefix=%s".formatted(KvLimits.MAX_SCAN_ITEMS, UUID.randomUUID(), Endpoints.encode(prefix));
+    try (ProgressDisplay progress = new ProgressDisplay(err, "exporting", ProgressDisplay.Unit.KEYS, ProgressDisplay.UNKNOWN)) {
+      Optional<String> next = Optional.of(scan);
+      while (next.isPresent()) {
+        JsonNode page = Endpoints.ok(nodes.send(Endpoints.Request.get(next.get())));
+        print(textOf(page.path("items")));
+        if (!Terminal.showsOutput()) { // A bar would run into the lines.
+          progress.advance(page.path("items").size());
+        }
+        next = Optional.ofNullable(page.path("cursor").textValue()).map(cursor -> scan + "&cursor=" + Endpoints.encode(cursor));
+      }
+    }
+    print(keys == 0 ? "" : LINE_END);
+    err.println("Exported %s.".formatted(Quantities.count(keys, "key"))
+        + (leased == 0 ? "" : " An import will skip %s with a lease.".formatted(Quantities.count(leased, "key"))));
+    return 0;
+  }
+
+  /** Leaves the last line open. So an export that fails or is killed ends in the middle of a line, and an import refuses it. */
+  private String textOf(JsonNode items) {
+    StringBuilder text = new StringBuilder();
+    for (JsonNode item : items) {
+      ObjectNode line = JSON.createObjectNode().put("key", item.required("key").asText()).put("value", item.required("value").asText());
+      if (item.hasNonNull("lease")) {
+        line.set("lease", item.get("lease"));
+        leased++;
+      }
+      text.append(keys++ == 0 ? "" : LINE_END).append(line).setLength(text.length() - 1);
+    }
+    return text.toString();
+  }
+
+  private void print(String text) {
+    spec.commandLine().getOut().print(text);
+    spec.commandLine().getOut().flush();
+  }
+}

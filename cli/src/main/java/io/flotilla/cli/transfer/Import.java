@@ -1,0 +1,145 @@
+package io.flotilla.cli.transfer;
+
+import io.flotilla.backup.BadFileException;
+import io.flotilla.cli.common.ProgressDisplay;
+import io.flotilla.cli.common.Quantities;
+import io.flotilla.cli.transfer.RemoteStore.Match;
+import io.flotilla.kv.KvLimits;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Brings the keys of a spool into a cluster: first {@link #check}, and then {@link #write}. */
+final class Import {
+  /** Half of what nodes accept by default. A larger batch would delay the writes of other clients for longer. */
+  private static final long BATCH_BYTES = 512 << 10;
+  /** A key that appears is found by the next comparison, unless it is deleted again each time. */
+  private static final int MAX_ROUNDS = 10;
+
+  private interface BatchAction {
+    void run(List<Entry> batch) throws IOException;
+  }
+
+  private final Spool spool;
+  private final RemoteStore store;
+  private final boolean overwrites;
+  private final PrintWriter err;
+  private Optional<Entry> largest = Optional.empty();
+  private Optional<Entry> firstConflict = Optional.empty();
+  private long conflicts;
+  private long created;
+  private long replaced;
+  private long unchanged;
+
+  Import(Spool spool, RemoteStore store, boolean overwrites, PrintWriter err) {
+    this.spool = spool;
+    this.store = store;
+    this.overwrites = overwrites;
+    this.err = err;
+  }
+
+  /** Refuses keys that the caller may not write, values that are too large, and keys with other values. Changes nothing. */
+  void check() throws IOException {
+    List<String> writable = store.writablePrefixes();
+    forEachBatch("checking", batch -> {
+      for (Entry entry : batch) {
+        checkPermission(entry, writable);
+        largest = largest.filter(former -> former.value().length >= entry.value().length).or(() -> Optional.of(entry));
+      }
+      if (!overwrites) {
+        List<Entry> different = byMatch(batch).get(Match.DIFFERENT);
+        firstConflict = firstConflict.or(() -> different.stream().findFirst());
+        conflicts += different.size();
+      }
+    });
+    if (largest.isPresent()) {
+      store.requireRoomForValue(largest.get());
+    }
+    if (firstConflict.isPresent()) {
+      String others = conflicts == 1 ? "" : " (the first of %s)".formatted(Quantities.count(conflicts, "such key"));
+      throw firstConflict.get().refused("the key %s exists with another value%s; use --overwrite to replace existing values"
+          .formatted(firstConflict.get().quotedKey(), others));
+    }
+  }
+
+  /** Writes the keys that do not have their value yet. So a repeated import continues where the last one has stopped. */
+  void write() throws IOException {
+    forEachBatch("writing", this::write);
+  }
+
+  long created() {
+    return created;
+  }
+
+  long replaced() {
+    return replaced;
+  }
+
+  long unchanged() {
+    return unchanged;
+  }
+
+  private void write(List<Entry> batch) throws IOException {
+    List<Entry> left = batch;
+    for (int round = 0; round < MAX_ROUNDS; round++) {
+      Map<Match, List<Entry>> found = byMatch(left);
+      List<Entry> different = found.get(Match.DIFFERENT);
+      if (!overwrites && !different.isEmpty()) {
+        throw different.getFirst().refused(
+            "another client has written the key %s during the import, and its value stays".formatted(different.getFirst().quotedKey()));
+      }
+      unchanged += found.get(Match.SAME).size();
+      if (!different.isEmpty()) {
+        store.put(different, false, written -> replaced += written.size());
+      }
+      List<Entry> absent = found.get(Match.ABSENT);
+      long createdBefore = created;
+      if (absent.isEmpty() || store.put(absent, !overwrites, written -> created += written.size())) {
+        return;
+      }
+      left = absent.subList((int) (created - createdBefore), absent.size());
+    }
+    throw left.getFirst().refused("another client keeps writing this key or one soon after it");
+  }
+
+  private Map<Match, List<Entry>> byMatch(List<Entry> entries) throws IOException {
+    Map<Match, List<Entry>> found = new EnumMap<>(Match.class);
+    Stream.of(Match.values()).forEach(match -> found.put(match, new ArrayList<>()));
+    List<Match> matches = store.compare(entries);
+    for (int i = 0; i < entries.size(); i++) {
+      found.get(matches.get(i)).add(entries.get(i));
+    }
+    return found;
+  }
+
+  private void forEachBatch(String step, BatchAction action) throws IOException {
+    try (ProgressDisplay progress = new ProgressDisplay(err, step, ProgressDisplay.Unit.KEYS, spool.count())) {
+      for (Spool.Cursor entries = spool.read(); entries.hasNext();) {
+        List<Entry> batch = nextBatch(entries);
+        action.run(batch);
+        progress.advance(batch.size());
+      }
+    }
+  }
+
+  private static List<Entry> nextBatch(Spool.Cursor entries) throws IOException {
+    List<Entry> batch = new ArrayList<>();
+    long bytes = 0;
+    while (entries.hasNext() && batch.size() < KvLimits.MAX_BATCH_STEPS && bytes < BATCH_BYTES) {
+      batch.add(entries.next());
+      bytes += batch.getLast().sizeBytes();
+    }
+    return batch;
+  }
+
+  private static void checkPermission(Entry entry, List<String> writable) throws BadFileException {
+    if (writable.stream().noneMatch(entry.key().toString()::startsWith)) {
+      throw entry.refused("your name has no permission to write the key " + entry.quotedKey());
+    }
+  }
+}

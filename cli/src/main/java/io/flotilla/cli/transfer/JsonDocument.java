@@ -1,0 +1,112 @@
+package io.flotilla.cli.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.Content;
+import io.flotilla.backup.Fields;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.CharacterCodingException;
+import java.util.Optional;
+
+/** One large JSON document with an array of entries. Only one entry is in memory at a time. */
+final class JsonDocument {
+  /** Reads the whole document. */
+  interface Reading {
+    void read(JsonDocument document) throws IOException;
+  }
+
+  /** Takes the entries of an array. */
+  interface Entries {
+    void add(String place, JsonNode entry) throws IOException;
+  }
+
+  private final JsonParser parser;
+  private long entries;
+  private boolean isInArray;
+
+  private JsonDocument(JsonParser parser) {
+    this.parser = parser;
+  }
+
+  /** Also refuses text after the document. */
+  static void read(Content content, Reading reading) throws IOException {
+    try (JsonParser parser = Fields.parserOf(new InputStreamReader(content, UTF_8.newDecoder()))) {
+      JsonDocument document = new JsonDocument(parser);
+      reading.read(document);
+      if (document.located(parser::nextToken) != null) {
+        throw document.refused("the input must have only one JSON document");
+      }
+    }
+  }
+
+  /** Whether the field is there, and is not 0. Numbers of 64 bits are sometimes written as strings. */
+  static boolean isSet(JsonNode entry, String name) {
+    return entry.hasNonNull(name) && !entry.get(name).asText().equals("0");
+  }
+
+  /** Skips the brace with which the document is known to begin. */
+  void beginObject() throws IOException {
+    located(parser::nextToken);
+  }
+
+  /** Empty at the end of the object. */
+  Optional<String> nextField() throws IOException {
+    return Optional.ofNullable(located(parser::nextFieldName));
+  }
+
+  JsonNode nextValue() throws IOException {
+    located(parser::nextToken);
+    return located(parser::<JsonNode>readValueAsTree);
+  }
+
+  /** Reads the next value, which must be an array. */
+  void forEachEntry(Entries action) throws IOException {
+    if (located(parser::nextToken) != JsonToken.START_ARRAY) {
+      throw refused("the keys must be a JSON array");
+    }
+    isInArray = true;
+    while (located(parser::nextToken) != JsonToken.END_ARRAY) {
+      String place = place(parser.currentTokenLocation());
+      action.add(place, located(parser::<JsonNode>readValueAsTree));
+      entries++;
+    }
+    isInArray = false;
+  }
+
+  long entries() {
+    return entries;
+  }
+
+  BadFileException refused(String reason) {
+    return new BadFileException(place(parser.currentLocation()), reason);
+  }
+
+  /** etcdctl prints only one line, so the line alone would not help. */
+  private String place(JsonLocation location) {
+    return "line " + location.getLineNr() + (isInArray ? ", entry " + (entries + 1) : "");
+  }
+
+  private interface Step<T> {
+    T run() throws IOException;
+  }
+
+  /** Adds the place to a failure of the parser, or of the stream below it. */
+  private <T> T located(Step<T> step) throws IOException {
+    try {
+      return step.run();
+    } catch (JsonProcessingException malformed) {
+      throw refused(Fields.reasonOf(malformed));
+    } catch (CharacterCodingException _) {
+      throw refused("the text is not UTF-8, here or soon after");
+    } catch (BadFileException damaged) {
+      throw refused(damaged.getMessage());
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package io.flotilla.cli.transfer;
+
+import static io.flotilla.cli.common.Json.JSON;
+import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
+import static java.net.HttpURLConnection.HTTP_ENTITY_TOO_LARGE;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+import static java.net.HttpURLConnection.HTTP_PRECON_FAILED;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.Endpoints;
+import io.flotilla.cli.common.Endpoints.Answer;
+import io.flotilla.cli.common.Endpoints.Request;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The requests of an import. The limits of a batch are settings of the nodes, so a batch that is too large is halved. A single
+ * key is sent without a batch, because its value may be larger than a batch may be.
+ */
+final class RemoteStore {
+  /** How an entry compares with the cluster. */
+  enum Match { ABSENT, SAME, DIFFERENT }
+
+  /** A node closes the connection if a body is far above its limit, and then its answer may be lost. */
+  private static final int FIRST_PROBE_BYTES = 4 << 20;
+  private static final Pattern LIMIT = Pattern.compile("at most (\\d+) are allowed");
+
+  private final Retries nodes;
+  private final String session = UUID.randomUUID().toString();
+  private long sequence;
+
+  RemoteStore(Retries nodes) {
+    this.nodes = nodes;
+  }
+
+  /** The prefixes of the keys that the caller may write. */
+  List<String> writablePrefixes() throws IOException {
+    JsonNode caller = Endpoints.ok(nodes.send(Request.get("/v1/session")));
+    return caller.path("admin").asBoolean() ? List.of("") : caller.path("write").valueStream().map(JsonNode::asText).toList();
+  }
+
+  /** Refuses a value that is too large for the cluster. It sends as many bytes, with a condition that never holds. */
+  void requireRoomForValue(Entry entry) throws IOException {
+    int valueBytes = entry.value().length;
+    for (int bytes = Math.min(valueBytes, FIRST_PROBE_BYTES);; bytes = Math.min(valueBytes, 2 * bytes)) {
+      Answer answer = write(new Request("PUT", pathOf(entry) + "?version=" + Long.MAX_VALUE, Map.of(), new byte[bytes]));
+      if (answer.status() == HTTP_ENTITY_TOO_LARGE) {
+        Matcher limit = LIMIT.matcher(answer.problem());
+        throw entry.refused("value has %s bytes: must have %s (flotilla.kv.max-value-size)"
+            .formatted(valueBytes, limit.find() ? "at most " + limit.group(1) : "fewer"));
+      }
+      if (answer.status() != HTTP_PRECON_FAILED) {
+        throw new CommandFailedException(answer.problem());
+      }
+      if (bytes == valueBytes) {
+        return;
+      }
+    }
+  }
+
+  /** One match for each entry. */
+  List<Match> compare(List<Entry> entries) throws IOException {
+    if (entries.size() == 1) {
+      Answer answer = nodes.send(Request.get(pathOf(entries.getFirst())));
+      return List.of(answer.status() == HTTP_NOT_FOUND ? Match.ABSENT : matchOf(entries.getFirst(), bodyOf(answer)));
+    }
+    Answer answer = nodes.send(batchOf(entries, (get, _) -> get.put("op", "get")));
+    List<Match> matches = new ArrayList<>();
+    if (isTooMuch(answer)) {
+      for (List<Entry> half : halvesOf(entries)) {
+        matches.addAll(compare(half));
+      }
+      return matches;
+    }
+    JsonNode results = Endpoints.ok(answer).path("results");
+    for (int i = 0; i < entries.size(); i++) {
+      JsonNode value = results.required(i).path("value");
+      matches.add(value.isNull() ? Match.ABSENT : matchOf(entries.get(i), value.binaryValue()));
+    }
+    return matches;
+  }
+
+  /**
+   * Writes the entries in order, and reports each part that is written.
+   *
+   * @return false if it has stopped, because {@code onlyIfAbsent} is set and a key exists
+   */
+  boolean put(List<Entry> entries, boolean onlyIfAbsent, Consumer<List<Entry>> onWritten) throws IOException {
+    Answer answer = write(entries.size() == 1
+        ? new Request("PUT", pathOf(entries.getFirst()) + (onlyIfAbsent ? "?version=0" : ""), Map.of(), entries.getFirst().value())
+        : batchOf(entries, (put, entry) -> describePut(put, entry, onlyIfAbsent)));
+    if (isTooMuch(answer) && entries.size() > 1) {
+      List<List<Entry>> halves = halvesOf(entries);
+      return put(halves.getFirst(), onlyIfAbsent, onWritten) && put(halves.getLast(), onlyIfAbsent, onWritten);
+    }
+    if (answer.status() == HTTP_PRECON_FAILED) {
+      return false;
+    }
+    Endpoints.ok(answer);
+    onWritten.accept(entries);
+    return true;
+  }
+
+  /** All writes share one session, because the groups keep the last reply of each. */
+  private Answer write(Request request) throws IOException {
+    return nodes.send(request.withSession(session, sequence++));
+  }
+
+  private static void describePut(ObjectNode put, Entry entry, boolean onlyIfAbsent) {
+    put.put("op", "put").put("value", entry.value());
+    if (onlyIfAbsent) {
+      put.put("version", 0);
+    }
+  }
+
+  private static Request batchOf(List<Entry> entries, BiConsumer<ObjectNode, Entry> describe) throws IOException {
+    ArrayNode operations = JSON.createArrayNode();
+    entries.forEach(entry -> describe.accept(operations.addObject().put("key", entry.key().toString()), entry));
+    return Request.json("POST", "/v1/batch", Map.of("then", operations));
+  }
+
+  /** A batch with keys in too many groups is a bad request. If the cause is another one, the first single key reports it. */
+  private static boolean isTooMuch(Answer answer) {
+    return answer.status() == HTTP_ENTITY_TOO_LARGE || answer.status() == HTTP_BAD_REQUEST;
+  }
+
+  private static List<List<Entry>> halvesOf(List<Entry> entries) {
+    return List.of(entries.subList(0, entries.size() / 2), entries.subList(entries.size() / 2, entries.size()));
+  }
+
+  private static Match matchOf(Entry entry, byte[] stored) {
+    return Arrays.equals(entry.value(), stored) ? Match.SAME : Match.DIFFERENT;
+  }
+
+  private static byte[] bodyOf(Answer answer) {
+    if (!answer.isOk()) {
+      throw new CommandFailedException(answer.problem());
+    }
+    return answer.body();
+  }
+
+  private static String pathOf(Entry entry) {
+    return "/v1/kv/" + Endpoints.encode(entry.key().toString());
+  }
+}

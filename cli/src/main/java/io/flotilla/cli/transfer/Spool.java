@@ -1,0 +1,108 @@
+package io.flotilla.cli.transfer;
+
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.kv.Key;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * The checked keys of an import, in a temporary file that can be read many times. A pipe could be read only once, and a file
+ * could change between the check and the writes. On Unix the file has no name, so even a killed command leaves no values behind.
+ */
+final class Spool implements Closeable {
+  private static final int BUFFER_BYTES = 64 << 10;
+
+  /** Reads the entries in the order of the input. */
+  static final class Cursor {
+    private final DataInputStream in;
+    private long left;
+
+    private Cursor(InputStream file, long count) {
+      in = new DataInputStream(new BufferedInputStream(file, BUFFER_BYTES));
+      left = count;
+    }
+
+    boolean hasNext() {
+      return left > 0;
+    }
+
+    Entry next() throws IOException {
+      left--;
+      return new Entry(in.readUTF(), new Key(in.readNBytes(in.readInt())), in.readNBytes(in.readInt()));
+    }
+  }
+
+  private final Path folder;
+  private final FileChannel file;
+  private final DataOutputStream out;
+  private long count;
+
+  Spool(Path folder) {
+    this.folder = folder;
+    try {
+      file = FileChannel.open(Files.createTempFile(folder, "flotilla-import-", ""), // has the mode 0600
+          StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+    } catch (IOException e) {
+      throw failure(e);
+    }
+    out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_BYTES));
+  }
+
+  /** {@code $TMPDIR}, which the JVM itself ignores, or else the usual folder. */
+  static Path usualFolder() {
+    String chosen = System.getenv().getOrDefault("TMPDIR", "");
+    return Path.of(chosen.isEmpty() ? System.getProperty("java.io.tmpdir") : chosen);
+  }
+
+  /** Must not be called after {@link #read}. */
+  void add(Entry entry) {
+    try {
+      out.writeUTF(entry.place());
+      write(entry.key().utf8());
+      write(entry.value());
+      count++;
+    } catch (IOException e) {
+      throw failure(e);
+    }
+  }
+
+  long count() {
+    return count;
+  }
+
+  /** Starts at the first entry. An earlier cursor must no longer be used. */
+  Cursor read() throws IOException {
+    try {
+      out.flush();
+    } catch (IOException e) {
+      throw failure(e);
+    }
+    return new Cursor(Channels.newInputStream(file.position(0)), count);
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+
+  private void write(byte[] bytes) throws IOException {
+    out.writeInt(bytes.length);
+    out.write(bytes);
+  }
+
+  private CommandFailedException failure(IOException cause) {
+    String reason = cause instanceof FileSystemException refused ? CommandFailedException.describe(refused) : cause.getMessage();
+    return new CommandFailedException("cannot write a temporary file in %s: %s; set TMPDIR to another folder".formatted(folder, reason), cause);
+  }
+}

@@ -1,0 +1,7 @@
+/**
+ * {@code flotilla kv export} and {@code kv import}. Start with {@code ImportCommand}. {@code Formats} reads the input into a
+ * {@code Spool}, and {@code Import} compares that with the cluster and then writes it, through {@code RemoteStore}.
+ *
+ * <p>Rules: nothing is written before all input is checked. Memory does not grow with the input.
+ */
+package io.flotilla.cli.transfer;

@@ -1,0 +1,104 @@
+package io.flotilla.cli.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.flotilla.backup.BackupHeader;
+import io.flotilla.backup.BackupWriter;
+import io.flotilla.backup.BadFileException;
+import io.flotilla.cluster.access.AccessList;
+import io.flotilla.kv.Key;
+import io.flotilla.kv.SavedKey;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A file with the backup's name is always whole, and no other file is left or replaced. */
+class NewBackupFileTest {
+  private final PrintWriter err = new PrintWriter(new StringWriter());
+
+  @TempDir
+  private Path folder;
+
+  @Test
+  void theFileIsPrivateAndGetsItsNameOnlyWhenItIsCommitted() throws IOException {
+    Path target = folder.resolve("my shop.gz");
+    try (NewBackupFile file = NewBackupFile.create(target)) {
+      writeBackup(file, true);
+      assertThat(target).doesNotExist();
+      assertThat(Files.getPosixFilePermissions(files().getFirst())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+
+      assertThat(BackupFiles.describe(file.commit(err))).isEqualTo("1 key (3 B) and 0 names, from 1970-01-01T00:00:00Z");
+    }
+
+    assertThat(files()).containsExactly(target);
+    assertThat(BackupFiles.verify(target, err).keys()).isOne();
+  }
+
+  @Test
+  void aCutOffFileIsRemoved() throws IOException {
+    try (NewBackupFile file = NewBackupFile.create(folder.resolve("shop.gz"))) {
+      writeBackup(file, false);
+
+      assertThatThrownBy(() -> file.commit(err)).isInstanceOf(BadFileException.class).hasMessageContaining("cut off");
+    }
+    assertThat(folder).isEmptyDirectory();
+  }
+
+  @Test
+  void aFileThatAppearsMeanwhileIsKept() throws IOException {
+    Path target = folder.resolve("shop.gz");
+    try (NewBackupFile file = NewBackupFile.create(target)) {
+      writeBackup(file, true);
+      Files.writeString(target, "other");
+
+      assertThatThrownBy(() -> file.commit(err)).hasMessageContaining("exists already");
+    }
+    assertThat(files()).containsExactly(target);
+    assertThat(target).hasContent("other");
+  }
+
+  @Test
+  void aTargetThatCannotBeUsedIsRefusedAtOnce() throws IOException {
+    Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("nowhere"));
+
+    assertThatThrownBy(() -> NewBackupFile.create(link)).hasMessageContaining("exists already");
+    assertThatThrownBy(() -> NewBackupFile.create(folder)).hasMessageEndingWith("is a folder: must be the name of a new file");
+    assertThatThrownBy(() -> NewBackupFile.create(folder.resolve("a/b.gz"))).hasMessageEndingWith("no folder " + folder.resolve("a"));
+    assertThatThrownBy(() -> NewBackupFile.create(Path.of("-"))).hasMessageStartingWith("a backup must be written to a file");
+    assertThat(files()).containsExactly(link);
+  }
+
+  @Test
+  void verifyNamesTheFileThatItRefuses() throws IOException {
+    Path empty = Files.createFile(folder.resolve("empty"));
+
+    assertThatThrownBy(() -> BackupFiles.verify(empty, err)).hasMessage(empty + ": line 1: not a backup, but an empty file");
+    assertThatThrownBy(() -> BackupFiles.verify(folder, err)).hasMessage(folder + " is a folder: must be a file");
+    assertThatThrownBy(() -> BackupFiles.verify(folder.resolve("x"), err)).hasMessageEndingWith("x does not exist");
+  }
+
+  private static void writeBackup(NewBackupFile file, boolean finishes) throws IOException {
+    try (BackupWriter writer = new BackupWriter(file.out(), new BackupHeader(Instant.EPOCH, "1.0.0", 1), AccessList.EMPTY)) {
+      writer.write(new SavedKey(Key.of("a"), new byte[2], 1, 1, 1, Optional.empty()));
+      if (finishes) {
+        writer.finish();
+      }
+    }
+  }
+
+  private List<Path> files() throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.toList();
+    }
+  }
+}
