@@ -4,8 +4,8 @@ import io.flotilla.codec.RecordCodec;
 
 /** A command in the log of a group that serves keys. */
 public sealed interface KvCommand
-    permits WriteCommand, MoveCommand, VoteCommand, KvCommand.ClaimedWrite, KvCommand.ClaimedRead, KvCommand.Refuse, KvCommand.CheckDeadlines,
-    KvCommand.RaiseRevision {
+    permits WriteCommand, MoveCommand, VoteCommand, BackupCommand, RestoreCommand, KvCommand.ClaimedWrite, KvCommand.ClaimedRead,
+    KvCommand.Refuse, KvCommand.CheckDeadlines, KvCommand.RaiseRevision {
   RecordCodec<KvCommand> CODEC = RecordCodec.of(KvCommand.class);
 
   /** A write that reserves its keys if transactions have locked them. */
@@ -20,7 +20,7 @@ public sealed interface KvCommand
    */
   record Refuse(WriteCommand write, KvReply refusal) implements KvCommand {}
 
-  /** Ends leases and reports votes that are overdue at the time of the entry. The leader proposes it as the state machine's alarm. */
+  /** Ends leases and holds, and reports votes that are overdue at the time of the entry. The leader proposes it as the state machine's alarm. */
   record CheckDeadlines() implements KvCommand {}
 
   /** Continues at this revision, and refuses earlier ids of watches. Changes nothing if the group has reached the revision. The reply is empty. */

@@ -139,7 +139,16 @@ public final class CopyOnWriteTree<V> {
   }
 
   public V get(byte[] key) {
-    Node<V> node = root;
+    return get(root, key);
+  }
+
+  /** The value of the key in a view, or null. */
+  public static <V> V get(View<V> view, byte[] key) {
+    return get(view.root, key);
+  }
+
+  private static <V> V get(Node<V> top, byte[] key) {
+    Node<V> node = top;
     while (!node.leaf) {
       node = node.child(node.childFor(key));
     }
@@ -221,7 +230,12 @@ public final class CopyOnWriteTree<V> {
 
   /** Passes all entries of a view to the visitor, in key order, until it returns false. */
   public static <V> void scan(View<V> view, BiPredicate<byte[], V> visitor) {
-    scan(view.root, new byte[0], visitor);
+    scan(view, new byte[0], visitor);
+  }
+
+  /** The same from this key on. */
+  public static <V> void scan(View<V> view, byte[] from, BiPredicate<byte[], V> visitor) {
+    scan(view.root, from, visitor);
   }
 
   private static <V> boolean scan(Node<V> node, byte[] from, BiPredicate<byte[], V> visitor) {

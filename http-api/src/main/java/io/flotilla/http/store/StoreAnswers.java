@@ -189,7 +189,7 @@ final class StoreAnswers {
       case OVERLOADED -> "overloaded: too many requests in progress";
       case STORE_FULL -> "the store has reached its size limit";
       case DISKS_FULL -> "the disks of a majority of the key's nodes are full: only deletions are accepted until there is space";
-      case LOCKED -> "a key was not free in time, because of a transaction or a move; see /v1/transactions and /v1/moves";
+      case LOCKED -> "a key was not free in time, because of a transaction, a move or a restore; see /v1/transactions and /v1/moves";
       case TIMED_OUT -> "the request could not be served in time";
     };
   }

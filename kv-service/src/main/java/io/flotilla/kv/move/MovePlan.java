@@ -77,7 +77,7 @@ final class MovePlan {
   }
 
   private static Action refuses(String group) {
-    return new Action.Cancel("%s still has these keys in another move".formatted(group));
+    return new Action.Cancel("%s still has these keys in another move or is closed for a restore".formatted(group));
   }
 
   private static boolean isIn(Move move, Optional<MoveState> state, Phase phase) {

@@ -6,6 +6,8 @@ import io.flotilla.cluster.planner.ShardMeter;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.kv.KvClient;
+import io.flotilla.kv.backup.Backups;
+import io.flotilla.kv.backup.Restores;
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.kv.client.KvSettings;
 import io.flotilla.kv.coordination.CoordinationClient;
@@ -14,14 +16,18 @@ import io.flotilla.kv.move.MoveEvents;
 import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.kv.move.ShardMover;
 import io.flotilla.kv.store.KvStateMachine;
+import io.flotilla.kv.store.ViewBudget;
 import java.util.Map;
 import java.util.Optional;
 
-/** The key-value store on a node: the state machine of its groups, the node's own client, and the mover of shards. */
+/** The key-value store on a node: the state machine of its groups, the node's own client, the mover of shards, and backups. */
 public final class KvService implements Service {
   private final CoordinationClient client;
   private final ShardAdmin shards;
   private final ShardMeter meter;
+  private final Backups backups;
+  private final Restores restores;
+  private final ViewBudget views = ViewBudget.ofHeap();
 
   /** Starts the service. The mover copies at most {@code moveBytesPerSecond}. */
   public KvService(NodeContext node, KvSettings settings, long moveBytesPerSecond, MoveEvents events) {
@@ -29,6 +35,8 @@ public final class KvService implements Service {
     client = new CoordinationClient(store, node.groups(), node.directory(), node.time(), node.newRandom(), node::spawn);
     shards = new ShardAdmin(node.groups(), node.planner(), node.clock());
     meter = new KvShardMeter(node.groups(), node.clock());
+    backups = new Backups(node.groups(), node.time(), node::newRandom);
+    restores = new Restores(node.groups(), node.planner(), node.clock(), settings.bounds().maxValueBytes());
     node.spawn(ShardMover.create(node.directory(), () -> node.localReplica(Registry.META), node.groups(), node.clock(),
         moveBytesPerSecond, events), "shard-mover");
   }
@@ -41,10 +49,18 @@ public final class KvService implements Service {
     return shards;
   }
 
+  public Backups backups() {
+    return backups;
+  }
+
+  public Restores restores() {
+    return restores;
+  }
+
   @Override
   public Map<String, MachineFactory> kinds() {
     return Map.of(GroupKinds.KV,
-        (groupId, generation) -> new KvStateMachine(groupId, generation, () -> client.resolver().wake(groupId)));
+        (groupId, generation) -> new KvStateMachine(groupId, generation, () -> client.resolver().wake(groupId), views));
   }
 
   @Override

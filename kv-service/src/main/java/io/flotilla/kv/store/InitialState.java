@@ -17,7 +17,7 @@ public final class InitialState {
   public static SnapshotContent of(Map<byte[], Versioned> records, long revision) {
     TreeStore store = new TreeStore();
     records.forEach(store::put);
-    KvStateMachine machine = new KvStateMachine(ShardMap.FIRST_GROUP, 0, () -> { }, () -> store);
+    KvStateMachine machine = new KvStateMachine(ShardMap.FIRST_GROUP, 0, () -> store);
     byte[] _ = machine.apply(1, 0, KvCommand.CODEC.encode(new KvCommand.RaiseRevision(revision)));
     return machine.snapshot();
   }

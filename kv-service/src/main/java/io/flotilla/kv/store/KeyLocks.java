@@ -28,6 +28,7 @@ final class KeyLocks {
   private final Map<UUID, Footprint> locked = new LinkedHashMap<>();
   /** By owner, in the order in which they end. */
   private final LinkedHashMap<UUID, Reservation> reserved = new LinkedHashMap<>();
+  private boolean isHeld;
 
   KeyLocks(Revisions revisions) {
     this.revisions = revisions;
@@ -41,13 +42,26 @@ final class KeyLocks {
     locked.remove(transaction);
   }
 
+  /** A backup's hold is a read lock on all keys and leases. So writes, new votes with writes, and moves wait for it. */
+  void setHeld(boolean held) {
+    isHeld = held;
+  }
+
+  boolean isHeld() {
+    return isHeld;
+  }
+
+  boolean hasLockedWrites() {
+    return locked.values().stream().anyMatch(footprint -> !footprint.written().isEmpty());
+  }
+
   int transactions() {
     return locked.size();
   }
 
   /** Whether a request without a claim may run now. Without transactions, this costs next to nothing. */
   boolean allows(KvRequest request) {
-    return (locked.isEmpty() && reserved.isEmpty()) || !isBlocked(Optional.empty(), Footprint.of(request), false);
+    return (!isHeld && locked.isEmpty() && reserved.isEmpty()) || !isBlocked(Optional.empty(), Footprint.of(request), false);
   }
 
   /** Returns the refusal if the request must wait, and then reserves its keys. Otherwise ends its reservation. */
@@ -80,6 +94,9 @@ final class KeyLocks {
   }
 
   boolean isLocked(Footprint footprint) {
+    if (isHeld && !footprint.written().isEmpty()) {
+      return true;
+    }
     for (Footprint other : locked.values()) {
       if (footprint.conflictsWith(other)) {
         return true;

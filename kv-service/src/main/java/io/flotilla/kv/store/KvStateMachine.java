@@ -1,8 +1,12 @@
 package io.flotilla.kv.store;
 
+import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.codec.Level;
 import io.flotilla.codec.MalformedException;
+import io.flotilla.kv.BackupCommand;
+import io.flotilla.kv.BackupQuery;
+import io.flotilla.kv.BackupState;
 import io.flotilla.kv.ChangesQuery;
 import io.flotilla.kv.Claim;
 import io.flotilla.kv.CopyPage;
@@ -21,6 +25,7 @@ import io.flotilla.kv.MoveState;
 import io.flotilla.kv.Ownership;
 import io.flotilla.kv.Ownership.Phase;
 import io.flotilla.kv.RangeSize;
+import io.flotilla.kv.RestoreCommand;
 import io.flotilla.kv.StoreStatistics;
 import io.flotilla.kv.Vote;
 import io.flotilla.kv.VoteCommand;
@@ -56,6 +61,7 @@ public final class KvStateMachine implements StateMachine {
   private final Supplier<TreeStore> stores;
   private final Ownership initial;
   private final Runnable onOverdueVotes;
+  private final ViewBudget views;
   private final UsedKeys used = new UsedKeys();
   /** The readers of parked queries, by the identity of their bytes. This is only a cache. */
   private final Map<Object, ChangesReader> parked = new WeakHashMap<>();
@@ -63,6 +69,7 @@ public final class KvStateMachine implements StateMachine {
   private Sessions sessions;
   private Moves moves;
   private Votes votes;
+  private Holds holds;
   private int level = Level.FIRST;
   /** Not a part of the replicated state. */
   private long reportedMillis;
@@ -73,18 +80,25 @@ public final class KvStateMachine implements StateMachine {
    * @param generation 0 for the first groups of a cluster, otherwise the registry's number when the group was added. Moves with lower numbers
    *     were meant for an earlier group with the same id
    * @param onOverdueVotes wakes the node's resolver. It must not block
+   * @param views is shared by all replicas of the node
    */
-  public KvStateMachine(String groupId, long generation, Runnable onOverdueVotes) {
-    this(groupId, generation, onOverdueVotes, TreeStore::new);
+  public KvStateMachine(String groupId, long generation, Runnable onOverdueVotes, ViewBudget views) {
+    this(groupId, generation, onOverdueVotes, views, TreeStore::new);
   }
 
   /** Creates a state machine without a resolver, for a group that stands alone. */
   public KvStateMachine(String groupId, long generation) {
-    this(groupId, generation, () -> { });
+    this(groupId, generation, TreeStore::new);
   }
 
   /** Creates a state machine whose records are in a store from {@code stores}. */
-  KvStateMachine(String groupId, long generation, Runnable onOverdueVotes, Supplier<TreeStore> stores) {
+  KvStateMachine(String groupId, long generation, Supplier<TreeStore> stores) {
+    this(groupId, generation, () -> { }, ViewBudget.ofHeap(), stores);
+  }
+
+  private KvStateMachine(String groupId, long generation, Runnable onOverdueVotes, ViewBudget views,
+      Supplier<TreeStore> stores) {
+    this.views = views;
     this.onOverdueVotes = onOverdueVotes;
     this.stores = stores;
     boolean isFirst = groupId.equals(ShardMap.FIRST_GROUP) && generation == 0;
@@ -97,6 +111,7 @@ public final class KvStateMachine implements StateMachine {
     sessions = new Sessions();
     votes = new Votes(store, sessions, initial.number());
     moves = new Moves(store, sessions, votes);
+    holds = new Holds(store, views);
     parked.clear();
   }
 
@@ -131,6 +146,7 @@ public final class KvStateMachine implements StateMachine {
     store.revisions.setTime(timeMillis);
     store.keyLocks.expire();
     votes.expire();
+    holds.expire();
     return switch (decoded) {
       case WriteCommand write -> once(write, timeMillis, () -> execute(write, Optional.empty(), index));
       case KvCommand.ClaimedWrite(var write, var claim) -> once(write, timeMillis, () -> execute(write, Optional.of(claim), index));
@@ -158,7 +174,23 @@ public final class KvStateMachine implements StateMachine {
         parked.clear();
         yield MoveState.CODEC.encode(moves.apply(move));
       }
+      case BackupCommand backup -> {
+        holds.apply(backup, index);
+        yield BackupState.CODEC.encode(backupState());
+      }
+      case RestoreCommand restore -> {
+        parked.clear();
+        new Loader(store).apply(restore, backupState());
+        yield BackupState.CODEC.encode(backupState());
+      }
     };
+  }
+
+  private BackupState backupState() {
+    BackupState.Contents contents = new BackupState.Contents(store.records.store().count(), store.leases.byId().size(),
+        store.keyLocks.hasLockedWrites(), votes.hasOverdueWrites(), store.ranges.isMoving());
+    return new BackupState(level, store.revisions.latest(), store.ranges.served(KeyRange.ALL), contents, holds.current(),
+        store.restore());
   }
 
   /** Only the group that serves the first key decides about a write. That group has the sessions of all groups that served the key before. */
@@ -199,6 +231,8 @@ public final class KvStateMachine implements StateMachine {
       case VoteQuery.ReadPart part -> Optional.of(Vote.Reply.CODEC.encode(votes.read(part)));
       case VoteQuery.AwaitTurn(var owner) -> store.keyLocks.isTurnOf(owner) ? Optional.of(new byte[0]) : Optional.empty();
       case VoteQuery.ListOverdue _ -> Optional.of(VoteQuery.Overdue.CODEC.encode(votes.overdue()));
+      case BackupQuery.GetBackupState _ -> Optional.of(BackupState.CODEC.encode(backupState()));
+      case BackupQuery.ReadCut page -> Optional.of(BackupQuery.Page.CODEC.encode(holds.read(page)));
       case ChangesQuery changes -> changes(query, new ChangesReader(store, changes));
       case StoreStatistics.Query _ -> Optional.of(StoreStatistics.CODEC.encode(store.statistics()));
       case MoveQuery.GetState(var range) -> Optional.of(MoveState.CODEC.encode(moves.stateOf(range)));
@@ -207,7 +241,9 @@ public final class KvStateMachine implements StateMachine {
           .map(ownership -> MoveState.CODEC.encode(new MoveState(ownership, Optional.empty())));
       case MoveQuery.ReadPage page -> Optional.of(CopyPage.CODEC.encode(moves.read(page)));
       case MoveQuery.Measure(var range) -> Optional.of(RangeSize.CODEC.encode(RangeSample.of(store.records.store(), range).size()));
-      case MoveQuery.MeasureShards shards -> Optional.of(GroupLoad.CODEC.encode(used.loadOf(shards, store.records.store())));
+      // A closed group looks empty. Otherwise the planner would begin one move after another, which the group refuses.
+      case MoveQuery.MeasureShards shards ->
+          Optional.of(GroupLoad.CODEC.encode(used.loadOf(shards, store.isClosed() ? new TreeStore() : store.records.store())));
     };
   }
 
@@ -233,6 +269,7 @@ public final class KvStateMachine implements StateMachine {
   public Optional<Alarm> alarm() {
     long latestMillis = store.revisions.timeMillis() + SAVE_TIME_MILLIS;
     long dueMillis = Math.min(nextReportMillis(), store.nextToExpire().map(lease -> Math.min(lease.deadlineMillis(), latestMillis)).orElse(Long.MAX_VALUE));
+    dueMillis = Math.min(dueMillis, holds.dueMillis());
     return dueMillis == Long.MAX_VALUE ? Optional.empty() : Optional.of(new Alarm(dueMillis, CHECK_DEADLINES));
   }
 
@@ -242,7 +279,7 @@ public final class KvStateMachine implements StateMachine {
 
   @Override
   public SnapshotContent snapshot() {
-    return SnapshotFormat.contentOf(store, sessions, moves, votes);
+    return SnapshotFormat.contentOf(store, sessions, moves, votes, holds);
   }
 
   /** {@inheritDoc} The old state is released first, so that two states are never in memory. */
@@ -250,7 +287,7 @@ public final class KvStateMachine implements StateMachine {
   public void restore(InputStream content) throws IOException {
     clear();
     try {
-      SnapshotFormat.read(content, store, sessions, moves, votes);
+      SnapshotFormat.read(content, store, sessions, moves, votes, holds);
     } catch (IllegalArgumentException invalidKey) {
       throw new IOException("Key-value snapshot is corrupted", invalidKey);
     }

@@ -79,7 +79,8 @@ final class Moves {
         yield store.records.isEmpty(range) && (!releasesLastKeys || votes.dueMillis().isEmpty());
       }
       case FREEZE -> votes.drain(Span.of(range), advance.number()); // So votes and locks never move.
-      case TAKE_OVER, HAND_OVER, RESUME -> true;
+      case TAKE_OVER, HAND_OVER -> !store.isClosed(); // The mover then cancels the move.
+      case RESUME -> true;
     };
     if (!isReady) {
       return; // The mover repeats the step.

@@ -61,6 +61,11 @@ final class Ranges {
     });
   }
 
+  boolean isMoving() {
+    return byStart.values().stream().map(Ownership::phase)
+        .anyMatch(phase -> phase != Ownership.Phase.SERVING && phase != Ownership.Phase.ABSENT);
+  }
+
   /** The parts of the range that this group serves. */
   List<KeyRange> served(KeyRange range) {
     List<KeyRange> parts = new ArrayList<>();

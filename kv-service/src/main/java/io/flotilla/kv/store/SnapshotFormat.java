@@ -1,6 +1,8 @@
 package io.flotilla.kv.store;
 
 import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
+import io.flotilla.kv.BackupState;
 import io.flotilla.kv.HistoryEntry;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.StoredLease;
@@ -27,28 +29,45 @@ import java.util.zip.CheckedOutputStream;
 /**
  * The snapshot format: magic number, format version, revision, time, records (in key order), sessions (least recently used first), leases, history,
  * moves and ranges, votes, reservations, and a CRC-32C of everything before it. Numbers are big-endian. Equal states give equal bytes.
+ *
+ * <p>Version 2 has a list of {@link NamedPart}s before the checksum. It is written only if there are any, so never at level 1.
  */
 final class SnapshotFormat {
   private static final int MAGIC = 0x464B5631; // "FKV1"
   private static final int FORMAT_VERSION = 1;
+  private static final int VERSION_WITH_PARTS = 2;
   private static final int BUFFER_BYTES = 64 * 1024;
   private static final RecordCodec<LeaseId> LEASE_ID = RecordCodec.of(LeaseId.class);
   private static final RecordCodec<StoredLease> LEASE = RecordCodec.of(StoredLease.class);
   private static final RecordCodec<HistoryEntry> CHANGE = RecordCodec.of(HistoryEntry.class);
   private static final RecordCodec<Votes.Stored> VOTE = RecordCodec.of(Votes.Stored.class);
   private static final RecordCodec<KeyLocks.Reservation> RESERVATION = RecordCodec.of(KeyLocks.Reservation.class);
+  private static final RecordCodec<NamedPart> PART = RecordCodec.of(NamedPart.class);
 
   private SnapshotFormat() {}
 
+  /** State that level 1 does not have. */
+  sealed interface NamedPart {}
+
+  @Since(2)
+  record HoldPart(BackupState.Hold hold) implements NamedPart {}
+
+  @Since(2)
+  record RestorePart(BackupState.Restore restore) implements NamedPart {}
+
   /** The content of a snapshot. */
   private record State(long revision, long timeMillis, View<Versioned> records, List<Session> sessions, List<StoredLease> leases,
-      List<History.Saved> history, byte[] moves, List<Votes.Stored> votes, List<KeyLocks.Reservation> reservations) {}
+      List<History.Saved> history, byte[] moves, List<Votes.Stored> votes, List<KeyLocks.Reservation> reservations,
+      List<NamedPart> parts) {}
 
   /** A view of the current state, which can be written later from any thread. */
-  static SnapshotContent contentOf(Store store, Sessions sessions, Moves moves, Votes votes) {
+  static SnapshotContent contentOf(Store store, Sessions sessions, Moves moves, Votes votes, Holds holds) {
+    List<NamedPart> parts = new ArrayList<>();
+    holds.current().map(HoldPart::new).ifPresent(parts::add);
+    store.restore().map(RestorePart::new).ifPresent(parts::add);
     State state = new State(store.revisions.latest(), store.revisions.timeMillis(), store.records.store().view(), sessions.view(),
         List.copyOf(store.leases.byId().values()), store.history.view(), MovesSnapshot.CODEC.encode(MovesSnapshot.of(store, moves)), votes.view(),
-        store.keyLocks.reservations());
+        store.keyLocks.reservations(), parts);
     return out -> write(out, state);
   }
 
@@ -58,7 +77,7 @@ final class SnapshotFormat {
     // The checksum is between two buffers, so that it processes large blocks and not the single bytes that DataOutputStream writes.
     DataOutputStream data = new DataOutputStream(new BufferedOutputStream(new CheckedOutputStream(buffered, crc), BUFFER_BYTES));
     data.writeInt(MAGIC);
-    data.writeInt(FORMAT_VERSION);
+    data.writeInt(state.parts.isEmpty() ? FORMAT_VERSION : VERSION_WITH_PARTS);
     data.writeLong(state.revision);
     data.writeLong(state.timeMillis);
     writeRecords(data, state.records);
@@ -68,6 +87,9 @@ final class SnapshotFormat {
     writeBytes(data, state.moves);
     writeAll(data, VOTE, state.votes);
     writeAll(data, RESERVATION, state.reservations);
+    if (!state.parts.isEmpty()) {
+      writeAll(data, PART, state.parts);
+    }
     data.flush();
     new DataOutputStream(buffered).writeLong(crc.getValue());
     buffered.flush();
@@ -143,12 +165,15 @@ final class SnapshotFormat {
    *
    * @throws IOException if the snapshot cannot be read, has another format, or has a wrong checksum
    */
-  static void read(InputStream in, Store store, Sessions sessions, Moves moves, Votes votes) throws IOException {
+  static void read(InputStream in, Store store, Sessions sessions, Moves moves, Votes votes, Holds holds) throws IOException {
     BufferedInputStream buffered = new BufferedInputStream(in, BUFFER_BYTES);
     CRC32C crc = new CRC32C();
     DataInputStream data = new DataInputStream(new CheckedInputStream(buffered, crc));
     expect("magic number", MAGIC, data.readInt());
-    expect("format version", FORMAT_VERSION, data.readInt());
+    int version = data.readInt();
+    if (version != VERSION_WITH_PARTS) {
+      expect("format version", FORMAT_VERSION, version);
+    }
     store.revisions.raise(data.readLong());
     store.revisions.setTime(data.readLong());
     readRecords(data, store.records.store());
@@ -158,6 +183,12 @@ final class SnapshotFormat {
     MovesSnapshot.CODEC.decode(readBytes(data)).restore(store, moves);
     readAll(data, VOTE).forEach(votes::add);
     readAll(data, RESERVATION).forEach(store.keyLocks::restore);
+    for (NamedPart part : version == VERSION_WITH_PARTS ? readAll(data, PART) : List.<NamedPart>of()) {
+      switch (part) {
+        case HoldPart(var hold) -> holds.set(Optional.of(hold));
+        case RestorePart(var restore) -> store.setRestore(Optional.of(restore));
+      }
+    }
     long computed = crc.getValue();
     expect("checksum", computed, new DataInputStream(buffered).readLong());
   }

@@ -1,6 +1,7 @@
 package io.flotilla.kv.store;
 
 import io.flotilla.cluster.sharding.KeyRange;
+import io.flotilla.kv.BackupState;
 import io.flotilla.kv.Change;
 import io.flotilla.kv.Claim;
 import io.flotilla.kv.Key;
@@ -36,6 +37,7 @@ final class Store {
   private final Locks locks;
   /** Only a statistic, and not a part of the replicated state. */
   private long expiredLeases;
+  private Optional<BackupState.Restore> restore = Optional.empty();
 
   Store(TreeStore empty, Ownership initial) {
     ranges = new Ranges(initial);
@@ -67,6 +69,19 @@ final class Store {
     history.trim(bounds.maxHistoryBytes(), revisions.latest());
   }
 
+  /** Present while the group is closed for a restore. It then has only a part of its keys. */
+  Optional<BackupState.Restore> restore() {
+    return restore;
+  }
+
+  void setRestore(Optional<BackupState.Restore> next) {
+    restore = next;
+  }
+
+  boolean isClosed() {
+    return restore.isPresent();
+  }
+
   void raiseRevision(long revision) {
     if (revision > revisions.latest()) {
       revisions.raise(revision);
@@ -81,6 +96,9 @@ final class Store {
 
   /** Executes a request if the group serves all its keys, and no transaction is in its way. */
   private KvResult ifFree(KvRequest request, Optional<Claim> claim, Supplier<KvReply> execute) {
+    if (isClosed()) {
+      return new KvResult.TryLater();
+    }
     if ((request instanceof KvRequest.ReadingBatch reading ? reading.batch() : request) instanceof KvRequest.Write write && !serves(write)) {
       return write instanceof KvRequest.Batch ? new KvResult.TryLater() : new KvReply.Invalid("the leases of a request must be in one group");
     }
@@ -96,6 +114,9 @@ final class Store {
   }
 
   boolean serves(KvRequest.Write write) {
+    if (isClosed()) {
+      return false;
+    }
     for (Key key : write.keys()) {
       if (!ranges.of(key.utf8()).isServed()) {
         return false;
@@ -161,8 +182,14 @@ final class Store {
     return new KvReply.Ended(revisions.latest());
   }
 
-  /** A lease on which a transaction depends expires only after it. Otherwise a key could be bound to a lease that no longer exists. */
+  /**
+   * A lease on which a transaction depends expires only after it. Otherwise a key could be bound to a lease that no longer exists.
+   * No lease expires during a hold or a restore.
+   */
   Optional<StoredLease> nextToExpire() {
+    if (isClosed() || keyLocks.isHeld()) {
+      return Optional.empty();
+    }
     return leases.nextToExpire(lease -> !keyLocks.isLocked(Footprint.writing(Span.ofLease(lease.id().number()))));
   }
 

@@ -23,9 +23,26 @@ class TreeStore {
   /** Memory of a record's lease id, and of its key in the index of that lease, if it is the only one. */
   private static final long LEASED_BYTES = 300;
 
+  /** Sees each change of a record. {@code former} is null for a new key, and {@code record} for a removed one. */
+  interface Observer {
+    Observer NONE = (_, _, _) -> { };
+
+    void onReplaced(byte[] key, Versioned former, Versioned record);
+  }
+
   private final CopyOnWriteTree<Versioned> tree = new CopyOnWriteTree<>();
   private final Map<LeaseId, SortedSet<Key>> byLease = new HashMap<>();
   private long sizeBytes;
+  private Observer observer = Observer.NONE;
+
+  /** Replaces the observer. */
+  void observe(Observer next) {
+    observer = next;
+  }
+
+  long count() {
+    return tree.count();
+  }
 
   /** The record of the key, or null. Not an Optional, because every operation calls this method and an allocation would cost time. */
   Versioned get(byte[] key) {
@@ -39,6 +56,7 @@ class TreeStore {
       onRemoved(key, former);
     }
     sizeBytes += sizeOf(key, record);
+    observer.onReplaced(key, former, record);
     record.lease().ifPresent(lease -> byLease.computeIfAbsent(lease, _ -> new TreeSet<>()).add(new Key(key)));
   }
 
@@ -47,6 +65,7 @@ class TreeStore {
     Versioned former = tree.remove(key);
     if (former != null) {
       onRemoved(key, former);
+      observer.onReplaced(key, former, null);
     }
   }
 
@@ -84,7 +103,7 @@ class TreeStore {
     return sizeBytes;
   }
 
-  private static long sizeOf(byte[] key, Versioned record) {
+  static long sizeOf(byte[] key, Versioned record) {
     return RECORD_OVERHEAD_BYTES + padded(key.length) + padded(record.value().length) + (record.lease().isEmpty() ? 0 : LEASED_BYTES + record.leaseBytes());
   }
 

@@ -230,6 +230,10 @@ final class Votes {
         vote -> PART_BYTES * vote.parts().size() + vote.lockedKeys().stream().mapToLong(key -> key.utf8().length).sum()));
   }
 
+  boolean hasOverdueWrites() {
+    return overduePrepared().anyMatch(vote -> !vote.footprint.written().isEmpty());
+  }
+
   private Stream<Prepared> overduePrepared() {
     return prepared.values().stream().takeWhile(vote -> vote.sinceMillis + PREPARED_MILLIS < nowMillis());
   }

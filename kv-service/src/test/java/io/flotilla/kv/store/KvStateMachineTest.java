@@ -153,7 +153,7 @@ class KvStateMachineTest {
   @ValueSource(booleans = {false, true})
   void aFailedWriteHasNoEffectAndFailsAgainWhenRepeated(boolean withError) {
     FailingStore store = new FailingStore(withError);
-    Machine failing = new Machine(new KvStateMachine("g1", 0, () -> { }, () -> store));
+    Machine failing = new Machine(new KvStateMachine("g1", 0, () -> store));
     failing.put("a", "1");
     store.failAt("bad");
     Batch batch = new Batch(List.of(putOf("a", "2", Condition.ALWAYS), putOf("new", "2", Condition.ALWAYS), putOf("bad", "2", Condition.ALWAYS)));

@@ -2,6 +2,7 @@ package io.flotilla.simulation.cluster;
 
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.Shard;
+import io.flotilla.kv.BackupCommand;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvQuery;
@@ -14,6 +15,7 @@ import io.flotilla.kv.MoveCommand.Step;
 import io.flotilla.kv.MoveQuery;
 import io.flotilla.kv.MoveState;
 import io.flotilla.kv.Ownership.Phase;
+import io.flotilla.kv.RestoreCommand;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.Vote;
 import io.flotilla.kv.VoteCommand;
@@ -73,7 +75,8 @@ public final class MoveWatch {
           case MoveCommand move -> onMove(groupId, move, before.orElseThrow(), MoveState.CODEC.decodeTrusted(result));
           case WriteCommand write -> onWrite(write, phaseOf(write.write().keys().getFirst()), KvResult.CODEC.decodeTrusted(result));
           case VoteCommand vote -> votes.onApplied(vote, Vote.Reply.CODEC.decodeTrusted(result).vote());
-          case KvCommand.ClaimedWrite _, KvCommand.ClaimedRead _, KvCommand.Refuse _, KvCommand.CheckDeadlines _, KvCommand.RaiseRevision _ -> { }
+          case KvCommand.ClaimedWrite _, KvCommand.ClaimedRead _, KvCommand.Refuse _, KvCommand.CheckDeadlines _, KvCommand.RaiseRevision _,
+              BackupCommand _, RestoreCommand _ -> { }
         }
         return result;
       }

@@ -1,0 +1,66 @@
+package io.flotilla.kv;
+
+import io.flotilla.cluster.sharding.KeyRange;
+import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * What a backup or a restore must know about a group.
+ *
+ * @param served the ranges that the group serves
+ * @param restore present while the group is closed
+ */
+@Since(2)
+public record BackupState(int level, long revision, List<KeyRange> served, Contents contents, Optional<Hold> hold,
+    Optional<Restore> restore) {
+  public static final RecordCodec<BackupState> CODEC = RecordCodec.of(BackupState.class);
+  /** The first level with backups. */
+  public static final int LEVEL = 2;
+
+  /**
+   * What is in the group.
+   *
+   * @param hasPreparedWrites whether a part of a transaction has voted yes, and may still change keys
+   * @param hasOverdueVote whether the coordinator of such a part has probably died
+   */
+  @Since(2)
+  public record Contents(long keys, long leases, boolean hasPreparedWrites, boolean hasOverdueVote, boolean isMoving) {
+    public boolean isUnused() {
+      return keys == 0 && leases == 0 && !hasPreparedWrites;
+    }
+  }
+
+  /**
+   * The group's part in a backup.
+   *
+   * @param index of the log entry at which the hold began
+   * @param isCut false while writes wait, and true while the replicas keep their views
+   * @param untilMillis it ends when the group's time has passed this
+   */
+  @Since(2)
+  public record Hold(UUID id, UUID owner, long index, boolean isCut, long untilMillis) {
+    public Hold asCut(long millis) {
+      return new Hold(id, owner, index, true, millis);
+    }
+  }
+
+  /**
+   * A restore in progress.
+   *
+   * @param revision at which all groups will continue
+   * @param backup the SHA-256 of its file, so that no other file can continue it
+   */
+  @Since(2)
+  public record Restore(long revision, String backup) {}
+
+  public Optional<Hold> holdOf(UUID id) {
+    return hold.filter(current -> current.id.equals(id));
+  }
+
+  public boolean isClosedFor(long restoreRevision) {
+    return restore.filter(current -> current.revision == restoreRevision).isPresent();
+  }
+}

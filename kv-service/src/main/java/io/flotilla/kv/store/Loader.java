@@ -1,0 +1,63 @@
+package io.flotilla.kv.store;
+
+import io.flotilla.kv.BackupState;
+import io.flotilla.kv.Key;
+import io.flotilla.kv.LeaseId;
+import io.flotilla.kv.RestoreCommand;
+import io.flotilla.kv.SavedKey;
+import io.flotilla.kv.StoredLease;
+import java.util.List;
+import java.util.Optional;
+
+/** A group's side of a restore. While the group is closed, only this class changes its keys. */
+final class Loader {
+  private final Store store;
+
+  Loader(Store store) {
+    this.store = store;
+  }
+
+  void apply(RestoreCommand command, BackupState state) {
+    switch (command) {
+      case RestoreCommand.CloseForRestore(var restore) -> {
+        // The opening raises the revision, so a late copy cannot close the group again.
+        boolean isLate = state.revision() >= restore.revision();
+        boolean isFree = state.restore().isEmpty() && state.contents().isUnused() && !state.contents().isMoving();
+        if (isFree && !isLate) {
+          store.setRestore(Optional.of(restore));
+        }
+      }
+      case RestoreCommand.LoadKeys(var revision, var keys) -> {
+        if (state.isClosedFor(revision)) {
+          keys.forEach(key -> load(key, revision));
+        }
+      }
+      case RestoreCommand.OpenAfterRestore(var revision) -> {
+        if (state.isClosedFor(revision)) {
+          open(revision);
+        }
+      }
+    }
+  }
+
+  private void load(SavedKey saved, long restoreRevision) {
+    if (store.ranges.of(saved.key().utf8()).isServed()) {
+      Optional<LeaseId> lease = saved.lease().map(former -> load(saved.key(), former, restoreRevision));
+      store.records.restore(saved.key(),
+          new Versioned(saved.value(), saved.version(), saved.revision(), saved.createdRevision(), lease));
+    }
+  }
+
+  /** The lease gets a new id, so that its former holder cannot renew it. Its deadline counts from the opening. */
+  private LeaseId load(Key key, SavedKey.Lease former, long restoreRevision) {
+    LeaseId id = new LeaseId(key.unit(), former.number() + restoreRevision, former.owner());
+    store.leases.put(new StoredLease(id, former.ttl(), former.left().toMillis(), List.of()));
+    return id;
+  }
+
+  private void open(long revision) {
+    store.leases.reschedule(Span.ALL, store.revisions.timeMillis());
+    store.raiseRevision(revision);
+    store.setRestore(Optional.empty());
+  }
+}
