@@ -1,9 +1,13 @@
 package io.flotilla.node;
 
 import com.typesafe.config.Config;
+import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.placement.PlacementSettings;
 import io.flotilla.http.HttpContext;
+import io.flotilla.http.Route;
+import io.flotilla.http.backup.BackupRoutes;
+import io.flotilla.http.backup.RestoreRoutes;
 import io.flotilla.http.store.StoreRoutes;
 import io.flotilla.kv.client.KvSettings;
 import io.flotilla.kv.service.KvService;
@@ -11,6 +15,9 @@ import io.flotilla.metrics.ShardMetrics;
 import io.flotilla.metrics.StoreGauges;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /** The key-value store on a real node. */
 final class KvParts implements ServiceParts {
@@ -27,7 +34,12 @@ final class KvParts implements ServiceParts {
     ShardMetrics shardMetrics = new ShardMetrics(metrics);
     node.directory().follow(view -> shardMetrics.show(view.shards()));
     KvService store = new KvService(node, settings, moveBytesPerSecond, shardMetrics);
-    return new Started(List.of(store), StoreRoutes.of(store.client(), store.shards(), http, metrics),
-        new StoreGauges(metrics, node.groups()));
+    AccessClient access = new AccessClient(node.groups());
+    Executor blocking = node.system().dispatchers().lookup(DispatcherSelector.blocking());
+    List<Route> routes = Stream.of(
+        StoreRoutes.of(store.client(), store.shards(), http, metrics),
+        new BackupRoutes(store.backups(), access, blocking).routes(),
+        new RestoreRoutes(store.restores(), access, http, blocking).routes()).flatMap(List::stream).toList();
+    return new Started(List.of(store), routes, new StoreGauges(metrics, node.groups()));
   }
 }

@@ -20,6 +20,8 @@ import io.flotilla.cluster.upgrade.Upgrades;
 import io.flotilla.http.access.AccessRoutes;
 import io.flotilla.http.access.Credentials;
 import io.flotilla.http.access.Logins;
+import io.flotilla.http.backup.BackupRoutes;
+import io.flotilla.http.backup.RestoreRoutes;
 import io.flotilla.http.cluster.ClusterRoutes;
 import io.flotilla.http.cluster.ConsoleRoutes;
 import io.flotilla.http.cluster.OperationsRoutes;
@@ -30,6 +32,8 @@ import io.flotilla.http.openapi.OpenApiRoutes;
 import io.flotilla.http.server.HttpServer;
 import io.flotilla.http.store.StoreRoutes;
 import io.flotilla.kv.KvClient;
+import io.flotilla.kv.backup.Backups;
+import io.flotilla.kv.backup.Restores;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.metrics.GaugeRefresh;
@@ -114,6 +118,9 @@ final class TestServer implements AutoCloseable {
         () -> settings.controlsAccess() && access.copy().isEmpty() ? List.of(AccessService.NO_NAMES) : List.of();
     List<Route> routes = Stream.of(
         StoreRoutes.of(client, new ShardAdmin(NO_GROUPS, NO_PLANNER, clock), http, metrics),
+        new BackupRoutes(new Backups(NO_GROUPS, new ClientTime(system, clock), Random::new), access, Runnable::run).routes(),
+        new RestoreRoutes(new Restores(NO_GROUPS, NO_PLANNER, new ClientTime(system, clock), settings.maxValueBytes()),
+            access, http, Runnable::run).routes(),
         new JobRoutes(jobs, SettingsReader.of(config).absolutePaths("flotilla.mapreduce.folders"), http.bodies()).routes(),
         new AccessRoutes(access, settings, http.bodies()).routes(),
         logins.routes(),

@@ -4,5 +4,5 @@ import picocli.CommandLine.Command;
 
 /** {@code flotilla backup}: lists its subcommands. */
 @Command(name = "backup", description = "Creates, verifies and restores backups.",
-    subcommands = {VerifyCommand.class, SalvageCommand.class})
+    subcommands = {CreateCommand.class, VerifyCommand.class, RestoreCommand.class, SalvageCommand.class})
 public final class BackupCommand {}

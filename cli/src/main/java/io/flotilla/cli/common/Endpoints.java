@@ -20,6 +20,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
@@ -133,6 +135,10 @@ public final class Endpoints {
     }
   }
 
+  private interface Sending {
+    Answer send() throws IOException;
+  }
+
   private final List<URI> nodes;
   private final Duration timeout;
   private final Optional<SSLSocketFactory> trusted;
@@ -209,6 +215,25 @@ public final class Endpoints {
    *     is unknown, even if other nodes refused the change: they cannot know whether the first node applied it
    */
   public Answer send(Request request) throws IOException {
+    return send(request, Optional.empty());
+  }
+
+  /**
+   * Like {@link #send}, for a body of any size. The caller must close it.
+   *
+   * @throws CommandFailedException the response reports a problem
+   */
+  public InputStream download(Request request) throws IOException {
+    AtomicReference<InputStream> body = new AtomicReference<>();
+    Answer answer = skippingOlder(() -> send(request, Optional.of(body::set)));
+    if (!answer.isOk()) {
+      throw new CommandFailedException(answer.problem());
+    }
+    return body.get();
+  }
+
+  /** {@code reader} gets the unread body of a successful response. */
+  private Answer send(Request request, Optional<Consumer<InputStream>> reader) throws IOException {
     long deadline = System.nanoTime() + timeout.toNanos();
     IOException refused = new IOException("no endpoint");
     IOException lost = null;
@@ -229,7 +254,7 @@ public final class Endpoints {
         continue;
       }
       try {
-        Answer answer = exchange(connection, request);
+        Answer answer = exchange(connection, request, reader);
         if (answer.status() != SERVICE_UNAVAILABLE) {
           first = index;
           return answer;
@@ -247,8 +272,12 @@ public final class Endpoints {
 
   /** Like {@link #send}, but skips the nodes that do not know the path, because they run an older version. */
   public Answer sendToNewer(Request request) throws IOException {
+    return skippingOlder(() -> send(request));
+  }
+
+  private Answer skippingOlder(Sending sending) throws IOException {
     for (int skipped = 0; skipped < nodes.size(); skipped++) {
-      Answer answer = send(request);
+      Answer answer = sending.send();
       if (answer.status() != HttpURLConnection.HTTP_NOT_FOUND) {
         return answer;
       }
@@ -279,7 +308,8 @@ public final class Endpoints {
     return connection;
   }
 
-  private static Answer exchange(HttpURLConnection connection, Request request) throws IOException {
+  private static Answer exchange(HttpURLConnection connection, Request request, Optional<Consumer<InputStream>> reader)
+      throws IOException {
     if (request.isChange()) {
       try (OutputStream out = connection.getOutputStream()) {
         out.write(request.body());
@@ -292,6 +322,10 @@ public final class Endpoints {
         headers.put(name.toLowerCase(Locale.ROOT), values.getFirst());
       }
     });
+    if (status == HttpURLConnection.HTTP_OK && reader.isPresent()) {
+      reader.get().accept(connection.getInputStream());
+      return new Answer(status, headers, NO_BODY);
+    }
     try (InputStream in = status < FIRST_ERROR ? connection.getInputStream() : connection.getErrorStream()) {
       return new Answer(status, headers, in == null ? NO_BODY : in.readAllBytes());
     }

@@ -49,6 +49,20 @@ public record AccessList(long number, SortedMap<String, Permissions> names, Sort
     return next;
   }
 
+  /** Adds the names and tokens of a backup. An existing name keeps its permissions, because its user may be restoring. */
+  public AccessList withMissing(AccessList saved) {
+    AccessList next = new AccessList(number + 1, new TreeMap<>(saved.names), new TreeMap<>(saved.tokens));
+    next.names.putAll(names);
+    next.tokens.putAll(tokens);
+    return next;
+  }
+
+  /** The names that both lists have, with different permissions. */
+  public List<String> differingFrom(AccessList other) {
+    return names.keySet().stream().filter(name -> other.names.containsKey(name) && !other.names.get(name).equals(names.get(name)))
+        .toList();
+  }
+
   public List<Token> tokensOf(String name) {
     return tokens.values().stream().filter(token -> token.name.equals(name)).toList();
   }

@@ -15,7 +15,7 @@ import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs logins, refusals and administrative changes as JSON, without tokens, queries and bodies. Thread-safe. */
+/** Logs logins, refusals, backups and administrative changes as JSON, without tokens, queries and bodies. Thread-safe. */
 public final class AuditLog {
   private static final Logger LOG = LoggerFactory.getLogger("flotilla.audit");
   /** A user may put a whole token where its id belongs. */
@@ -52,7 +52,8 @@ public final class AuditLog {
   }
 
   private static boolean isAdministrative(Call call) {
-    return !call.caller().name().isEmpty() && !call.isRead() && switch (call.route().need()) {
+    boolean isBackup = call.route().template().toString().equals("/v1/backup");
+    return !call.caller().name().isEmpty() && (!call.isRead() || isBackup) && switch (call.route().need()) {
       case NAME, OPERATE, JOBS, ADMIN -> true;
       case NOTHING, READ, WRITE -> false;
     };

@@ -43,11 +43,6 @@ public final class Backup {
     return held.highestRevision();
   }
 
-  /** About how many keys there are. The copies of a move in progress count twice. */
-  public long estimatedKeys() {
-    return held.keys();
-  }
-
   /** Cuts the groups, or lets them keep their views for longer. */
   CompletionStage<Answer<States>> keepViews() {
     renewedNanos = time.nanos();

@@ -1,6 +1,7 @@
 package io.flotilla.kv.backup;
 
 import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
@@ -35,16 +36,27 @@ final class BackupClient {
   record Found(Registry registry, States states) {}
 
   private final GroupClient groups;
+  private final ClientTime time;
 
-  BackupClient(GroupClient groups) {
+  BackupClient(GroupClient groups, ClientTime time) {
     this.groups = groups;
+    this.time = time;
   }
 
   /** Reads the level first, because nodes of level 1 do not know the other queries. */
   CompletionStage<Answer<Found>> survey() {
-    return Answer.after(ofMeta(new LevelClient(groups).read(Registry.META)), level -> level < BackupState.LEVEL
-        ? new Answer.Conflict<Found>("the cluster is at level %d; run: flotilla upgrade finish".formatted(level)).now()
-        : Answer.after(registry(), this::survey));
+    return Answer.after(awaitLevel(time.nanos() + LIMIT.toNanos()), _ -> Answer.after(registry(), this::survey));
+  }
+
+  /** A new cluster raises its level by itself, but only a moment after it is ready. */
+  private CompletionStage<Answer<Integer>> awaitLevel(long untilNanos) {
+    return Answer.after(ofMeta(new LevelClient(groups).read(Registry.META)), level -> {
+      if (level >= BackupState.LEVEL) {
+        return new Answer.Done<>(level).now();
+      }
+      return time.nanos() < untilNanos ? time.after(ClientTime.RETRY_PAUSE).thenCompose(_ -> awaitLevel(untilNanos))
+          : new Answer.Conflict<Integer>("the cluster is at level %d; run: flotilla upgrade finish".formatted(level)).now();
+    });
   }
 
   private CompletionStage<Answer<Found>> survey(Registry registry) {

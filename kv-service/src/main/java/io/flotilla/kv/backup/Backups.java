@@ -22,7 +22,7 @@ public final class Backups {
   private final Supplier<RandomGenerator> randoms;
 
   public Backups(GroupClient groups, ClientTime time, Supplier<RandomGenerator> randoms) {
-    this.client = new BackupClient(groups);
+    this.client = new BackupClient(groups, time);
     this.time = time;
     this.randoms = randoms;
   }

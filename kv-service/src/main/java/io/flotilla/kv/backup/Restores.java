@@ -1,6 +1,7 @@
 package io.flotilla.kv.backup;
 
 import io.flotilla.cluster.admin.RegistryChanges;
+import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.sharding.KeyRange;
@@ -8,7 +9,6 @@ import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.kv.RestoreCommand;
 import io.flotilla.kv.SavedKey;
-import io.flotilla.raft.actor.RaftClock;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -33,9 +33,9 @@ public final class Restores {
   private final PlannerClient planner;
   private final long maxValueBytes;
 
-  public Restores(GroupClient groups, PlannerClient planner, RaftClock clock, long maxValueBytes) {
-    this.client = new BackupClient(groups);
-    this.changes = new RegistryChanges(groups, clock);
+  public Restores(GroupClient groups, PlannerClient planner, ClientTime time, long maxValueBytes) {
+    this.client = new BackupClient(groups, time);
+    this.changes = new RegistryChanges(groups, time.clock());
     this.planner = planner;
     this.maxValueBytes = maxValueBytes;
   }

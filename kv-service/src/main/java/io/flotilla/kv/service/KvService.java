@@ -36,7 +36,7 @@ public final class KvService implements Service {
     shards = new ShardAdmin(node.groups(), node.planner(), node.clock());
     meter = new KvShardMeter(node.groups(), node.clock());
     backups = new Backups(node.groups(), node.time(), node::newRandom);
-    restores = new Restores(node.groups(), node.planner(), node.clock(), settings.bounds().maxValueBytes());
+    restores = new Restores(node.groups(), node.planner(), node.time(), settings.bounds().maxValueBytes());
     node.spawn(ShardMover.create(node.directory(), () -> node.localReplica(Registry.META), node.groups(), node.clock(),
         moveBytesPerSecond, events), "shard-mover");
   }

@@ -20,6 +20,8 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.upgrade.UpgradeAdmin;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
+import io.flotilla.kv.backup.Backups;
+import io.flotilla.kv.backup.Restores;
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.kv.client.KvSettings;
 import io.flotilla.kv.coordination.CoordinationClient;
@@ -264,6 +266,16 @@ public final class ClusterSimulation {
   /** The administration of shards through this node. */
   public ShardAdmin shards(String node) {
     return started.get(node).store().shards();
+  }
+
+  /** Begins backups on this node, which sends its requests through {@code groups}. */
+  public Backups backups(String node, GroupClient groups) {
+    return new Backups(groups, world.node(node).time(), world::newRandom);
+  }
+
+  /** The same for restores. */
+  public Restores restores(String node, GroupClient groups) {
+    return new Restores(groups, contextOf(node).planner(), world.node(node).time(), KvSettings.from(config).bounds().maxValueBytes());
   }
 
   /** The administration of nodes and of the balance through this node. */

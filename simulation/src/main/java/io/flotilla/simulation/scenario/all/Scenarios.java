@@ -1,6 +1,8 @@
 package io.flotilla.simulation.scenario.all;
 
 import io.flotilla.simulation.scenario.Scenario;
+import io.flotilla.simulation.scenario.backup.BackupScenarios;
+import io.flotilla.simulation.scenario.backup.RestoreScenarios;
 import io.flotilla.simulation.scenario.cluster.AccessScenario;
 import io.flotilla.simulation.scenario.cluster.ClusterScenarios;
 import io.flotilla.simulation.scenario.cluster.ControllerScenarios;
@@ -55,6 +57,7 @@ public final class Scenarios {
       IdentityScenarios.all(), UpgradeScenarios.all(),
       ShardScenarios.all(), MoverScenarios.all(), MovePitfallScenarios.all(), ControllerScenarios.all(), PlacementScenarios.all(),
       CoordinationScenarios.all(), TransactionFailures.all(), TransactionScenarios.all(), MapReduceScenarios.all(),
+      BackupScenarios.all(), RestoreScenarios.all(),
       List.of(AccessScenario.scenario(), Playground.scenario(), SalvageScenario.scenario()))
       .flatMap(List::stream).toList();
 

@@ -6,6 +6,7 @@ import io.flotilla.simulation.kv.KvSimulation;
 import io.flotilla.simulation.linearizability.Call;
 import io.flotilla.simulation.linearizability.Outcome;
 import io.flotilla.simulation.scenario.Scenario;
+import io.flotilla.simulation.scenario.backup.BackupSwarm;
 import io.flotilla.simulation.scenario.cluster.PlacementSwarm;
 import io.flotilla.simulation.scenario.cluster.ShardSwarm;
 import io.flotilla.simulation.scenario.coordination.CoordinationScenarios;
@@ -28,7 +29,8 @@ public final class Swarm {
   private Swarm() {}
 
   public static List<Scenario> all() {
-    return List.of(raft(), store(), shards(), PlacementSwarm.scenario(), CoordinationScenarios.swarm(), TransactionSwarm.scenario());
+    return List.of(raft(), store(), shards(), PlacementSwarm.scenario(), CoordinationScenarios.swarm(), TransactionSwarm.scenario(),
+        BackupSwarm.backups(), BackupSwarm.restores());
   }
 
   /** A Raft group with clients that propose and read. */

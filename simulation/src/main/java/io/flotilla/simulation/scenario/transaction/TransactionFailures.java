@@ -11,6 +11,7 @@ import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.transaction.Outcome;
 import io.flotilla.kv.transaction.Resolver;
+import io.flotilla.simulation.scenario.Gate;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.world.Node;
 import java.time.Duration;

@@ -16,6 +16,7 @@ import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.kernel.Kernel;
 import io.flotilla.simulation.kv.ListHistory;
 import io.flotilla.simulation.law.LawBroken;
+import io.flotilla.simulation.scenario.Gate;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.cluster.ShardStory;
 import io.flotilla.simulation.world.Node;

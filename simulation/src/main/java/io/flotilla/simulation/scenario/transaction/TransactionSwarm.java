@@ -14,6 +14,7 @@ import io.flotilla.kv.transaction.Transactions;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.kv.Bank;
 import io.flotilla.simulation.kv.ListHistory;
+import io.flotilla.simulation.scenario.Gate;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.cluster.ShardStory;
 import io.flotilla.simulation.scenario.cluster.ShardSwarm;

@@ -1,8 +1,9 @@
-package io.flotilla.simulation.scenario.transaction;
+package io.flotilla.simulation.scenario;
 
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.VoteCommand;
 import java.util.ArrayList;
@@ -12,48 +13,48 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /** Stands between a client and its router, and holds selected requests back. So a scenario can stop a coordinator at an exact step. */
-final class Gate implements GroupClient {
+public final class Gate implements GroupClient {
   private final GroupClient router;
   private final List<GroupRequest> prepares = new ArrayList<>();
   private final List<Runnable> held = new ArrayList<>();
   private Predicate<GroupRequest> holds = _ -> false;
   private boolean sendsCopy;
 
-  Gate(GroupClient router) {
+  public Gate(GroupClient router) {
     this.router = router;
   }
 
-  static Predicate<GroupRequest> commands(Class<? extends KvCommand> type) {
+  public static Predicate<GroupRequest> commands(Class<? extends KvCommand> type) {
     return request -> (request.kind() == GroupRequest.Kind.COMMAND || request.kind() == GroupRequest.Kind.RECLAIMING_COMMAND)
-        && type.isInstance(KvCommand.CODEC.decodeTrusted(request.payload()));
+        && GroupKinds.isKv(request.groupId()) && type.isInstance(KvCommand.CODEC.decodeTrusted(request.payload()));
   }
 
-  void hold(Predicate<GroupRequest> selected) {
+  public void hold(Predicate<GroupRequest> selected) {
     holds = selected;
   }
 
   /** The selected requests arrive, but their replies are lost. They are repeated when the gate opens. */
-  void loseReplies(Predicate<GroupRequest> selected) {
+  public void loseReplies(Predicate<GroupRequest> selected) {
     hold(selected);
     sendsCopy = true;
   }
 
-  boolean isHolding() {
+  public boolean isHolding() {
     return !held.isEmpty();
   }
 
-  void open() {
+  public void open() {
     holds = _ -> false;
     held.forEach(Runnable::run);
     held.clear();
   }
 
   /** Sends a late copy of each {@code Prepare}. */
-  void repeatPrepares() {
+  public void repeatPrepares() {
     prepares.forEach(router::send);
   }
 
-  VoteCommand.Prepare lastPrepare() {
+  public VoteCommand.Prepare lastPrepare() {
     return (VoteCommand.Prepare) KvCommand.CODEC.decodeTrusted(prepares.getLast().payload());
   }
 

@@ -1,0 +1,132 @@
+package io.flotilla.cli.backup;
+
+import io.flotilla.backup.BackupReader;
+import io.flotilla.backup.BackupSummary;
+import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.KeyLines;
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.cli.common.InputFile;
+import io.flotilla.cli.common.ProgressDisplay;
+import io.flotilla.cli.common.Quantities;
+import io.flotilla.cluster.access.AccessList;
+import io.flotilla.kv.SavedKey;
+import io.flotilla.kv.backup.Outline;
+import io.flotilla.kv.backup.Restores;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code flotilla backup restore}. It reads the file twice: first to verify it, and then to send its keys. */
+@Command(name = "restore", description = "Restores a backup into a running, empty cluster of any size. Needs admin.",
+    footer = {"", "The cluster serves no keys until the restore has ended. If it is stopped, the same command continues it."})
+final class RestoreCommand implements Callable<Integer> {
+  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(50);
+  private static final int PAGE_BYTES = 1 << 20;
+
+  @Spec
+  private CommandSpec spec;
+
+  @Mixin
+  private EndpointOptions endpoints;
+
+  @Parameters(paramLabel = "FILE", description = "the backup")
+  private Path file;
+
+  @Option(names = "--tokens", description = "also restore the access tokens, even those that were revoked after the backup")
+  private boolean withTokens;
+
+  @Option(names = "--json", description = "print JSON")
+  private boolean json;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (InputFile.isStandardInput(file) || (Files.exists(file) && !Files.isRegularFile(file))) {
+      throw new CommandFailedException(InputFile.nameOf(file) + " must be a regular file, because it is read twice");
+    }
+    RestoreApi cluster = new RestoreApi(endpoints.open(ANSWER_LIMIT));
+    try {
+      Outline outline = verify();
+      restore(cluster, outline, cluster.begin(outline));
+      return 0;
+    } catch (BadFileException bad) {
+      throw new CommandFailedException(InputFile.nameOf(file) + ": " + bad.getMessage(), bad);
+    }
+  }
+
+  private Outline verify() throws IOException {
+    try (ProgressDisplay progress = ProgressDisplay.ofFile(spec.commandLine().getErr(), "verifying", file);
+        BackupReader reader = BackupReader.open(progress.counting(InputFile.open(file)))) {
+      Outline.Builder outline = new Outline.Builder();
+      for (Optional<SavedKey> saved = reader.next(); saved.isPresent(); saved = reader.next()) {
+        outline.add(saved.get());
+      }
+      return outline.build(reader.summary().sha256(), reader.header().time(), reader.header().revision());
+    }
+  }
+
+  private void restore(RestoreApi cluster, Outline outline, Restores.Begun begun) throws IOException, InterruptedException {
+    say(begun.loadedKeys() > 0 ? "Continuing after %s.".formatted(Quantities.count(begun.loadedKeys(), "key"))
+        : "The cluster is closed until the restore ends. If it is stopped, repeat this command.");
+    try (BackupReader reader = BackupReader.open(InputFile.open(file))) {
+      load(cluster, reader, begun, outline.keys());
+      if (!reader.summary().sha256().equals(outline.sha256())) {
+        throw new BadFileException("it has changed since it was verified; restore it into a new cluster");
+      }
+      addNames(cluster, reader.access());
+      print(reader.summary(), cluster.finish(begun.id(), outline.keys()));
+    }
+  }
+
+  private void load(RestoreApi cluster, BackupReader reader, Restores.Begun begun, long keys) throws IOException, InterruptedException {
+    try (ProgressDisplay progress = new ProgressDisplay(spec.commandLine().getErr(), "restoring", ProgressDisplay.Unit.KEYS, keys)) {
+      ByteArrayOutputStream page = new ByteArrayOutputStream();
+      long read = 0;
+      for (Optional<SavedKey> saved = reader.next(); saved.isPresent(); saved = reader.next()) {
+        if (++read > begun.loadedKeys()) {
+          page.writeBytes(KeyLines.write(saved.get()));
+        }
+        if (page.size() >= PAGE_BYTES || (read == keys && page.size() > 0)) {
+          cluster.load(begun.id(), page.toByteArray());
+          page.reset();
+        }
+        progress.advance(1);
+      }
+    }
+  }
+
+  private void addNames(RestoreApi cluster, AccessList saved) throws IOException, InterruptedException {
+    if (saved.names().isEmpty()) {
+      return;
+    }
+    List<String> differing = cluster.addNames(withTokens ? saved : new AccessList(0, saved.names(), new TreeMap<>()));
+    if (!differing.isEmpty()) {
+      say("These names existed already, and keep their permissions: %s.".formatted(String.join(", ", differing)));
+    }
+    if (!withTokens && !saved.tokens().isEmpty()) {
+      say("The backup's tokens are left out, because --tokens is not given. Create new ones with 'flotilla access'.");
+    }
+  }
+
+  private void print(BackupSummary summary, long revision) {
+    spec.commandLine().getOut().println(json ? BackupFiles.jsonOf(summary).put("continuesAtRevision", revision)
+        : "Restored %s. The cluster continues at revision %s.".formatted(BackupFiles.describe(summary), revision));
+  }
+
+  private void say(String line) {
+    spec.commandLine().getErr().println(line);
+    spec.commandLine().getErr().flush();
+  }
+}

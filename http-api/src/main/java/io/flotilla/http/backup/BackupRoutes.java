@@ -1,0 +1,63 @@
+package io.flotilla.http.backup;
+
+import io.flotilla.backup.BackupHeader;
+import io.flotilla.cluster.access.AccessClient;
+import io.flotilla.http.AdminAnswers;
+import io.flotilla.http.BuildInfo;
+import io.flotilla.http.Call;
+import io.flotilla.http.Need;
+import io.flotilla.http.Route;
+import io.flotilla.kv.backup.Backups;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.apache.pekko.http.javadsl.model.ContentType;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.MediaTypes;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+
+/** {@code GET /v1/backup}: all keys of one moment, and the names, as a file. */
+public final class BackupRoutes {
+  private static final ContentType.Binary GZIP =
+      ContentTypes.create(MediaTypes.applicationBinary("gzip", false));
+
+  private final Backups backups;
+  private final AccessClient access;
+  private final Executor blocking;
+
+  /** {@code blocking} compresses the file. */
+  public BackupRoutes(Backups backups, AccessClient access, Executor blocking) {
+    this.backups = backups;
+    this.access = access;
+    this.blocking = blocking;
+  }
+
+  public List<Route> routes() {
+    return List.of(Route.get("/v1/backup", Need.ADMIN, this::backup));
+  }
+
+  private CompletionStage<HttpResponse> backup(Call call) {
+    UUID owner = call.query("id").string("id").map(id -> UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8)))
+        .orElseGet(UUID::randomUUID);
+    if (call.request().method().equals(HttpMethods.HEAD)) {
+      // The body would never be read, so the backup would block others for a minute.
+      return CompletableFuture.completedFuture(fileOf(Source.empty()));
+    }
+    return AdminAnswers.show(access.read(), names -> BackupAnswers.of(backups.begin(owner), backup -> {
+      BackupHeader header = new BackupHeader(Instant.now(), BuildInfo.version(), backup.revision());
+      return fileOf(new BackupStream(backup, header, names, blocking).source());
+    }));
+  }
+
+  private static HttpResponse fileOf(Source<ByteString, ?> bytes) {
+    return HttpResponse.create().withEntity(HttpEntities.createChunked(GZIP, bytes));
+  }
+}

@@ -1,0 +1,101 @@
+package io.flotilla.http.backup;
+
+import io.flotilla.backup.BackupHeader;
+import io.flotilla.backup.BackupWriter;
+import io.flotilla.cluster.Background;
+import io.flotilla.cluster.access.AccessList;
+import io.flotilla.kv.SavedKey;
+import io.flotilla.kv.backup.Answer;
+import io.flotilla.kv.backup.Backup;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.japi.Pair;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The file of one backup. It reads a page only when the client has taken the previous one. */
+final class BackupStream {
+  private static final Logger LOG = LoggerFactory.getLogger(BackupStream.class);
+
+  private final Backup backup;
+  private final Executor blocking;
+  private final ByteArrayOutputStream unsent = new ByteArrayOutputStream();
+  private final BackupWriter writer;
+  private long keys;
+  private boolean isEnded;
+
+  BackupStream(Backup backup, BackupHeader header, AccessList names, Executor blocking) {
+    this.backup = backup;
+    this.blocking = blocking;
+    try {
+      writer = new BackupWriter(unsent, header, names);
+    } catch (IOException e) {
+      throw new UncheckedIOException("writing to memory", e);
+    }
+  }
+
+  /** After a failure the stream fails, so that the client sees a broken connection, and not the end of a file. */
+  Source<ByteString, NotUsed> source() {
+    return Source.unfoldAsync(false, isWhole -> isWhole ? afterLastPage()
+        : backup.nextPage().thenApplyAsync(this::onPage, blocking))
+        .filter(ByteString::nonEmpty)
+        .watchTermination((notUsed, end) -> {
+          end.whenCompleteAsync((_, _) -> close(), blocking);
+          return notUsed;
+        });
+  }
+
+  /** The response ends only when the groups are free. Otherwise a backup that follows at once would be refused. */
+  private CompletionStage<Optional<Pair<Boolean, ByteString>>> afterLastPage() {
+    return backup.end().thenApply(_ -> Optional.empty());
+  }
+
+  private synchronized Optional<Pair<Boolean, ByteString>> onPage(Answer<List<SavedKey>> page) {
+    try {
+      return isEnded ? Optional.empty() : Optional.of(switch (page) {
+        case Answer.Done<List<SavedKey>>(var saved) -> write(saved);
+        case Answer.Conflict<List<SavedKey>>(var detail) -> throw new IOException(detail);
+        case Answer.Unavailable<List<SavedKey>>(var detail) -> throw new IOException(detail);
+      });
+    } catch (IOException failure) {
+      throw new FailedException("The backup has failed after %d keys: %s".formatted(keys, failure.getMessage()));
+    }
+  }
+
+  private Pair<Boolean, ByteString> write(List<SavedKey> page) throws IOException {
+    for (SavedKey saved : page) {
+      writer.write(saved);
+    }
+    keys += page.size();
+    if (page.isEmpty()) {
+      writer.finish();
+      LOG.info("A backup of {} keys is complete", keys);
+    }
+    ByteString bytes = ByteString.fromArrayUnsafe(unsent.toByteArray());
+    unsent.reset();
+    return Pair.create(page.isEmpty(), bytes);
+  }
+
+  private synchronized void close() {
+    isEnded = true;
+    writer.close();
+    Background.watch("The end of a backup", backup.end());
+  }
+
+  /** The server logs it. It has no stack trace, because it is not a bug. */
+  private static final class FailedException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    FailedException(String message) {
+      super(message, null, false, false);
+    }
+  }
+}
