@@ -8,6 +8,7 @@ import io.flotilla.cluster.registry.RegistryReply;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.simulation.world.World;
+import java.nio.charset.StandardCharsets;
 
 /** Knows the latest registry that any replica has reached, and checks the laws of the registry at each change. */
 final class RegistryWatch {
@@ -56,7 +57,9 @@ final class RegistryWatch {
 
   private void checkPins(Registry before, RegistryCommand planned) {
     if (planned instanceof RegistryCommand.MoveShard move) {
-      Shard shard = before.shards().find(move.shard()).orElseThrow();
+      // The plan of a restore moves shards that it has just split off.
+      Shard shard = before.shards().find(move.shard()).orElseGet(() ->
+          before.shards().shardOf(latest.shards().find(move.shard()).orElseThrow().start().getBytes(StandardCharsets.UTF_8)));
       world.check(!shard.pinned() || before.groups().get(shard.group()).leaving(), "Pins", "the planner moves %s", shard);
     }
     if (planned instanceof RegistryCommand.PlaceGroup place) {

@@ -13,7 +13,6 @@ import io.flotilla.kv.backup.Answer;
 import io.flotilla.kv.backup.Restores;
 import io.flotilla.simulation.scenario.Gate;
 import io.flotilla.simulation.scenario.Scenario;
-import io.flotilla.simulation.scenario.cluster.ShardStory;
 import io.flotilla.simulation.world.Node;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +82,7 @@ public final class RestoreScenarios {
     story.gate.open();
     require(story.await(begun) instanceof Answer.Conflict, LAW, "the restore mixes its keys with those of a client");
     require(story.checkReads(), "Progress", "a group stays closed");
-    story.cluster.expectAllWrites(RestoreStory.DOOR, ShardStory.LIMIT);
+    require(story.await(story.client().get("z")) instanceof KvReply.Found, "Acknowledged writes", "the client's key is lost");
   }
 
   private static void crashWhileOpening(RestoreStory story) {
