@@ -1,0 +1,84 @@
+package io.flotilla.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.flotilla.backup.BackupHeader;
+import io.flotilla.backup.BackupWriter;
+import io.flotilla.cluster.access.AccessList;
+import io.flotilla.kv.Key;
+import io.flotilla.kv.SavedKey;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code backup create} with a node that breaks off or refuses. */
+class BackupCreateTest {
+  private final CapturedCommandLine cli = new CapturedCommandLine();
+  private final List<String> requests = new CopyOnWriteArrayList<>();
+  private HttpServer node;
+
+  @TempDir
+  private Path folder;
+
+  @AfterEach
+  void stop() {
+    node.stop(0);
+  }
+
+  private static byte[] wholeBackup() throws IOException {
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    try (BackupWriter writer = new BackupWriter(file, new BackupHeader(Instant.EPOCH, "1.0.0", 1), AccessList.EMPTY)) {
+      writer.write(new SavedKey(Key.of("a"), new byte[1], 1, 1, 1, Optional.empty()));
+      writer.finish();
+    }
+    return file.toByteArray();
+  }
+
+  /** The node sends only half of the body in its first responses. */
+  private int create(int status, byte[] body, int brokenResponses) throws IOException {
+    node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    node.createContext("/", exchange -> {
+      requests.add(exchange.getRequestURI().toString());
+      exchange.sendResponseHeaders(status, 0);
+      exchange.getResponseBody().write(body, 0, requests.size() <= brokenResponses ? body.length / 2 : body.length);
+      exchange.close();
+    });
+    node.start();
+    return cli.run("backup", "create", folder.resolve("shop.gz").toString(),
+        "--endpoint", "http://127.0.0.1:" + node.getAddress().getPort());
+  }
+
+  @Test
+  void aBrokenBackupStartsAgainWithTheSameId() throws IOException {
+    assertThat(create(200, wholeBackup(), 2)).as(cli.err()).isZero();
+    assertThat(requests).hasSize(3).containsOnly(requests.getFirst());
+    assertThat(folder.resolve("shop.gz")).hasBinaryContent(wholeBackup());
+    assertThat(folder.toFile().list()).containsExactly("shop.gz");
+  }
+
+  @Test
+  void aBackupThatAlwaysBreaksLeavesNoFile() throws IOException {
+    assertThat(create(200, wholeBackup(), Integer.MAX_VALUE)).isEqualTo(1);
+    assertThat(cli.err()).contains("broke off 3 times", "cut off");
+    assertThat(folder).isEmptyDirectory();
+  }
+
+  @Test
+  void aRefusalIsShownAndNotRepeated() throws IOException {
+    assertThat(create(409, "{\"detail\":\"another backup is in progress\"}".getBytes(StandardCharsets.UTF_8), 0)).isEqualTo(1);
+    assertThat(cli.err()).contains("another backup is in progress");
+    assertThat(requests).hasSize(1);
+    assertThat(folder).isEmptyDirectory();
+  }
+}
