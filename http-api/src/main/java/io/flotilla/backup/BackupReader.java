@@ -7,6 +7,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Reads and verifies a backup, also one that was unpacked or compressed again. Each method throws a {@link BadFileException}
@@ -61,6 +62,11 @@ public final class BackupReader implements Closeable {
   /** The names and tokens. The list has the number 0. */
   public AccessList access() {
     return access;
+  }
+
+  /** The same as plain lines. */
+  public byte[] accessLines(boolean withTokens) {
+    return AccessLines.write(withTokens ? access : new AccessList(0, access.names(), new TreeMap<>()));
   }
 
   /** The next key. Empty once the last line and the end of the input are verified. */

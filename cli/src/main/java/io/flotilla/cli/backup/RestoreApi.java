@@ -1,10 +1,8 @@
 package io.flotilla.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.flotilla.backup.AccessLines;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
-import io.flotilla.cluster.access.AccessList;
 import io.flotilla.kv.backup.Outline;
 import io.flotilla.kv.backup.Restores;
 import io.flotilla.terminal.Pause;
@@ -34,8 +32,8 @@ final class RestoreApi {
   }
 
   /** Returns the names that the cluster already has with other permissions. */
-  List<String> addNames(AccessList names) throws IOException, InterruptedException {
-    return send(new Request("POST", "/v1/restore/names", LINES, AccessLines.write(names))).path("differing").valueStream()
+  List<String> addNames(byte[] lines) throws IOException, InterruptedException {
+    return send(new Request("POST", "/v1/restore/names", LINES, lines)).path("differing").valueStream()
         .map(JsonNode::asText).toList();
   }
 

@@ -9,7 +9,6 @@ import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Quantities;
-import io.flotilla.cluster.access.AccessList;
 import io.flotilla.kv.SavedKey;
 import io.flotilla.kv.backup.Outline;
 import io.flotilla.kv.backup.Restores;
@@ -20,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -85,7 +83,9 @@ final class RestoreCommand implements Callable<Integer> {
       if (!reader.summary().sha256().equals(outline.sha256())) {
         throw new BadFileException("it has changed since it was verified; restore it into a new cluster");
       }
-      addNames(cluster, reader.access());
+      if (reader.summary().names() > 0) {
+        addNames(cluster, reader.accessLines(withTokens));
+      }
       print(reader.summary(), cluster.finish(begun.id(), outline.keys()));
     }
   }
@@ -107,15 +107,12 @@ final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  private void addNames(RestoreApi cluster, AccessList saved) throws IOException, InterruptedException {
-    if (saved.names().isEmpty()) {
-      return;
-    }
-    List<String> differing = cluster.addNames(withTokens ? saved : new AccessList(0, saved.names(), new TreeMap<>()));
+  private void addNames(RestoreApi cluster, byte[] lines) throws IOException, InterruptedException {
+    List<String> differing = cluster.addNames(lines);
     if (!differing.isEmpty()) {
       say("These names existed already, and keep their permissions: %s.".formatted(String.join(", ", differing)));
     }
-    if (!withTokens && !saved.tokens().isEmpty()) {
+    if (!withTokens) {
       say("The backup's tokens are left out, because --tokens is not given. Create new ones with 'flotilla access'.");
     }
   }

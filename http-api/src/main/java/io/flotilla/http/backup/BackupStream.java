@@ -63,7 +63,7 @@ final class BackupStream {
       return isEnded ? Optional.empty() : Optional.of(switch (page) {
         case Answer.Done<List<SavedKey>>(var saved) -> write(saved);
         case Answer.Conflict<List<SavedKey>>(var detail) -> throw new IOException(detail);
-        case Answer.Unavailable<List<SavedKey>>(var detail) -> throw new IOException(detail);
+        case Answer.Unavailable<List<SavedKey>>(var detail, _) -> throw new IOException(detail);
       });
     } catch (IOException failure) {
       throw new FailedException("The backup has failed after %d keys: %s".formatted(keys, failure.getMessage()));

@@ -64,7 +64,7 @@ public final class RestoreRoutes {
   private CompletionStage<HttpResponse> begin(Call call) {
     call.query();
     call.checkJson();
-    return bodies.read(call.request(), "body", MAX_BODY_BYTES, body -> BackupAnswers.ofChange(
+    return bodies.read(call.request(), "body", MAX_BODY_BYTES, body -> BackupAnswers.json(
         restores.begin(outlineOf(JsonFields.of("", Json.parse(body))), Instant.now()), begun -> begun));
   }
 
@@ -100,7 +100,7 @@ public final class RestoreRoutes {
 
   private CompletionStage<HttpResponse> keys(Call call) {
     long id = idOf(call);
-    return readLines(call, KeyLines::read, keys -> BackupAnswers.ofChange(restores.load(id, keys), count -> Map.of("keys", count)));
+    return readLines(call, KeyLines::read, keys -> BackupAnswers.json(restores.load(id, keys), count -> Map.of("keys", count)));
   }
 
   private CompletionStage<HttpResponse> names(Call call) {
@@ -112,7 +112,7 @@ public final class RestoreRoutes {
   private CompletionStage<HttpResponse> finish(Call call) {
     long id = idOf(call);
     return bodies.readObject(call, List.of("keys"),
-        body -> BackupAnswers.ofChange(restores.finish(id, body.number("keys")), revision -> Map.of("revision", revision)));
+        body -> BackupAnswers.json(restores.finish(id, body.number("keys")), revision -> Map.of("revision", revision)));
   }
 
   private static long idOf(Call call) {

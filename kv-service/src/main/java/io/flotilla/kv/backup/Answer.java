@@ -11,8 +11,12 @@ public sealed interface Answer<T> {
   /** It conflicts with the state of the cluster. An operator must change something first. */
   record Conflict<T>(String detail) implements Answer<T> {}
 
-  /** The same request may succeed later. */
-  record Unavailable<T>(String detail) implements Answer<T> {}
+  /** The same request may succeed later. {@code mayHaveChanged} says whether this one may have had a lasting effect. */
+  record Unavailable<T>(String detail, boolean mayHaveChanged) implements Answer<T> {
+    Unavailable(String detail) {
+      this(detail, false);
+    }
+  }
 
   default CompletionStage<Answer<T>> now() {
     return CompletableFuture.completedFuture(this);
@@ -23,12 +27,19 @@ public sealed interface Answer<T> {
     return switch (this) {
       case Done<T>(var value) -> next.apply(value);
       case Conflict<T>(var detail) -> new Conflict<U>(detail).now();
-      case Unavailable<T>(var detail) -> new Unavailable<U>(detail).now();
+      case Unavailable<T>(var detail, var mayHaveChanged) -> new Unavailable<U>(detail, mayHaveChanged).now();
     };
   }
 
   /** Continues with the next step once this one has ended and is done. */
   static <T, U> CompletionStage<Answer<U>> after(CompletionStage<Answer<T>> step, Function<T, CompletionStage<Answer<U>>> next) {
     return step.thenCompose(answer -> answer.then(next));
+  }
+
+  /** The same for a next step that changes groups. If it fails, some of them may have changed. */
+  static <T, U> CompletionStage<Answer<U>> changeAfter(CompletionStage<Answer<T>> step,
+      Function<T, CompletionStage<Answer<U>>> change) {
+    return after(step, value -> change.apply(value)
+        .thenApply(answer -> answer instanceof Unavailable<U> failed ? new Unavailable<>(failed.detail(), true) : answer));
   }
 }

@@ -39,7 +39,7 @@ final class RestoreStart {
   }
 
   CompletionStage<Answer<Restores.Begun>> run() {
-    return Answer.after(client.survey(), found -> found.states().byGroup().values().stream()
+    return Answer.changeAfter(client.survey(), found -> found.states().byGroup().values().stream()
         .flatMap(state -> state.restore().stream()).findFirst()
         .map(restore -> resume(restore, found.states())).orElseGet(() -> start(found.states())));
   }

@@ -51,7 +51,7 @@ public final class Restores {
 
   /** Stores the next keys of the backup, and returns their number. */
   public CompletionStage<Answer<Integer>> load(long id, List<SavedKey> keys) {
-    return Answer.after(client.registry(), registry -> load(id, registry.shards(), keys, 0));
+    return Answer.changeAfter(client.registry(), registry -> load(id, registry.shards(), keys, 0));
   }
 
   /** One command after another. So the loaded keys are always the first ones of the backup, and their number is the position. */
@@ -76,7 +76,7 @@ public final class Restores {
 
   /** Opens the groups if they have this number of keys. Returns the revision at which they continue. */
   public CompletionStage<Answer<Long>> finish(long id, long keys) {
-    return Answer.after(client.survey(), found -> {
+    return Answer.changeAfter(client.survey(), found -> {
       States closed = found.states().where(state -> state.isClosedFor(id));
       if (isOpening(found.states(), id)) {
         return open(id, closed);
