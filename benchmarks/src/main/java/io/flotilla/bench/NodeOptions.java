@@ -4,18 +4,27 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that say which nodes a benchmark uses. */
 final class NodeOptions {
   @Option(names = "--endpoint", converter = PlainNodeUrl.class, split = ",", paramLabel = "URL",
-      description = "URLs of the nodes (default: the nodes of --data)")
+      description = "URLs of the nodes (default: $" + EndpointVariable.NAME + ", or the nodes of --data)")
   private List<URI> endpoints;
 
   @Option(names = "--data", defaultValue = ".flotilla", description = "data folder of a local cluster (default: ${DEFAULT-VALUE})")
   private Path data;
 
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
   List<URI> urls() throws IOException {
-    return endpoints != null ? endpoints : Cluster.ofFolder(data);
+    boolean namesLocalCluster = spec.commandLine().getParseResult().hasMatchedOption("--data");
+    Optional<List<URI>> named = Optional.ofNullable(endpoints)
+        .or(() -> namesLocalCluster ? Optional.empty() : EndpointVariable.read(spec.commandLine(), new PlainNodeUrl()::convert));
+    return named.isPresent() ? named.get() : Cluster.ofFolder(data);
   }
 }

@@ -36,6 +36,15 @@ public final class Hosts {
     throw new IllegalArgumentException("%s = %s: %s".formatted(place, host, RULE));
   }
 
+  /** Whether the host is 0.0.0.0 or ::, in any spelling. Does not ask DNS. */
+  public static boolean isWildcard(String host) {
+    try {
+      return InetAddress.ofLiteral(host).isAnyLocalAddress();
+    } catch (IllegalArgumentException _) {
+      return false;
+    }
+  }
+
   /** Other spellings of the same machine: its IP addresses, and {@code localhost} for loopback. May wait for DNS. */
   public static List<String> aliasesOf(String host) {
     try {

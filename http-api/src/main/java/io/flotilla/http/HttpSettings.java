@@ -1,10 +1,13 @@
 package io.flotilla.http;
 
 import com.typesafe.config.Config;
+import io.flotilla.net.Hosts;
 import io.flotilla.os.OpenFiles;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.tls.TlsSettings;
 import java.net.InetAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,6 +19,7 @@ import java.util.stream.Stream;
  *
  * @param host to bind to
  * @param port to bind to; 0: any free port
+ * @param advertisedUrl at which clients reach this server, without a path; empty: it follows from the host and the port
  * @param maxConnections served at a time; further connections get a 503
  * @param maxWatchers requests that wait for changes, in addition to {@code maxConnections}
  * @param spareConnections further connections, which have sent no request yet or are about to get a 503
@@ -26,11 +30,13 @@ import java.util.stream.Stream;
  * @param tls how to serve HTTPS; empty: plain HTTP
  * @param controlsAccess whether requests need a name, {@code flotilla.access}
  */
-public record HttpSettings(String host, int port, int maxConnections, int maxWatchers, int spareConnections, long maxRequestBytesInFlight,
-    long maxValueBytes, long maxBatchBytes, Duration bodyTimeout, Optional<TlsSettings> tls, boolean controlsAccess) {
+public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, int maxConnections, int maxWatchers,
+    int spareConnections, long maxRequestBytesInFlight, long maxValueBytes, long maxBatchBytes, Duration bodyTimeout,
+    Optional<TlsSettings> tls, boolean controlsAccess) {
   /** If set, remoting listens here, and not at {@code flotilla.remoting.host}. */
   public static final String BIND_HOST = "pekko.remote.artery.bind.hostname";
 
+  private static final String ADVERTISED_URL = "flotilla.http.advertised-url";
   private static final long MIN_VALUE_LIMIT_BYTES = 1;
   private static final long MAX_BODY_BYTES = 1L << 30;
 
@@ -53,6 +59,7 @@ public record HttpSettings(String host, int port, int maxConnections, int maxWat
     return new HttpSettings(
         reader.text("flotilla.http.host"),
         reader.integer("flotilla.http.port", 0, SettingsReader.MAX_PORT),
+        advertisedUrl(reader),
         connections.served(),
         connections.watchers(),
         connections.spare(),
@@ -71,10 +78,32 @@ public record HttpSettings(String host, int port, int maxConnections, int maxWat
     return Optional.of(reader.anyText(BIND_HOST)).filter(host -> !host.isEmpty());
   }
 
-  /** Remoting counts too. Otherwise a node with HTTP on loopback would give its machine's users tokens for the other nodes. */
+  private static Optional<URI> advertisedUrl(SettingsReader reader) {
+    String text = reader.anyText(ADVERTISED_URL);
+    if (text.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      URI url = new URI(text.replaceFirst("/$", "")).parseServerAuthority();
+      boolean isRoot = url.toString().matches("https?://[^/?#@]+") && url.getPort() != 0;
+      if (isRoot && url.getPort() <= SettingsReader.MAX_PORT && !Hosts.isWildcard(url.getHost())) {
+        return Optional.of(url);
+      }
+    } catch (URISyntaxException _) {
+      // Refused below.
+    }
+    throw new IllegalArgumentException(("%s = %s: must be a URL at which clients reach this node, without a user or a "
+        + "path, such as https://n1.example.com:8080").formatted(ADVERTISED_URL, text.replaceFirst("(?s).*@", "...@")));
+  }
+
+  /**
+   * Remoting counts too. Otherwise a node with HTTP on loopback would give its machine's users tokens for the other nodes.
+   * So do the advertised addresses, because a proxy or a tunnel forwards from them.
+   */
   private static boolean isLocal(SettingsReader reader) {
-    return Stream.concat(Stream.of("flotilla.http.host", "flotilla.remoting.host").map(reader::text), remotingBindHost(reader).stream())
-        .allMatch(host -> hasAddress(host, InetAddress::isLoopbackAddress));
+    Stream<String> hosts = Stream.of("flotilla.http.host", "flotilla.remoting.host").map(reader::text);
+    Stream<String> others = Stream.concat(remotingBindHost(reader).stream(), advertisedUrl(reader).map(URI::getHost).stream());
+    return Stream.concat(hosts, others).allMatch(host -> hasAddress(host, InetAddress::isLoopbackAddress));
   }
 
   /** False if the host is unknown. */

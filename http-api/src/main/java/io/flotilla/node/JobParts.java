@@ -43,7 +43,7 @@ final class JobParts implements ServiceParts {
   private final List<Path> jobFolders;
 
   JobParts(Config config) {
-    settings = MapReduceSettings.from(config);
+    settings = MapReduceSettings.from(AdvertisedAddresses.withShuffleHost(config));
     kv = KvSettings.from(config);
     dataFolder = PersistenceSettings.from(config).directory();
     jobFolders = SettingsReader.of(config).absolutePaths("flotilla.mapreduce.folders");
@@ -51,7 +51,7 @@ final class JobParts implements ServiceParts {
 
   @Override
   public List<Port> ports() {
-    return List.of(new Port("map output (flotilla.mapreduce.shuffle.host)", "flotilla.mapreduce.shuffle", settings.shuffleHost(),
+    return List.of(new Port("map output (flotilla.mapreduce.shuffle)", "flotilla.mapreduce.shuffle", settings.shuffleBindHost(),
         settings.shufflePort(), Optional.of(NodeSettings.REMOTING_TLS)));
   }
 

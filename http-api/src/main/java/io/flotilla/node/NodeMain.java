@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +30,13 @@ import picocli.CommandLine.Spec;
  * could not start, or stopped because of a failure; the last line on standard error states the reason. 2: wrong usage.
  */
 @Command(name = "node", mixinStandardHelpOptions = true, description = "Runs one node in the foreground, for real deployments.",
-    footer = {"", "Arguments override FILE, and FILE overrides the defaults. application.conf lists and explains all keys.",
+    footer = {"", "application.conf lists and explains all keys. Each has an environment variable: flotilla.http.port is",
+      "FLOTILLA_HTTP_PORT. Lists of nodes are written as n1=HOST:PORT,n2=HOST:PORT.",
+      "Arguments override variables, variables override FILE, and FILE overrides the defaults.",
       "Exit status: 143 or 130 stopped by SIGTERM or Ctrl-C, 1 failed, 2 wrong usage."})
 public final class NodeMain implements Callable<Integer> {
   private static final List<String> KEYS_BEGIN = List.of("flotilla.", "pekko.");
+  private static final String DNS_CACHE_SECONDS = "2";
 
   @Spec
   private CommandSpec spec;
@@ -53,6 +57,9 @@ public final class NodeMain implements Callable<Integer> {
   private Map<String, String> settings = new LinkedHashMap<>();
 
   private final List<ServiceParts.Factory> moreServices;
+  private final Variables variables = new Variables(System.getenv());
+  /** Follows the configuration as far as it has been read, so that a failure to read the rest has the right format. */
+  private boolean logsJson = LogSettings.wantsJson(variables.config());
 
   public NodeMain() {
     this(List.of());
@@ -63,8 +70,19 @@ public final class NodeMain implements Callable<Integer> {
   }
 
   public static void main(String[] args) {
+    shortenDnsCache();
     LoggerFactory.getLogger(NodeMain.class); // initializes logging before other threads log
     System.exit(StandardStreams.run(args, NodeMain::run));
+  }
+
+  /**
+   * By default the JVM and Pekko each keep an address for 30 s, and an unknown name for 10 s. A node that returns with a new
+   * address would be unreachable for a minute. The JVM reads these properties once, before its first lookup.
+   */
+  private static void shortenDnsCache() {
+    for (String time : List.of("ttl", "negative.ttl")) {
+      Security.setProperty("networkaddress.cache." + time, System.getProperty("sun.net.inetaddr." + time, DNS_CACHE_SECONDS));
+    }
   }
 
   /** Runs a node until it stops, and returns the exit status. */
@@ -74,7 +92,11 @@ public final class NodeMain implements Callable<Integer> {
 
   /** The same for a node that has these services in addition to Flotilla's own. */
   public static int runWith(List<ServiceParts.Factory> services, String... args) {
-    return withConventions(new CommandLine(new NodeMain(services)), new CommandLine.RunLast()).execute(args);
+    NodeMain main = new NodeMain(services);
+    CommandLine command = withConventions(new CommandLine(main), new CommandLine.RunLast());
+    CommandLine.IParameterExceptionHandler withUsage = command.getParameterExceptionHandler();
+    return command.setParameterExceptionHandler((wrong, given) -> main.logsJson
+        ? main.fail(wrong.getMessage(), CommandLine.ExitCode.USAGE) : withUsage.handleParseException(wrong, given)).execute(args);
   }
 
   /** Makes a command line read paths as {@link UserPaths} does, write UTF-8 in every locale, and end if its output cannot be written. */
@@ -102,22 +124,36 @@ public final class NodeMain implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     settings.keySet().forEach(key -> requireKey(spec.commandLine(), key));
-    if (file != null && !Files.isReadable(file)) {
-      throw new ParameterException(spec.commandLine(), "file does not exist or is not readable: " + file);
-    }
+    Config arguments = ConfigFactory.empty();
     try {
-      NodeSettings node = NodeSettings.from(operatorConfig(), moreServices);
+      arguments = arguments();
+      NodeSettings node = NodeSettings.from(operatorConfig(arguments), moreServices);
       try (DataDirectory folder = DataDirectory.open(node.folder(), node.self().id())) {
         ListeningPorts.check(node);
-        return new NodeRun(node, folder).run().map(this::fail).orElse(0);
+        return new NodeRun(node, folder).run().map(reason -> fail(reason, CommandLine.ExitCode.SOFTWARE)).orElse(0);
       }
     } catch (ConfigException | IllegalArgumentException | DataDirectory.RefusedException | UncheckedIOException refused) {
-      return fail(refused.getMessage());
+      return fail(variables.nameIn(refused.getMessage(), arguments), CommandLine.ExitCode.SOFTWARE);
     }
   }
 
-  /** The operator's settings. Arguments override the file. */
-  private Config operatorConfig() {
+  /** The operator's settings: arguments, then variables, then the file. Sets up the log before the first warning. */
+  private Config operatorConfig(Config arguments) {
+    Config overrides = arguments.withFallback(variables.config());
+    logsJson = LogSettings.wantsJson(overrides);
+    if (file != null && !Files.isReadable(file)) {
+      throw new ParameterException(spec.commandLine(), "file does not exist or is not readable: " + file);
+    }
+    Config fromFile = file == null ? ConfigFactory.empty() : ConfigFile.read(file);
+    Config operator = overrides.withFallback(fromFile);
+    LogSettings log = LogSettings.from(operator);
+    log.apply();
+    logsJson = log.format() == LogSettings.Format.JSON;
+    variables.warnings(fromFile).forEach(warning -> LoggerFactory.getLogger(Variables.class).warn("{}", warning));
+    return operator;
+  }
+
+  private Config arguments() {
     Map<String, Object> arguments = new LinkedHashMap<>();
     if (id != null) {
       arguments.put("flotilla.node.id", id);
@@ -132,8 +168,7 @@ public final class NodeMain implements Callable<Integer> {
     for (Map.Entry<String, String> setting : settings.entrySet()) {
       given = given.withFallback(setting(setting.getKey(), setting.getValue()));
     }
-    Config fromArguments = given.withFallback(ConfigFactory.parseMap(arguments));
-    return file == null ? fromArguments : fromArguments.withFallback(ConfigFile.read(file));
+    return given.withFallback(ConfigFactory.parseMap(arguments));
   }
 
   /**
@@ -156,9 +191,9 @@ public final class NodeMain implements Callable<Integer> {
     }
   }
 
-  private int fail(String reason) {
-    spec.commandLine().getErr().println("flotilla node: " + Printable.lines(reason));
+  private int fail(String reason, int status) {
+    spec.commandLine().getErr().println(logsJson ? JsonLines.lastLine(reason) : "flotilla node: " + Printable.lines(reason));
     spec.commandLine().getErr().flush();
-    return 1;
+    return status;
   }
 }

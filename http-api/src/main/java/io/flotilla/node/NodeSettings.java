@@ -18,7 +18,6 @@ import io.flotilla.persistence.rocksdb.PersistenceSettings;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.settings.OldKeys;
 import io.flotilla.settings.SettingsReader;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,7 +71,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   /**
    * Reads the operator's configuration, with defaults for all other keys.
    *
-   * @param given the file and arguments; they may set any key of Flotilla and of its libraries
+   * @param given the file, the variables and the arguments; they may set any key of Flotilla and of its libraries
    * @throws IllegalArgumentException if a value is invalid; the message contains the key, its value and the rule
    * @throws ConfigException if the file is malformed
    */
@@ -89,20 +88,23 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     Config config = RemotingConfig.of(base).withFallback(base).resolve();
     SettingsReader reader = SettingsReader.of(config);
     Contact self = self(reader);
-    List<Contact> initial = contacts(config, INITIAL_NODES);
+    List<Contact> initial = NodeList.read(config, INITIAL_NODES);
     List<Contact> all = new ArrayList<>(initial);
-    all.addAll(contacts(config, CONTACTS));
+    all.addAll(NodeList.read(config, CONTACTS));
     var _ = RemotingLimits.from(config);
+    var _ = LogSettings.from(operator);
     reader.integer(HTTP_PORT, 1, SettingsReader.MAX_PORT); // the port is published to other nodes, so it must not be chosen at random
     HttpSettings http = HttpSettings.from(config);
     KvSettings kv = KvSettings.from(config);
     RaftGroupSettings raft = RaftGroupSettings.from(config);
     MessageSizes.check(reader, kv, raft);
     List<ServiceParts> services = Stream.concat(SERVICES.stream(), more.stream()).map(service -> service.read(config)).toList();
-    NodeSettings settings = new NodeSettings(self, reader.anyText(ZONE).isEmpty() ? "" : id(reader, ZONE), httpUrl(http, self),
-        PersistenceSettings.from(config).directory(), all, founding(reader, self.id(), initial), http, kv, PlacementSettings.from(config),
-        raft, services, ConfigFactory.parseMap(ClusterMembers.settingsOf(self.id())).withFallback(config));
+    NodeSettings settings = new NodeSettings(self, reader.anyText(ZONE).isEmpty() ? "" : id(reader, ZONE),
+        AdvertisedAddresses.httpUrl(http, self), PersistenceSettings.from(config).directory(), all,
+        founding(reader, self.id(), initial), http, kv, PlacementSettings.from(config), raft, services,
+        ConfigFactory.parseMap(ClusterMembers.settingsOf(self.id())).withFallback(config));
     settings.refuseOpenDoors(reader);
+    AdvertisedAddresses.checkRemoting(config);
     return settings;
   }
 
@@ -116,17 +118,21 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     return services.stream().flatMap(service -> service.ports().stream()).toList();
   }
 
-  /** All ports except that of remoting, which may listen on another address than it advertises. */
+  /** All ports except that of remoting, which Pekko opens. */
   List<Port> ports() {
     Port rest = new Port("HTTP", "flotilla.http", http.host(), http.port(), Optional.of("flotilla.http.tls"));
     return Stream.concat(servicePorts().stream(), Stream.of(rest)).toList();
   }
 
   private void refuseOpenDoors(SettingsReader reader) {
-    Port remoting = new Port("the other nodes", "flotilla.remoting", reader.text(REMOTING_HOST), self.port(), Optional.of(REMOTING_TLS));
-    remoting.refuseIfOpen(reader);
-    HttpSettings.remotingBindHost(reader).ifPresent(host -> remoting.refuseIfOpen(reader, HttpSettings.BIND_HOST, host));
-    ports().forEach(port -> port.refuseIfOpen(reader));
+    Optional<String> bindHost = HttpSettings.remotingBindHost(reader);
+    Port remoting = new Port("the other nodes", "flotilla.remoting", bindHost.orElse(reader.text(REMOTING_HOST)), self.port(),
+        Optional.of(REMOTING_TLS));
+    if (bindHost.isPresent() && reader.anyText("flotilla.remoting.bind-host").isEmpty()) {
+      remoting.refuseIfOpen(config, HttpSettings.BIND_HOST);
+    }
+    remoting.refuseIfOpen(config);
+    ports().forEach(port -> port.refuseIfOpen(config));
   }
 
   private static Contact self(SettingsReader reader) {
@@ -143,23 +149,6 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
       throw new IllegalArgumentException("%s = %s: must be %s".formatted(key, id, Registry.ID_RULE));
     }
     return id;
-  }
-
-  /** If HTTP listens on all addresses, the URL contains the host of the actor system. */
-  private static String httpUrl(HttpSettings http, Contact self) {
-    String host = HttpSettings.hasAddress(http.host(), InetAddress::isAnyLocalAddress) ? self.host() : Hosts.inUri(http.host());
-    return "%s://%s:%d".formatted(http.tls().isPresent() ? "https" : "http", host, http.port());
-  }
-
-  private static List<Contact> contacts(Config config, String key) {
-    try {
-      return config.getConfigList(key).stream()
-          .map(node -> new Contact(node.getString("id"), Hosts.checked("a host in " + key, node.getString("host")), node.getInt("port")))
-          .toList();
-    } catch (ConfigException malformed) {
-      throw new IllegalArgumentException("%s = %s: must be a list of { id = n1, host = 127.0.0.1, port = 7355 } (%s)"
-          .formatted(key, config.getValue(key).unwrapped(), malformed.getMessage()), malformed);
-    }
   }
 
   private static SortedMap<String, SortedSet<String>> founding(SettingsReader reader, String self, List<Contact> initial) {

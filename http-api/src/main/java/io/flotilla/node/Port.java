@@ -1,5 +1,6 @@
 package io.flotilla.node;
 
+import com.typesafe.config.Config;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.settings.SettingsReader;
 import java.net.InetAddress;
@@ -10,7 +11,8 @@ import java.util.stream.Stream;
  * A port on which a node listens. The node checks that it is free, and that it is on loopback unless it has TLS.
  *
  * @param purpose completes the words "the port for"
- * @param block the configuration block with the keys {@code host} and {@code port}
+ * @param block the configuration block with the keys {@code host} and {@code port}, and perhaps {@code bind-host}
+ * @param host the address on which the port listens
  * @param number 0: any free port
  * @param tlsBlock the block whose {@code certificate} or {@code key-store} turns TLS on; empty if the port never has TLS
  */
@@ -22,15 +24,17 @@ public record Port(String purpose, String block, String host, int number, Option
   }
 
   /** Without TLS, anyone who can reach a port can read and change everything. So only loopback addresses are accepted by default. */
-  void refuseIfOpen(SettingsReader reader) {
-    refuseIfOpen(reader, block + ".host", host);
+  void refuseIfOpen(Config config) {
+    String bindHost = block + ".bind-host";
+    refuseIfOpen(config, config.hasPath(bindHost) && !config.getString(bindHost).isEmpty() ? bindHost : block + ".host");
   }
 
-  /** The same for another address of this port, which {@code key} has set. */
-  void refuseIfOpen(SettingsReader reader, String key, String address) {
-    if (!reader.isOn(INSECURE) && !hasTls(reader) && !HttpSettings.hasAddress(address, InetAddress::isLoopbackAddress)) {
+  /** The same for a port whose host comes from this key. */
+  void refuseIfOpen(Config config, String key) {
+    SettingsReader reader = SettingsReader.of(config);
+    if (!reader.isOn(INSECURE) && !hasTls(reader) && !HttpSettings.hasAddress(host, InetAddress::isLoopbackAddress)) {
       throw new IllegalArgumentException("%s = %s: must be a loopback address such as 127.0.0.1, unless %s%s = on"
-          .formatted(key, address, tlsBlock.map(tls -> tls + ".certificate is set or ").orElse(""), INSECURE));
+          .formatted(key, host, tlsBlock.map(tls -> tls + ".certificate is set or ").orElse(""), INSECURE));
     }
   }
 

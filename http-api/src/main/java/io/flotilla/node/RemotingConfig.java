@@ -3,6 +3,7 @@ package io.flotilla.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.net.Hosts;
+import io.flotilla.settings.SettingsReader;
 import io.flotilla.tls.RemotingTls;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,6 +19,14 @@ final class RemotingConfig {
     Map<String, Object> settings = new HashMap<>();
     settings.put(ARTERY + "canonical.hostname", Hosts.checked("flotilla.remoting.host", remoting.getString("host")));
     settings.put(ARTERY + "canonical.port", remoting.getValue("port").unwrapped());
+    SettingsReader reader = SettingsReader.ofBlock(config, "flotilla.remoting");
+    if (!reader.anyText("bind-host").isEmpty()) {
+      settings.put(ARTERY + "bind.hostname", reader.anyText("bind-host"));
+    }
+    int bindPort = reader.integer("bind-port", 0, SettingsReader.MAX_PORT);
+    if (bindPort != 0) {
+      settings.put(ARTERY + "bind.port", bindPort);
+    }
     return ConfigFactory.parseMap(settings).withFallback(RemotingTls.configFor(config));
   }
 }

@@ -3,6 +3,7 @@ package io.flotilla.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -42,13 +43,17 @@ final class UnknownKeys {
     UnknownKeys keys = new UnknownKeys(reference);
     String text = operator.root().render(ConfigRenderOptions.concise());
     for (String top : new TreeSet<>(operator.root().keySet())) {
-      boolean isVariable = Pattern.compile("\\$\\{\\??\"?" + Pattern.quote(top) + "[\".}]").matcher(text).find();
       if (top.equals(OWN)) {
         pathsIn(operator, top).forEach(keys::checkOwn);
-      } else if (!BLOCKS.contains(top) && !isVariable) {
+      } else if (!BLOCKS.contains(top) && !isSubstituted(top, text)) {
         pathsIn(reference.root().containsKey(top) ? operator : resolved, top).forEach(keys::checkStray);
       }
     }
+  }
+
+  /** Whether a substitution in a rendered configuration uses this key or environment variable. */
+  static boolean isSubstituted(String name, String rendered) {
+    return Pattern.compile("\\$\\{\\??\"?" + Pattern.quote(name) + "[\".}]").matcher(rendered).find();
   }
 
   private static Stream<String> pathsIn(Config config, String top) {
@@ -57,7 +62,7 @@ final class UnknownKeys {
 
   private void checkOwn(String path) {
     if (!reference.hasPathOrNull(path) && !isOpen(path)) {
-      throw unknown(path, similarTo(plain(path)).or(() -> endingWith(ConfigUtil.splitPath(path).getLast())));
+      throw unknown(path, similarTo(plain(path), known).or(() -> endingWith(ConfigUtil.splitPath(path).getLast())));
     }
   }
 
@@ -83,7 +88,7 @@ final class UnknownKeys {
     return String.join(".", ConfigUtil.splitPath(path)).toLowerCase(Locale.ROOT);
   }
 
-  private Optional<String> similarTo(String path) {
+  static Optional<String> similarTo(String path, Collection<String> known) {
     return known.stream().filter(key -> distance(key, path) <= MAX_TYPOS).min(Comparator.comparingInt(key -> distance(key, path)));
   }
 

@@ -1,7 +1,8 @@
 /**
  * Starts, runs and stops one node.
  *
- * <p>Start at {@link io.flotilla.node.NodeMain}. It first reads and checks the configuration, {@link io.flotilla.node.NodeSettings}.
+ * <p>Start at {@link io.flotilla.node.NodeMain}. It first reads and checks the configuration, {@link io.flotilla.node.NodeSettings},
+ * from the arguments, the {@link io.flotilla.node.Variables} and the {@code ConfigFile}.
  * {@link io.flotilla.node.NodeGuardian} is the root actor, and this node's replicas are its children. {@code NodeParts} puts the rest
  * together: the {@link io.flotilla.cluster.node.NodeCore} on a {@code ProcessPlatform}, each {@link io.flotilla.node.ServiceParts}, and the REST API.
  *

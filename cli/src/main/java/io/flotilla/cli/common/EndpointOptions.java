@@ -1,11 +1,14 @@
 package io.flotilla.cli.common;
 
+import io.flotilla.bench.EndpointVariable;
 import io.flotilla.bench.NodeUrl;
+import io.flotilla.node.LocalToken;
 import io.flotilla.os.UserPaths;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.tls.TlsSettings;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +37,7 @@ public final class EndpointOptions {
   }
 
   @Option(names = "--endpoint", converter = NodeUrl.class, split = ",", paramLabel = "URL",
-      description = "nodes to send requests to (default: the running nodes of --data)")
+      description = "nodes to send requests to (default: $" + EndpointVariable.NAME + ", or the running nodes of --data)")
   private List<URI> endpoints;
 
   @Option(names = "--data", defaultValue = ".flotilla", paramLabel = "DIR",
@@ -62,7 +65,15 @@ public final class EndpointOptions {
   private Duration timeout;
 
   public Optional<Path> localFolder() {
-    return endpoints == null ? Optional.of(data) : Optional.empty();
+    return named().isEmpty() ? Optional.of(data) : Optional.empty();
+  }
+
+  /** The option {@code --data} overrides the variable, unless it names the folder of one node for its local token. */
+  private Optional<List<URI>> named() {
+    boolean namesLocalCluster = spec.commandLine().getParseResult().hasMatchedOption("--data")
+        && !Files.exists(data.resolve(LocalToken.FILE));
+    return Optional.ofNullable(endpoints)
+        .or(() -> namesLocalCluster ? Optional.empty() : EndpointVariable.read(spec.commandLine(), new NodeUrl()::convert));
   }
 
   public Endpoints open() throws IOException {
@@ -71,7 +82,8 @@ public final class EndpointOptions {
 
   /** For requests that a node may take this long to answer. Raises a shorter {@code --timeout}. */
   public Endpoints open(Duration atLeast) throws IOException {
-    return new Endpoints(endpoints == null ? NodesFile.endpoints(data) : endpoints, timeout.compareTo(atLeast) < 0 ? atLeast : timeout,
+    Optional<List<URI>> named = named();
+    return new Endpoints(named.isPresent() ? named.get() : NodesFile.endpoints(data), timeout.compareTo(atLeast) < 0 ? atLeast : timeout,
         sockets(), new Tokens(Optional.ofNullable(tokenFile), certificate.isEmpty(), Optional.of(data).filter(_ -> certificate.isEmpty())));
   }
 

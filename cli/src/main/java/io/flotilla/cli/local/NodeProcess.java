@@ -6,6 +6,7 @@ import io.flotilla.cli.common.LocalNode;
 import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.cli.common.NodesFile;
 import io.flotilla.cli.common.Processes;
+import io.flotilla.node.Variables;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +45,10 @@ final class NodeProcess {
     Map<String, Object> settings = new TreeMap<>(plan.settings());
     settings.putAll(ports);
     settings.forEach((key, value) -> command.add("-D%s=%s".formatted(key, value)));
-    Process process = new ProcessBuilder(command)
+    ProcessBuilder builder = new ProcessBuilder(command);
+    // A variable would give all nodes the same port or folder, and would not be in the plan for the next start.
+    builder.environment().keySet().removeAll(new Variables(System.getenv()).settings().keySet());
+    Process process = builder
         .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
         .redirectOutput(ProcessBuilder.Redirect.to(output.toFile()))
         .redirectErrorStream(true)

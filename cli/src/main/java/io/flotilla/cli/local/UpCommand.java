@@ -11,6 +11,7 @@ import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.cli.common.Tables;
 import io.flotilla.node.NodeMain;
 import io.flotilla.node.NodeSettings;
+import io.flotilla.node.Variables;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.terminal.Interruption;
 import java.io.IOException;
@@ -43,7 +44,8 @@ import picocli.CommandLine.Spec;
       "DIR contains nodes.json (the running nodes), cluster.json (all nodes, with ports, heap and settings), conf/ and logs/",
       "with files for each node, and a data folder for each node. A node that was removed from the cluster is not started.",
       "If a setting fixes the port of a service, the first node gets that port, and the others the next ones.",
-      "The environment variable FLOTILLA_NODE_OPTIONS adds JVM options for the nodes."})
+      "The environment variable FLOTILLA_NODE_OPTIONS adds JVM options for the nodes. The variables of configuration",
+      "keys are only for 'flotilla node'; use -D here."})
 public final class UpCommand implements Callable<Integer> {
   static final int MAX_NODES = 9;
   private static final long MIN_HEAP_MIB = 64;
@@ -89,6 +91,7 @@ public final class UpCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     validate();
+    warnOfVariables();
     return Interruption.reaching(this::run);
   }
 
@@ -124,6 +127,12 @@ public final class UpCommand implements Callable<Integer> {
           key);
     }
     require(heap == null || isHeap(heap), "--heap = %s: must be a size of at least %dm, such as 512m", heap, MIN_HEAP_MIB);
+  }
+
+  /** Otherwise an operator could rely on FLOTILLA_ACCESS, for example. */
+  private void warnOfVariables() {
+    new Variables(System.getenv()).settings().forEach((name, key) -> spec.commandLine().getErr().println(
+        "'up' ignores the variable %s; use %s.".formatted(name, NodeConfig.isPlanned(key) ? "its options" : "-D" + key + "=VALUE")));
   }
 
   /** Whether a node can start with this heap size. */

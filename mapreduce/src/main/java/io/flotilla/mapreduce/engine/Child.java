@@ -81,7 +81,10 @@ final class Child {
    */
   static Child launch(List<String> command, ChildMessage.Begin begin, Path folder, JobLog log, KvClient store, Executor threads)
       throws IOException {
-    Process process = new ProcessBuilder(command).directory(folder.toFile()).start();
+    ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+    // Users' code must not get the passwords of the node's key stores.
+    builder.environment().keySet().removeIf(name -> name.matches("FLOTILLA_.*_TLS_.*PASSWORD"));
+    Process process = builder.start();
     threads.execute(() -> copy(process.getErrorStream(), log));
     Child child = new Child(process, store, threads);
     child.tell(begin);

@@ -13,14 +13,15 @@ import java.util.Optional;
  * @param taskTimeout how long an attempt may make no progress
  * @param directory empty: in the node's data folder
  * @param fixedSlots how many attempts this node runs at once; empty: see {@link #slots}
- * @param shuffleHost address on which this node serves its map output
+ * @param shuffleHost address at which other nodes fetch this node's map output
+ * @param shuffleBindHost address on which this node listens for them
  * @param shufflePort 0: any free port
  * @param childHeapBytes maximum heap of each JVM that runs a user's job
  */
 public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defaultReducers, int maxRecordBytes,
     OversizedRecords oversizedRecords, int sortBufferBytes, int mergeFactor, Duration taskTimeout, String directory,
-    Optional<Integer> fixedSlots, Duration heartbeatInterval, Scheduling scheduling, String shuffleHost, int shufflePort,
-    Optional<TlsSettings> tls, long childHeapBytes) {
+    Optional<Integer> fixedSlots, Duration heartbeatInterval, Scheduling scheduling, String shuffleHost, String shuffleBindHost,
+    int shufflePort, Optional<TlsSettings> tls, long childHeapBytes) {
   private static final String BLOCK = "flotilla.mapreduce";
   /** Number of missed heartbeats after which a worker or a coordinator is suspected to be dead. */
   private static final int SUSPECT_HEARTBEATS = 3;
@@ -82,6 +83,7 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
         heartbeatInterval,
         scheduling(reader, heartbeatInterval),
         reader.anyText("shuffle.host"),
+        reader.anyText(reader.anyText("shuffle.bind-host").isEmpty() ? "shuffle.host" : "shuffle.bind-host"),
         reader.integer("shuffle.port", 0, SettingsReader.MAX_PORT),
         TlsSettings.ofRemoting(config),
         reader.size("child.heap", 8 * MIB, Long.MAX_VALUE));
@@ -103,8 +105,8 @@ public record MapReduceSettings(long minSplitBytes, long maxSplitBytes, int defa
   /** The settings for a JVM that runs users' code. It must not get the password of the node's key store. */
   public MapReduceSettings withoutTlsKey() {
     return new MapReduceSettings(minSplitBytes, maxSplitBytes, defaultReducers, maxRecordBytes, oversizedRecords,
-        sortBufferBytes, mergeFactor, taskTimeout, directory, fixedSlots, heartbeatInterval, scheduling, shuffleHost, shufflePort,
-        tls.map(TlsSettings::withoutKey), childHeapBytes);
+        sortBufferBytes, mergeFactor, taskTimeout, directory, fixedSlots, heartbeatInterval, scheduling, shuffleHost, shuffleBindHost,
+        shufflePort, tls.map(TlsSettings::withoutKey), childHeapBytes);
   }
 
   /**

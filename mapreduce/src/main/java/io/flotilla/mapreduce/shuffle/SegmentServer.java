@@ -79,7 +79,7 @@ public final class SegmentServer implements AutoCloseable {
       channel.bind(address);
     } catch (IOException | RuntimeException e) {
       channel.close();
-      throw new IOException("flotilla.mapreduce.shuffle.host: cannot listen on %s, port %d: %s"
+      throw new IOException("flotilla.mapreduce.shuffle: cannot listen on %s, port %d: %s"
           .formatted(address.getHostString(), address.getPort(), e), e);
     }
     SegmentServer started = new SegmentServer(folder, channel, tls);
