@@ -40,6 +40,8 @@
     <openapi-generator.version>7.27.0</openapi-generator.version>
     <httpclient.version>5.6.3</httpclient.version>
     <jakarta-annotation.version>2.1.1</jakarta-annotation.version>
+    <fabric8.version>8.0.0</fabric8.version>
+    <snakeyaml.version>3.0.1</snakeyaml.version>
     <errorprone.version>2.50.0</errorprone.version>
     <!-- What the gates let through; a module may add to it, with a reason. -->
     <errorprone.options>-XepDisableWarningsInGeneratedCode -Xep:RemoveUnusedImports:WARN -Xep:ArrayRecordComponent:OFF -Xep:AnnotateFormatMethod:OFF</errorprone.options>
@@ -91,6 +93,9 @@
         <groupId>org.junit</groupId><artifactId>junit-bom</artifactId>
         <version>${junit.version}</version><type>pom</type><scope>import</scope>
       </dependency>
+      <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-apps</artifactId><version>${fabric8.version}</version></dependency>
+      <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-policy</artifactId><version>${fabric8.version}</version></dependency>
+      <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
       <!-- Without the exclusions, these libraries of tests would choose the versions of the product's libraries. -->

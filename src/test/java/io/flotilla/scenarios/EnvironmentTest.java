@@ -31,13 +31,16 @@ class EnvironmentTest {
   private Path folder;
   private Path foreign;
   private LocalCluster cluster;
+  private String upOutput;
 
   @BeforeAll
   void startWithoutALocale(@TempDir Path temporary) throws IOException, InterruptedException {
     folder = temporary;
     foreign = Files.writeString(Files.createDirectories(folder.resolve("shared/job-1/m-00000-1")).resolve("output"), "mine");
-    succeed("LC_ALL=C ./flotilla up --detach --nodes 1 --heap 256m --http-port %d '-D%s' -Dflotilla.mapreduce.directory=%s"
-        .formatted(LocalCluster.freePorts(2), LocalCluster.PATIENT, folder.resolve("shared")));
+    upOutput = succeed("""
+        export LC_ALL=C FLOTILLA_PERSISTENCE_DIRECTORY=elsewhere
+        ./flotilla up --detach --nodes 1 --heap 256m --http-port %d '-D%s' -Dflotilla.mapreduce.directory=%s 2>&1
+        """.formatted(LocalCluster.freePorts(2), LocalCluster.PATIENT, folder.resolve("shared")));
     cluster = LocalCluster.of(folder.resolve(".flotilla"));
   }
 
@@ -121,6 +124,56 @@ class EnvironmentTest {
   void statusWorksWithoutTheFolderOfUp(@TempDir Path elsewhere) throws IOException, InterruptedException {
     Cli.until(result -> result.status() == 0 && result.out().contains("n1") && result.out().contains("meta"),
         elsewhere, "status", "--endpoint", cluster.url("n1").toString());
+  }
+
+  @Test
+  void theNodesOfUpDoNotInheritTheVariablesOfKeys() {
+    assertThat(upOutput).contains("'up' ignores the variable FLOTILLA_PERSISTENCE_DIRECTORY");
+    assertThat(folder.resolve("elsewhere")).doesNotExist();
+  }
+
+  @Test
+  void theVariableOfTheEndpointYieldsToOptions(@TempDir Path elsewhere) throws IOException, InterruptedException {
+    cluster.expect(200, "PUT", "/v1/kv/endpoint", "1");
+
+    Cli.Result result = Cli.script(elsewhere, """
+        export FLOTILLA_ENDPOINT=%s
+        ./flotilla kv get endpoint
+        ./flotilla kv get endpoint --data '%s/n1'
+        export FLOTILLA_ENDPOINT=nonsense
+        ./flotilla kv get endpoint --endpoint %1$s
+        ./flotilla kv get endpoint --data '%2$s'
+        ./flotilla nodes
+        """.formatted(cluster.url("n1"), cluster.folder()));
+
+    assertThat(result.out()).isEqualTo("1111");
+    assertThat(result.status()).isEqualTo(2);
+    assertThat(result.err()).startsWith("Invalid value for the variable FLOTILLA_ENDPOINT: 'nonsense': must be a URL");
+  }
+
+  /** Each start fails, and its error shows which value has won. */
+  @Test
+  void argumentsOverrideVariablesWhichOverrideTheFile() throws IOException, InterruptedException {
+    List<String> errors = Cli.script(folder, """
+        echo 'flotilla { node.id = FILE, log.format = json }' > order.conf
+        ./flotilla node --config order.conf
+        export FLOTILLA_NODE_ID=VARIABLE
+        ./flotilla node --config order.conf
+        FLOTILLA_LOG_FORMAT=text ./flotilla node --config order.conf --id ARGUMENT
+        """).err().lines().toList();
+
+    assertThat(errors).satisfiesExactly(
+        error -> assertThat(error).startsWith("{\"time\":").contains("\"message\":\"flotilla.node.id = FILE: must be"),
+        error -> assertThat(error).startsWith("{\"time\":").contains("\"message\":\"FLOTILLA_NODE_ID = VARIABLE: must be"),
+        error -> assertThat(error).startsWith("flotilla node: flotilla.node.id = ARGUMENT: must be"));
+  }
+
+  @Test
+  void wrongUsageOfANodeIsOneLineOfJsonOnRequest() throws IOException, InterruptedException {
+    Cli.Result result = Cli.node(folder, List.of("-Dflotilla.log.format=json", "--config", "missing.conf"));
+
+    assertThat(result.status()).isEqualTo(2);
+    assertThat(result.err().lines()).singleElement().asString().startsWith("{\"time\":").contains("missing.conf");
   }
 
   @Test

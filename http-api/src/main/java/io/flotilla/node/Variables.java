@@ -65,7 +65,7 @@ public final class Variables {
   }
 
   /** Each value is a text. The code that reads the key converts it. */
-  Config config() {
+  public Config config() {
     return settings().entrySet().stream()
         .map(setting -> ConfigFactory.parseMap(Map.of(setting.getValue(), values.get(setting.getKey())), setting.getKey()))
         .reduce(ConfigFactory.empty(), Config::withFallback);
@@ -76,7 +76,7 @@ public final class Variables {
    *
    * @param file not yet resolved. A variable that it substitutes has an effect
    */
-  List<String> warnings(Config file) {
+  public List<String> warnings(Config file) {
     String substitutions = file.root().render(ConfigRenderOptions.concise());
     List<String> warnings = new ArrayList<>();
     for (String name : values.keySet()) {

@@ -2,6 +2,7 @@ package io.flotilla.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.http.ApiContract;
 import io.flotilla.http.Route;
@@ -34,13 +35,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares the routes and metrics in the manual, and the OpenAPI description, with those of a running node. */
+/** Compares the routes and metrics of a running node with the manual, the OpenAPI description and the dashboard. */
 @Tag("slow")
 class ManualTest {
   private static final Pattern ROUTE_ROW = Pattern.compile("(?m)^\\| `([A-Z]+ /\\S*)` \\| ([a-z]+) \\|");
   private static final Pattern METRIC_ROW = Pattern.compile("(?m)^\\| `(flotilla_\\w+)` \\| (\\w+) \\| ([^|]*)\\|");
   private static final Pattern METRIC_TYPE = Pattern.compile("(?m)^# TYPE (flotilla_\\w+)(?<!_max) (\\w+)$");
   private static final Pattern LABEL = Pattern.compile("[{,](\\w+)=\"");
+  private static final Pattern QUERIED = Pattern.compile("\\b((?:flotilla|jvm|process|system)_\\w+)");
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
   @TempDir
@@ -70,6 +72,7 @@ class ManualTest {
             .containsExactlyInAnyOrderElementsOf(served);
         assertThat(ApiContract.operations()).as("the OpenAPI description").containsExactlyInAnyOrderElementsOf(served);
         compareMetrics();
+        findQueriedMetrics();
       } finally {
         node.terminate();
         node.getWhenTerminated().toCompletableFuture().join();
@@ -94,6 +97,14 @@ class ManualTest {
       return assertThat(documented).containsExactlyInAnyOrderElementsOf(METRIC_TYPE.matcher(metrics).results()
           .map(type -> "%s %s %s".formatted(type.group(1), type.group(2), labelsOf(type.group(1), metrics))).toList());
     });
+  }
+
+  private void findQueriedMetrics() throws IOException {
+    Path deploy = Path.of("..", "deploy");
+    List<String> queries = new ObjectMapper().readTree(deploy.resolve("dashboard.json").toFile()).findValuesAsText("expr");
+    SortedSet<String> queried = namesIn(queries + Files.readString(deploy.resolve("alerts.yml")), QUERIED);
+    assertThat(queried).contains("flotilla_raft_leader", "flotilla_tls_certificate_expiry_seconds");
+    await(() -> assertThat(namesIn(send("GET", "/metrics", "").body(), Pattern.compile("(?m)^(\\w+)"))).containsAll(queried));
   }
 
   private static SortedSet<String> labelsOf(String metric, String metrics) {

@@ -1,0 +1,31 @@
+# Build it in the unpacked archive: docker build -f deploy/Dockerfile -t flotilla:1.0.0 .
+FROM eclipse-temurin:25-jre
+
+COPY bin /opt/flotilla/bin
+COPY conf /opt/flotilla/conf
+COPY lib /opt/flotilla/lib
+COPY licenses /opt/flotilla/licenses
+COPY LICENSE /opt/flotilla/LICENSE
+RUN ln -s /opt/flotilla/bin/flotilla /usr/local/bin/flotilla && install -d -o 10001 -g 10001 /var/lib/flotilla
+
+# A number, so that Kubernetes can check that the user is not root.
+USER 10001:10001
+VOLUME /var/lib/flotilla
+WORKDIR /var/lib/flotilla
+
+# The heap is half of the container's memory limit. The other half is for buffers, RocksDB and the JVMs of jobs.
+ENV FLOTILLA_NODE_OPTIONS="-XX:MaxRAMPercentage=50 -XX:ErgoHeapSizeLimit=0"
+# The node creates this folder so that only its owner can read it. The root of a volume is often open to others.
+ENV FLOTILLA_PERSISTENCE_DIRECTORY=/var/lib/flotilla/data
+# With these addresses, the node starts only if it has TLS or FLOTILLA_INSECURE=on.
+ENV FLOTILLA_HTTP_HOST=0.0.0.0
+ENV FLOTILLA_REMOTING_BIND_HOST=0.0.0.0
+ENV FLOTILLA_MAPREDUCE_SHUFFLE_BIND_HOST=0.0.0.0
+ENV FLOTILLA_MAPREDUCE_SHUFFLE_PORT=7356
+# For commands that run in the container.
+ENV FLOTILLA_ENDPOINT=http://127.0.0.1:8080
+
+# HTTP, remoting and map output.
+EXPOSE 8080 7355 7356
+ENTRYPOINT ["/opt/flotilla/bin/flotilla"]
+CMD ["node"]

@@ -1,0 +1,146 @@
+# Three nodes with TLS and access control. They need the secret flotilla-tls: see docs/deploy.md.
+
+# Gives each pod a name that outlives its IP address.
+apiVersion: v1
+kind: Service
+metadata:
+  name: flotilla
+spec:
+  clusterIP: None
+  # No node is ready before all initial nodes have found each other by these names.
+  publishNotReadyAddresses: true
+  selector: { app.kubernetes.io/name: flotilla }
+  ports:
+    - { name: https, port: 8080 }
+    - { name: remoting, port: 7355 }
+    - { name: shuffle, port: 7356 }
+---
+# For clients of the REST API. It has only the nodes that are ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: flotilla-api
+spec:
+  selector: { app.kubernetes.io/name: flotilla }
+  ports:
+    - { name: https, port: 8080, targetPort: https }
+---
+# A group of three replicas keeps its majority if one node is away.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: flotilla
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: { app.kubernetes.io/name: flotilla }
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: flotilla
+spec:
+  serviceName: flotilla
+  replicas: 3
+  # Otherwise the second pod would wait until the first is ready, and the first needs the second for that.
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels: { app.kubernetes.io/name: flotilla }
+  template:
+    metadata:
+      labels: { app.kubernetes.io/name: flotilla }
+    spec:
+      # Otherwise Kubernetes sets variables such as FLOTILLA_API_PORT, and the node warns of each.
+      enableServiceLinks: false
+      automountServiceAccountToken: false
+      terminationGracePeriodSeconds: 90
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 10001
+        # Otherwise each start would open the data folder and the local token to the group.
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: { type: RuntimeDefault }
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels: { app.kubernetes.io/name: flotilla }
+      containers:
+        - name: flotilla
+          # Replace this with the name under which you have pushed the image. The domain below does not exist.
+          image: registry.invalid/flotilla:1.0.0
+          args: [node]
+          env:
+            - name: POD
+              valueFrom: { fieldRef: { fieldPath: metadata.name } }
+            - name: NAMESPACE
+              valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
+            - { name: DOMAIN, value: "flotilla.$(NAMESPACE).svc" }
+            - { name: FLOTILLA_NODE_ID, value: "$(POD)" }
+            - { name: FLOTILLA_REMOTING_HOST, value: "$(POD).$(DOMAIN)" }
+            - { name: FLOTILLA_MAPREDUCE_SHUFFLE_HOST, value: "$(POD).$(DOMAIN)" }
+            - { name: FLOTILLA_HTTP_ADVERTISED_URL, value: "https://$(POD).$(DOMAIN):8080" }
+            # Keep this list if you add replicas. Further pods join through these nodes.
+            - name: FLOTILLA_CLUSTER_INITIAL_NODES
+              value: >-
+                flotilla-0=flotilla-0.$(DOMAIN):7355,
+                flotilla-1=flotilla-1.$(DOMAIN):7355,
+                flotilla-2=flotilla-2.$(DOMAIN):7355
+            # Turn this off once the cluster is ready. Otherwise pods that have all lost their volumes would found an empty one.
+            - { name: FLOTILLA_CLUSTER_BOOTSTRAP, value: "on" }
+            - { name: FLOTILLA_ACCESS, value: "on" }
+            - { name: FLOTILLA_HTTP_TLS_CERTIFICATE, value: /etc/flotilla/tls.crt }
+            - { name: FLOTILLA_HTTP_TLS_KEY, value: /etc/flotilla/tls.key }
+            - { name: FLOTILLA_REMOTING_TLS_CERTIFICATE, value: /etc/flotilla/tls.crt }
+            - { name: FLOTILLA_REMOTING_TLS_KEY, value: /etc/flotilla/tls.key }
+            - { name: FLOTILLA_REMOTING_TLS_CA, value: /etc/flotilla/ca.crt }
+            - { name: FLOTILLA_LOG_FORMAT, value: json }
+            # The memory limit has room for the JVM of one job.
+            - { name: FLOTILLA_MAPREDUCE_SLOTS, value: "1" }
+            - { name: FLOTILLA_ENDPOINT, value: "https://localhost:8080" }
+          ports:
+            - { name: https, containerPort: 8080 }
+            - { name: remoting, containerPort: 7355 }
+            - { name: shuffle, containerPort: 7356 }
+          # No limit for the processor, because a throttled leader misses its heartbeats.
+          resources:
+            requests: { cpu: "1", memory: 2Gi }
+            limits: { memory: 2Gi }
+          startupProbe:
+            httpGet: { scheme: HTTPS, port: https, path: /livez }
+            periodSeconds: 2
+            timeoutSeconds: 5
+            failureThreshold: 300
+          # Not /readyz: a restart does not help a node that waits for a majority.
+          livenessProbe:
+            httpGet: { scheme: HTTPS, port: https, path: /livez }
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: { scheme: HTTPS, port: https, path: /readyz }
+            periodSeconds: 5
+            timeoutSeconds: 5
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+          volumeMounts:
+            - { name: data, mountPath: /var/lib/flotilla }
+            - { name: tls, mountPath: /etc/flotilla, readOnly: true }
+            - { name: tmp, mountPath: /tmp }
+      volumes:
+        - name: tls
+          secret: { secretName: flotilla-tls }
+        - name: tmp
+          emptyDir: {}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: { storage: 10Gi }
