@@ -86,6 +86,12 @@ final class Sockets implements Extension {
       public void afterConnect(Socket socket) {
         outgoing.put(socket, connect.remoteAddress().getHostString() + ":" + connect.remoteAddress().getPort());
       }
+
+      // Warnings about an unknown host quote the options. With a hash code in them, none would count as repeated.
+      @Override
+      public String toString() {
+        return "recorded";
+      }
     });
     return new Tcp.Connect(connect.remoteAddress(), connect.localAddress(), CollectionConverters.asScala(options).toList(),
         connect.timeout(), connect.pullMode());

@@ -55,13 +55,18 @@ public final class Installation {
 
   /** Runs a script of bash, which ends at the first command that fails. */
   public Cli.Result run(Path workingFolder, String script) throws IOException, InterruptedException {
+    return Cli.run(builder(workingFolder, script));
+  }
+
+  /** The same script, for a caller that starts it and does not wait. */
+  public ProcessBuilder builder(Path workingFolder, String script) {
     List<String> command = new ArrayList<>();
     if (IS_ROOT) {
       command.addAll(List.of("setpriv", "--reuid=" + USER, "--regid=" + USER, "--clear-groups"));
     }
     command.addAll(List.of("env", "-i", "PATH=" + folder.resolve("path"), "JAVA_HOME=" + System.getProperty("java.home"),
         "bash", "-ec", script));
-    return Cli.run(new ProcessBuilder(command).directory(workingFolder.toFile()));
+    return new ProcessBuilder(command).directory(workingFolder.toFile());
   }
 
   /** Maven may share its folder with the programs that the user needs. So the user's PATH is one folder of links. */
