@@ -25,7 +25,8 @@ public final class EndpointVariable {
       return Optional.ofNullable(System.getenv(NAME)).filter(text -> !text.isBlank())
           .map(text -> Stream.of(text.split(",", -1)).map(String::strip).map(converter).toList());
     } catch (TypeConversionException wrong) {
-      throw new ParameterException(command, "Invalid value for the variable %s: %s".formatted(NAME, wrong.getMessage()), wrong);
+      throw new ParameterException(command,
+          "Invalid value for the variable %s: %s".formatted(NAME, wrong.getMessage()), wrong);
     }
   }
 }

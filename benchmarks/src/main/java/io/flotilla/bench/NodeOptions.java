@@ -24,7 +24,8 @@ final class NodeOptions {
   List<URI> urls() throws IOException {
     boolean namesLocalCluster = spec.commandLine().getParseResult().hasMatchedOption("--data");
     Optional<List<URI>> named = Optional.ofNullable(endpoints)
-        .or(() -> namesLocalCluster ? Optional.empty() : EndpointVariable.read(spec.commandLine(), new PlainNodeUrl()::convert));
+        .or(() -> namesLocalCluster ? Optional.empty()
+            : EndpointVariable.read(spec.commandLine(), new PlainNodeUrl()::convert));
     return named.isPresent() ? named.get() : Cluster.ofFolder(data);
   }
 }

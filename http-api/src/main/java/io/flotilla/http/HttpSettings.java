@@ -102,7 +102,8 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, i
    */
   private static boolean isLocal(SettingsReader reader) {
     Stream<String> hosts = Stream.of("flotilla.http.host", "flotilla.remoting.host").map(reader::text);
-    Stream<String> others = Stream.concat(remotingBindHost(reader).stream(), advertisedUrl(reader).map(URI::getHost).stream());
+    Stream<String> others =
+        Stream.concat(remotingBindHost(reader).stream(), advertisedUrl(reader).map(URI::getHost).stream());
     return Stream.concat(hosts, others).allMatch(host -> hasAddress(host, InetAddress::isLoopbackAddress));
   }
 

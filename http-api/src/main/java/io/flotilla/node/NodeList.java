@@ -56,7 +56,8 @@ final class NodeList {
     String host = Hosts.checked("a host in " + key, parts.group(2));
     require(!Hosts.isWildcard(host), key, item, "the host must be an address at which the other nodes reach this node");
     int port = Integer.parseInt(parts.group(3));
-    require(port >= 1 && port <= SettingsReader.MAX_PORT, key, item, "the port must be from 1 to " + SettingsReader.MAX_PORT);
+    require(port >= 1 && port <= SettingsReader.MAX_PORT, key, item,
+        "the port must be from 1 to " + SettingsReader.MAX_PORT);
     return new Contact(parts.group(1), host, port);
   }
 

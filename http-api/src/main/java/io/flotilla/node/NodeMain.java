@@ -81,7 +81,8 @@ public final class NodeMain implements Callable<Integer> {
    */
   private static void shortenDnsCache() {
     for (String time : List.of("ttl", "negative.ttl")) {
-      Security.setProperty("networkaddress.cache." + time, System.getProperty("sun.net.inetaddr." + time, DNS_CACHE_SECONDS));
+      Security.setProperty("networkaddress.cache." + time,
+          System.getProperty("sun.net.inetaddr." + time, DNS_CACHE_SECONDS));
     }
   }
 
@@ -95,8 +96,10 @@ public final class NodeMain implements Callable<Integer> {
     NodeMain main = new NodeMain(services);
     CommandLine command = withConventions(new CommandLine(main), new CommandLine.RunLast());
     CommandLine.IParameterExceptionHandler withUsage = command.getParameterExceptionHandler();
-    return command.setParameterExceptionHandler((wrong, given) -> main.logsJson
-        ? main.fail(wrong.getMessage(), CommandLine.ExitCode.USAGE) : withUsage.handleParseException(wrong, given)).execute(args);
+    command.setParameterExceptionHandler((wrong, given) -> main.logsJson
+        ? main.fail(wrong.getMessage(), CommandLine.ExitCode.USAGE)
+        : withUsage.handleParseException(wrong, given));
+    return command.execute(args);
   }
 
   /** Makes a command line read paths as {@link UserPaths} does, write UTF-8 in every locale, and end if its output cannot be written. */

@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The addresses on which a node listens, and those that it advertises. No test opens a port. */
 class AddressesTest {
   private static NodeSettings read(String keys) {
-    return NodeSettings.from(ConfigFactory.parseString("flotilla { node.id = n1, persistence.directory = data, %s }".formatted(keys)));
+    return NodeSettings.from(
+        ConfigFactory.parseString("flotilla { node.id = n1, persistence.directory = data, %s }".formatted(keys)));
   }
 
   @Test
@@ -30,7 +31,8 @@ class AddressesTest {
   @ParameterizedTest
   @ValueSource(strings = {"remoting", "mapreduce.shuffle"})
   void theRuleOfLoopbackJudgesTheBindAddress(String block) {
-    assertThat(read(block + " { host = 10.0.0.1, bind-host = 127.0.0.1 }").ports()).allMatch(port -> port.host().equals("127.0.0.1"));
+    assertThat(read(block + " { host = 10.0.0.1, bind-host = 127.0.0.1 }").ports())
+        .allMatch(port -> port.host().equals("127.0.0.1"));
     assertThatThrownBy(() -> read(block + ".bind-host = 0.0.0.0"))
         .hasMessageStartingWith("flotilla.%s.bind-host = 0.0.0.0: must be a loopback address", block);
   }

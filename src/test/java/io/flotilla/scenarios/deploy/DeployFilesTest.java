@@ -107,7 +107,8 @@ class DeployFilesTest {
 
   @Test
   void theFileForSystemdIsThatOfAFounderWithAccessControl(@TempDir Path folder) throws Exception {
-    String text = Files.readString(Image.DEPLOY.resolve("node.conf")).replace("/etc/flotilla", Secret.create(folder).folder().toString());
+    String text = Files.readString(Image.DEPLOY.resolve("node.conf"))
+        .replace("/etc/flotilla", Secret.create(folder).folder().toString());
 
     NodeSettings node = NodeSettings.from(ConfigFactory.parseString(text));
 

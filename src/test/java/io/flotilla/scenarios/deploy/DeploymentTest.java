@@ -13,6 +13,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -56,11 +57,13 @@ class DeploymentTest {
   @Test
   void theImageRunsANodeWithoutAFileAndWithHalfOfItsMemoryAsHeap() throws Exception {
     Image image = Image.read();
-    assertThat(image.argumentsOf("COPY")).allSatisfy(copy -> assertThat(installation.home().resolve(copy.split(" ", -1)[0])).exists());
+    assertThat(image.argumentsOf("COPY"))
+        .allSatisfy(copy -> assertThat(installation.home().resolve(copy.split(" ", -1)[0])).exists());
     Map<String, String> variables = Map.of("FLOTILLA_INSECURE", "on", "FLOTILLA_NODE_ID", "n1",
         "FLOTILLA_CLUSTER_INITIAL_NODES", "n1=127.0.0.1:7355", "FLOTILLA_LOG_FORMAT", "json", "FLOTILLA_PASWORD", "swordfish");
     List<String> healthCheck = Compose.read().texts("/n1/healthcheck/test").stream().skip(1).toList();
-    Container.Place place = new Container.Place(installation, installation.newWorkingFolder(), folder, "127.0.0.1", LocalCluster.freePorts(3));
+    Container.Place place =
+        new Container.Place(installation, installation.newWorkingFolder(), folder, "127.0.0.1", LocalCluster.freePorts(3));
 
     try (Container node = new Container(place, variables, "-XX:MaxRAM=1400m", image.wordsOf("CMD"))) {
       Await.until("the health check of Compose passes", () -> node.exec(healthCheck).status() == 0);
@@ -107,11 +110,11 @@ class DeploymentTest {
     pods.expect(pod, "POST", "/v1/mapreduce/jobs",
         "{'job':'wordcount','input':['%s/*.txt'],'output':'%<s/counts','reducers':3}".formatted(work).replace('\'', '"'));
     Await.until("the job has succeeded", () -> pods.expect(pod, "GET", "/v1/mapreduce/jobs", "").contains("\"succeeded\""));
-    String counts = "";
+    List<String> counts = new ArrayList<>();
     for (int part = 0; part < 3; part++) {
-      counts += Files.readString(work.resolve("counts/part-r-0000" + part));
+      counts.addAll(Files.readAllLines(work.resolve("counts/part-r-0000" + part)));
     }
-    return counts.lines().toList();
+    return counts;
   }
 
   private static double maxHeapOf(Container node) throws IOException {

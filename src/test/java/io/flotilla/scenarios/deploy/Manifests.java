@@ -32,7 +32,8 @@ import tools.jackson.databind.type.LogicalType;
 record Manifests(List<HasMetadata> objects) {
   private static final String NAMESPACE = "shop";
   private static final Pattern REFERENCE = Pattern.compile("\\$\\((\\w+)\\)");
-  private static final List<Class<? extends HasMetadata>> KINDS = List.of(Service.class, PodDisruptionBudget.class, StatefulSet.class);
+  private static final List<Class<? extends HasMetadata>> KINDS =
+      List.of(Service.class, PodDisruptionBudget.class, StatefulSet.class);
   private static final JsonMapper STRICT = JsonMapper.builder()
       .annotationIntrospector(new WithoutAdditionalProperties())
       .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -79,7 +80,8 @@ record Manifests(List<HasMetadata> objects) {
   }
 
   List<String> podNames() {
-    return IntStream.range(0, set().getSpec().getReplicas()).mapToObj(number -> set().getMetadata().getName() + "-" + number).toList();
+    return IntStream.range(0, set().getSpec().getReplicas())
+        .mapToObj(number -> set().getMetadata().getName() + "-" + number).toList();
   }
 
   /** The name that the cluster's DNS has for a pod. */

@@ -58,7 +58,8 @@ final class Pods implements AutoCloseable {
     int port = LocalCluster.freePorts(3);
     for (int number = 0; number < manifests.podNames().size(); number++) {
       pods.add(start(number,
-          new Container.Place(installation, installation.newWorkingFolder(), secret.folder(), "127.0.0.1" + (number + 1), port)));
+          new Container.Place(installation, installation.newWorkingFolder(), secret.folder(),
+              "127.0.0.1" + (number + 1), port)));
     }
     return List.copyOf(pods);
   }
@@ -87,7 +88,8 @@ final class Pods implements AutoCloseable {
   }
 
   void awaitAlive(Container pod) {
-    Await.until(pod.place().address() + " is alive", () -> passes(pod, spec.getStartupProbe()) && passes(pod, spec.getLivenessProbe()));
+    Await.until(pod.place().address() + " is alive",
+        () -> passes(pod, spec.getStartupProbe()) && passes(pod, spec.getLivenessProbe()));
   }
 
   void awaitReady(Container pod) {

@@ -83,7 +83,8 @@ public final class EndpointOptions {
   /** For requests that a node may take this long to answer. Raises a shorter {@code --timeout}. */
   public Endpoints open(Duration atLeast) throws IOException {
     Optional<List<URI>> named = named();
-    return new Endpoints(named.isPresent() ? named.get() : NodesFile.endpoints(data), timeout.compareTo(atLeast) < 0 ? atLeast : timeout,
+    return new Endpoints(named.isPresent() ? named.get() : NodesFile.endpoints(data),
+        timeout.compareTo(atLeast) < 0 ? atLeast : timeout,
         sockets(), new Tokens(Optional.ofNullable(tokenFile), certificate.isEmpty(), Optional.of(data).filter(_ -> certificate.isEmpty())));
   }
 

@@ -132,7 +132,8 @@ public final class UpCommand implements Callable<Integer> {
   /** Otherwise an operator could rely on FLOTILLA_ACCESS, for example. */
   private void warnOfVariables() {
     new Variables(System.getenv()).settings().forEach((name, key) -> spec.commandLine().getErr().println(
-        "'up' ignores the variable %s; use %s.".formatted(name, NodeConfig.isPlanned(key) ? "its options" : "-D" + key + "=VALUE")));
+        "'up' ignores the variable %s; use %s.".formatted(name,
+            NodeConfig.isPlanned(key) ? "its options" : "-D" + key + "=VALUE")));
   }
 
   /** Whether a node can start with this heap size. */

@@ -59,7 +59,8 @@ public final class LocalTaskRunner implements TaskRunner {
     environment.folder().clear();
     MapReduceSettings settings = environment.settings();
     return new LocalTaskRunner(environment, loader,
-        SegmentServer.start(environment.folder(), settings.shuffleBindHost(), settings.shufflePort(), settings.tls().map(TlsFiles::new)));
+        SegmentServer.start(environment.folder(), settings.shuffleBindHost(), settings.shufflePort(),
+            settings.tls().map(TlsFiles::new)));
   }
 
   @Override
