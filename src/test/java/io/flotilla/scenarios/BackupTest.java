@@ -60,11 +60,13 @@ class BackupTest {
       assertThat(backup(large, "restore", "first.gz").err()).contains("tokens are left out");
       assertThat(large.expect(200, "GET", "/v1/shards", "").findValuesAsText("group").stream().distinct()).hasSize(GROUPS);
       refuseFormerClients(large, former);
-      assertThat(run(large, "restore", "first.gz").err()).contains("the cluster is not empty");
+      assertThat(run(large, "restore", "first.gz").err()).contains("already been restored");
       saveDuringFailures(large);
     }
     try (LocalCluster last = LocalCluster.start(folder.resolve("last"), 1, LocalCluster.PATIENT)) {
       restoreDespiteACrash(last);
+      assertThat(run(last, "restore", "first.gz").err()).contains("the cluster is not empty");
+      last.expect(409, "POST", "/v1/restore/1/finish", "{'keys':0}");
       backup(last, "create", "last.gz");
       assertThat(recordsOf("last.gz")).isEqualTo(recordsOf("large.gz")).containsAll(recordsOf("first.gz"));
     }

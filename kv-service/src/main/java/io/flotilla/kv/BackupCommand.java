@@ -6,10 +6,10 @@ import java.util.UUID;
 /** A command of a backup. The reply is a {@link BackupState}. Any of them may be repeated or arrive late. */
 public sealed interface BackupCommand extends KvCommand {
   /**
-   * Stops new writes for {@code millis} of the group's time, unless the group is busy with another backup.
+   * Stops new writes for {@code millis} of the group's time, unless the group has a hold or a view already.
    *
    * @param id is new in each attempt
-   * @param owner is the same in all attempts. So an attempt need not wait until the previous one has expired
+   * @param owner is the same in all attempts. So an attempt may end what the previous one has left
    */
   @Since(2)
   record HoldWrites(UUID id, UUID owner, long millis) implements BackupCommand {}

@@ -11,7 +11,7 @@ import java.util.UUID;
  * What a backup or a restore must know about a group.
  *
  * @param served the ranges that the group serves
- * @param restore present while the group is closed
+ * @param restore the latest one. It stays after its end, so that late commands have no effect
  */
 @Since(2)
 public record BackupState(int level, long revision, List<KeyRange> served, Contents contents, Optional<Hold> hold,
@@ -48,19 +48,39 @@ public record BackupState(int level, long revision, List<KeyRange> served, Conte
   }
 
   /**
-   * A restore in progress.
+   * A group's part in a restore.
    *
-   * @param revision at which all groups will continue
+   * @param revision at which all groups will continue. It identifies the restore, and is higher for a later one
    * @param backup the SHA-256 of its file, so that no other file can continue it
    */
   @Since(2)
-  public record Restore(long revision, String backup) {}
+  public record Restore(long revision, String backup, Phase phase) {
+    public Restore withPhase(Phase next) {
+      return new Restore(revision, backup, next);
+    }
+  }
+
+  /** How far a restore is in one group. */
+  public enum Phase { CLOSED, OPENED, ABANDONED }
 
   public Optional<Hold> holdOf(UUID id) {
     return hold.filter(current -> current.id.equals(id));
   }
 
+  public boolean isIn(Phase phase, long restoreRevision) {
+    return restore.filter(latest -> latest.revision == restoreRevision && latest.phase == phase).isPresent();
+  }
+
   public boolean isClosedFor(long restoreRevision) {
-    return restore.filter(current -> current.revision == restoreRevision).isPresent();
+    return isIn(Phase.CLOSED, restoreRevision);
+  }
+
+  public boolean isClosed() {
+    return restore.filter(latest -> latest.phase == Phase.CLOSED).isPresent();
+  }
+
+  /** Whether the group has taken part in this restore or in a later one. */
+  public boolean hasSeen(long restoreRevision) {
+    return restore.filter(latest -> latest.revision >= restoreRevision).isPresent();
   }
 }

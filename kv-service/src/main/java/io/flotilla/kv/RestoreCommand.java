@@ -8,9 +8,9 @@ import java.util.List;
  * restore by the revision at which the groups will continue.
  */
 public sealed interface RestoreCommand extends KvCommand {
-  /** Closes the group for clients and moves, if it is empty and has not reached the restore's revision. */
+  /** Closes the group for clients and moves, if it is empty and has not seen this restore before. */
   @Since(2)
-  record CloseForRestore(BackupState.Restore restore) implements RestoreCommand {}
+  record CloseForRestore(long revision, String backup) implements RestoreCommand {}
 
   /** Stores these keys, if the group is closed. So a late copy cannot overwrite a client's write. */
   @Since(2)
@@ -19,4 +19,8 @@ public sealed interface RestoreCommand extends KvCommand {
   /** Continues at the revision, and serves clients again. */
   @Since(2)
   record OpenAfterRestore(long revision) implements RestoreCommand {}
+
+  /** Ensures that the group is not closed for this restore, now or later, unless it already has keys of it. */
+  @Since(2)
+  record AbandonRestore(long revision) implements RestoreCommand {}
 }

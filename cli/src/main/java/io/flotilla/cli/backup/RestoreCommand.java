@@ -110,7 +110,7 @@ final class RestoreCommand implements Callable<Integer> {
   private void addNames(RestoreApi cluster, byte[] lines) throws IOException, InterruptedException {
     List<String> differing = cluster.addNames(lines);
     if (!differing.isEmpty()) {
-      say("These names existed already, and keep their permissions: %s.".formatted(String.join(", ", differing)));
+      say("These names exist with other permissions, so they stay as they are: %s.".formatted(String.join(", ", differing)));
     }
     if (!withTokens) {
       say("The backup's tokens are left out, because --tokens is not given. Create new ones with 'flotilla access'.");

@@ -49,9 +49,14 @@ public record AccessList(long number, SortedMap<String, Permissions> names, Sort
     return next;
   }
 
-  /** Adds the names and tokens of a backup. An existing name keeps its permissions, because its user may be restoring. */
+  /**
+   * Adds the names and tokens of a backup. An existing name keeps its permissions, because its user may be restoring.
+   * If they differ, its saved tokens are left out. Otherwise they could get more permissions than they ever had.
+   */
   public AccessList withMissing(AccessList saved) {
     AccessList next = new AccessList(number + 1, new TreeMap<>(saved.names), new TreeMap<>(saved.tokens));
+    List<String> differing = differingFrom(saved);
+    next.tokens.values().removeIf(token -> differing.contains(token.name));
     next.names.putAll(names);
     next.tokens.putAll(tokens);
     return next;

@@ -43,7 +43,7 @@ final class Attempt {
   }
 
   private CompletionStage<Answer<Backup>> onHeld(States states) {
-    Optional<String> notHeld = states.first(state -> state.holdOf(id).isEmpty() || state.restore().isPresent());
+    Optional<String> notHeld = states.first(state -> state.holdOf(id).isEmpty() || state.isClosed());
     if (notHeld.isPresent()) {
       return failed("the group %s was not held together with the others".formatted(notHeld.get()));
     }

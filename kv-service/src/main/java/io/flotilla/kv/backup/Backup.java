@@ -46,8 +46,8 @@ public final class Backup {
   /** Cuts the groups, or lets them keep their views for longer. */
   CompletionStage<Answer<States>> keepViews() {
     renewedNanos = time.nanos();
-    return client.tell(held.groups(), group -> new BackupCommand.Cut(id, held.byGroup().get(group).hold().orElseThrow().index(),
-        IDLE_LIMIT.toMillis()), BackupClient.LIMIT);
+    return client.tell(held.groups(), group -> new BackupCommand.Cut(id, held.holdOf(group).index(), IDLE_LIMIT.toMillis()),
+        BackupClient.LIMIT);
   }
 
   /** The next keys, in order. The list is empty after the last one. */

@@ -45,14 +45,20 @@ public final class Backups {
 
   private CompletionStage<Answer<Backup>> attempt(States states, UUID owner) {
     return obstacleIn(states, owner).map(Answer::now)
-        .orElseGet(() -> new Attempt(client, time, states.groups(), newId()).run(owner));
+        .orElseGet(() -> Answer.after(endEarlier(states), _ -> new Attempt(client, time, states.groups(), newId()).run(owner)));
+  }
+
+  /** Ends what earlier attempts of the same owner have left. */
+  private CompletionStage<Answer<States>> endEarlier(States states) {
+    States held = states.where(state -> state.hold().isPresent());
+    return client.tell(held.groups(), group -> new BackupCommand.EndBackup(held.holdOf(group).id()), BackupClient.LIMIT);
   }
 
   private static Optional<Answer<Backup>> obstacleIn(States states, UUID owner) {
-    if (states.first(state -> state.restore().isPresent()).isPresent()) {
+    if (states.any(BackupState::isClosed)) {
       return Optional.of(new Answer.Conflict<>("a restore is in progress"));
     }
-    if (states.first(state -> state.hold().filter(hold -> !hold.owner().equals(owner)).isPresent()).isPresent()) {
+    if (states.any(state -> state.hold().filter(hold -> !hold.owner().equals(owner)).isPresent())) {
       return Optional.of(new Answer.Conflict<>("another backup is in progress; if its reader has died, it ends within a minute"));
     }
     return states.first(state -> state.level() < BackupState.LEVEL).map("the group %s is still being upgraded"::formatted)

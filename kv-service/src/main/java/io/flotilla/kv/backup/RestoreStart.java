@@ -7,13 +7,15 @@ import io.flotilla.cluster.placement.Survey;
 import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.kv.BackupState;
+import io.flotilla.kv.BackupState.Phase;
 import io.flotilla.kv.BackupState.Restore;
 import io.flotilla.kv.RestoreCommand;
 import io.flotilla.kv.move.ShardAdmin;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -38,25 +40,31 @@ final class RestoreStart {
     this.now = now;
   }
 
+  /** If two restores have closed groups, the earlier one is looked at first, because it must give way. */
   CompletionStage<Answer<Restores.Begun>> run() {
-    return Answer.changeAfter(client.survey(), found -> found.states().byGroup().values().stream()
-        .flatMap(state -> state.restore().stream()).findFirst()
+    return Answer.changeAfter(client.survey(), found -> found.states().where(BackupState::isClosed).byGroup().values().stream()
+        .flatMap(state -> state.restore().stream()).min(Comparator.comparingLong(Restore::revision))
         .map(restore -> resume(restore, found.states())).orElseGet(() -> start(found.states())));
   }
 
   private CompletionStage<Answer<Restores.Begun>> start(States states) {
-    Restore restore = new Restore(ShardAdmin.unusedRevision(now), backup.sha256());
-    if (now.isBefore(backup.time()) || restore.revision() <= Math.max(backup.revision(), states.highestRevision())) {
+    Optional<String> used = states.first(state -> !state.contents().isUnused());
+    if (used.isPresent()) {
+      return conflict(states.any(this::hasRestoredThisBackup) ? "this backup has already been restored into the cluster"
+          : "the cluster is not empty: the group %s has keys, leases or locks; restore into a new cluster".formatted(used.get()));
+    }
+    long revision = ShardAdmin.unusedRevision(now);
+    boolean isUsed = revision <= Math.max(backup.revision(), states.highestRevision()) || states.any(state -> state.hasSeen(revision));
+    if (now.isBefore(backup.time()) || isUsed) {
       return conflict("the node's clock shows %s, which is behind the backup of %s, or behind an earlier restore; correct it"
           .formatted(now.truncatedTo(ChronoUnit.SECONDS), backup.time().truncatedTo(ChronoUnit.SECONDS)));
     }
-    Optional<String> used = states.first(state -> !state.contents().isUnused());
-    if (used.isPresent()) {
-      return conflict("the cluster is not empty: the group %s has keys, leases or locks; restore into a new cluster"
-          .formatted(used.get()));
-    }
     return Answer.after(BackupClient.ofMeta(planner.overview()), overview ->
-        Answer.after(spread(overview.survey()), found -> closeFirst(restore, found.states())));
+        Answer.after(spread(overview.survey()), found -> close(revision, found.states())));
+  }
+
+  private boolean hasRestoredThisBackup(BackupState state) {
+    return state.restore().filter(latest -> latest.backup().equals(backup.sha256())).isPresent();
   }
 
   private CompletionStage<Answer<BackupClient.Found>> spread(Survey survey) {
@@ -78,44 +86,36 @@ final class RestoreStart {
     return isMoving ? new AdminReply.InProgress("shards are moving", "moves") : new AdminReply.Done();
   }
 
-  /** One group goes first. Otherwise two restores could close a part of the groups each. */
-  private CompletionStage<Answer<Restores.Begun>> closeFirst(Restore restore, States states) {
-    RestoreCommand close = new RestoreCommand.CloseForRestore(restore);
-    return Answer.after(client.tell(List.of(states.groups().first()), close, BackupClient.LIMIT), first ->
-        first.first(state -> state.isClosedFor(restore.revision())).isPresent()
-            ? closeAll(restore, states) : unavailable("the groups cannot be closed yet"));
-  }
-
-  private CompletionStage<Answer<Restores.Begun>> closeAll(Restore restore, States before) {
-    RestoreCommand close = new RestoreCommand.CloseForRestore(restore);
+  private CompletionStage<Answer<Restores.Begun>> close(long revision, States before) {
+    RestoreCommand close = new RestoreCommand.CloseForRestore(revision, backup.sha256());
     return Answer.after(client.tell(before.groups(), close, BackupClient.LIMIT), states -> {
-      States closed = states.where(state -> state.isClosedFor(restore.revision()));
+      States closed = states.where(state -> state.isClosedFor(revision));
       if (closed.coverAllKeys()) {
-        return new Answer.Done<>(new Restores.Begun(restore.revision(), closed.keys())).now();
+        return new Answer.Done<>(new Restores.Begun(revision, closed.keys())).now();
       }
-      return states.first(state -> state.restore().isEmpty() && !state.contents().isUnused()).isPresent()
-          ? giveUp(restore, closed) : unavailable("the groups cannot be closed yet");
+      // If a client has written meanwhile, its group gives up first. Then no other node can begin to load while the rest opens.
+      States used = states.where(state -> !state.isClosed() && !state.contents().isUnused());
+      return used.groups().isEmpty() ? unavailable("the groups cannot be closed yet") : abandon(revision, used);
     });
   }
 
   private CompletionStage<Answer<Restores.Begun>> resume(Restore restore, States states) {
-    States closed = states.where(state -> state.isClosedFor(restore.revision()));
-    boolean isOpening = Restores.isOpening(states, restore.revision());
-    if (isOpening && closed.keys() == 0) {
-      return giveUp(restore, closed); // A complete restore opens a group with keys last, so this one was being given up.
+    long revision = restore.revision();
+    boolean isOpening = states.any(state -> state.isIn(Phase.OPENED, revision));
+    if (!isOpening && states.any(state -> state.hasSeen(revision) && !state.isClosedFor(revision))) {
+      return states.where(state -> state.isClosedFor(revision)).keys() == 0 ? abandon(revision, states)
+          : conflict("the cluster has a part of a restore that was given up; restore into a new cluster");
     }
     if (!restore.backup().equals(backup.sha256())) {
       return conflict(("the restore of another backup has begun, whose SHA-256 is %s; continue it with that file, "
           + "or use a new cluster").formatted(restore.backup()));
     }
-    return isOpening ? new Answer.Done<>(new Restores.Begun(restore.revision(), backup.keys())).now() : closeAll(restore, states);
+    return isOpening ? new Answer.Done<>(new Restores.Begun(revision, backup.keys())).now() : close(revision, states);
   }
 
-  /** A client has written to a group before it was closed. The others are still empty. */
-  private CompletionStage<Answer<Restores.Begun>> giveUp(Restore restore, States closed) {
-    RestoreCommand open = new RestoreCommand.OpenAfterRestore(restore.revision());
-    return Answer.after(client.tell(closed.groups(), open, BackupClient.LIMIT),
-        _ -> unavailable("a client has written to the cluster, so the groups were opened again"));
+  private CompletionStage<Answer<Restores.Begun>> abandon(long revision, States groups) {
+    return Answer.after(client.tell(groups.groups(), new RestoreCommand.AbandonRestore(revision), BackupClient.LIMIT),
+        _ -> unavailable("a client or another restore has interfered, so the groups are being opened again"));
   }
 
   private static <T> CompletionStage<Answer<T>> conflict(String detail) {

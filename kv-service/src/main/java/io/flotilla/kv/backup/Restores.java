@@ -7,6 +7,7 @@ import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.ShardMap;
+import io.flotilla.kv.BackupState;
 import io.flotilla.kv.RestoreCommand;
 import io.flotilla.kv.SavedKey;
 import java.time.Instant;
@@ -78,7 +79,7 @@ public final class Restores {
   public CompletionStage<Answer<Long>> finish(long id, long keys) {
     return Answer.changeAfter(client.survey(), found -> {
       States closed = found.states().where(state -> state.isClosedFor(id));
-      if (isOpening(found.states(), id)) {
+      if (found.states().any(state -> state.isIn(BackupState.Phase.OPENED, id))) { // The keys were counted before that.
         return open(id, closed);
       }
       if (!closed.coverAllKeys()) {
@@ -89,18 +90,9 @@ public final class Restores {
     });
   }
 
-  /** Whether a group has been opened. No group is opened before all keys are loaded, unless the restore is given up. */
-  static boolean isOpening(States states, long id) {
-    return states.first(state -> state.restore().isEmpty() && state.revision() >= id && !state.served().isEmpty()).isPresent();
-  }
-
-  /** A group with keys comes last. After a crash, it shows that the restore was complete, and not being given up. */
   private CompletionStage<Answer<Long>> open(long id, States closed) {
-    List<String> last = closed.first(state -> state.contents().keys() > 0).stream().toList();
-    List<String> others = closed.groups().stream().filter(group -> !last.contains(group)).toList();
-    RestoreCommand open = new RestoreCommand.OpenAfterRestore(id);
-    return Answer.after(client.tell(others, open, BackupClient.LIMIT),
-        _ -> Answer.after(client.tell(last, open, BackupClient.LIMIT), _ -> new Answer.Done<>(id).now()));
+    return Answer.after(client.tell(closed.groups(), new RestoreCommand.OpenAfterRestore(id), BackupClient.LIMIT),
+        _ -> new Answer.Done<>(id).now());
   }
 
   private static <T> CompletionStage<Answer<T>> notInProgress(long id) {

@@ -31,6 +31,15 @@ record States(SortedMap<String, BackupState> byGroup) {
     return where(property).byGroup.keySet().stream().findFirst();
   }
 
+  boolean any(Predicate<BackupState> property) {
+    return byGroup.values().stream().anyMatch(property);
+  }
+
+  /** The group must have one. */
+  BackupState.Hold holdOf(String group) {
+    return byGroup.get(group).hold().orElseThrow();
+  }
+
   long keys() {
     return byGroup.values().stream().mapToLong(state -> state.contents().keys()).sum();
   }

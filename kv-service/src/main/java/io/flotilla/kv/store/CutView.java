@@ -1,5 +1,6 @@
 package io.flotilla.kv.store;
 
+import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.BackupQuery;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.LeaseId;
@@ -34,8 +35,8 @@ final class CutView {
     return isKept ? TreeStore.sizeOf(key, record) : 0;
   }
 
-  BackupQuery.Keys read(Span span, Key from) {
-    PageReader page = new PageReader(span);
+  BackupQuery.Keys read(KeyRange range, Key from) {
+    PageReader page = new PageReader(range);
     CopyOnWriteTree.scan(records, from.utf8(), page::offer);
     return new BackupQuery.Keys(page.keys, page.next);
   }
@@ -52,18 +53,18 @@ final class CutView {
   }
 
   private final class PageReader {
-    private final Span span;
+    private final KeyRange range;
     private final List<SavedKey> keys = new ArrayList<>();
     private long bytes;
     private Optional<Key> next = Optional.empty();
 
-    PageReader(Span span) {
-      this.span = span;
+    PageReader(KeyRange range) {
+      this.range = range;
     }
 
     /** A single large record gets a page of its own. */
     boolean offer(byte[] key, Versioned record) {
-      if (!span.contains(key)) {
+      if (!range.contains(key)) {
         return false;
       }
       bytes += TreeStore.sizeOf(key, record);

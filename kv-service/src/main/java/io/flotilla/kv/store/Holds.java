@@ -43,8 +43,7 @@ final class Holds {
 
   /** A repetition does not extend the hold. Otherwise writes could wait for longer than its time. */
   private void onHold(BackupCommand.HoldWrites request, long index) {
-    boolean isOfOtherOwner = hold.isPresent() && !hold.get().owner().equals(request.owner());
-    if (!isCurrent(request.id()) && !isOfOtherOwner) {
+    if (hold.isEmpty()) {
       set(Optional.of(new Hold(request.id(), request.owner(), index, false, nowMillis() + request.millis())));
     }
   }
@@ -100,7 +99,7 @@ final class Holds {
     if (!isCurrent(query.id())) {
       return new BackupQuery.NoView("it has ended the backup, because no page was read for too long, or another attempt began");
     }
-    return view.isPresent() ? view.get().read(Span.of(query.range()), query.from()) : new BackupQuery.NoView(whyNoView);
+    return view.isPresent() ? view.get().read(query.range(), query.from()) : new BackupQuery.NoView(whyNoView);
   }
 
   private boolean isCurrent(UUID id) {

@@ -1,6 +1,8 @@
 package io.flotilla.kv.store;
 
 import io.flotilla.kv.BackupState;
+import io.flotilla.kv.BackupState.Phase;
+import io.flotilla.kv.BackupState.Restore;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.RestoreCommand;
@@ -19,12 +21,15 @@ final class Loader {
 
   void apply(RestoreCommand command, BackupState state) {
     switch (command) {
-      case RestoreCommand.CloseForRestore(var restore) -> {
-        // The opening raises the revision, so a late copy cannot close the group again.
-        boolean isLate = state.revision() >= restore.revision();
-        boolean isFree = state.restore().isEmpty() && state.contents().isUnused() && !state.contents().isMoving();
-        if (isFree && !isLate) {
-          store.setRestore(Optional.of(restore));
+      case RestoreCommand.CloseForRestore(var revision, var backup) -> {
+        if (isFree(state) && !state.hasSeen(revision)) {
+          store.setRestore(new Restore(revision, backup, Phase.CLOSED));
+        }
+      }
+      case RestoreCommand.AbandonRestore(var revision) -> {
+        boolean isBeforeClosing = !state.isClosed() && !state.hasSeen(revision);
+        if (isBeforeClosing || (state.isClosedFor(revision) && state.contents().keys() == 0)) {
+          store.setRestore(new Restore(revision, "", Phase.ABANDONED));
         }
       }
       case RestoreCommand.LoadKeys(var revision, var keys) -> {
@@ -38,6 +43,12 @@ final class Loader {
         }
       }
     }
+  }
+
+  /** A group without shards would never be opened. A held group must not get keys before its cut. */
+  private boolean isFree(BackupState state) {
+    boolean isIdle = !state.isClosed() && !state.contents().isMoving() && !store.keyLocks.isHeld();
+    return isIdle && state.contents().isUnused() && !state.served().isEmpty();
   }
 
   private void load(SavedKey saved, long restoreRevision) {
@@ -58,6 +69,6 @@ final class Loader {
   private void open(long revision) {
     store.leases.reschedule(Span.ALL, store.revisions.timeMillis());
     store.raiseRevision(revision);
-    store.setRestore(Optional.empty());
+    store.setRestore(store.restore().orElseThrow().withPhase(Phase.OPENED));
   }
 }

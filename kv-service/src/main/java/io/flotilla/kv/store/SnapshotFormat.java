@@ -186,7 +186,7 @@ final class SnapshotFormat {
     for (NamedPart part : version == VERSION_WITH_PARTS ? readAll(data, PART) : List.<NamedPart>of()) {
       switch (part) {
         case HoldPart(var hold) -> holds.set(Optional.of(hold));
-        case RestorePart(var restore) -> store.setRestore(Optional.of(restore));
+        case RestorePart(var restore) -> store.setRestore(restore);
       }
     }
     long computed = crc.getValue();

@@ -69,17 +69,18 @@ final class Store {
     history.trim(bounds.maxHistoryBytes(), revisions.latest());
   }
 
-  /** Present while the group is closed for a restore. It then has only a part of its keys. */
+  /** The latest restore. */
   Optional<BackupState.Restore> restore() {
     return restore;
   }
 
-  void setRestore(Optional<BackupState.Restore> next) {
-    restore = next;
+  void setRestore(BackupState.Restore next) {
+    restore = Optional.of(next);
   }
 
+  /** A group that is closed for a restore has only a part of its keys. */
   boolean isClosed() {
-    return restore.isPresent();
+    return restore.isPresent() && restore.get().phase() == BackupState.Phase.CLOSED;
   }
 
   void raiseRevision(long revision) {

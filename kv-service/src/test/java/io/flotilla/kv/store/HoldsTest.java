@@ -98,7 +98,7 @@ class HoldsTest {
 
   @Test
   void aSnapshotKeepsAGroupClosed() throws IOException {
-    tell(group, new RestoreCommand.CloseForRestore(new BackupState.Restore(5, "backup")));
+    tell(group, new RestoreCommand.CloseForRestore(5, "backup"));
     Machine replica = atLevelTwo();
     replica.restore(group.snapshot());
     assertThat(tryPut(replica)).isInstanceOf(KvResult.TryLater.class);
@@ -150,8 +150,45 @@ class HoldsTest {
     Optional<SavedKey.Lease> lease = Optional.of(new SavedKey.Lease(1, "app", Duration.ofMinutes(1), Duration.ZERO));
     List<SavedKey> keys = IntStream.range(0, 100)
         .mapToObj(i -> new SavedKey(Key.of("key " + i), new byte[i], 1, 1, 1, lease.filter(_ -> isLeased))).toList();
-    tell(group, new RestoreCommand.CloseForRestore(new BackupState.Restore(5, "backup")));
+    tell(group, new RestoreCommand.CloseForRestore(5, "backup"));
     tell(group, new RestoreCommand.LoadKeys(5, keys));
     assertThat(keys.stream().mapToLong(SavedKey::sizeBytes).sum()).isCloseTo(group.machine.sizeBytes(), Percentage.withPercentage(5));
+  }
+
+  @Test
+  void aLateHoldDoesNotEndALaterAttempt() {
+    cut();
+    tell(group, new BackupCommand.HoldWrites(new UUID(5, 5), OWNER, 1_000));
+    assertThat(firstPage()).isInstanceOf(BackupQuery.Keys.class);
+  }
+
+  @Test
+  void aGroupIsNotClosedWhileItIsHeldOrHasNoShards() {
+    hold();
+    assertThat(tell(group, new RestoreCommand.CloseForRestore(5, "backup")).isClosed()).isFalse();
+    Machine spare = new Machine(new KvStateMachine("g2", 0));
+    spare.machine.useLevel(BackupState.LEVEL);
+    assertThat(tell(spare, new RestoreCommand.CloseForRestore(5, "backup")).isClosed()).isFalse();
+  }
+
+  @Test
+  void anAbandonedRestoreCannotCloseTheGroupLater() {
+    tell(group, new RestoreCommand.AbandonRestore(5));
+    assertThat(tell(group, new RestoreCommand.CloseForRestore(5, "backup")).isClosed()).isFalse();
+    assertThat(tell(group, new RestoreCommand.CloseForRestore(6, "backup")).isClosed()).isTrue();
+  }
+
+  @Test
+  void aGroupWithLoadedKeysStaysClosedIfItsRestoreIsAbandoned() {
+    tell(group, new RestoreCommand.CloseForRestore(5, "backup"));
+    tell(group, new RestoreCommand.LoadKeys(5, List.of(new SavedKey(Key.of("a"), new byte[0], 1, 1, 1, Optional.empty()))));
+    assertThat(tell(group, new RestoreCommand.AbandonRestore(5)).isClosed()).isTrue();
+  }
+
+  @Test
+  void aViewHasEvenTheKeysThatAreNotUtf8() {
+    group.apply(new KvRequest.Put(new Key(new byte[] {-1, 1}), new byte[0], KvRequest.Condition.ALWAYS));
+    cut();
+    assertThat(((BackupQuery.Keys) firstPage()).keys()).hasSize(1);
   }
 }

@@ -3,6 +3,7 @@ package io.flotilla.simulation.scenario.backup;
 import static io.flotilla.simulation.law.LawBroken.require;
 import static io.flotilla.simulation.scenario.backup.RestoreStory.LAW;
 
+import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Directed scenarios of restores. */
@@ -30,7 +32,8 @@ public final class RestoreScenarios {
         of("BK21", "LateCommandsOfARestore", RestoreScenarios::lateCommands),
         of("BK22", "ClientWritesBeforeTheClosing", RestoreScenarios::clientWrites),
         of("BK23", "RestoreStopsWhileOpening", RestoreScenarios::crashWhileOpening),
-        of("BK24", "RestoredLeasesKeepTheirTime", RestoreScenarios::leases));
+        of("BK24", "RestoredLeasesKeepTheirTime", RestoreScenarios::leases),
+        of("BK25", "TwoRestoresAtOnce", RestoreScenarios::twoRestores));
   }
 
   private static Scenario of(String id, String title, Consumer<RestoreStory> play) {
@@ -83,6 +86,27 @@ public final class RestoreScenarios {
     require(story.await(begun) instanceof Answer.Conflict, LAW, "the restore mixes its keys with those of a client");
     require(story.checkReads(), "Progress", "a group stays closed");
     require(story.await(story.client().get("z")) instanceof KvReply.Found, "Acknowledged writes", "the client's key is lost");
+  }
+
+  /** Each closes a part of the groups. The earlier one must give way, and its late commands must do no harm. */
+  private static void twoRestores(RestoreStory story) {
+    Predicate<GroupRequest> closes = Gate.commands(RestoreCommand.CloseForRestore.class);
+    story.gate.hold(closes);
+    story.shards.go(() -> story.begin(story.restores));
+    story.shards.expect(story.gate::isHolding, "the first restore does not reach the gate");
+    Gate second = new Gate(story.cluster.groups(RestoreStory.DOOR));
+    second.hold(closes.and(request -> !request.groupId().equals("g2")));
+    story.shards.go(() -> story.begin(story.cluster.restores(RestoreStory.DOOR, second)));
+    story.shards.expect(second::isHolding, "the second restore does not reach the gate");
+    story.shards.advance(50);
+    story.gate.open();
+    story.shards.advance(story.world.random().nextInt(500));
+    second.open();
+    story.shards.end();
+    story.load(story.restores, 1);
+    story.repeat(RestoreCommand.class);
+    story.complete(story.restores);
+    story.expectAllKeys();
   }
 
   private static void crashWhileOpening(RestoreStory story) {
