@@ -3,8 +3,10 @@ package io.flotilla.backup;
 import io.flotilla.cluster.access.AccessList;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.SavedKey;
+import io.flotilla.text.Utf8;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.HexFormat;
 import java.util.Optional;
 
 /** Writes a backup. One thread at a time may use it. It never closes the stream that it writes to. */
@@ -28,6 +30,10 @@ public final class BackupWriter implements AutoCloseable {
   public void write(SavedKey saved) throws IOException {
     if (previous.isPresent() && previous.get().compareTo(saved.key()) >= 0) {
       throw new IllegalArgumentException("the key '%s' must be above '%s'".formatted(saved.key(), previous.get()));
+    }
+    byte[] key = saved.key().utf8();
+    if (Utf8.firstMalformed(key, 0, key.length) < key.length) { // Otherwise a restore would create another key.
+      throw new IOException("the key with the bytes %s is not UTF-8; delete it with the Java client".formatted(HexFormat.of().formatHex(key)));
     }
     byte[] line = KeyLines.write(saved);
     if (line.length > Lines.MAX_BYTES) {

@@ -91,6 +91,12 @@ class BackupFileTest {
   }
 
   @Test
+  void theWriterRefusesAKeyThatIsNotUtf8() {
+    SavedKey saved = new SavedKey(new Key(new byte[] {'a', -128}), new byte[0], 1, 1, 1, Optional.empty());
+    assertThatThrownBy(() -> Samples.backupOf(List.of(saved))).hasMessageContaining("6180 is not UTF-8");
+  }
+
+  @Test
   void theWriterRefusesKeysOutOfOrder() {
     assertThatThrownBy(() -> Samples.backupOf(List.of(Samples.KEYS.get(1), Samples.KEYS.get(1))))
         .isInstanceOf(IllegalArgumentException.class).hasMessage("the key 'a' must be above 'a'");

@@ -2,6 +2,7 @@ package io.flotilla.kv.backup;
 
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.kv.BackupCommand;
 import io.flotilla.kv.BackupState;
 import java.time.Duration;
 import java.util.Optional;
