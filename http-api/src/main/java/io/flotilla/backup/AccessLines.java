@@ -56,7 +56,8 @@ public final class AccessLines {
     ObjectNode line = Fields.newObject().put("name", name);
     permissions.read().forEach(line.putArray("read")::add);
     permissions.write().forEach(line.putArray("write")::add);
-    return Fields.lineOf(line.put("operate", permissions.operate()).put("jobs", permissions.jobs()).put("admin", permissions.admin()));
+    return Fields.lineOf(line.put("operate", permissions.operate()).put("jobs", permissions.jobs())
+        .put("admin", permissions.admin()));
   }
 
   private static byte[] lineOf(String hash, AccessList.Token token) {

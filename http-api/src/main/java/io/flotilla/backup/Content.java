@@ -60,18 +60,22 @@ public final class Content extends FilterInputStream {
   private static Content ofUnpacked(Peeked file) throws IOException {
     String head = textOf(file.head());
     if (head.startsWith(CONSUL_SNAPSHOT)) {
-      throw new BadFileException("the file is a snapshot of Consul; restore it there, and then use 'flotilla kv import --from consul'");
+      throw new BadFileException(
+          "the file is a snapshot of Consul; restore it there, and then use 'flotilla kv import --from consul'");
     }
     if (ETCD_SNAPSHOT.matcher(head).lookingAt()) {
-      throw new BadFileException("the file is a snapshot of etcd; start etcd with it, and then use 'flotilla kv import --from etcd'");
+      throw new BadFileException(
+          "the file is a snapshot of etcd; start etcd with it, and then use 'flotilla kv import --from etcd'");
     }
     return switch (FileKind.of(file.head())) {
       case FileKind.Text(var charset, var markBytes) -> {
         file.skipNBytes(markBytes);
         yield ofText(new Peeked(charset.equals(UTF_8) ? file : new Transcoded(file, charset)));
       }
-      case FileKind.Compressed packed -> throw new BadFileException("the file is %s; unpack it first".formatted(packed.description()));
-      case FileKind.Unreadable(var what, var remedy) -> throw new BadFileException("the file is %s; %s".formatted(what, remedy));
+      case FileKind.Compressed packed ->
+          throw new BadFileException("the file is %s; unpack it first".formatted(packed.description()));
+      case FileKind.Unreadable(var what, var remedy) ->
+          throw new BadFileException("the file is %s; %s".formatted(what, remedy));
     };
   }
 

@@ -34,9 +34,11 @@ public final class Fields {
   private static final Instant END_OF_TIME = Instant.parse("9999-12-31T23:59:59Z");
   /** Parts of the library's messages that only make sense to a Java programmer. */
   private static final Pattern INTERNALS =
-      Pattern.compile(", from `[^`]*`| \\((start marker at|maybe|consider|for \\w+ starting) .*|: (enable `|maybe a ).*", Pattern.DOTALL);
+      Pattern.compile(", from `[^`]*`| \\((start marker at|maybe|consider|for \\w+ starting) .*"
+          + "|: (enable `|maybe a ).*", Pattern.DOTALL);
   private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactory.builder()
-      .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).maxStringLength(Lines.MAX_BYTES).build())
+      .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH)
+          .maxStringLength(Lines.MAX_BYTES).build())
       .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build());
 
   private final String place;
@@ -102,7 +104,8 @@ public final class Fields {
     List<String> allowed = Arrays.asList(known);
     for (Map.Entry<String, JsonNode> field : object.properties()) {
       if (!allowed.contains(field.getKey())) {
-        throw refused("unknown field '%s%s': must be one of %s".formatted(path, shown(field.getKey()), String.join(", ", known)));
+        throw refused("unknown field '%s%s': must be one of %s"
+            .formatted(path, shown(field.getKey()), String.join(", ", known)));
       }
     }
   }
@@ -124,7 +127,8 @@ public final class Fields {
   /** Checks the bytes that this field stands for. */
   public Key keyOf(String name, byte[] bytes) throws BadFileException {
     if (bytes.length < KvLimits.MIN_KEY_BYTES || bytes.length > KvLimits.MAX_KEY_BYTES) {
-      throw refused("%s has %s bytes: must have %s to %s".formatted(name, bytes.length, KvLimits.MIN_KEY_BYTES, KvLimits.MAX_KEY_BYTES));
+      throw refused("%s has %s bytes: must have %s to %s"
+          .formatted(name, bytes.length, KvLimits.MIN_KEY_BYTES, KvLimits.MAX_KEY_BYTES));
     }
     if (Utf8.firstMalformed(bytes, 0, bytes.length) < bytes.length) {
       throw refused("%s '%s' is not UTF-8".formatted(name, shown(RawText.of(bytes))));
@@ -232,6 +236,7 @@ public final class Fields {
   }
 
   private static String shown(String text, int maxLength) {
-    return Printable.line(text.length() <= maxLength ? text : text.substring(0, text.offsetByCodePoints(maxLength, -1)) + "...");
+    return Printable.line(text.length() <= maxLength ? text
+        : text.substring(0, text.offsetByCodePoints(maxLength, -1)) + "...");
   }
 }

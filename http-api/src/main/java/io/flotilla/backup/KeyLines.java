@@ -41,7 +41,8 @@ public final class KeyLines {
     Key key = line.key("key");
     byte[] value = line.base64("value");
     long revision = line.number("revision", 1, MAX_REVISION);
-    return new SavedKey(key, value, line.number("version", 1, MAX_REVISION), revision, line.number("createdRevision", 1, revision),
+    return new SavedKey(key, value, line.number("version", 1, MAX_REVISION), revision,
+        line.number("createdRevision", 1, revision),
         line.has("lease") ? Optional.of(leaseOf(line.object("lease"))) : Optional.empty());
   }
 

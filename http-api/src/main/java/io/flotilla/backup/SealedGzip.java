@@ -21,9 +21,9 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
 /**
- * Gzip (RFC 1952) in which every bit is checked. Plain gzip checks only the unpacked bytes, so it misses damage to its header,
- * to padding and to unused codes. Here the header has its own checksum, and announces a seal: a second, empty member, whose
- * comment is the CRC-32 of all bytes before it. Any gzip program unpacks such a file.
+ * Gzip (RFC 1952) in which every bit is checked. Plain gzip checks only the unpacked bytes, so it misses damage to its
+ * header, to padding and to unused codes. Here the header has its own checksum, and announces a seal: a second, empty
+ * member, whose comment is the CRC-32 of all bytes before it. Any gzip program unpacks such a file.
  */
 final class SealedGzip {
   private static final byte[] HEADER = header("Flotilla backup");
@@ -66,7 +66,9 @@ final class SealedGzip {
     }
   }
 
-  /** Unpacks any gzip, and checks the seal if the header announces one. Damage is a {@link BadFileException} without a place. */
+  /**
+   * Unpacks any gzip, and checks the seal if the header announces one. Damage is a {@link BadFileException} without a place.
+   */
   static final class Input extends BlockStream {
     private final Optional<BeforeSeal> sealed;
     private final InputStream text;
@@ -102,7 +104,8 @@ final class SealedGzip {
     }
 
     private static BadFileException refusal(IOException damaged) {
-      return new BadFileException(damaged instanceof EOFException ? "the file is cut off" : "the file is damaged: " + damaged.getMessage());
+      return new BadFileException(damaged instanceof EOFException ? "the file is cut off"
+          : "the file is damaged: " + damaged.getMessage());
     }
   }
 
@@ -142,7 +145,8 @@ final class SealedGzip {
 
   /** With the flags FHCRC and FCOMMENT, without a time, from an unknown system. */
   private static byte[] header(String comment) {
-    byte[] start = HexFormat.of().parseHex("1f8b08120000000000ff" + HexFormat.of().formatHex(comment.getBytes(US_ASCII)) + "00");
+    byte[] start =
+        HexFormat.of().parseHex("1f8b08120000000000ff" + HexFormat.of().formatHex(comment.getBytes(US_ASCII)) + "00");
     CRC32 crc = new CRC32();
     crc.update(start);
     return littleEndian(start.length + Short.BYTES).put(start).putShort((short) crc.getValue()).array();

@@ -59,7 +59,8 @@ class BackupFileTest {
 
     assertThat(page.size()).as("what was held back").isLessThan(200_000);
     page.writeTo(file);
-    assertThat(Samples.keysOf(file.toByteArray())).map(KeyLines::write).containsExactlyElementsOf(keys.stream().map(KeyLines::write).toList());
+    assertThat(Samples.keysOf(file.toByteArray())).map(KeyLines::write)
+        .containsExactlyElementsOf(keys.stream().map(KeyLines::write).toList());
   }
 
   @Test

@@ -27,7 +27,8 @@ import java.util.zip.GZIPOutputStream;
 final class Samples {
   static final BackupHeader HEADER = new BackupHeader(Instant.parse("2026-12-26T17:00:00.250Z"), "1.0.0", 40);
   static final AccessList ACCESS = new AccessList(0,
-      new TreeMap<>(Map.of("ops", Permissions.ALL, "shop", new Permissions(List.of("", "größe/"), List.of("cart/"), true, false, false))),
+      new TreeMap<>(Map.of("ops", Permissions.ALL, "shop",
+          new Permissions(List.of("", "größe/"), List.of("cart/"), true, false, false))),
       new TreeMap<>(Map.of("ab".repeat(32), new AccessList.Token("0123456789ab", "ops", Optional.empty()),
           "cd".repeat(32), new AccessList.Token("ba9876543210", "shop", Optional.of(1_900_000_000_123L)))));
   /** In the order of their bytes. In UTF-16, the last two would be swapped. */
@@ -57,7 +58,8 @@ final class Samples {
     return IntStream.range(0, count).mapToObj(i -> {
       byte[] value = new byte[random.nextInt(random.nextInt(50) == 0 ? 100_000 : 100)];
       random.nextBytes(value);
-      return new SavedKey(Key.of("key/" + (1_000_000 + i)), value, 1 + random.nextInt(9), 20 + random.nextInt(20), 1, Optional.empty());
+      return new SavedKey(Key.of("key/" + (1_000_000 + i)), value, 1 + random.nextInt(9), 20 + random.nextInt(20), 1,
+          Optional.empty());
     }).toList();
   }
 

@@ -39,11 +39,13 @@ class ExportAndImportTest {
   void start(@TempDir Path temporary) throws IOException {
     folder = temporary;
     cluster = LocalCluster.start(folder.resolve(".flotilla"), 1, "--groups=2", LocalCluster.PATIENT, "flotilla.access=on",
-        "flotilla.cluster.balance=off", "flotilla.kv.max-value-size=" + MAX_VALUE_BYTES, "flotilla.http.max-batch-size=100000");
+        "flotilla.cluster.balance=off", "flotilla.kv.max-value-size=" + MAX_VALUE_BYTES,
+        "flotilla.http.max-batch-size=100000");
     cluster.expect(200, "PUT", "/v1/access/importer", "{'write':['t/']}");
     token = cluster.expect(201, "POST", "/v1/access/importer/tokens", "{}").path("token").asText();
     JsonNode shard = cluster.expect(200, "GET", "/v1/shards?key=t/all/5", "").at("/shards/0");
-    JsonNode halves = cluster.expect(200, "POST", "/v1/shards/%s/split".formatted(shard.path("id").asText()), "{'at':'t/all/5'}");
+    JsonNode halves =
+        cluster.expect(200, "POST", "/v1/shards/%s/split".formatted(shard.path("id").asText()), "{'at':'t/all/5'}");
     cluster.complete("n1", "POST", "/v1/shards/%s/move".formatted(halves.findValuesAsText("id").getLast()),
         "{\"group\":\"%s\"}".formatted(shard.path("group").asText().equals("g1") ? "g2" : "g1"));
   }
@@ -62,7 +64,8 @@ class ExportAndImportTest {
       random.nextBytes(value);
       keys.put("t/all/%s größe+%%2F?/../append".formatted(i), value);
     }
-    String lines = keys.entrySet().stream().map(entry -> line(entry.getKey(), entry.getValue())).collect(Collectors.joining());
+    String lines =
+        keys.entrySet().stream().map(entry -> line(entry.getKey(), entry.getValue())).collect(Collectors.joining());
     Files.writeString(folder.resolve("all.jsonl"), lines);
 
     Cli.Result result = shell("""
@@ -87,8 +90,10 @@ class ExportAndImportTest {
         "{\"key\":\"t/refused/x\",\"value\":\"?\"}", "value is not base64",
         line("t/refused/0", new byte[0]), "the key 't/refused/0' is also at line 1: must appear only once",
         line("other", new byte[0]), "your name has no permission to write the key 'other'",
-        line("t/refused/x", new byte[MAX_VALUE_BYTES + 1]), "value has 100001 bytes: must have at most 100000 (flotilla.kv.max-value-size)",
-        line("t/refused/old", new byte[0]), "the key 't/refused/old' exists with another value; use --overwrite to replace existing values");
+        line("t/refused/x", new byte[MAX_VALUE_BYTES + 1]),
+            "value has 100001 bytes: must have at most 100000 (flotilla.kv.max-value-size)",
+        line("t/refused/old", new byte[0]),
+            "the key 't/refused/old' exists with another value; use --overwrite to replace existing values");
 
     for (Map.Entry<String, String> last : messages.entrySet()) {
       Files.writeString(folder.resolve("bad.jsonl"), lines("t/refused/", 1_100) + last.getKey());
@@ -110,7 +115,8 @@ class ExportAndImportTest {
       Cli.Result stopped = shell("./flotilla kv import race.jsonl --endpoint " + relay.url());
 
       assertThat(stopped.status()).isOne();
-      assertThat(stopped.err()).contains("line 1051: another client has written the key 't/race/1050'", "after at least 1,000 of 1,100 keys");
+      assertThat(stopped.err())
+          .contains("line 1051: another client has written the key 't/race/1050'", "after at least 1,000 of 1,100 keys");
     }
     assertThat(cluster.get("n1", "/v1/kv/t/race/1050").body()).isEqualTo("theirs");
 
@@ -124,11 +130,12 @@ class ExportAndImportTest {
     Files.writeString(folder.resolve("lost.jsonl"), lines("t/lost/", 10));
     AtomicInteger writes = new AtomicInteger();
     try (Relay relay = new Relay(cluster.url("n1"),
-        request -> request.contains(PUT) && writes.incrementAndGet() <= 3 ? Relay.Fate.APPLIED_WITHOUT_ANSWER : Relay.Fate.ANSWERED)) {
+        request -> request.contains(PUT) && writes.incrementAndGet() <= 3 ? Relay.Fate.APPLIED_WITHOUT_ANSWER
+            : Relay.Fate.ANSWERED)) {
       Cli.Result result = shell("./flotilla kv import lost.jsonl --overwrite --endpoint " + relay.url());
 
       assertThat(result.out()).startsWith("Imported 10 keys: 10 created");
-      assertThat(result.err()).contains("trying again");
+      assertThat(writes).hasValueGreaterThan(3);
     }
     assertThat(items("t/lost/")).hasSize(10).allMatch(item -> item.path("version").asLong() == 1);
   }
@@ -139,9 +146,11 @@ class ExportAndImportTest {
     Path tokenFile = Files.writeString(folder.resolve("token"), token);
     Path output = folder.resolve("stopped.out");
     try (Relay relay = new Relay(cluster.url("n1"), request ->
-        request.contains(PUT) && request.contains("t/stopped/1050") ? Relay.Fate.APPLIED_WITHOUT_ANSWER : Relay.Fate.ANSWERED)) {
+        request.contains(PUT) && request.contains("t/stopped/1050") ? Relay.Fate.APPLIED_WITHOUT_ANSWER
+            : Relay.Fate.ANSWERED)) {
       Process process =
-          Cli.start(folder, output, "kv", "import", input.toString(), "--endpoint", relay.url(), "--token-file", tokenFile.toString());
+          Cli.start(folder, output, "kv", "import", input.toString(), "--endpoint", relay.url(), "--token-file",
+              tokenFile.toString());
       Await.until("the last batch is applied", () -> items("t/stopped/").size() == 1_100);
       process.toHandle().destroy();
 
@@ -154,7 +163,8 @@ class ExportAndImportTest {
   void anExportThatFailsCannotBeTakenForAWholeOne() throws Exception {
     Files.writeString(folder.resolve("pages.jsonl"), IntStream.range(0, 12)
         .mapToObj(i -> line("t/pages/" + i, new byte[MAX_VALUE_BYTES])).collect(Collectors.joining()));
-    try (Relay relay = new Relay(cluster.url("n1"), request -> request.contains("cursor=") ? Relay.Fate.FORBIDDEN : Relay.Fate.ANSWERED)) {
+    try (Relay relay = new Relay(cluster.url("n1"),
+        request -> request.contains("cursor=") ? Relay.Fate.FORBIDDEN : Relay.Fate.ANSWERED)) {
       Cli.Result result = shell("""
           ./flotilla kv import pages.jsonl > /dev/null
           ./flotilla kv export --prefix t/pages/ > /dev/full; echo $?
@@ -163,13 +173,15 @@ class ExportAndImportTest {
           """.formatted(relay.url()));
 
       assertThat(result.out()).isEqualTo("1\n1\n1\n");
-      assertThat(result.err()).contains("cannot write to standard output", "cut.jsonl: line 10: the JSON is cut off").doesNotContain("Exported");
+      assertThat(result.err()).contains("cannot write to standard output", "cut.jsonl: line 10: the JSON is cut off")
+          .doesNotContain("Exported");
     }
   }
 
   @Test
   void theKeysOfARealEtcdAreImported() throws Exception {
-    assumeTrue(System.getenv().containsKey("FLOTILLA_REQUIRE_ETCD") || shell("command -v etcd && command -v etcdctl").status() == 0,
+    assumeTrue(System.getenv().containsKey("FLOTILLA_REQUIRE_ETCD")
+        || shell("command -v etcd && command -v etcdctl").status() == 0,
         "needs etcd and etcdctl");
     int port = LocalCluster.freePorts(2);
     String clients = "http://127.0.0.1:" + port;
@@ -207,10 +219,11 @@ class ExportAndImportTest {
     }
   }
 
-  /** Leaves out the lines of progress, which appear only on a slow machine. */
+  /** Leaves out the lines about progress and retries, which a slow machine adds. */
   private Cli.Result shell(String script) throws IOException, InterruptedException {
     Cli.Result result = Cli.script(folder, "export FLOTILLA_ACCESS_TOKEN=" + token + "\n" + script);
-    return new Cli.Result(result.status(), result.out(), result.err().replaceAll("(?m)^(reading|checking|writing): .*\n", ""));
+    return new Cli.Result(result.status(), result.out(),
+        result.err().replaceAll("(?m)^(reading:|checking:|writing:|trying again) .*\n", ""));
   }
 
   private JsonNode items(String prefix) throws IOException {

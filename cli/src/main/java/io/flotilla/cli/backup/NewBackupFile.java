@@ -18,9 +18,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
 /**
- * A backup that is being written. Only its owner may read it, and it gets its name only once it is verified and durable. So a
- * file with that name is always whole. Until then it is a temporary file in the same folder, which {@link #close} or the end of
- * the JVM deletes, also after Ctrl-C.
+ * A backup that is being written. Only its owner may read it, and it gets its name only once it is verified and
+ * durable. So a file with that name is always whole. Until then it is a temporary file in the same folder, which
+ * {@link #close} or the end of the JVM deletes, also after Ctrl-C.
  */
 public final class NewBackupFile implements Closeable {
   private final Path target;
@@ -37,7 +37,8 @@ public final class NewBackupFile implements Closeable {
   /** Refuses an existing file, and a folder that is missing or not writable. Call it before any long work. */
   public static NewBackupFile create(Path target) throws IOException {
     if (InputFile.isStandardInput(target)) {
-      throw new CommandFailedException("a backup must be written to a file, not to '-', because it is read again to verify it");
+      throw new CommandFailedException(
+          "a backup must be written to a file, not to '-', because it is read again to verify it");
     }
     if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
       throw exists(target);
@@ -105,7 +106,9 @@ public final class NewBackupFile implements Closeable {
     }
   }
 
-  /** A link never replaces a file that has appeared meanwhile. A move looks first, which must do where there are no links. */
+  /**
+   * A link never replaces a file that has appeared meanwhile. A move looks first, which must do where there are no links.
+   */
   private void name() throws IOException {
     try {
       Files.createLink(target, temporary);

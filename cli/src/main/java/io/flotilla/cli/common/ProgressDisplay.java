@@ -85,7 +85,8 @@ public final class ProgressDisplay implements AutoCloseable {
     Duration elapsed = Duration.ofNanos(System.nanoTime() - shownNanos);
     shownNanos = System.nanoTime();
     if (hasTerminal) {
-      bar = Optional.of(Terminal.progressBar(step, total).setUnit(unit == Unit.BYTES ? " MiB" : " keys", unit == Unit.BYTES ? MEBIBYTE : 1)
+      bar = Optional.of(Terminal.progressBar(step, total)
+          .setUnit(unit == Unit.BYTES ? " MiB" : " keys", unit == Unit.BYTES ? MEBIBYTE : 1)
           .startsFrom(done, elapsed).build());
     } else {
       String amount = unit == Unit.BYTES ? Quantities.bytes(done) : Quantities.count(done, "key");

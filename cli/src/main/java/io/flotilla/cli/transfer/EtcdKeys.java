@@ -26,7 +26,8 @@ final class EtcdKeys {
       switch (field.get()) {
         case "kvs" -> document.forEachEntry(this::add);
         case "header", "more", "count" -> facts.set(field.get(), document.nextValue());
-        default -> throw document.refused("unknown field %s: must be one of header, kvs, more, count".formatted(Fields.quoted(field.get())));
+        default -> throw document.refused("unknown field %s: must be one of header, kvs, more, count"
+            .formatted(Fields.quoted(field.get())));
       }
     }
     requireComplete(document, facts);

@@ -45,8 +45,10 @@ public final class ExportCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     Retries nodes = new Retries(endpoints.open(), Retries.USUAL_LIMIT, err);
     // Only a scan with a delimiter has both values and leases. No key contains this one.
-    String scan = "/v1/kv?limit=%s&delimiter=%s&prefix=%s".formatted(KvLimits.MAX_SCAN_ITEMS, UUID.randomUUID(), Endpoints.encode(prefix));
-    try (ProgressDisplay progress = new ProgressDisplay(err, "exporting", ProgressDisplay.Unit.KEYS, ProgressDisplay.UNKNOWN)) {
+    String scan = "/v1/kv?limit=%s&delimiter=%s&prefix=%s"
+        .formatted(KvLimits.MAX_SCAN_ITEMS, UUID.randomUUID(), Endpoints.encode(prefix));
+    try (ProgressDisplay progress =
+        new ProgressDisplay(err, "exporting", ProgressDisplay.Unit.KEYS, ProgressDisplay.UNKNOWN)) {
       Optional<String> next = Optional.of(scan);
       while (next.isPresent()) {
         JsonNode page = Endpoints.ok(nodes.send(Endpoints.Request.get(next.get())));
@@ -54,7 +56,8 @@ public final class ExportCommand implements Callable<Integer> {
         if (!Terminal.showsOutput()) { // A bar would run into the lines.
           progress.advance(page.path("items").size());
         }
-        next = Optional.ofNullable(page.path("cursor").textValue()).map(cursor -> scan + "&cursor=" + Endpoints.encode(cursor));
+        next = Optional.ofNullable(page.path("cursor").textValue())
+            .map(cursor -> scan + "&cursor=" + Endpoints.encode(cursor));
       }
     }
     print(keys == 0 ? "" : LINE_END);
@@ -63,11 +66,14 @@ public final class ExportCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** Leaves the last line open. So an export that fails or is killed ends in the middle of a line, and an import refuses it. */
+  /**
+   * Leaves the last line open. So an export that fails or is killed ends in the middle of a line, and an import refuses it.
+   */
   private String textOf(JsonNode items) {
     StringBuilder text = new StringBuilder();
     for (JsonNode item : items) {
-      ObjectNode line = JSON.createObjectNode().put("key", item.required("key").asText()).put("value", item.required("value").asText());
+      ObjectNode line =
+          JSON.createObjectNode().put("key", item.required("key").asText()).put("value", item.required("value").asText());
       if (item.hasNonNull("lease")) {
         line.set("lease", item.get("lease"));
         leased++;

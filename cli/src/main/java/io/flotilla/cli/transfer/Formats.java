@@ -51,9 +51,11 @@ final class Formats {
     Optional<String> objection = switch (kind) {
       // In a pipe, this is all that a failed program leaves.
       case EMPTY -> Optional.of("the input is empty");
-      case BACKUP, EXPORT -> Optional.of("the input is from Flotilla; leave out --from").filter(_ -> origin != Origin.FLOTILLA);
+      case BACKUP, EXPORT ->
+          Optional.of("the input is from Flotilla; leave out --from").filter(_ -> origin != Origin.FLOTILLA);
       case ETCD -> Optional.of("the input is the JSON of etcdctl; use --from etcd").filter(_ -> origin != Origin.ETCD);
-      case CONSUL -> Optional.of("the input is a JSON array; for Consul's export, use --from consul").filter(_ -> origin != Origin.CONSUL);
+      case CONSUL -> Optional.of("the input is a JSON array; for Consul's export, use --from consul")
+          .filter(_ -> origin != Origin.CONSUL);
       // The first of our own lines gets a more exact message.
       case OTHER -> Optional.of("the input must be the output of: " + origin.command).filter(_ -> origin != Origin.FLOTILLA);
     };

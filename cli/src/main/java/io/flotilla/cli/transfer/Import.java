@@ -72,6 +72,11 @@ final class Import {
     forEachBatch("writing", this::write);
   }
 
+  /** The keys that are known to have their value. */
+  long done() {
+    return created + replaced + unchanged;
+  }
+
   long created() {
     return created;
   }
@@ -91,7 +96,8 @@ final class Import {
       List<Entry> different = found.get(Match.DIFFERENT);
       if (!overwrites && !different.isEmpty()) {
         throw different.getFirst().refused(
-            "another client has written the key %s during the import, and its value stays".formatted(different.getFirst().quotedKey()));
+            "another client has written the key %s during the import, and its value stays"
+                .formatted(different.getFirst().quotedKey()));
       }
       unchanged += found.get(Match.SAME).size();
       if (!different.isEmpty()) {

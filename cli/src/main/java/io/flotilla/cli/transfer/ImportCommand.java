@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code flotilla kv import}. */
-@Command(name = "import", description = "Writes the keys of an export or a backup, or those of etcd or Consul. Checks all input first.",
+@Command(name = "import", description = "Writes the keys of an export, a backup, etcd or Consul. Checks all input first.",
     footer = {"", "Examples:",
       "  flotilla kv import config.jsonl",
       "  flotilla kv import shop.gz --prefix config/",
@@ -94,8 +94,9 @@ public final class ImportCommand implements Callable<Integer> {
       return true;
     } catch (IOException | CommandFailedException failure) {
       err().println(Thread.currentThread().isInterrupted() ? "Interrupted." : reasonOf(failure));
-      err().println(String.format(Locale.ROOT, "The import has stopped after at least %,d of %s. The same command continues it.",
-          work.created() + work.replaced() + work.unchanged(), Quantities.count(keys, "key")));
+      err().println(String.format(Locale.ROOT,
+          "The import has stopped after at least %,d of %s. The same command continues it.",
+          work.done(), Quantities.count(keys, "key")));
       return false;
     }
   }
@@ -109,13 +110,14 @@ public final class ImportCommand implements Callable<Integer> {
   }
 
   private static JsonNode jsonOf(Import work, Selection selection) {
-    return JSON.createObjectNode().put("created", work.created()).put("replaced", work.replaced()).put("unchanged", work.unchanged())
-        .put("outsidePrefix", selection.outside()).put("skippedLeases", selection.leased()).put("droppedFlags", selection.flagged());
+    return JSON.createObjectNode().put("created", work.created()).put("replaced", work.replaced())
+        .put("unchanged", work.unchanged()).put("outsidePrefix", selection.outside())
+        .put("skippedLeases", selection.leased()).put("droppedFlags", selection.flagged());
   }
 
   private static String textOf(Import work, Selection selection) {
     return String.format(Locale.ROOT, "Imported %s: %,d created, %,d replaced, %,d unchanged.",
-        Quantities.count(work.created() + work.replaced() + work.unchanged(), "key"), work.created(), work.replaced(), work.unchanged())
+        Quantities.count(work.done(), "key"), work.created(), work.replaced(), work.unchanged())
         + note("\nSkipped %s outside the prefix.", selection.outside())
         + note("\nSkipped %s with a lease.", selection.leased())
         + note("\nDropped the flags of %s.", selection.flagged());

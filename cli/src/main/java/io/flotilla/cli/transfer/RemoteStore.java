@@ -25,8 +25,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The requests of an import. The limits of a batch are settings of the nodes, so a batch that is too large is halved. A single
- * key is sent without a batch, because its value may be larger than a batch may be.
+ * The requests of an import. The limits of a batch are settings of the nodes, so a batch that is too large is halved. A
+ * single key is sent without a batch, because its value may be larger than a batch may be.
  */
 final class RemoteStore {
   /** How an entry compares with the cluster. */
@@ -98,7 +98,8 @@ final class RemoteStore {
    */
   boolean put(List<Entry> entries, boolean onlyIfAbsent, Consumer<List<Entry>> onWritten) throws IOException {
     Answer answer = write(entries.size() == 1
-        ? new Request("PUT", pathOf(entries.getFirst()) + (onlyIfAbsent ? "?version=0" : ""), Map.of(), entries.getFirst().value())
+        ? new Request("PUT", pathOf(entries.getFirst()) + (onlyIfAbsent ? "?version=0" : ""), Map.of(),
+            entries.getFirst().value())
         : batchOf(entries, (put, entry) -> describePut(put, entry, onlyIfAbsent)));
     if (isTooMuch(answer) && entries.size() > 1) {
       List<List<Entry>> halves = halvesOf(entries);

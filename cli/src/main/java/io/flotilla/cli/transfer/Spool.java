@@ -17,8 +17,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The checked keys of an import, in a temporary file that can be read many times. A pipe could be read only once, and a file
- * could change between the check and the writes. On Unix the file has no name, so even a killed command leaves no values behind.
+ * The checked keys of an import, in a temporary file that can be read many times. A pipe could be read only once, and a
+ * file could change between the check and the writes. On Unix the file has no name, so even a killed command leaves no
+ * values behind.
  */
 final class Spool implements Closeable {
   private static final int BUFFER_BYTES = 64 << 10;
@@ -102,7 +103,9 @@ final class Spool implements Closeable {
   }
 
   private CommandFailedException failure(IOException cause) {
-    String reason = cause instanceof FileSystemException refused ? CommandFailedException.describe(refused) : cause.getMessage();
-    return new CommandFailedException("cannot write a temporary file in %s: %s; set TMPDIR to another folder".formatted(folder, reason), cause);
+    String reason = cause instanceof FileSystemException refused ? CommandFailedException.describe(refused)
+        : cause.getMessage();
+    return new CommandFailedException("cannot write a temporary file in %s: %s; set TMPDIR to another folder"
+        .formatted(folder, reason), cause);
   }
 }

@@ -72,8 +72,10 @@ class NewBackupFileTest {
     Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("nowhere"));
 
     assertThatThrownBy(() -> NewBackupFile.create(link)).hasMessageContaining("exists already");
-    assertThatThrownBy(() -> NewBackupFile.create(folder)).hasMessageEndingWith("is a folder: must be the name of a new file");
-    assertThatThrownBy(() -> NewBackupFile.create(folder.resolve("a/b.gz"))).hasMessageEndingWith("no folder " + folder.resolve("a"));
+    assertThatThrownBy(() -> NewBackupFile.create(folder))
+        .hasMessageEndingWith("is a folder: must be the name of a new file");
+    assertThatThrownBy(() -> NewBackupFile.create(folder.resolve("a/b.gz")))
+        .hasMessageEndingWith("no folder " + folder.resolve("a"));
     assertThatThrownBy(() -> NewBackupFile.create(Path.of("-"))).hasMessageStartingWith("a backup must be written to a file");
     assertThat(files()).containsExactly(link);
   }

@@ -64,8 +64,9 @@ class FormatsTest {
     String clean = CLEAN.get(origin);
     String ofWindows = "\uFEFF\r\n" + clean.replace("\n", "\r\n \r\n");
 
-    for (byte[] file : List.of(clean.getBytes(UTF_8), clean.strip().getBytes(UTF_8), clean.replace('\n', '\r').getBytes(UTF_8),
-        ofWindows.getBytes(UTF_8), ofWindows.getBytes(UTF_16LE), ofWindows.getBytes(UTF_16BE), gzipped(ofWindows.getBytes(UTF_16LE)))) {
+    for (byte[] file : List.of(clean.getBytes(UTF_8), clean.strip().getBytes(UTF_8),
+        clean.replace('\n', '\r').getBytes(UTF_8), ofWindows.getBytes(UTF_8), ofWindows.getBytes(UTF_16LE),
+        ofWindows.getBytes(UTF_16BE), gzipped(ofWindows.getBytes(UTF_16LE)))) {
       assertThat(keysOf(file, origin)).isEqualTo(KEYS);
     }
   }
@@ -79,13 +80,15 @@ class FormatsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"FLOTILLA, '', 0, 1, 0", "FLOTILLA, g, 3, 0, 0", "ETCD, '', 0, 1, 0", "CONSUL, '', 0, 0, 1", "CONSUL, a, 2, 0, 0"})
+  @CsvSource({"FLOTILLA, '', 0, 1, 0", "FLOTILLA, g, 3, 0, 0", "ETCD, '', 0, 1, 0", "CONSUL, '', 0, 0, 1",
+      "CONSUL, a, 2, 0, 0"})
   void whatIsLeftOutIsCounted(Origin origin, String prefix, long outside, long leased, long flagged) throws IOException {
     Selection selection = new Selection(prefix, entry -> assertThat(entry.key().toString()).startsWith(prefix));
 
     Formats.read(new ByteArrayInputStream(CLEAN.get(origin).getBytes(UTF_8)), origin, selection);
 
-    assertThat(List.of(selection.outside(), selection.leased(), selection.flagged())).containsExactly(outside, leased, flagged);
+    assertThat(List.of(selection.outside(), selection.leased(), selection.flagged()))
+        .containsExactly(outside, leased, flagged);
   }
 
   @Test
@@ -99,7 +102,8 @@ class FormatsTest {
     }
 
     assertThat(keysOf(file.toByteArray(), Origin.FLOTILLA)).containsExactly("a=1");
-    assertThatThrownBy(() -> keysOf(Arrays.copyOf(file.toByteArray(), file.size() - 1), Origin.FLOTILLA)).hasMessageContaining("cut off");
+    assertThatThrownBy(() -> keysOf(Arrays.copyOf(file.toByteArray(), file.size() - 1), Origin.FLOTILLA))
+        .hasMessageContaining("cut off");
   }
 
   @ParameterizedTest
@@ -152,7 +156,8 @@ class FormatsTest {
       for (int length = 0; length < file.length; length++) {
         byte[] cut = Arrays.copyOf(file, length);
         boolean hasWholeLines = origin == Origin.FLOTILLA && new String(cut, UTF_8).matches("(\\{.*}\n?)+");
-        assertThat(catchThrowable(() -> keysOf(cut, origin)) instanceof BadFileException).as("length " + length).isEqualTo(!hasWholeLines);
+        assertThat(catchThrowable(() -> keysOf(cut, origin)) instanceof BadFileException).as("length " + length)
+            .isEqualTo(!hasWholeLines);
       }
     }
   }
@@ -167,9 +172,11 @@ class FormatsTest {
     for (int seed = 0; seed < 2_000; seed++) {
       Random random = new Random(seed);
       byte[] file = clean.clone();
-      file[random.nextInt(file.length)] = random.nextBoolean() ? (byte) random.nextInt() : clean[random.nextInt(clean.length)];
+      file[random.nextInt(file.length)] = random.nextBoolean() ? (byte) random.nextInt()
+          : clean[random.nextInt(clean.length)];
       try {
-        assertThat(keysOf(file, origin)).as("seed " + seed).hasSizeLessThan(4).filteredOn(KEYS::contains).hasSizeGreaterThan(1);
+        assertThat(keysOf(file, origin)).as("seed " + seed).hasSizeLessThan(4).filteredOn(KEYS::contains)
+            .hasSizeGreaterThan(1);
       } catch (BadFileException bad) {
         assertThat(bad).as("seed " + seed).hasMessageMatching("line \\d+(, entry \\d)?: \\P{Cntrl}+")
             .hasMessageNotContainingAny("Source:", "Feature");

@@ -30,7 +30,8 @@ class SpoolTest {
       assertThatThrownBy(() -> requireNoDuplicates(withRepeat, heapBytes))
           .hasMessage("line 201: the key 'key%s' is also at line %s: must appear only once", i, i + 1);
     }
-    assertThatThrownBy(() -> requireNoDuplicates(List.of("a", "b", "b"), heapBytes)).hasMessageStartingWith("line 3: the key 'b'");
+    assertThatThrownBy(() -> requireNoDuplicates(List.of("a", "b", "b"), heapBytes))
+        .hasMessageStartingWith("line 3: the key 'b'");
   }
 
   @Test
