@@ -78,7 +78,8 @@ class SalvageCommandTest {
 
     assertThat(salvage(rescued, folder, "--base", base)).as(flotilla.err()).isZero();
     assertThat(valuesOf(rescued)).isEqualTo(valuesOf(base));
-    assertThat(flotilla.out()).contains("g3: no replica is left.", "['x', 'y'): 2 keys from " + base,
+    assertThat(flotilla.out()).contains("g1: 9 keys from " + folder, "g3: no replica is left.",
+        "['x', 'y'): 2 keys from " + base,
         "may lack their last writes, even parts of transactions");
 
     Path partial = root.resolve("partial.gz");

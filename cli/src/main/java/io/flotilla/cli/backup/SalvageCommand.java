@@ -81,7 +81,7 @@ final class SalvageCommand implements Callable<Integer> {
       BackupSummary summary = file.commit(err);
       rescue.describe().forEach(out::println);
       out.printf("%nWrote %s: %s.%n", target, BackupFiles.describe(summary));
-      out.println("Next, start a new cluster with empty data folders, and run: flotilla backup restore " + target);
+      out.println("Next, start a new cluster with empty data folders, and run: flotilla backup restore " + quoted(target));
     }
   }
 
@@ -96,6 +96,11 @@ final class SalvageCommand implements Callable<Integer> {
         throw new CommandFailedException("%s is in the data folder %s: must be outside the folders".formatted(target, folder));
       }
     }
+  }
+
+  private static String quoted(Path file) {
+    String name = file.toString();
+    return name.matches("[\\w./-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
   }
 
   private static void addBase(Rescue rescue, Path file, PrintWriter err) throws IOException {

@@ -4,6 +4,7 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.MoveCommand;
+import io.flotilla.kv.Vote;
 import io.flotilla.kv.store.KvStateMachine;
 import io.flotilla.kv.store.ReplayedStore;
 import io.flotilla.kv.store.ReplayedStore.Holding;
@@ -20,6 +21,7 @@ import java.util.function.Consumer;
 /**
  * What is left of a group that stores keys, without the keys themselves.
  *
+ * @param revision at least its revision after all its open transactions
  * @param holdings by their first keys
  * @param deleting the moves after which the group has begun to delete keys. That takes several commands, and the state
  *     shows it only after the last one
@@ -31,7 +33,9 @@ public record Survivor(Election election, long revision, NavigableMap<String, Ho
     ReplayedStore store = storeOf(election.winner(), command -> moveThatDeletes(command).ifPresent(deleting::add));
     NavigableMap<String, Holding> holdings = new TreeMap<>(KeyRange.ORDER);
     store.holdings().forEach(holding -> holdings.put(holding.range().start(), holding));
-    return new Survivor(election, store.revision(), holdings, deleting, store.openVotes());
+    List<OpenVote> votes = store.openVotes();
+    long prepared = votes.stream().filter(open -> open.vote() instanceof Vote.Yes).count();
+    return new Survivor(election, store.revision() + prepared, holdings, deleting, votes);
   }
 
   public GroupId id() {
@@ -47,11 +51,11 @@ public record Survivor(Election election, long revision, NavigableMap<String, Ho
     return holdings.floorEntry(key).getValue();
   }
 
-  /** No key of the group has a higher revision, even if all its open transactions commit. */
+  /** A copy has the revisions of its former group, which may be higher. */
   long highestRevision() {
     long copied = holdings.values().stream().flatMap(holding -> holding.copy().stream())
         .mapToLong(copy -> copy.current().revision()).max().orElse(0);
-    return Math.max(revision + votes.size(), copied);
+    return Math.max(revision, copied);
   }
 
   private static ReplayedStore storeOf(Replica replica, Consumer<byte[]> commands) throws IOException {
