@@ -48,21 +48,34 @@ class SalvageTest {
   }
 
   @Test
-  void oneFolderOfThreeHasAllKeys() throws Exception {
+  void oneFolderOfThreeIsRestoredBesideTheOldNodes() throws Exception {
     for (NodeProcess node : nodes) {
       node.start(node.id(), config);
     }
-    Await.until("the cluster has raised itself", () -> first().json("GET", "/v1/cluster/upgrade", "").path("finished").asBoolean());
+    Await.until("the cluster has raised itself", this::isRaised);
     Map<String, String> written = fill();
     Cli.Result refused = Cli.run(folder, "backup", "salvage", "rescued.gz", "n1");
     assertThat(refused.status()).isEqualTo(1);
     assertThat(refused.err()).contains("stop its node first");
 
     killAndSalvage(written);
+
+    // The new cluster is one node at the address of n1. The old n2 and n3 come back, and send to that address.
+    first().start("new", "flotilla.cluster.groups = 1\n" + NodeProcess.listed("initial-nodes", List.of(first())));
+    Await.until("the new cluster has raised itself", this::isRaised);
+    for (NodeProcess old : nodes.subList(1, 3)) {
+      old.start(old.id(), config);
+    }
+    nodes.subList(1, 3).forEach(NodeProcess::awaitReady);
+    nodes.getLast().expect("PUT", "/v1/kv/a1", "in the old cluster");
+    Cli.Result restored = Cli.run(folder, "backup", "restore", "rescued.gz", "--endpoint", first().url());
+    assertThat(restored.status()).as(restored.err()).isZero();
+    written.forEach((key, value) -> assertThat(first().expect("GET", "/v1/kv/" + key, "")).isEqualTo(value));
+    assertThat(first().json("GET", "/v1/cluster", "").path("nodes")).hasSize(1);
   }
 
   @Test
-  void soHasAFolderOfTheFirstRelease() throws Exception {
+  void oneFolderOfTheFirstReleaseHasAllKeys() throws Exception {
     Release release = Release.ofLevel(1);
     for (NodeProcess node : nodes) {
       node.start(release, node.id(), config);
@@ -80,7 +93,8 @@ class SalvageTest {
     written.forEach((key, value) -> first().expect("PUT", "/v1/kv/" + key, value));
     first().expect("POST", "/v1/shards/s1/split", "{\"at\":\"m\"}");
     String shard = Await.value("n1 knows the new shard", () ->
-        Optional.of(first().json("GET", "/v1/shards?key=m", "").findValuesAsText("id").getFirst()).filter(id -> !id.equals("s1")));
+        Optional.of(first().json("GET", "/v1/shards?key=m", "").findValuesAsText("id").getFirst())
+            .filter(id -> !id.equals("s1")));
     first().expect("POST", "/v1/shards/" + shard + "/move", "{\"group\":\"g2\"}");
     nodes.getLast().kill(); // So n1 must have both logs on its disk before the transaction is acknowledged.
     first().expect("POST", "/v1/batch", """
@@ -94,7 +108,8 @@ class SalvageTest {
     Cli.Result result = Cli.run(folder, "backup", "salvage", "rescued.gz", "n1");
 
     assertThat(result.status()).as(result.err()).isZero();
-    assertThat(result.out()).contains("g1: 20 keys from n1", "g2: 20 keys from n1", "without a majority may lack their last writes");
+    assertThat(result.out())
+        .contains("g1: 20 keys from n1", "g2: 20 keys from n1", "without a majority may lack their last writes");
     Map<String, String> saved = new TreeMap<>();
     try (BackupReader reader = BackupReader.open(Files.newInputStream(folder.resolve("rescued.gz")))) {
       for (Optional<SavedKey> next = reader.next(); next.isPresent(); next = reader.next()) {
@@ -102,6 +117,10 @@ class SalvageTest {
       }
     }
     assertThat(saved).isEqualTo(written);
+  }
+
+  private boolean isRaised() throws IOException {
+    return first().json("GET", "/v1/cluster/upgrade", "").path("finished").asBoolean();
   }
 
   private NodeProcess first() {

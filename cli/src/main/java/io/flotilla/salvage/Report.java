@@ -37,10 +37,12 @@ final class Report {
   }
 
   List<String> ofLoss() {
-    return Stream.concat(damage().stream(), salvage.sources().stream().filter(Source::isLoss).map(Report::doubtAbout)).toList();
+    return Stream.concat(damage().stream(), salvage.sources().stream().filter(Source::isLoss).map(Report::doubtAbout))
+        .toList();
   }
 
-  List<String> ofResult(Optional<Rescue.Base> base, Map<Source, Spool.Section> fromBase, Map<Source, Spool.Section> fromReplicas) {
+  List<String> ofResult(Optional<Rescue.Base> base, Map<Source, Spool.Section> fromBase, Map<Source,
+      Spool.Section> fromReplicas) {
     List<String> lines = new ArrayList<>(damage());
     lines.add(ofMeta(base));
     salvage.groups().forEach(group -> lines.add(ofGroup(group, fromReplicas)));
@@ -55,7 +57,8 @@ final class Report {
       }
     }
     salvage.undecided().forEach(transaction -> lines.add(ofUndecided(transaction)));
-    unprovenFolders.forEach(folder -> lines.add("Nothing proves that %s belongs to the same cluster as the other folders.".formatted(folder)));
+    unprovenFolders.forEach(folder ->
+        lines.add("Nothing proves that %s belongs to the same cluster as the other folders.".formatted(folder)));
     if (elections().anyMatch(election -> !election.hasMajority())) {
       lines.add("Groups without a majority may lack their last writes, even parts of transactions.");
     }
@@ -101,9 +104,11 @@ final class Report {
   private static String doubtAbout(Source source) {
     String other = source.other().orElse("another group");
     return shown(source) + ": " + switch (source.state()) {
-      case MISSING -> "lost, because no replica has these keys." + source.other().map(" They were in %s."::formatted).orElse("");
+      case MISSING -> "lost, because no replica has these keys."
+          + source.other().map(" They were in %s."::formatted).orElse("");
       case PARTIAL -> "incomplete, because %s has only some of these keys. They were moving.".formatted(groupOf(source));
-      case OUTDATED -> "outdated, because %s has these keys only as they were before they moved to %s.".formatted(groupOf(source), other);
+      case OUTDATED -> "outdated, because %s has these keys only as they were before they moved to %s.".formatted(
+          groupOf(source), other);
       case IN_MOVE -> "from %s, in the middle of a move. If the move went on in %s, keys or writes may be missing."
           .formatted(groupOf(source), other);
       case CURRENT, MINORITY -> throw new IllegalArgumentException("the line of its group says all about " + source);

@@ -48,7 +48,7 @@ public final class Rescue {
     this.spool = spool;
     this.progress = progress;
     salvage = new Salvage(folders.replicas(), group -> progress.accept("Replaying %s ...".formatted(group)));
-    report = new Report(salvage, folders.damage(), folders.requireOneCluster(salvage.meta()));
+    report = new Report(salvage, folders.damage(), ClusterCheck.unproven(folders.nodes(), salvage.meta()));
     if (salvage.groups().isEmpty() && salvage.meta().isEmpty()) {
       report.damage().forEach(progress);
       throw new IOException("These folders have no replica that can be read, so there is nothing to salvage");

@@ -94,6 +94,7 @@ public final class Spool implements Closeable {
   }
 
   private IOException failure(IOException cause) {
-    return new IOException("cannot write a temporary copy of the keys in %s: %s".formatted(folder, cause.getMessage()), cause);
+    return new IOException("cannot write a temporary copy of the keys in %s: %s".formatted(folder, cause.getMessage()),
+        cause);
   }
 }

@@ -113,7 +113,8 @@ class SalvageCommandTest {
     Random random = new Random(1);
     for (int i = 0; i < Integer.getInteger("salvage.damages", 4); i++) {
       Path damaged = unpack(GOLDEN, "damaged" + i);
-      Path file = damaged.resolve("rocksdb").resolve(List.of("000011.sst", "000012.log", "MANIFEST-000013", "000008.sst").get(i % 4));
+      Path file = damaged.resolve("rocksdb")
+          .resolve(List.of("000011.sst", "000012.log", "MANIFEST-000013", "000008.sst").get(i % 4));
       flipByte(file, random.nextInt((int) Files.size(file)));
       Path result = root.resolve(i + ".gz");
 
@@ -149,7 +150,8 @@ class SalvageCommandTest {
 
   private int salvage(Object... arguments) {
     flotilla = new CapturedCommandLine();
-    return flotilla.run(Stream.concat(Stream.of("backup", "salvage"), Stream.of(arguments)).map(String::valueOf).toArray(String[]::new));
+    return flotilla.run(Stream.concat(Stream.of("backup", "salvage"), Stream.of(arguments)).map(String::valueOf)
+        .toArray(String[]::new));
   }
 
   private void assertRefused(String reason, Object... arguments) {

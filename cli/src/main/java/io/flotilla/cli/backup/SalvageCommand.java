@@ -28,7 +28,8 @@ import picocli.CommandLine.Spec;
 
 /** {@code flotilla backup salvage}. */
 @Command(name = "salvage",
-    description = "Makes a backup from the data folders of stopped nodes, after a group has lost its majority. Only reads them.")
+    description = "Makes a backup from the data folders of stopped nodes, after a group has lost its majority.",
+    footer = {"", "The folders are only read. Restore the backup into a new cluster."})
 final class SalvageCommand implements Callable<Integer> {
   @Spec
   private CommandSpec spec;
@@ -36,10 +37,12 @@ final class SalvageCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "FILE", description = "the new backup")
   private Path target;
 
-  @Parameters(index = "1..*", arity = "1..*", paramLabel = "FOLDER", description = "the data folders that are left, or copies of them")
+  @Parameters(index = "1..*", arity = "1..*", paramLabel = "FOLDER",
+      description = "the data folders that are left, or copies of them")
   private List<Path> paths;
 
-  @Option(names = "--base", paramLabel = "BACKUP", description = "an earlier backup of the cluster, for the keys that the folders lack")
+  @Option(names = "--base", paramLabel = "BACKUP",
+      description = "an earlier backup of the cluster, for the keys that the folders lack")
   private Optional<Path> base = Optional.empty();
 
   @Option(names = "--accept-loss", description = "write the backup even if ranges of keys are lost, incomplete or outdated")
@@ -72,8 +75,8 @@ final class SalvageCommand implements Callable<Integer> {
       }
       if (rescue.hasLoss() && !acceptsLoss) {
         rescue.describeLoss().forEach(err::println);
-        throw new CommandFailedException(
-            "No backup was written. Name more folders, or an earlier backup with --base. To go on without these keys, add --accept-loss.");
+        throw new CommandFailedException("No backup was written. Name more folders, or an earlier backup with --base. "
+            + "To go on without these keys, add --accept-loss.");
       }
       try (ProgressDisplay progress = new ProgressDisplay(err, "writing", ProgressDisplay.Unit.KEYS, rescue.collect())) {
         rescue.write(file.out(), Instant.now(), BuildInfo.version(), () -> progress.advance(1));
@@ -93,7 +96,8 @@ final class SalvageCommand implements Callable<Integer> {
     }
     for (Path folder : paths) {
       if (Files.isDirectory(folder.resolve("rocksdb")) && parent.toRealPath().startsWith(folder.toRealPath())) {
-        throw new CommandFailedException("%s is in the data folder %s: must be outside the folders".formatted(target, folder));
+        throw new CommandFailedException(
+            "%s is in the data folder %s: must be outside the folders".formatted(target, folder));
       }
     }
   }

@@ -11,14 +11,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The replica of a group with the most up-to-date log (Raft §5.4.1). A replica that was removed or replaced takes part too.
- * Its log is one of the same group, and may be the only one that is left.
+ * The replica of a group with the most up-to-date log (Raft §5.4.1). A replica that was removed or replaced takes part
+ * too. Its log is one of the same group, and may be the only one that is left.
  *
  * @param hasMajority whether the replicas that are left would elect it. Then its log has every committed entry
  */
 public record Election(Replica winner, long lastIndex, boolean hasMajority) {
   private static final Comparator<Candidate> UP_TO_DATE = Comparator
-      .<Candidate>comparingLong(candidate -> candidate.log.lastTerm()).thenComparingLong(candidate -> candidate.log.lastIndex());
+      .<Candidate>comparingLong(candidate -> candidate.log.lastTerm())
+          .thenComparingLong(candidate -> candidate.log.lastIndex());
 
   /** Replays the winner's log. */
   interface Replay<T> {
@@ -70,6 +71,7 @@ public record Election(Replica winner, long lastIndex, boolean hasMajority) {
   }
 
   private static String describe(Replica replica, IOException failure) {
-    return "The replica of %s in %s cannot be read: %s".formatted(replica.group().name(), replica.place(), failure.getMessage());
+    return "The replica of %s in %s cannot be read: %s".formatted(replica.group().name(), replica.place(),
+        failure.getMessage());
   }
 }

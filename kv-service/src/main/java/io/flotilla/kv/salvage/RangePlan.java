@@ -34,7 +34,8 @@ final class RangePlan {
         case ABSENT -> false;
         case SERVING, HANDING_OVER -> true;
         case FROZEN -> !group.deleting().contains(move());
-        case TAKING_OVER -> holding.copy().filter(CopyProgress::isComplete).isPresent() && !group.deleting().contains(move());
+        case TAKING_OVER -> holding.copy().filter(CopyProgress::isComplete).isPresent()
+            && !group.deleting().contains(move());
       };
     }
 
@@ -123,7 +124,8 @@ final class RangePlan {
   private Optional<String> latestOwner(long move) {
     Stream<Owner> ofGroups = all.stream().filter(held -> !held.isWhole() && held.wasInMove() && held.move() > move)
         .map(held -> new Owner(held.move(), held.holding.ownership().other()));
-    return Stream.concat(ofGroups, registeredOwner(move).stream()).max(Comparator.comparingLong(Owner::number)).map(Owner::name);
+    return Stream.concat(ofGroups, registeredOwner(move).stream()).max(Comparator.comparingLong(Owner::number))
+        .map(Owner::name);
   }
 
   /** Empty if the registry does not know how this move has ended. */

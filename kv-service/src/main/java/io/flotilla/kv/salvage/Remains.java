@@ -17,7 +17,8 @@ record Remains(SortedMap<GroupId, Survivor> groups, Optional<Registry> registry)
   boolean isRemoved(GroupId group) {
     boolean hasSuccessor = groups.keySet().stream()
         .anyMatch(other -> other.name().equals(group.name()) && other.generation() > group.generation());
-    return hasSuccessor || registry.filter(known -> known.number() >= group.generation() && !lists(known, group)).isPresent();
+    return hasSuccessor
+        || registry.filter(known -> known.number() >= group.generation() && !lists(known, group)).isPresent();
   }
 
   private static boolean lists(Registry registry, GroupId group) {

@@ -32,8 +32,8 @@ public record Source(KeyRange range, State state, Optional<GroupId> group, long 
   }
 
   /**
-   * Whether an earlier backup has more of the range. Revisions of a range never fall, even when it moves. So a backup with a
-   * higher one is newer than the replica, whose node may have been down for long.
+   * Whether an earlier backup has more of the range. Revisions of a range never fall, even when it moves. So a backup
+   * with a higher one is newer than the replica, whose node may have been down for long.
    *
    * @param backupRevision the highest revision of the backup's keys in the range
    */

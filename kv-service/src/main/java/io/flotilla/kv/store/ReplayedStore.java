@@ -110,6 +110,7 @@ public final class ReplayedStore {
   private long timeMillisOf(StoredLease lease) {
     long move = store.ranges.of(lease.id().unit().utf8()).number();
     CopyProgress copy = moves.copies().get(move);
-    return copy != null ? copy.current().timeMillis() : moves.frozenAtMillis().getOrDefault(move, store.revisions.timeMillis());
+    return copy != null
+        ? copy.current().timeMillis() : moves.frozenAtMillis().getOrDefault(move, store.revisions.timeMillis());
   }
 }

@@ -56,7 +56,8 @@ class ElectionTest {
     Replica n1 = replica("n1", FOUNDED, appended(0, new LogEntry.Reconfiguration(1, 1, joint)));
 
     assertThat(Groups.salvage(Stream.of(n1, parse("n2="))).groups().getFirst().election().hasMajority()).isFalse();
-    assertThat(Groups.salvage(Stream.of(n1, parse("n2="), parse("n4="))).groups().getFirst().election().hasMajority()).isTrue();
+    assertThat(Groups.salvage(Stream.of(n1, parse("n2="), parse("n4="))).groups().getFirst().election().hasMajority())
+        .isTrue();
   }
 
   @Test

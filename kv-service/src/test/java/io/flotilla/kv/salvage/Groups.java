@@ -51,7 +51,8 @@ final class Groups {
 
   /** Returns whether the registry has accepted the command. */
   boolean change(RegistryCommand command) {
-    return RegistryReply.CODEC.decodeTrusted(meta.apply(RegistryCommand.CODEC.encode(command))) instanceof RegistryReply.Accepted;
+    return RegistryReply.CODEC.decodeTrusted(meta.apply(RegistryCommand.CODEC.encode(command)))
+        instanceof RegistryReply.Accepted;
   }
 
   Registry registry() {
@@ -94,7 +95,8 @@ final class Groups {
 
   /** Returns whether the write is acknowledged. */
   boolean write(KvRequest.KeyWrite write) {
-    return KvResult.CODEC.decodeTrusted(group(shardOf(write.key().toString()).group()).apply(stamped(write))) instanceof KvReply.Written;
+    return KvResult.CODEC.decodeTrusted(group(shardOf(write.key().toString()).group()).apply(stamped(write)))
+        instanceof KvReply.Written;
   }
 
   static KvRequest.Append append(String key, String suffix) {
@@ -125,6 +127,7 @@ final class Groups {
   }
 
   static Source sourceOf(Salvage salvage, String key) {
-    return salvage.sources().stream().filter(source -> source.range().contains(Key.of(key).utf8())).findFirst().orElseThrow();
+    return salvage.sources().stream().filter(source -> source.range().contains(Key.of(key).utf8())).findFirst()
+        .orElseThrow();
   }
 }

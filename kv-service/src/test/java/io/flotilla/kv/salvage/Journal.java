@@ -102,12 +102,14 @@ final class Journal {
 
   private Replica replica(int length, Membership membership) {
     Optional<Map.Entry<Integer, Bytes>> latest = Optional.ofNullable(snapshots.floorEntry(length));
-    List<RaftLogEvent> events = new ArrayList<>(latest.isEmpty() ? List.of(new RaftLogEvent.Bootstrapped(membership)) : List.of());
+    List<RaftLogEvent> events =
+        new ArrayList<>(latest.isEmpty() ? List.of(new RaftLogEvent.Bootstrapped(membership)) : List.of());
     for (LogEntry entry : log.subList(latest.map(Map.Entry::getKey).orElse(0), length)) {
       events.add(new RaftLogEvent.Appended(1, Optional.empty(), Math.max(0, entry.index() - 2), List.of(entry)));
     }
     Optional<StreamedSnapshot> snapshot = latest.map(saved -> new StreamedSnapshot(
-        new SnapshotHeader(1, Optional.empty(), saved.getKey(), 1, membership, saved.getKey(), List.of()), saved.getValue()));
+        new SnapshotHeader(1, Optional.empty(), saved.getKey(), 1, membership, saved.getKey(), List.of()),
+            saved.getValue()));
     return new Replica("n1", id, SELF, true, new Saved(snapshot, events));
   }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Writes, transactions and moves in a random order, which are salvaged at random moments. Each write appends its own mark. */
+/** Writes, transactions and moves in a random order, salvaged at random moments. Each write appends its own mark. */
 class RandomHistoriesTest {
   private static final List<String> KEYS = List.of("a", "b", "c", "d", "e", "f");
   private static final int STEPS = 400;
@@ -73,7 +73,8 @@ class RandomHistoriesTest {
     List<String> keys = Stream.generate(this::anyKey).distinct().limit(2L + random.nextInt(2)).toList();
     if (transactions.size() < 2) {
       SteppedTransaction transaction =
-          new SteppedTransaction(groups, new KvRequest.Batch(keys.stream().map(key -> Groups.append(key, nextMark())).toList()));
+          new SteppedTransaction(groups,
+              new KvRequest.Batch(keys.stream().map(key -> Groups.append(key, nextMark())).toList()));
       transactions.add(transaction);
       writes.add(new Write(nextMark(), keys, Optional.of(transaction.id()), transaction::isAcknowledged));
     }
@@ -110,7 +111,8 @@ class RandomHistoriesTest {
     assertThat(salvage.undecided()).isEmpty();
     for (Write write : writes) {
       long expected = write.isAcknowledged.getAsBoolean() ? 1 : 0;
-      write.keys.forEach(key -> assertThat(countOf(write, values, key)).as("%s in %s", write.mark, key).isEqualTo(expected));
+      write.keys.forEach(key -> assertThat(countOf(write, values, key)).as("%s in %s", write.mark, key)
+          .isEqualTo(expected));
     }
     for (Source source : salvage.sources()) {
       assertThat(Groups.keysOf(salvage, source)).allMatch(key -> key.revision() <= salvage.revision());

@@ -26,7 +26,7 @@ class RangePlanTest {
   private static final Story COMMITTED = new Story(false);
   private static final Story CANCELLED = new Story(true);
 
-  /** A move, and the lengths of the logs at its moments: "FREEZE" is after that step, and "COPY?" after its first command. */
+  /** The lengths of the logs during a move: "FREEZE" is after that step, and "COPY?" after its first command. */
   private static final class Story {
     private final Groups groups = new Groups();
     private final Map<String, Map<GroupId, Integer>> moments = new HashMap<>();
@@ -57,7 +57,8 @@ class RangePlanTest {
     }
 
     Salvage salvage(String g1, String g2, String meta) {
-      return Groups.salvage(Stream.of(at(groups.group("g1"), g1), at(groups.group("g2"), g2), at(groups.meta, meta)).flatMap(one -> one));
+      return Groups.salvage(Stream.of(at(groups.group("g1"), g1), at(groups.group("g2"), g2), at(groups.meta, meta))
+          .flatMap(one -> one));
     }
   }
 
@@ -84,7 +85,8 @@ class RangePlanTest {
       RELEASE,   BEFORE,    END,    MISSING,    , g2
       ,          BEFORE,    ,       MISSING,    ,
       """)
-  void theKeysOfACommittedMove(String g1, String g2, String meta, Source.State state, String group, String other) throws IOException {
+  void theKeysOfACommittedMove(String g1, String g2, String meta, Source.State state, String group, String other)
+      throws IOException {
     expect(COMMITTED.salvage(g1, g2, meta), state, group, other);
   }
 
@@ -97,7 +99,8 @@ class RangePlanTest {
       ,       COPY_REST, CANCEL, OUTDATED, g2, g1
       ,       DISCARD?,  ,       PARTIAL,  g2, g1
       """)
-  void theKeysOfACancelledMove(String g1, String g2, String meta, Source.State state, String group, String other) throws IOException {
+  void theKeysOfACancelledMove(String g1, String g2, String meta, Source.State state, String group, String other)
+      throws IOException {
     expect(CANCELLED.salvage(g1, g2, meta), state, group, other);
   }
 
@@ -121,7 +124,8 @@ class RangePlanTest {
     move.advance();
     groups.group("g1").takeSnapshot();
     Journal g2 = groups.group("g2");
-    expect(Groups.salvage(Stream.of(groups.group("g1").majority(), g2.minority(g2.length() - 1))), Source.State.MINORITY, "g2", null);
+    expect(Groups.salvage(Stream.of(groups.group("g1").majority(), g2.minority(g2.length() - 1))),
+        Source.State.MINORITY, "g2", null);
   }
 
   @Test
@@ -134,7 +138,8 @@ class RangePlanTest {
     new SteppedMove(groups, "key", "g1").finish();
     groups.write(Groups.append("key", " and new"));
 
-    assertThat(Groups.valuesOf(Groups.salvage(Stream.of(earlier, groups.group("g1").majority())))).containsEntry("key", "old and new");
+    assertThat(Groups.valuesOf(Groups.salvage(Stream.of(earlier, groups.group("g1").majority()))))
+        .containsEntry("key", "old and new");
     Salvage without = Groups.salvage(Stream.of(earlier, groups.meta.majority()));
     assertThat(without.sources()).extracting(Source::state).containsExactly(Source.State.OUTDATED);
     assertThat(without.lostGroups()).containsExactly("g1", "g2", "g3");
@@ -143,7 +148,8 @@ class RangePlanTest {
   @Test
   void aLeaseHasTheTimeThatWasLeftWhenItsRangeFroze() throws IOException {
     Groups groups = new Groups();
-    groups.write(new KvRequest.Put(Key.of("key"), new byte[0], KvRequest.Condition.ALWAYS, new Lifetime.Ttl(Duration.ofSeconds(1))));
+    groups.write(new KvRequest.Put(Key.of("key"), new byte[0], KvRequest.Condition.ALWAYS,
+        new Lifetime.Ttl(Duration.ofSeconds(1))));
     SteppedMove move = new SteppedMove(groups, "key", "g2");
     while (move.next() != SteppedMove.Step.COMMIT) {
       move.advance();
@@ -151,13 +157,14 @@ class RangePlanTest {
     for (Journal group : List.of(groups.group("g1"), groups.group("g2"))) {
       IntStream.range(0, 100).forEach(_ -> group.apply(new KvCommand.CheckDeadlines())); // Each entry takes a millisecond.
       Salvage salvage = Groups.salvage(Stream.of(group.majority()));
-      assertThat(Groups.keysOf(salvage, Groups.sourceOf(salvage, "key")).getFirst().lease().orElseThrow().left()).hasMillis(998);
+      assertThat(Groups.keysOf(salvage, Groups.sourceOf(salvage, "key")).getFirst().lease().orElseThrow().left())
+          .hasMillis(998);
     }
   }
 
   @ParameterizedTest
-  @CsvSource({"CURRENT, 11, false", "MINORITY, 10, false", "MINORITY, 11, true", "OUTDATED, 10, false", "OUTDATED, 11, true",
-      "PARTIAL, 0, true", "MISSING, 0, true"})
+  @CsvSource({"CURRENT, 11, false", "MINORITY, 10, false", "MINORITY, 11, true",
+      "OUTDATED, 10, false", "OUTDATED, 11, true", "PARTIAL, 0, true", "MISSING, 0, true"})
   void aBackupReplacesOnlyWhatIsIncompleteOrOlder(Source.State state, long backupRevision, boolean replaces) {
     Source source = new Source(KeyRange.ALL, state, Optional.empty(), 10, Optional.empty());
     assertThat(source.isWorseThanBackup(backupRevision)).isEqualTo(replaces);

@@ -80,13 +80,15 @@ final class SteppedMove {
 
   private Ownership.Phase tell(Journal group, MoveCommand.Step step) {
     String other = (group.equals(from) ? to : from).id.name();
-    return MoveState.CODEC.decodeTrusted(group.apply(new MoveCommand.Advance(number, range, other, step))).ownership().phase();
+    return MoveState.CODEC.decodeTrusted(group.apply(new MoveCommand.Advance(number, range, other, step))).ownership()
+        .phase();
   }
 
   private CopyProgress copyPage() {
     CopyProgress before = MoveState.CODEC.decodeTrusted(ask(to, new MoveQuery.GetState(range))).copy().orElseThrow();
     CopyPage page = CopyPage.CODEC.decodeTrusted(ask(from, new MoveQuery.ReadPage(number, range, before)));
-    return MoveState.CODEC.decodeTrusted(to.apply(new MoveCommand.Import(number, range, before.pages(), page))).copy().orElseThrow();
+    return MoveState.CODEC.decodeTrusted(to.apply(new MoveCommand.Import(number, range, before.pages(), page))).copy()
+        .orElseThrow();
   }
 
   private static byte[] ask(Journal group, MoveQuery query) {

@@ -46,6 +46,7 @@ class VerdictsTest {
 
     assertThat(String.join(" ", Groups.valuesOf(salvage).keySet())).isEqualTo(written);
     assertThat(salvage.undecided())
-        .isEqualTo(isListed ? List.of(new Verdicts.Undecided(transaction.id(), List.of(Key.of("a")), List.of("g2"))) : List.of());
+        .isEqualTo(isListed
+            ? List.of(new Verdicts.Undecided(transaction.id(), List.of(Key.of("a")), List.of("g2"))) : List.of());
   }
 }

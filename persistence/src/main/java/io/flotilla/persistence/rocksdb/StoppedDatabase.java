@@ -77,7 +77,8 @@ public final class StoppedDatabase implements AutoCloseable {
     @Override
     public Optional<StreamedSnapshot> snapshot() {
       return latest().map(saved -> new StreamedSnapshot(
-          serialization.deserialize(saved.manifest().header().orElseThrow(), Snapshot.class).get().data(), saved.content()));
+          serialization.deserialize(saved.manifest().header().orElseThrow(), Snapshot.class).get().data(),
+              saved.content()));
     }
 
     @Override

@@ -83,7 +83,8 @@ public final class SalvageScenario {
       Write write = new Write("<" + begun.size() + ">", Stream.generate(this::anyKey).distinct().limit(2).toList());
       begun.add(write);
       KvRequest.Batch batch = new KvRequest.Batch(write.keys.stream().map(key ->
-          new KvRequest.Append(Key.of(key), write.mark.getBytes(StandardCharsets.UTF_8), KvRequest.Condition.ALWAYS)).toList());
+          new KvRequest.Append(Key.of(key), write.mark.getBytes(StandardCharsets.UTF_8), KvRequest.Condition.ALWAYS))
+              .toList());
       if (world.kernel().await(client.execute(batch)) instanceof KvReply.BatchApplied) {
         acknowledged.add(write);
       }
@@ -116,7 +117,8 @@ public final class SalvageScenario {
       }
     }
     Salvage salvage = new Salvage(replicas, _ -> { });
-    require(salvage.damage().isEmpty() && salvage.undecided().isEmpty(), LAW, "%s %s", salvage.damage(), salvage.undecided());
+    require(salvage.damage().isEmpty() && salvage.undecided().isEmpty(), LAW, "%s %s", salvage.damage(),
+        salvage.undecided());
     Map<String, String> values = new TreeMap<>();
     for (Source source : salvage.sources()) {
       require(source.state() == Source.State.CURRENT, LAW, "a majority is left, but it has only %s", source);
@@ -130,7 +132,8 @@ public final class SalvageScenario {
     Disk disk = node.disk();
     return StoredNode.decode(node.id(), disk.nodeRecord().read().orElseThrow()).replicas().stream()
         .map(stored -> new Replica(node.id(), new GroupId(stored.groupId(), stored.generation()), stored.peer(), true,
-            disk.historyOf(ReplicaSpec.persistenceId(stored.groupId(), stored.peer()), WatchedMachine.HEADER_BYTES))).toList();
+            disk.historyOf(ReplicaSpec.persistenceId(stored.groupId(), stored.peer()), WatchedMachine.HEADER_BYTES)))
+                .toList();
   }
 
   private void check(Map<String, String> values) {
