@@ -41,8 +41,8 @@ final class Report {
         .toList();
   }
 
-  List<String> ofResult(Optional<Rescue.Base> base, Map<Source, Spool.Section> fromBase, Map<Source,
-      Spool.Section> fromReplicas) {
+  List<String> ofResult(Optional<Rescue.Base> base, Map<Source, Spool.Section> fromBase,
+      Map<Source, Spool.Section> fromReplicas) {
     List<String> lines = new ArrayList<>(damage());
     lines.add(ofMeta(base));
     salvage.groups().forEach(group -> lines.add(ofGroup(group, fromReplicas)));
@@ -83,7 +83,8 @@ final class Report {
     long keys = fromReplicas.entrySet().stream().filter(entry -> entry.getKey().group().equals(Optional.of(group.id())))
         .mapToLong(entry -> entry.getValue().keys()).sum();
     String name = group.id().name() + (salvage.isRemoved(group.id()) ? " (removed)" : "");
-    return "%s: %s %s".formatted(name, count(keys), originOf(group.election()));
+    String remark = group.isClosed() ? " It is closed for a restore that has not ended, so keys may be missing." : "";
+    return "%s: %s %s%s".formatted(name, count(keys), originOf(group.election()), remark);
   }
 
   private static String originOf(Election election) {
@@ -106,9 +107,9 @@ final class Report {
     return shown(source) + ": " + switch (source.state()) {
       case MISSING -> "lost, because no replica has these keys."
           + source.other().map(" They were in %s."::formatted).orElse("");
-      case PARTIAL -> "incomplete, because %s has only some of these keys. They were moving.".formatted(groupOf(source));
-      case OUTDATED -> "outdated, because %s has these keys only as they were before they moved to %s.".formatted(
-          groupOf(source), other);
+      case PARTIAL -> "incomplete, because %s has only some of these keys.".formatted(groupOf(source));
+      case OUTDATED -> "outdated, because %s has these keys only as they were before they moved to %s."
+          .formatted(groupOf(source), other);
       case IN_MOVE -> "from %s, in the middle of a move. If the move went on in %s, keys or writes may be missing."
           .formatted(groupOf(source), other);
       case CURRENT, MINORITY -> throw new IllegalArgumentException("the line of its group says all about " + source);

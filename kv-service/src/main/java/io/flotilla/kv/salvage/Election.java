@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 public record Election(Replica winner, long lastIndex, boolean hasMajority) {
   private static final Comparator<Candidate> UP_TO_DATE = Comparator
       .<Candidate>comparingLong(candidate -> candidate.log.lastTerm())
-          .thenComparingLong(candidate -> candidate.log.lastIndex());
+      .thenComparingLong(candidate -> candidate.log.lastIndex());
 
   /** Replays the winner's log. */
   interface Replay<T> {

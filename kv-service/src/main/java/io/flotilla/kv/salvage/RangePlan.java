@@ -113,6 +113,9 @@ final class RangePlan {
     if (remains.isRemoved(held.group.id()) || owner.filter(name -> !name.equals(held.name())).isPresent()) {
       return sourceOf(held, State.OUTDATED, owner);
     }
+    if (held.group.isClosed()) {
+      return sourceOf(held, State.PARTIAL, Optional.empty());
+    }
     Ownership ownership = held.holding.ownership();
     if (!ownership.isServed() && !remains.hasMajority(ownership.other())) {
       return sourceOf(held, State.IN_MOVE, Optional.of(ownership.other()));

@@ -21,7 +21,7 @@ public record Source(KeyRange range, State state, Optional<GroupId> group, long 
     IN_MOVE,
     /** The keys have moved to the other group since. They lack all writes from then on. */
     OUTDATED,
-    /** The group has only some of the keys, because it was copying or deleting them. */
+    /** The group has only some of the keys, because it was copying, deleting or restoring them. */
     PARTIAL,
     MISSING
   }

@@ -22,12 +22,13 @@ import java.util.function.Consumer;
  * What is left of a group that stores keys, without the keys themselves.
  *
  * @param revision at least its revision after all its open transactions
+ * @param isClosed whether a restore has not ended
  * @param holdings by their first keys
  * @param deleting the moves after which the group has begun to delete keys. That takes several commands, and the state
  *     shows it only after the last one
  */
-public record Survivor(Election election, long revision, NavigableMap<String, Holding> holdings, Set<Long> deleting,
-    List<OpenVote> votes) {
+public record Survivor(Election election, long revision, boolean isClosed, NavigableMap<String, Holding> holdings,
+    Set<Long> deleting, List<OpenVote> votes) {
   static Survivor replay(Election election) throws IOException {
     Set<Long> deleting = new HashSet<>();
     ReplayedStore store = storeOf(election.winner(), command -> moveThatDeletes(command).ifPresent(deleting::add));
@@ -35,7 +36,7 @@ public record Survivor(Election election, long revision, NavigableMap<String, Ho
     store.holdings().forEach(holding -> holdings.put(holding.range().start(), holding));
     List<OpenVote> votes = store.openVotes();
     long prepared = votes.stream().filter(open -> open.vote() instanceof Vote.Yes).count();
-    return new Survivor(election, store.revision() + prepared, holdings, deleting, votes);
+    return new Survivor(election, store.revision() + prepared, store.isClosed(), holdings, deleting, votes);
   }
 
   public GroupId id() {

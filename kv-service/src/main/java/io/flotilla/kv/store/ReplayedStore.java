@@ -1,6 +1,7 @@
 package io.flotilla.kv.store;
 
 import io.flotilla.cluster.sharding.KeyRange;
+import io.flotilla.kv.BackupState;
 import io.flotilla.kv.CopyProgress;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
@@ -45,8 +46,14 @@ public final class ReplayedStore {
     this.votes = votes;
   }
 
+  /** During a restore, the keys have higher revisions than the group. So this is then the one at which it would open. */
   public long revision() {
-    return store.revisions.latest();
+    return store.restore().map(BackupState.Restore::revision).orElseGet(store.revisions::latest);
+  }
+
+  /** Whether a restore has not ended, so that the group has only a part of its keys. */
+  public boolean isClosed() {
+    return store.isClosed();
   }
 
   /** The ranges are in order, and together they contain all keys. */
@@ -106,11 +113,16 @@ public final class ReplayedStore {
     return new SavedKey.Lease(lease.id().number(), lease.id().owner(), lease.ttl(), Duration.ofMillis(leftMillis));
   }
 
-  /** The time of a lease stands still while no group serves it, and a copy has the deadlines of the former group. */
+  /**
+   * The time of a lease stands still while no group serves it. A copy has the deadlines of the former group, and those of a
+   * restore count from its end.
+   */
   private long timeMillisOf(StoredLease lease) {
     long move = store.ranges.of(lease.id().unit().utf8()).number();
     CopyProgress copy = moves.copies().get(move);
-    return copy != null
-        ? copy.current().timeMillis() : moves.frozenAtMillis().getOrDefault(move, store.revisions.timeMillis());
+    if (copy != null) {
+      return copy.current().timeMillis();
+    }
+    return store.isClosed() ? 0 : moves.frozenAtMillis().getOrDefault(move, store.revisions.timeMillis());
   }
 }

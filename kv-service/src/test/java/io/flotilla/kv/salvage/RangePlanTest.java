@@ -3,10 +3,14 @@ package io.flotilla.kv.salvage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.cluster.sharding.KeyRange;
+import io.flotilla.kv.BackupState;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.Lifetime;
+import io.flotilla.kv.RestoreCommand;
+import io.flotilla.kv.SavedKey;
+import io.flotilla.raft.machine.LevelProtocol;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -160,6 +164,25 @@ class RangePlanTest {
       assertThat(Groups.keysOf(salvage, Groups.sourceOf(salvage, "key")).getFirst().lease().orElseThrow().left())
           .hasMillis(998);
     }
+  }
+
+  @Test
+  void aGroupHasOnlyAPartOfItsKeysUntilItsRestoreEnds() throws IOException {
+    Journal g1 = new Groups().group("g1");
+    SavedKey.Lease lease = new SavedKey.Lease(1, "", Duration.ofSeconds(5), Duration.ofSeconds(3));
+    g1.apply(LevelProtocol.raise(2, Optional.empty()));
+    g1.apply(new RestoreCommand.CloseForRestore(new BackupState.Restore(100, "checksum")));
+    g1.apply(new RestoreCommand.LoadKeys(100,
+        List.of(new SavedKey(Key.of("key"), new byte[0], 1, 70, 70, Optional.of(lease)))));
+
+    Salvage closed = Groups.salvage(Stream.of(g1.majority()));
+    assertThat(closed.sources()).extracting(Source::state).containsExactly(Source.State.PARTIAL);
+    assertThat(closed.revision()).isEqualTo(100);
+    assertThat(Groups.keysOf(closed, closed.sources().getFirst()).getFirst().lease().orElseThrow().left()).hasSeconds(3);
+
+    g1.apply(new RestoreCommand.OpenAfterRestore(100));
+    assertThat(Groups.salvage(Stream.of(g1.majority())).sources())
+        .extracting(Source::state).containsExactly(Source.State.CURRENT);
   }
 
   @ParameterizedTest
