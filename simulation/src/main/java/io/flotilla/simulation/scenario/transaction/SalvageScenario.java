@@ -14,6 +14,7 @@ import io.flotilla.kv.salvage.Source;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.raft.WatchedMachine;
+import io.flotilla.simulation.scenario.Gate;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.cluster.ShardStory;
 import io.flotilla.simulation.scenario.cluster.ShardSwarm;
