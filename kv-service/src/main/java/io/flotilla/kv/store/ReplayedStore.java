@@ -1,7 +1,6 @@
 package io.flotilla.kv.store;
 
 import io.flotilla.cluster.sharding.KeyRange;
-import io.flotilla.kv.BackupState;
 import io.flotilla.kv.CopyProgress;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
@@ -48,7 +47,7 @@ public final class ReplayedStore {
 
   /** During a restore, the keys have higher revisions than the group. So this is then the one at which it would open. */
   public long revision() {
-    return store.restore().map(BackupState.Restore::revision).orElseGet(store.revisions::latest);
+    return store.isClosed() ? store.restore().orElseThrow().revision() : store.revisions.latest();
   }
 
   /** Whether a restore has not ended, so that the group has only a part of its keys. */

@@ -3,7 +3,6 @@ package io.flotilla.kv.salvage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.cluster.sharding.KeyRange;
-import io.flotilla.kv.BackupState;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvRequest;
@@ -171,7 +170,7 @@ class RangePlanTest {
     Journal g1 = new Groups().group("g1");
     SavedKey.Lease lease = new SavedKey.Lease(1, "", Duration.ofSeconds(5), Duration.ofSeconds(3));
     g1.apply(LevelProtocol.raise(2, Optional.empty()));
-    g1.apply(new RestoreCommand.CloseForRestore(new BackupState.Restore(100, "checksum")));
+    g1.apply(new RestoreCommand.CloseForRestore(100, "checksum"));
     g1.apply(new RestoreCommand.LoadKeys(100,
         List.of(new SavedKey(Key.of("key"), new byte[0], 1, 70, 70, Optional.of(lease)))));
 
