@@ -104,6 +104,19 @@ class ArchiveTest {
   }
 
   @Test
+  void ctrlCDuringATrialRunEndsTheCommandAndLeavesNothing() throws Exception {
+    String out = succeed(WITH_CACHE + """
+        set -m # The command gets a process group, as in a terminal.
+        ./flotilla --version &
+        until compgen -G "$XDG_CACHE_HOME/flotilla/trial.*/*" > /dev/null; do sleep 0.05; done
+        kill -INT -- -$!
+        wait $! || echo "status $?"
+        """);
+    assertThat(out).isEqualTo("status 130\n");
+    assertThat(cachesOf(work)).isEmpty();
+  }
+
+  @Test
   void aNodeMakesNoTrialRun() throws Exception {
     assertThat(succeed(WITH_CACHE + "./flotilla node --help")).contains("--config");
     assertThat(cachesOf(work)).isEmpty();
@@ -113,7 +126,8 @@ class ArchiveTest {
   @Test
   void bashCompletesCommandsAndOptions() throws Exception {
     String out = succeed("""
-        eval "$(./flotilla completion)"
+        ./flotilla completion > completion.bash
+        source completion.bash
         set +e
         offer() {
           COMP_WORDS=("$@") COMP_CWORD=$(($# - 1)) COMP_LINE="$*"

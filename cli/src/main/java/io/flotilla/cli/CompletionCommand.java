@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 /** {@code flotilla completion}: prints the script with which a shell completes commands and options. */
 @Command(name = "completion", mixinStandardHelpOptions = true,
     description = "Prints a script that lets bash and zsh complete commands and options.",
-    footer = {"", "Add this line to ~/.bashrc or ~/.zshrc: eval \"$(flotilla completion)\""})
+    footer = {"", "Add this line to ~/.bashrc or ~/.zshrc: source <(flotilla completion)"})
 final class CompletionCommand implements Runnable {
   @Spec
   private CommandSpec spec;
