@@ -1,7 +1,7 @@
 package io.flotilla.http;
 
 /**
- * Thrown when a request is refused. {@link Api} turns its {@link Problem} into the response. It has no stack trace, because a flood of
+ * Thrown when a request is refused. {@code Api} turns its {@link Problem} into the response. It has no stack trace, because a flood of
  * invalid requests is expected and must stay cheap.
  */
 public final class RefusedException extends RuntimeException {

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The parts of a {@link ReplicaSpec} that are the same on every {@link Platform}.
+ * The parts of a {@code ReplicaSpec} that are the same on every {@link Platform}.
  *
  * @param addresses by node, the address to which the replica may send at the moment
  */

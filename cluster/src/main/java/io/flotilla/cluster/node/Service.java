@@ -24,7 +24,7 @@ public interface Service {
   }
 
   /**
-   * The state machines of the service's groups, by their {@linkplain GroupKinds kind}. A service that is off must still
+   * The state machines of the service's groups, by their kind ({@code GroupKinds}). A service that is off must still
    * return them, because the planner may put a replica on any node. Their commands and queries must not
    * begin with the byte -128, which belongs to the levels. A sealed interface of records never does.
    */
@@ -32,7 +32,7 @@ public interface Service {
     return Map.of();
   }
 
-  /** Small state inside the group {@code meta}, by its tag. See {@link SectionedStateMachine}. */
+  /** Small state inside the group {@code meta}, by its tag. See {@code SectionedStateMachine}. */
   default Map<Byte, Supplier<StateMachine>> sections() {
     return Map.of();
   }

@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
-/** Clusters with programs of two levels. {@link LevelWatch} checks that no data reaches a program that cannot read it. */
+/** Clusters with programs of two levels. {@code LevelWatch} checks that no data reaches a program that cannot read it. */
 public final class UpgradeScenarios {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final List<String> THREE = List.of("n1", "n2", "n3");
