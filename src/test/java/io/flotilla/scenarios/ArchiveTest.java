@@ -85,7 +85,7 @@ class ArchiveTest {
       assertThat(succeed(WITH_CACHE + """
           ./flotilla kv get greeting
           ./flotilla up --detach > /dev/null
-          ./flotilla bench --warmup 0ms --duration 10ms --connections 1 > /dev/null
+          ./flotilla bench --warmup 0ms --duration 3s --timeout 60s --connections 4 --read-share 0 >&2
           """)).isEqualTo("hello world");
     } finally {
       installation.run(work, WITH_CACHE + "./flotilla down");
