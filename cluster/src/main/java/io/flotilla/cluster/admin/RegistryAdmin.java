@@ -173,7 +173,9 @@ public final class RegistryAdmin implements ClusterAdmin {
 
   @Override
   public CompletionStage<Readiness> readiness() {
-    return hosted().thenCompose(this::readiness);
+    return Asks.<GroupManager.Command, GroupManager.Hosted>maybeAsk(system, manager, GroupManager.GetHosted::new, STATUS_LIMIT)
+        .thenCompose(hosted -> hosted.map(this::readiness)
+            .orElseGet(() -> completed(new Readiness(List.of("this node is too busy to report on its replicas")))));
   }
 
   private CompletionStage<Readiness> readiness(GroupManager.Hosted hosted) {

@@ -67,6 +67,12 @@ class RegistryAdminTest {
     admin = admin(meta.groups);
   }
 
+  @Test
+  void aNodeWhoseManagerDoesNotReplyIsNotReady() {
+    meta.testKit.stop(manager);
+    awaitWhileTimePasses(admin::readiness, readiness -> assertThat(readiness.reasons()).singleElement().asString().contains("too busy"));
+  }
+
   private RegistryAdmin admin(GroupClient groups) {
     GroupClient patient = request -> groups.send(request.kind() == GroupRequest.Kind.LONG_QUERY ? request
         : new GroupRequest(request.groupId(), request.kind(), request.payload(), PATIENCE, request.waitsForRoom()));
