@@ -22,4 +22,11 @@
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-http-api</artifactId><version>${project.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
+
+  <build>
+    <plugins>
+      <!-- Otherwise "mvn spotless:apply" does not find the plugin, because Maven looks for it in this module. -->
+      <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.1.0</version></plugin>
+    </plugins>
+  </build>
 </project>
