@@ -17,6 +17,7 @@ import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +35,13 @@ class ArchiveTest {
   @BeforeAll
   static void unpack(@TempDir Path folder) throws Exception {
     installation = Installation.unpack(folder);
+  }
+
+  @AfterAll
+  static void cleanUp() throws IOException {
+    if (installation != null) {
+      installation.deleteLinksToPrograms();
+    }
   }
 
   @BeforeEach

@@ -69,6 +69,13 @@ public final class Installation {
     return new ProcessBuilder(command).directory(workingFolder.toFile());
   }
 
+  /** Otherwise JUnit logs a warning for each link of the PATH when it deletes the folder. */
+  public void deleteLinksToPrograms() throws IOException {
+    for (File link : folder.resolve("path").toFile().listFiles()) {
+      Files.delete(link.toPath());
+    }
+  }
+
   /** Maven may share its folder with the programs that the user needs. So the user's PATH is one folder of links. */
   private void linkProgramsExceptMaven() throws IOException {
     for (String programs : List.of("/usr/bin", "/bin")) {
