@@ -142,13 +142,12 @@ public final class NodeMain implements Callable<Integer> {
 
   /** The operator's settings: arguments, then variables, then the file. Sets up the log before the first warning. */
   private Config operatorConfig(Config arguments) {
-    Config overrides = arguments.withFallback(variables.config());
-    logsJson = LogSettings.wantsJson(overrides);
+    logsJson = LogSettings.wantsJson(arguments.withFallback(variables.config()));
     if (file != null && !Files.isReadable(file)) {
       throw new ParameterException(spec.commandLine(), "file does not exist or is not readable: " + file);
     }
     Config fromFile = file == null ? ConfigFactory.empty() : ConfigFile.read(file);
-    Config operator = overrides.withFallback(fromFile);
+    Config operator = arguments.withFallback(variables.overriding(fromFile)).withFallback(fromFile);
     LogSettings log = LogSettings.from(operator);
     log.apply();
     logsJson = log.format() == LogSettings.Format.JSON;

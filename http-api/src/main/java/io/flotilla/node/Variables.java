@@ -72,6 +72,23 @@ public final class Variables {
   }
 
   /**
+   * The same without the variables that the file substitutes. Otherwise {@code ${FLOTILLA_PERSISTENCE_DIRECTORY}"/n1"} in a
+   * file would lose its suffix, and the node would start with another folder.
+   *
+   * @param file not yet resolved
+   */
+  Config overriding(Config file) {
+    String substitutions = file.root().render(ConfigRenderOptions.concise());
+    Config config = config();
+    for (Map.Entry<String, String> setting : settings().entrySet()) {
+      if (UnknownKeys.isSubstituted(setting.getKey(), substitutions)) {
+        config = config.withoutPath(setting.getValue());
+      }
+    }
+    return config;
+  }
+
+  /**
    * One warning for each variable that has no effect. None quotes a value, which may be a password.
    *
    * @param file not yet resolved. A variable that it substitutes has an effect

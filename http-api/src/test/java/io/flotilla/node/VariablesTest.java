@@ -114,4 +114,14 @@ class VariablesTest {
 
     assertThat(variables.warnings(ConfigFactory.parseString("flotilla.node.zone = ${?FLOTILLA_RACK}"))).isEmpty();
   }
+
+  @Test
+  void aVariableThatTheFileSubstitutesDoesNotOverrideIt() {
+    Config file = ConfigFactory.parseString("flotilla.persistence.directory = ${FLOTILLA_PERSISTENCE_DIRECTORY}\"/n1\"");
+
+    Config overrides = with(Map.of()).overriding(file);
+
+    assertThat(overrides.hasPath("flotilla.persistence.directory")).isFalse();
+    assertThat(overrides.getString("flotilla.node.id")).isEqualTo("n1");
+  }
 }
