@@ -1,6 +1,7 @@
 package io.flotilla.salvage;
 
 import io.flotilla.cluster.registry.GroupKinds;
+import io.flotilla.kv.Key;
 import io.flotilla.kv.salvage.Election;
 import io.flotilla.kv.salvage.Meta;
 import io.flotilla.kv.salvage.Salvage;
@@ -11,6 +12,7 @@ import io.flotilla.text.Printable;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,11 +27,23 @@ final class Report {
   private final Salvage salvage;
   private final List<String> damagedFolders;
   private final List<Path> unprovenFolders;
+  private final List<String> warnings = new ArrayList<>();
+  private final List<Key> leftOut = new ArrayList<>();
 
   Report(Salvage salvage, List<String> damagedFolders, List<Path> unprovenFolders) {
     this.salvage = salvage;
     this.damagedFolders = damagedFolders;
     this.unprovenFolders = unprovenFolders;
+  }
+
+  /** The replicas are still used, because the base may be of another cluster. */
+  void onNewerBase(Source source, String base) {
+    warnings.add("%s: %s has a later write than %s, and was not used. The folders may be old copies, or the base is of another cluster."
+        .formatted(shown(source), base, groupOf(source)));
+  }
+
+  void onLeftOut(Key notUtf8) {
+    leftOut.add(notUtf8);
   }
 
   List<String> damage() {
@@ -55,6 +69,11 @@ final class Report {
       } else if (source.isLoss() || source.state() == Source.State.IN_MOVE) {
         lines.add(doubtAbout(source));
       }
+    }
+    lines.addAll(warnings);
+    if (!leftOut.isEmpty()) {
+      lines.add("Left out %s that a backup cannot have, because they are not UTF-8. The first has the bytes %s."
+          .formatted(count(leftOut.size()), HexFormat.of().formatHex(leftOut.getFirst().utf8())));
     }
     salvage.undecided().forEach(transaction -> lines.add(ofUndecided(transaction)));
     unprovenFolders.forEach(folder ->

@@ -59,10 +59,15 @@ public final class Rescue {
   public void addBase(String name, BackupReader reader) throws IOException {
     Optional<SavedKey> next = reader.next();
     for (Source source : salvage.sources()) {
+      long highestRevision = 0;
       for (; next.isPresent() && source.range().contains(next.get().key().utf8()); next = reader.next()) {
+        highestRevision = Math.max(highestRevision, next.get().revision());
         if (source.state() != Source.State.CURRENT) {
           spool.add(next.get());
         }
+      }
+      if (source.state() == Source.State.CURRENT && highestRevision > source.revision()) {
+        report.onNewerBase(source, name);
       }
       Spool.Section section = spool.endSection();
       if (source.isWorseThanBackup(section.highestRevision())) {
@@ -96,14 +101,25 @@ public final class Rescue {
 
   private void collect(ReplayedStore store, List<Source> sources) throws IOException {
     for (Source source : sources) {
-      store.forEachKey(source.range(), spool::add);
+      store.forEachKey(source.range(), this::collect);
       fromReplicas.put(source, spool.endSection());
+    }
+  }
+
+  /** A backup cannot have a key that is not UTF-8, and it is too late to delete it from the cluster. */
+  private void collect(SavedKey saved) {
+    if (BackupWriter.canWrite(saved.key())) {
+      spool.add(saved);
+    } else {
+      report.onLeftOut(saved.key());
     }
   }
 
   /** Writes the backup. {@code onKey} runs after each key. */
   public void write(OutputStream out, Instant now, String version, Runnable onKey) throws IOException {
-    long revision = Math.max(salvage.revision(), base.map(earlier -> earlier.header.revision()).orElse(0L));
+    // A copy in progress may have keys that were written after its pass began.
+    long ofKeys = sections().stream().mapToLong(Spool.Section::highestRevision).max().orElse(0);
+    long revision = Math.max(Math.max(salvage.revision(), ofKeys), base.map(earlier -> earlier.header.revision()).orElse(0L));
     AccessList access = salvage.meta().map(Meta::access).or(() -> base.map(Base::access)).orElse(AccessList.EMPTY);
     try (BackupWriter writer = new BackupWriter(out, new BackupHeader(now, version, revision), access)) {
       for (Spool.Section section : sections()) {

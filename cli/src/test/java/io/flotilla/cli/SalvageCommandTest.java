@@ -3,9 +3,14 @@ package io.flotilla.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupReader;
+import io.flotilla.backup.BackupWriter;
+import io.flotilla.cluster.access.AccessList;
+import io.flotilla.kv.Key;
 import io.flotilla.kv.SavedKey;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +19,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +92,21 @@ class SalvageCommandTest {
     assertThat(salvage(partial, folder, "--accept-loss")).as(flotilla.err()).isZero();
     assertThat(valuesOf(partial)).hasSize(KEYS - 2).doesNotContainKeys("x/large", "x/small");
     assertThat(flotilla.out()).contains("['x', 'y'): lost");
+  }
+
+  @Test
+  void aBaseThatIsNewerThanAMajorityIsReported() throws IOException {
+    Path base = root.resolve("base.gz");
+    try (OutputStream out = Files.newOutputStream(base);
+        BackupWriter writer = new BackupWriter(out, new BackupHeader(Instant.EPOCH, "1.0.0", 9_000), AccessList.EMPTY)) {
+      writer.write(new SavedKey(Key.of("a/account"), new byte[0], 1, 9_000, 1, Optional.empty()));
+      writer.finish();
+    }
+
+    assertThat(salvage(rescued, folder, "--base", base)).as(flotilla.err()).isZero();
+
+    assertThat(valuesOf(rescued)).containsEntry("a/account", "40");
+    assertThat(flotilla.out()).containsOnlyOnce(base + " has a later write than g1");
   }
 
   @Test

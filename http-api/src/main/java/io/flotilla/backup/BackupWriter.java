@@ -31,9 +31,9 @@ public final class BackupWriter implements AutoCloseable {
     if (previous.isPresent() && previous.get().compareTo(saved.key()) >= 0) {
       throw new IllegalArgumentException("the key '%s' must be above '%s'".formatted(saved.key(), previous.get()));
     }
-    byte[] key = saved.key().utf8();
-    if (Utf8.firstMalformed(key, 0, key.length) < key.length) { // Otherwise a restore would create another key.
-      throw new IOException("the key with the bytes %s is not UTF-8; delete it with the Java client".formatted(HexFormat.of().formatHex(key)));
+    if (!canWrite(saved.key())) {
+      throw new IOException("the key with the bytes %s is not UTF-8; delete it with the Java client"
+          .formatted(HexFormat.of().formatHex(saved.key().utf8())));
     }
     byte[] line = KeyLines.write(saved);
     if (line.length > Lines.MAX_BYTES) {
@@ -43,6 +43,11 @@ public final class BackupWriter implements AutoCloseable {
     add(line);
     previous = Optional.of(saved.key());
     keys++;
+  }
+
+  /** A Java client can store a key that is not UTF-8. As text it would become another key. */
+  public static boolean canWrite(Key key) {
+    return Utf8.firstMalformed(key.utf8(), 0, key.utf8().length) == key.utf8().length;
   }
 
   /** Completes the file, and closes this writer. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** Decides the transactions that still have a prepared part, as a resolver would. */
 public final class Verdicts {
@@ -53,23 +54,23 @@ public final class Verdicts {
   }
 
   private void decide(UUID transaction, List<Part> parts) {
-    switch (Decision.of(parts.stream().map(this::voteOf).toList())) {
+    // A replica that lags may still have a part prepared when the others have committed and forgotten theirs.
+    boolean mayLag = parts.stream().filter(open::containsKey).anyMatch(part -> !isComplete(part));
+    Function<Part, Optional<Vote>> votes = part -> open.containsKey(part) ? Optional.of(open.get(part).vote())
+        : Optional.of(NO).filter(_ -> isComplete(part) && !mayLag);
+    switch (Decision.of(parts.stream().map(votes).toList())) {
       case Decision.Commit(var reply) -> commits.put(transaction, reply);
       case Decision.Abort _ -> { }
       case Decision.Unknown _ -> undecided.add(new Undecided(transaction,
           parts.stream().filter(open::containsKey).flatMap(part -> open.get(part).keys().stream()).toList(),
-          parts.stream().filter(part -> voteOf(part).isEmpty()).map(Part::group).toList()));
+          parts.stream().filter(part -> votes.apply(part).isEmpty()).map(Part::group).toList()));
     }
   }
 
-  /** A part without an open vote counts as a no, but only with a majority. Otherwise its yes may be in a lost entry. */
-  private Optional<Vote> voteOf(Part part) {
-    if (open.containsKey(part)) {
-      return Optional.of(open.get(part).vote());
-    }
+  /** Whether all entries of the part's group are known. Otherwise a vote or a commit may be in a lost one. */
+  private boolean isComplete(Part part) {
     GroupId id = new GroupId(part.group(), part.generation());
     Survivor group = remains.groups().get(id);
-    boolean isClosed = remains.isRemoved(id) || (group != null && group.election().hasMajority());
-    return isClosed ? Optional.of(NO) : Optional.empty();
+    return remains.isRemoved(id) || (group != null && group.election().hasMajority());
   }
 }

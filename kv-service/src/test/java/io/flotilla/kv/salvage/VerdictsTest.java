@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -48,5 +49,20 @@ class VerdictsTest {
     assertThat(salvage.undecided())
         .isEqualTo(isListed
             ? List.of(new Verdicts.Undecided(transaction.id(), List.of(Key.of("a")), List.of("g2"))) : List.of());
+  }
+
+  @Test
+  void aPartThatOnlyALaggingReplicaStillHasIsListed() throws IOException {
+    Groups groups = new Groups();
+    groups.split("m");
+    new SteppedMove(groups, "m", "g2").finish();
+    SteppedTransaction transaction =
+        new SteppedTransaction(groups, new KvRequest.Batch(List.of(Groups.append("a", "1"), Groups.append("z", "1"))));
+    IntStream.range(0, 6).forEach(_ -> transaction.advance());
+    Journal second = groups.group("g2");
+
+    Salvage salvage = Groups.salvage(Stream.of(groups.group("g1").majority(), second.minority(second.length() - 2)));
+
+    assertThat(salvage.undecided()).containsExactly(new Verdicts.Undecided(transaction.id(), List.of(Key.of("z")), List.of("g1")));
   }
 }
