@@ -36,8 +36,9 @@ public final class Installation {
     assertThat(unpacked.status()).as(unpacked.err()).isZero();
     Installation installation = new Installation(folder);
     installation.linkProgramsExceptMaven();
-    assumeTrue(installation.run(installation.newWorkingFolder(), "test -x \"$JAVA_HOME/bin/java\"").status() == 0,
-        "needs a JDK that an ordinary user can run");
+    boolean canRunJava = installation.run(installation.newWorkingFolder(), "test -x \"$JAVA_HOME/bin/java\"").status() == 0;
+    assumeTrue(canRunJava || System.getenv("FLOTILLA_REQUIRE_LINTERS") != null, "needs a JDK that an ordinary user can run");
+    assertThat(canRunJava).as("an ordinary user can run the JDK").isTrue();
     return installation;
   }
 

@@ -1,5 +1,6 @@
 package io.flotilla.cli.common;
 
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 
 /** A command failed for an expected reason. The user sees only the message, and the exit status is 1. */
@@ -16,7 +17,8 @@ public final class CommandFailedException extends RuntimeException {
 
   /** The message for a file that cannot be used. */
   public static String describe(FileSystemException failure) {
-    return "%s cannot be used: %s".formatted(failure.getFile(),
-        failure.getReason() == null ? failure.getClass().getSimpleName().replace("Exception", "") : failure.getReason());
+    String kind = failure instanceof AccessDeniedException ? "permission denied"
+        : failure.getClass().getSimpleName().replace("Exception", "");
+    return "%s cannot be used: %s".formatted(failure.getFile(), failure.getReason() == null ? kind : failure.getReason());
   }
 }

@@ -67,7 +67,7 @@ public final class ExportCommand implements Callable<Integer> {
   }
 
   /**
-   * Leaves the last line open. So an export that fails or is killed ends in the middle of a line, and an import refuses it.
+   * Leaves the last line open. So an export that fails between two pages ends in the middle of a line, and an import refuses it.
    */
   private String textOf(JsonNode items) {
     StringBuilder text = new StringBuilder();

@@ -127,7 +127,12 @@ final class Import {
     try (ProgressDisplay progress = new ProgressDisplay(err, step, ProgressDisplay.Unit.KEYS, spool.count())) {
       for (Spool.Cursor entries = spool.read(); entries.hasNext();) {
         List<Entry> batch = nextBatch(entries);
-        action.run(batch);
+        // A large value goes alone. A node may close the connection at a body far above its limit, without an answer.
+        int large = batch.size() > 1 && batch.getLast().sizeBytes() > BATCH_BYTES ? batch.size() - 1 : 0;
+        if (large > 0) {
+          action.run(batch.subList(0, large));
+        }
+        action.run(batch.subList(large, batch.size()));
         progress.advance(batch.size());
       }
     }

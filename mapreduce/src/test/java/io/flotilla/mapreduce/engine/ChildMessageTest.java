@@ -48,7 +48,7 @@ class ChildMessageTest {
   static Stream<ChildMessage> messages() {
     InputSplit split = new InputSplit(List.of(new InputRange.FileRange("/a/b", 0, 1L << 40), new InputRange.KeyRange("k", "")));
     return Stream.of(
-        new ChildMessage.Begin(TestSettings.with(), "n1", "/work"),
+        new ChildMessage.Begin(TestSettings.with(), "n1", "/data"),
         new ChildMessage.Ready(),
         new ChildMessage.Run(new TaskWork.MapWork(MAP, SPEC, split, 3, List.of(), List.of(POSITION))),
         new ChildMessage.Run(new TaskWork.ReduceWork(REDUCE, SPEC, List.of(new MapOutput(MAP, "n1", "127.0.0.1", 7, "")), List.of())),
