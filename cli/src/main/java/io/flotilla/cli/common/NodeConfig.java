@@ -34,6 +34,8 @@ public final class NodeConfig {
   private static final String CONTACTS = "flotilla.cluster.contacts";
   private static final Set<String> PLANNED =
       Set.of(ID, ZONE, DIRECTORY, HTTP_PORT, REMOTING_PORT, GROUPS, BOOTSTRAP, INITIAL_NODES, CONTACTS);
+  /** By default these limits follow from the heap. That of this process would cause a warning that is wrong for the nodes. */
+  private static final Config FEW_CONNECTIONS = ConfigFactory.parseString("flotilla.http { max-connections = 1, max-watchers = 1 }");
 
   private NodeConfig() {}
 
@@ -95,7 +97,7 @@ public final class NodeConfig {
   /** The settings that the node will have. Fails if the node would refuse them. */
   public static NodeSettings checked(Path folder, ClusterPlan plan, ClusterPlan.Node node) {
     try {
-      return NodeSettings.from(withSettings(folder, plan, node));
+      return NodeSettings.from(withSettings(folder, plan, node).withFallback(FEW_CONNECTIONS));
     } catch (ConfigException | IllegalArgumentException refused) {
       throw new CommandFailedException(refused.getMessage());
     }
