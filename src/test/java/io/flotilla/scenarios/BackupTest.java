@@ -114,7 +114,8 @@ class BackupTest {
       for (int round = 0; round < Integer.getInteger("backup.rounds", 6); round++) {
         long count = load.awaitProgress();
         List<String> nodes = cluster.aliveIds();
-        CompletableFuture<Void> move = CompletableFuture.runAsync(() -> moveAnyShard(cluster, nodes.getLast()), Thread::startVirtualThread);
+        CompletableFuture<Void> move =
+            CompletableFuture.runAsync(() -> moveAnyShard(cluster, nodes.getLast()), Thread::startVirtualThread);
         Path file = folder.resolve("round" + round + ".gz");
         CompletableFuture<Void> saved = CompletableFuture.runAsync(() -> download(cluster, file), Thread::startVirtualThread);
         boolean kills = round % 6 == 4;
@@ -140,7 +141,8 @@ class BackupTest {
     Await.until("a shard has moved", () -> {
       String shard = new ObjectMapper().readTree(cluster.get(node, "/v1/shards?key=key/%02d".formatted(random.nextInt(100))).body())
           .at("/shards/0/id").asText();
-      return cluster.sendJson(node, "POST", "/v1/shards/" + shard + "/move", "{\"group\":\"g%d\"}".formatted(1 + random.nextInt(GROUPS)))
+      return cluster.sendJson(node, "POST", "/v1/shards/" + shard + "/move",
+          "{\"group\":\"g%d\"}".formatted(1 + random.nextInt(GROUPS)))
           .statusCode() == 200;
     });
   }

@@ -38,8 +38,8 @@ final class Report {
 
   /** The replicas are still used, because the base may be of another cluster. */
   void onNewerBase(Source source, String base) {
-    warnings.add("%s: %s has a later write than %s, and was not used. The folders may be old copies, or the base is of another cluster."
-        .formatted(shown(source), base, groupOf(source)));
+    warnings.add("%s: %s has a later write than %s, and was not used. ".formatted(shown(source), base, groupOf(source))
+        + "The folders may be old copies, or the base is of another cluster.");
   }
 
   void onLeftOut(Key notUtf8) {

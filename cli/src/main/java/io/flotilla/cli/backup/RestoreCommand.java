@@ -9,11 +9,13 @@ import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Quantities;
+import io.flotilla.cli.common.Retries;
 import io.flotilla.kv.SavedKey;
 import io.flotilla.kv.backup.Outline;
 import io.flotilla.kv.backup.Restores;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,11 +52,11 @@ final class RestoreCommand implements Callable<Integer> {
   private boolean json;
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  public Integer call() throws IOException {
     if (InputFile.isStandardInput(file) || (Files.exists(file) && !Files.isRegularFile(file))) {
       throw new CommandFailedException(InputFile.nameOf(file) + " must be a regular file, because it is read twice");
     }
-    RestoreApi cluster = new RestoreApi(endpoints.open(ANSWER_LIMIT));
+    RestoreApi cluster = new RestoreApi(new Retries(endpoints.open(ANSWER_LIMIT), Retries.USUAL_LIMIT, err()));
     try {
       Outline outline = verify();
       restore(cluster, outline, cluster.begin(outline));
@@ -65,7 +67,7 @@ final class RestoreCommand implements Callable<Integer> {
   }
 
   private Outline verify() throws IOException {
-    try (ProgressDisplay progress = ProgressDisplay.ofFile(spec.commandLine().getErr(), "verifying", file);
+    try (ProgressDisplay progress = ProgressDisplay.ofFile(err(), "verifying", file);
         BackupReader reader = BackupReader.open(progress.counting(InputFile.open(file)))) {
       Outline.Builder outline = new Outline.Builder();
       for (Optional<SavedKey> saved = reader.next(); saved.isPresent(); saved = reader.next()) {
@@ -75,7 +77,7 @@ final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  private void restore(RestoreApi cluster, Outline outline, Restores.Begun begun) throws IOException, InterruptedException {
+  private void restore(RestoreApi cluster, Outline outline, Restores.Begun begun) throws IOException {
     say(begun.loadedKeys() > 0 ? "Continuing after %s.".formatted(Quantities.count(begun.loadedKeys(), "key"))
         : "The cluster is closed until the restore ends. If it is stopped, repeat this command.");
     try (BackupReader reader = BackupReader.open(InputFile.open(file))) {
@@ -90,8 +92,8 @@ final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  private void load(RestoreApi cluster, BackupReader reader, Restores.Begun begun, long keys) throws IOException, InterruptedException {
-    try (ProgressDisplay progress = new ProgressDisplay(spec.commandLine().getErr(), "restoring", ProgressDisplay.Unit.KEYS, keys)) {
+  private void load(RestoreApi cluster, BackupReader reader, Restores.Begun begun, long keys) throws IOException {
+    try (ProgressDisplay progress = new ProgressDisplay(err(), "restoring", ProgressDisplay.Unit.KEYS, keys)) {
       ByteArrayOutputStream page = new ByteArrayOutputStream();
       long read = 0;
       for (Optional<SavedKey> saved = reader.next(); saved.isPresent(); saved = reader.next()) {
@@ -107,7 +109,7 @@ final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  private void addNames(RestoreApi cluster, byte[] lines) throws IOException, InterruptedException {
+  private void addNames(RestoreApi cluster, byte[] lines) throws IOException {
     List<String> differing = cluster.addNames(lines);
     if (!differing.isEmpty()) {
       say("These names exist with other permissions, so they stay as they are: %s.".formatted(String.join(", ", differing)));
@@ -123,7 +125,11 @@ final class RestoreCommand implements Callable<Integer> {
   }
 
   private void say(String line) {
-    spec.commandLine().getErr().println(line);
-    spec.commandLine().getErr().flush();
+    err().println(line);
+    err().flush();
+  }
+
+  private PrintWriter err() {
+    return spec.commandLine().getErr();
   }
 }

@@ -8,6 +8,7 @@ import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Quantities;
+import io.flotilla.cli.common.Retries;
 import io.flotilla.kv.KvLimits;
 import io.flotilla.terminal.Terminal;
 import java.io.IOException;

@@ -9,6 +9,7 @@ import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Quantities;
+import io.flotilla.cli.common.Retries;
 import io.flotilla.terminal.Interruption;
 import java.io.IOException;
 import java.io.PrintWriter;

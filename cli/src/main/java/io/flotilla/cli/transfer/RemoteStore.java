@@ -13,6 +13,7 @@ import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Answer;
 import io.flotilla.cli.common.Endpoints.Request;
+import io.flotilla.cli.common.Retries;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

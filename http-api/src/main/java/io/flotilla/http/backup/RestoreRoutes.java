@@ -90,7 +90,9 @@ public final class RestoreRoutes {
     for (JsonFields part : body.objects("parts")) {
       part.checkNames(List.of("start", "bytes"));
       String start = part.string("start");
-      if (parts.isEmpty() ? !start.isEmpty() : KeyRange.ORDER.compare(parts.getLast().start(), part.key("start").toString()) >= 0) {
+      boolean isInOrder = parts.isEmpty() ? start.isEmpty()
+          : KeyRange.ORDER.compare(parts.getLast().start(), part.key("start").toString()) < 0;
+      if (!isInOrder) {
         throw part.refused("start", "must be empty in the first part, and above the previous start in all others");
       }
       parts.add(new Outline.Part(start, part.number("bytes", 0, MAX_PART_BYTES)));
@@ -123,7 +125,8 @@ public final class RestoreRoutes {
     return Long.parseLong(id);
   }
 
-  private <T> CompletionStage<HttpResponse> readLines(Call call, Parser<T> parser, Function<T, CompletionStage<HttpResponse>> use) {
+  private <T> CompletionStage<HttpResponse> readLines(Call call, Parser<T> parser,
+      Function<T, CompletionStage<HttpResponse>> use) {
     call.query();
     return bodies.read(call.request(), "body", maxLinesBytes,
         body -> CompletableFuture.supplyAsync(() -> parse(parser, body), blocking).thenCompose(use));

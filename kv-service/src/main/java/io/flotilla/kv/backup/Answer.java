@@ -32,7 +32,8 @@ public sealed interface Answer<T> {
   }
 
   /** Continues with the next step once this one has ended and is done. */
-  static <T, U> CompletionStage<Answer<U>> after(CompletionStage<Answer<T>> step, Function<T, CompletionStage<Answer<U>>> next) {
+  static <T, U> CompletionStage<Answer<U>> after(CompletionStage<Answer<T>> step,
+      Function<T, CompletionStage<Answer<U>>> next) {
     return step.thenCompose(answer -> answer.then(next));
   }
 

@@ -62,8 +62,8 @@ public final class Backup {
     Key from = next.orElseGet(() -> Key.atLeast(part.range().start().getBytes(StandardCharsets.UTF_8)));
     return Answer.after(client.read(part.group(), new BackupQuery.ReadCut(id, part.range(), from)), page -> switch (page) {
       case BackupQuery.Keys keys -> onKeys(keys);
-      case BackupQuery.NoView(var reason) ->
-          new Answer.Unavailable<List<SavedKey>>("the group %s lacks the keys of the backup's moment: %s".formatted(part.group(), reason)).now();
+      case BackupQuery.NoView(var reason) -> new Answer.Unavailable<List<SavedKey>>(
+          "the group %s lacks the keys of the backup's moment: %s".formatted(part.group(), reason)).now();
     });
   }
 

@@ -60,7 +60,8 @@ public final class Backups {
       return Optional.of(new Answer.Conflict<>("a restore is in progress"));
     }
     if (states.any(state -> state.hold().filter(hold -> !hold.owner().equals(owner)).isPresent())) {
-      return Optional.of(new Answer.Conflict<>("another backup is in progress; if its reader has died, it ends within a minute"));
+      return Optional.of(
+          new Answer.Conflict<>("another backup is in progress; if its reader has died, it ends within a minute"));
     }
     return states.first(state -> state.level() < BackupState.LEVEL).map("the group %s is still being upgraded"::formatted)
         .or(() -> states.first(state -> state.contents().hasOverdueVote())

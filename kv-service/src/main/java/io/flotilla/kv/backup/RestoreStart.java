@@ -51,10 +51,12 @@ final class RestoreStart {
     Optional<String> used = states.first(state -> !state.contents().isUnused());
     if (used.isPresent()) {
       return conflict(states.any(this::hasRestoredThisBackup) ? "this backup has already been restored into the cluster"
-          : "the cluster is not empty: the group %s has keys, leases or locks; restore into a new cluster".formatted(used.get()));
+          : "the cluster is not empty: the group %s has keys, leases or locks; restore into a new cluster"
+              .formatted(used.get()));
     }
     long revision = ShardAdmin.unusedRevision(now);
-    boolean isUsed = revision <= Math.max(backup.revision(), states.highestRevision()) || states.any(state -> state.hasSeen(revision));
+    boolean isUsed = revision <= Math.max(backup.revision(), states.highestRevision())
+        || states.any(state -> state.hasSeen(revision));
     if (now.isBefore(backup.time()) || isUsed) {
       return conflict("the node's clock shows %s, which is behind the backup of %s, or behind an earlier restore; correct it"
           .formatted(now.truncatedTo(ChronoUnit.SECONDS), backup.time().truncatedTo(ChronoUnit.SECONDS)));
@@ -73,7 +75,8 @@ final class RestoreStart {
       NodeReport report = survey.reports().get(needed.getKey());
       if (report != null && report.freeBytes() < needed.getValue()) {
         return conflict(String.format(Locale.ROOT, "the backup needs %.1f MiB on %s, which has room for %.1f MiB; "
-            + "use a larger heap, or more nodes and groups", needed.getValue() / MIB, needed.getKey(), report.freeBytes() / MIB));
+            + "use a larger heap, or more nodes and groups",
+            needed.getValue() / MIB, needed.getKey(), report.freeBytes() / MIB));
       }
     }
     RegistryCommand all = new RegistryCommand.Planned(survey.registry().number(), plan.commands());

@@ -44,8 +44,9 @@ public final class Restores {
   /** Begins to restore the backup, or continues with it. {@code now} is the time of day. */
   public CompletionStage<Answer<Begun>> begin(Outline backup, Instant now) {
     if (backup.largestValueBytes() > maxValueBytes) {
-      return new Answer.Conflict<Begun>("the backup has a value of %d bytes, but flotilla.kv.max-value-size is %d bytes; raise it"
-          .formatted(backup.largestValueBytes(), maxValueBytes)).now();
+      return new Answer.Conflict<Begun>(
+          "the backup has a value of %d bytes, but flotilla.kv.max-value-size is %d bytes; raise it"
+              .formatted(backup.largestValueBytes(), maxValueBytes)).now();
     }
     return new RestoreStart(client, changes, planner, backup, now).run();
   }
@@ -69,7 +70,8 @@ public final class Restores {
   private static int endOfCommand(KeyRange range, List<SavedKey> keys, int from) {
     long bytes = keys.get(from).sizeBytes();
     int end = from + 1;
-    while (end < keys.size() && range.contains(keys.get(end).key().utf8()) && bytes + keys.get(end).sizeBytes() <= COMMAND_BYTES) {
+    while (end < keys.size() && range.contains(keys.get(end).key().utf8())
+        && bytes + keys.get(end).sizeBytes() <= COMMAND_BYTES) {
       bytes += keys.get(end++).sizeBytes();
     }
     return end;

@@ -65,7 +65,8 @@ class HoldsTest {
   }
 
   private static KvResult tryPut(Machine group) {
-    WriteCommand put = new WriteCommand(new SessionStamp(OWNER, 0), 0, Machine.BOUNDS, Machine.putOf("a", "1", KvRequest.Condition.ALWAYS));
+    WriteCommand put = new WriteCommand(new SessionStamp(OWNER, 0), 0, Machine.BOUNDS,
+        Machine.putOf("a", "1", KvRequest.Condition.ALWAYS));
     return KvResult.CODEC.decodeTrusted(group.applyRaw(KvCommand.CODEC.encode(put)));
   }
 

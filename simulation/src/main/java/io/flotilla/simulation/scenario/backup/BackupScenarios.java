@@ -155,7 +155,8 @@ public final class BackupScenarios {
     Stream.of("n3", "n4", "n5").map(story.world::node).forEach(Node::crash);
     Stream.of("n3", "n4", "n5").map(story.world::node).forEach(Node::start);
     Answer<?> read = story.witnesses.read(lost, 0, () -> { });
-    require(read instanceof Answer.Unavailable<?>(var detail, _) && detail.contains("snapshot"), "Contract", "the backup ends as %s", read);
+    require(read instanceof Answer.Unavailable<?>(var detail, _) && detail.contains("snapshot"),
+        "Contract", "the backup ends as %s", read);
     story.expectBackup(OWNER);
   }
 
@@ -163,7 +164,8 @@ public final class BackupScenarios {
     List<Node> majority = List.of(story.world.node("n4"), story.world.node("n5"));
     majority.forEach(Node::crash);
     Answer<Backup> refusal = story.await(story.backups.begin(OWNER));
-    require(refusal instanceof Answer.Unavailable<Backup>(var detail, _) && detail.contains("g2"), "Contract", "the backup gets %s", refusal);
+    require(refusal instanceof Answer.Unavailable<Backup>(var detail, _) && detail.contains("g2"),
+        "Contract", "the backup gets %s", refusal);
     require(story.sent.stream().noneMatch(HOLDS), "Contract", "a group was held");
     majority.forEach(Node::start);
     story.witnesses.count();

@@ -1,12 +1,10 @@
-package io.flotilla.cli.transfer;
+package io.flotilla.cli.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.flotilla.cli.common.CommandFailedException;
-import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints.Request;
 import java.io.IOException;
 import java.io.PrintWriter;

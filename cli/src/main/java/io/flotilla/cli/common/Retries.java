@@ -1,7 +1,5 @@
-package io.flotilla.cli.transfer;
+package io.flotilla.cli.common;
 
-import io.flotilla.cli.common.CommandFailedException;
-import io.flotilla.cli.common.Endpoints;
 import io.flotilla.terminal.Pause;
 import io.flotilla.text.Times;
 import java.io.IOException;
@@ -11,8 +9,8 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 
 /** Repeats a request while the cluster is unavailable, as during an election. Otherwise one failover would end long work. */
-final class Retries {
-  static final Duration USUAL_LIMIT = Duration.ofMinutes(1);
+public final class Retries {
+  public static final Duration USUAL_LIMIT = Duration.ofMinutes(1);
   private static final Duration PAUSE = Duration.ofMillis(200);
 
   private final Endpoints nodes;
@@ -20,17 +18,17 @@ final class Retries {
   private final PrintWriter err;
   private boolean hasReachedNode;
 
-  Retries(Endpoints nodes, Duration limit, PrintWriter err) {
+  public Retries(Endpoints nodes, Duration limit, PrintWriter err) {
     this.nodes = nodes;
     this.limit = limit;
     this.err = err;
   }
 
   /**
-   * Returns the first answer with a status below 500. A write must have a session. Until some node has answered, a missing
-   * answer fails at once, because the address is probably wrong.
+   * Returns the first answer with a status below 500. A write must be safe to repeat. Until some node has answered, a
+   * missing answer fails at once, because the address is probably wrong.
    */
-  Endpoints.Answer send(Endpoints.Request request) throws IOException {
+  public Endpoints.Answer send(Endpoints.Request request) throws IOException {
     long deadline = System.nanoTime() + limit.toNanos();
     for (boolean isFirst = true;; isFirst = false) {
       stopIfInterrupted();
