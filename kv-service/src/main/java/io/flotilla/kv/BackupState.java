@@ -79,8 +79,11 @@ public record BackupState(int level, long revision, List<KeyRange> served, Conte
     return restore.filter(latest -> latest.phase == Phase.CLOSED).isPresent();
   }
 
-  /** Whether the group has taken part in this restore or in a later one. */
+  /**
+   * Whether the group has taken part in this restore or in a later one. A group that had no shards then knows that only by
+   * the revision that came with its first shard.
+   */
   public boolean hasSeen(long restoreRevision) {
-    return restore.filter(latest -> latest.revision >= restoreRevision).isPresent();
+    return revision >= restoreRevision || restore.filter(latest -> latest.revision >= restoreRevision).isPresent();
   }
 }

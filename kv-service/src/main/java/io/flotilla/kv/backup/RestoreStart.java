@@ -55,8 +55,7 @@ final class RestoreStart {
               .formatted(used.get()));
     }
     long revision = ShardAdmin.unusedRevision(now);
-    boolean isUsed = revision <= Math.max(backup.revision(), states.highestRevision())
-        || states.any(state -> state.hasSeen(revision));
+    boolean isUsed = revision <= backup.revision() || states.any(state -> state.hasSeen(revision));
     if (now.isBefore(backup.time()) || isUsed) {
       return conflict("the node's clock shows %s, which is behind the backup of %s, or behind an earlier restore; correct it"
           .formatted(now.truncatedTo(ChronoUnit.SECONDS), backup.time().truncatedTo(ChronoUnit.SECONDS)));

@@ -192,4 +192,10 @@ class HoldsTest {
     cut();
     assertThat(((BackupQuery.Keys) firstPage()).keys()).hasSize(1);
   }
+
+  @Test
+  void aGroupThatHasReachedTheRevisionOfARestoreIsNotClosedForIt() {
+    group.applyRaw(KvCommand.CODEC.encode(new KvCommand.RaiseRevision(5)));
+    assertThat(tell(group, new RestoreCommand.CloseForRestore(5, "backup")).isClosed()).isFalse();
+  }
 }

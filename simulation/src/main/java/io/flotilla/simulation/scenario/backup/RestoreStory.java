@@ -56,6 +56,8 @@ final class RestoreStory {
     world.nodes().forEach(Node::start);
     shards = new ShardStory(world, cluster, DOOR, 1, 6);
     await(client().execute(new KvRequest.Delete(Key.of("first"), KvRequest.Condition.ALWAYS)));
+    // A new cluster raises its level only while all nodes answer, so that must come before any fault.
+    cluster.expectDone(ShardStory.LIMIT, cluster.upgrades(DOOR)::finish);
     for (int i = 0; i < KEYS; i++) {
       keys.add(new SavedKey(Key.of("%03d".formatted(2 * i)), new byte[i], 1 + i, 100 + i, 50 + i, Optional.empty()));
     }
