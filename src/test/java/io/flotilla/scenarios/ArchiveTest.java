@@ -115,7 +115,7 @@ class ArchiveTest {
   void ctrlCDuringATrialRunEndsTheCommandAndLeavesNothing() throws Exception {
     String out = succeed(WITH_CACHE + """
         set -m # The command gets a process group, as in a terminal.
-        ./flotilla --version &
+        env --default-signal=INT ./flotilla --version & # A build in the background ignores that signal.
         until compgen -G "$XDG_CACHE_HOME/flotilla/trial.*/*" > /dev/null; do sleep 0.05; done
         kill -INT -- -$!
         wait $! || echo "status $?"
