@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Uses the archive as somebody who has installed it. These are the tests that run the whole launcher. */
+/** Uses the installed archive. These are the tests that run the whole launcher. */
 @Tag("slow")
 class ArchiveTest {
   private static final String WITH_CACHE = "export XDG_CACHE_HOME=\"$PWD/my cache\"\n";

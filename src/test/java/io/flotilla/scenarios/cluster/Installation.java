@@ -12,12 +12,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The archive, unpacked into a read-only folder. An ordinary user runs it, who has neither Maven nor a home folder. */
+/** The archive, unpacked into a read-only folder. It runs as an ordinary user without Maven or a home folder. */
 public final class Installation {
   private static final String NAME = "flotilla-" + BuildInfo.version();
   public static final Path ARCHIVE = Program.HOME.resolve("dist/target/" + NAME + ".tar.gz");
   private static final boolean IS_ROOT = new UnixSystem().getUid() == 0;
-  /** The user {@code nobody}. */
+  /** The id of the unprivileged user that Linux provides. */
   private static final int USER = 65534;
 
   private final Path folder;

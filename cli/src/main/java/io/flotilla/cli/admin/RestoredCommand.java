@@ -9,8 +9,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code flotilla restored}: the last step of restoring a backup. */
-@Command(name = "restored", description = "Raises all revisions after you have restored a backup, so that tokens and ids of watches do not repeat.")
+/** {@code flotilla restored}: the last step of going back to copies of the data folders. */
+@Command(name = "restored",
+    description = "Raises all revisions after you have put back copies of the data folders, so that tokens and ids of "
+        + "watches do not repeat. 'backup restore' does this by itself.")
 public final class RestoredCommand implements Callable<Integer> {
   @Mixin
   private AdminRequests cluster;
