@@ -3,17 +3,32 @@ package io.flotilla.kv;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.codec.MalformedException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Translates the router's replies into those of the store. */
 public final class GroupReplies {
   private static final Logger LOG = LoggerFactory.getLogger(GroupReplies.class);
+  /** How a group at level 1 refuses an add, alone or in a batch. Older nodes send the same bytes. */
+  private static final List<byte[]> ADD_IS_UNKNOWN = Stream.of("Write", "Operation")
+      .map(type -> KvResult.CODEC.encode(new KvReply.Invalid("there is no " + type + " Add"))).toList();
+  private static final KvReply NEEDS_UPGRADE =
+      new KvReply.Conflict("add needs level 2, but the key's group is at level 1; run: flotilla upgrade finish");
 
   private GroupReplies() {}
 
+  /** Whether the group has refused a command because of its level. */
+  public static boolean needsUpgrade(GroupReply reply) {
+    return reply instanceof GroupReply.Answered(var result)
+        && ADD_IS_UNKNOWN.stream().anyMatch(refusal -> Arrays.equals(refusal, result));
+  }
+
   public static KvResult resultOf(GroupRequest request, GroupReply reply) {
     return switch (reply) {
+      case GroupReply.Answered _ when needsUpgrade(reply) -> NEEDS_UPGRADE;
       case GroupReply.Answered(var result) -> decode(result);
       case GroupReply.NotApplied(var reason) -> new KvReply.Unavailable(reasonOf(reason));
       case GroupReply.TooLarge(var maxBytes) -> new KvReply.TooLarge(request.payload().length, maxBytes);

@@ -34,6 +34,11 @@ public interface KvClient extends AutoCloseable {
     return execute(new KvRequest.Append(Key.of(key), suffix, KvRequest.Condition.ALWAYS));
   }
 
+  /** Adds to the number in a key. For bounds and for the replies, see {@link KvRequest.Add}. */
+  default CompletionStage<KvReply> add(String key, long by) {
+    return execute(new KvRequest.Add(Key.of(key), by));
+  }
+
   default CompletionStage<KvReply> delete(String key) {
     return execute(new KvRequest.Delete(Key.of(key), KvRequest.Condition.ALWAYS));
   }

@@ -48,7 +48,18 @@ public sealed interface KvReply extends KvResult {
     }
   }
 
-  record Found(byte[] value, long version, long revision) implements KvReply {}
+  /** The value that a get has read, or that an add has written. */
+  record Found(byte[] value, long version, long revision) implements KvReply {
+    /**
+     * The value as an add reads it.
+     *
+     * @throws NumberFormatException the value is not a whole decimal number of 64 bits
+     */
+    public long number() {
+      return Decimal.parse(value)
+          .orElseThrow(() -> new NumberFormatException("the value must be a whole decimal number of 64 bits"));
+    }
+  }
 
   record NotFound() implements KvReply {}
 
@@ -83,13 +94,21 @@ public sealed interface KvReply extends KvResult {
   record Folder(String prefix) implements Listing {}
 
   /**
-   * Not applied: the condition did not hold.
+   * Not applied: the condition did not hold, or an add would have passed a bound.
    *
-   * @param version the key's current version; 0 if the key does not exist
+   * @param version the key's current version; 0 if the key does not exist. For an add, see {@link #number}
    * @param revision the key's current revision; 0 if the key does not exist
    * @param failedWrite the index of the write in its batch, from 0; 0 for a single write
    */
-  record ConditionFailed(long version, long revision, int failedWrite) implements KvReply {}
+  record ConditionFailed(long version, long revision, int failedWrite) implements KvReply {
+    /**
+     * Only if the failed write is an add: the number that it has found, after the earlier operations of its batch.
+     * It takes the place of the version, because this interface cannot get a new case.
+     */
+    public long number() {
+      return version;
+    }
+  }
 
   /** Not applied: the request is invalid in every state of the store. {@code detail} states the rule. */
   record Invalid(String detail) implements KvReply {}
@@ -143,7 +162,7 @@ public sealed interface KvReply extends KvResult {
   /** Not applied: the lock has no free permit. */
   record Taken() implements OfCoordination {}
 
-  /** Not applied: the request does not fit the state of the lock or lease. */
+  /** Not applied: the request does not fit the state of the lock or lease, or an add has no 64-bit sum. */
   record Conflict(String detail) implements OfCoordination {}
 
   /** The holders of a lock, followed by its queue. {@code places} has fewer than {@code count} elements if they do not fit into one message. */

@@ -1,6 +1,7 @@
 package io.flotilla.kv;
 
 import io.flotilla.cluster.sharding.KeyRange;
+import io.flotilla.codec.Since;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -85,6 +86,39 @@ public sealed interface KvRequest {
     @Override
     public long valueBytes() {
       return suffix.length;
+    }
+  }
+
+  /**
+   * Adds {@code by} to the decimal number in a key. A key that does not exist counts as 0. The key keeps its lease.
+   * The reply is {@link KvReply.Found} with the sum. It is {@link KvReply.ConditionFailed} if the sum would be below
+   * {@code min} or above {@code max}, and {@link KvReply.Conflict} if the value is not a number or the sum overflows.
+   */
+  @Since(2)
+  record Add(Key key, long by, long min, long max) implements KeyWrite {
+    public Add {
+      if (min > max) {
+        throw new IllegalArgumentException("min = " + min + ": must be at most max = " + max);
+      }
+    }
+
+    /** An add without bounds. */
+    public Add(Key key, long by) {
+      this(key, by, Long.MIN_VALUE, Long.MAX_VALUE);
+    }
+
+    public Add withMin(long lowest) {
+      return new Add(key, by, lowest, max);
+    }
+
+    public Add withMax(long highest) {
+      return new Add(key, by, min, highest);
+    }
+
+    /** The bounds are its only condition. For another one, put it into a batch with a check. */
+    @Override
+    public Condition condition() {
+      return Condition.ALWAYS;
     }
   }
 

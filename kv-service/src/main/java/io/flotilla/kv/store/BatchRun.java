@@ -113,7 +113,8 @@ final class BatchRun {
   }
 
   private static boolean isApplied(KvReply reply) {
-    return reply instanceof KvReply.Written || reply instanceof KvReply.Deleted || reply instanceof KvReply.BatchApplied;
+    return reply instanceof KvReply.Written || reply instanceof KvReply.Deleted || reply instanceof KvReply.BatchApplied
+        || reply instanceof KvReply.Found;
   }
 
   private Optional<KvReply.CheckFailed> failedCheckOf(KvRequest.Batch batch) {
@@ -152,9 +153,11 @@ final class BatchRun {
     long foundBytes = 0;
     for (KvRequest.Operation operation : operations) {
       KvReply reply = apply(operation);
-      if (reply instanceof KvReply.ConditionFailed) {
+      if (reply instanceof KvReply.ConditionFailed failed) {
         records.undo(); // The reply shows the record before the batch.
-        return new KvReply.ConditionFailed(records.of(operation.key()).version(), records.of(operation.key()).revision(), replies.size());
+        Versioned before = records.of(operation.key());
+        long found = operation instanceof KvRequest.Add ? failed.number() : before.version();
+        return new KvReply.ConditionFailed(found, before.revision(), replies.size());
       }
       if (operation instanceof KvRequest.Write && !isApplied(reply)) {
         return reply;

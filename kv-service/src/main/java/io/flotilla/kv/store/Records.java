@@ -2,6 +2,7 @@ package io.flotilla.kv.store;
 
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.Change;
+import io.flotilla.kv.Decimal;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvReply.ConditionFailed;
@@ -12,6 +13,7 @@ import io.flotilla.kv.KvReply.NotFound;
 import io.flotilla.kv.KvReply.Scanned;
 import io.flotilla.kv.KvReply.TooLarge;
 import io.flotilla.kv.KvReply.Written;
+import io.flotilla.kv.KvRequest.Add;
 import io.flotilla.kv.KvRequest.Append;
 import io.flotilla.kv.KvRequest.Condition;
 import io.flotilla.kv.KvRequest.Delete;
@@ -20,6 +22,7 @@ import io.flotilla.kv.KvRequest.KeyWrite;
 import io.flotilla.kv.KvRequest.Put;
 import io.flotilla.kv.KvRequest.Scan;
 import io.flotilla.kv.LeaseId;
+import io.flotilla.kv.Sum;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -58,6 +61,7 @@ final class Records {
     return switch (write) {
       case Put put -> put(key, put.value(), lease, current, maxValueBytes);
       case Append append -> append(key, append.suffix(), current, maxValueBytes);
+      case Add add -> add(add, current, maxValueBytes);
       case Delete _ -> delete(key, current);
     };
   }
@@ -91,6 +95,18 @@ final class Records {
     byte[] value = Arrays.copyOf(current.value(), (int) lengthBytes);
     System.arraycopy(suffix, 0, value, current.value().length, suffix.length);
     return put(key, value, current.lease(), current, maxValueBytes);
+  }
+
+  private KvReply add(Add add, Versioned current, long maxValueBytes) {
+    return switch (Sum.of(add, current.version() == 0 ? Optional.empty() : Optional.of(current.value()))) {
+      case Sum.Fits(long sum) -> {
+        byte[] value = Decimal.format(sum);
+        KvReply reply = put(add.key(), value, current.lease(), current, maxValueBytes);
+        yield reply instanceof Written written ? new Found(value, written.version(), written.revision()) : reply;
+      }
+      case Sum.OutOfBounds(long number) -> new ConditionFailed(number, current.revision(), 0);
+      case Sum.Undefined(var detail) -> new KvReply.Conflict(detail);
+    };
   }
 
   private KvReply delete(Key key, Versioned current) {

@@ -3,6 +3,7 @@ package io.flotilla.kv.transaction;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.kv.Check;
+import io.flotilla.kv.Decimal;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvLimits;
@@ -10,6 +11,7 @@ import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.Lifetime;
 import io.flotilla.kv.ScanCursor;
+import io.flotilla.kv.Sum;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -116,10 +118,20 @@ public final class Transaction {
       value = switch (write) {
         case KvRequest.Put put -> Optional.of(put.value());
         case KvRequest.Append(_, var suffix, _) -> Optional.of(ByteBuffer.allocate(before.length + suffix.length).put(before).put(suffix).array());
+        case KvRequest.Add add -> Optional.of(sumOf(add, value));
         case KvRequest.Delete _ -> Optional.empty();
       };
     }
     return value;
+  }
+
+  /** If there is no sum to read, the store would refuse the commit too. */
+  private byte[] sumOf(KvRequest.Add add, Optional<byte[]> value) {
+    return switch (Sum.of(add, value)) {
+      case Sum.Fits(long sum) -> Decimal.format(sum);
+      case Sum.OutOfBounds(long number) -> refuse(Sum.describeBound(add, number));
+      case Sum.Undefined(var detail) -> refuse(detail);
+    };
   }
 
   /** Sets the value, and makes the key permanent. */
@@ -133,6 +145,16 @@ public final class Transaction {
 
   public void append(String key, byte[] suffix) {
     writes.add(new KvRequest.Append(Key.of(key), suffix, KvRequest.Condition.ALWAYS));
+  }
+
+  /** Adds to the number in a key without reading it, so other writes of the key do not make the function run again. */
+  public void add(String key, long by) {
+    add(key, by, Long.MIN_VALUE, Long.MAX_VALUE);
+  }
+
+  /** The transaction is refused if the sum would be below {@code min} or above {@code max}. */
+  public void add(String key, long by, long min, long max) {
+    writes.add(new KvRequest.Add(Key.of(key), by, min, max));
   }
 
   public void delete(String key) {

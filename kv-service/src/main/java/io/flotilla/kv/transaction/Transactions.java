@@ -79,6 +79,8 @@ public final class Transactions {
       case KvReply.Unavailable unavailable -> new Outcome.Unavailable<>(unavailable.reason());
       case KvReply.OutcomeUnknown _ -> new Outcome.OutcomeUnknown<>();
       case KvReply.CheckFailed _ -> new Outcome.Refused<>("a required check does not hold");
+      case KvReply.ConditionFailed _ -> new Outcome.Refused<>("an add would pass its bound");
+      case KvReply.Conflict(var detail) -> new Outcome.Refused<>(detail);
       case KvReply.Invalid(var detail) -> new Outcome.Refused<>(detail);
       case KvReply other -> new Outcome.Refused<>("the store has refused the transaction: " + other);
     };

@@ -71,6 +71,9 @@ final class VoteClient {
     GroupRequest.Kind kind = prepare.batch().onlyReads() ? GroupRequest.Kind.RECLAIMING_COMMAND : GroupRequest.Kind.COMMAND;
     GroupRequest request = new GroupRequest(part.group(), kind, KvCommand.CODEC.encode(prepare), limit, false);
     return groups.send(request).thenApply(reply -> {
+      if (GroupReplies.needsUpgrade(reply)) {
+        return Optional.of(new Vote.No(GroupReplies.resultOf(request, reply)));
+      }
       Optional<Vote> vote = voteOf(part, onReply(part.group(), reply));
       boolean mayBeApplied = reply instanceof GroupReply.Answered || reply instanceof GroupReply.OutcomeUnknown;
       return vote.isPresent() || mayBeApplied ? vote : Optional.of(new Vote.No(GroupReplies.resultOf(request, reply)));

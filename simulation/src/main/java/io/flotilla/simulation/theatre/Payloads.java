@@ -76,6 +76,7 @@ final class Payloads {
       case KvCommand.ClaimedRead claimed -> describe(claimed.read());
       case KvRequest.Put put -> "put %s = %s".formatted(put.key(), Words.quoted(put.value()));
       case KvRequest.Append append -> "append %s to %s".formatted(Words.quoted(append.suffix()), append.key());
+      case KvRequest.Add add -> "add %d to %s".formatted(add.by(), add.key());
       case KvRequest.Delete delete -> "delete " + delete.key();
       case KvRequest.Get get -> "get " + get.key();
       case KvRequest.Batch batch when batch.operations().size() == 1 -> describe(batch.operations().getFirst());
