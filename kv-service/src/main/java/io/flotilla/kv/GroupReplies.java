@@ -11,12 +11,13 @@ import org.slf4j.LoggerFactory;
 
 /** Translates the router's replies into those of the store. */
 public final class GroupReplies {
+  public static final KvReply NEEDS_UPGRADE =
+      new KvReply.Conflict("add needs level 2, but the key's group is at level 1; run: flotilla upgrade finish");
+
   private static final Logger LOG = LoggerFactory.getLogger(GroupReplies.class);
   /** How a group at level 1 refuses an add, alone or in a batch. Older nodes send the same bytes. */
   private static final List<byte[]> ADD_IS_UNKNOWN = Stream.of("Write", "Operation")
       .map(type -> KvResult.CODEC.encode(new KvReply.Invalid("there is no " + type + " Add"))).toList();
-  private static final KvReply NEEDS_UPGRADE =
-      new KvReply.Conflict("add needs level 2, but the key's group is at level 1; run: flotilla upgrade finish");
 
   private GroupReplies() {}
 

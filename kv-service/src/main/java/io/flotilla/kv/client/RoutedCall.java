@@ -41,6 +41,7 @@ final class RoutedCall {
   /** Shorter than a reservation, which the next attempt renews. */
   private static final Duration TURN_LIMIT = Duration.ofMillis(250);
   private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final Duration LEVEL_PAUSE = Duration.ofMillis(200);
   /** The router limits the memory for the answers to queries, but not for reads that go through the log. */
   private static final int MAX_CLAIMED_READS = 32;
   private static final KvReply UNKNOWN = new KvReply.OutcomeUnknown();
@@ -158,6 +159,7 @@ final class RoutedCall {
         repeat(this::attempt);
       }
       case KvReply.Unavailable _ when hasOtherCopies && read.isEmpty() -> complete(UNKNOWN);
+      case KvReply reply when reply.equals(GroupReplies.NEEDS_UPGRADE) -> awaitLevel();
       case KvReply reply -> complete(reply);
       case KvResult.Elsewhere _ when redirects == MAX_REDIRECTS -> complete(UNKNOWN);
       case KvResult.Elsewhere(var other) -> repeat(() -> follow(other));
@@ -167,6 +169,19 @@ final class RoutedCall {
         shared.directory.refresh();
         repeat(() -> shared.time.after(PAUSE).thenCompose(_ -> attempt()));
       }
+    }
+  }
+
+  /**
+   * A new cluster reaches its level a moment after it is ready, and a new leader may not have applied the raise yet.
+   * So another copy of the write may be applied, and only a refusal that the session has stored is final.
+   */
+  private void awaitLevel() {
+    if (ageMillis() < shared.limit.toMillis() / 2) {
+      repeat(() -> shared.time.after(LEVEL_PAUSE).thenCompose(_ -> attempt()));
+    } else {
+      then(refuse(GroupReplies.NEEDS_UPGRADE),
+          result -> complete(result instanceof KvReply reply && !(reply instanceof KvReply.Unavailable) ? reply : UNKNOWN));
     }
   }
 
