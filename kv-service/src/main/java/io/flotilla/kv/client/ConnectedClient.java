@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** A client with its own actor system. The system's root actor forwards all messages to the router, in order. */
+/** A client with its own actor system. The system's root actor is the router. */
 final class ConnectedClient implements KvClient {
   private static final long CLOSE_SECONDS = 10;
 

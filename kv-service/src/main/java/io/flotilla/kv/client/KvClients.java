@@ -86,16 +86,13 @@ public final class KvClients {
     ActorSystem<GroupRouter.Command> system = ActorSystem.create(Behaviors.setup(context -> {
       KryoSerializer.install(context.getSystem(), gate);
       NodeActors actors = NodeActors.remote(context.getSystem(), NODES_SYSTEM);
-      ActorRef<GroupRouter.Command> router = context.spawn(
-          GroupRouter.create(settings.routing().limitedBy(systemConfig, Long.MAX_VALUE), Optional.empty(), actors), "group-router");
+      ActorRef<GroupRouter.Command> router = context.getSelf();
       directory.follow(view -> router.tell(new GroupRouter.UseView(view)));
       context.spawn(ViewFollower.create(actors, addresses, directory, ViewFollower.REFRESH), "view-follower");
       context.spawn(Reconnector.create(NODES_SYSTEM, addresses, directory), "reconnector");
       context.spawn(LinkWatch.create(), LinkWatch.NAME);
-      return Behaviors.receiveMessage(command -> {
-        router.tell(command);
-        return Behaviors.same();
-      });
+      // An actor in front of the router would pass requests on a few at a time, and so cut their batches into pieces.
+      return GroupRouter.create(settings.routing().limitedBy(systemConfig, Long.MAX_VALUE), Optional.empty(), actors);
     }), CLIENT_SYSTEM, systemConfig);
     GroupClient groups = GroupClient.of(system);
     ClientTime time = new ClientTime(system, RaftClock.system());

@@ -20,9 +20,14 @@ import io.flotilla.kv.KvRequest.Consistency;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.store.KvStateMachine;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
+import io.flotilla.raft.Input;
 import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
+import io.flotilla.raft.RaftAlgorithm;
+import io.flotilla.raft.RaftState;
+import io.flotilla.raft.Step;
 import io.flotilla.raft.actor.FileSnapshotSpool;
+import io.flotilla.raft.actor.NodeBudget;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.RaftPaths;
@@ -35,12 +40,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -53,6 +61,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The client connects over Artery to a real group with one replica, which writes to disk. */
 class KvClientTest {
   private static final PeerId N1 = PeerId.of("n1");
+  /** The number of commands in each batch that the replica has received. */
+  private static final Queue<Integer> BATCH_SIZES = new ConcurrentLinkedQueue<>();
 
   @TempDir
   private static Path folder;
@@ -71,9 +81,11 @@ class KvClientTest {
         """.formatted(folder.resolve("data"))).withFallback(ConfigFactory.load());
     node = ActorSystem.create(Behaviors.setup(context -> {
       RocksPersistence persistence = RocksPersistence.get(context.getSystem());
-      ReplicaSpec replica = new ReplicaSpec("g1", N1, Membership.ofVoters(List.of(N1)), RaftGroupSettings.from(config),
+      RaftGroupSettings settings = RaftGroupSettings.from(config);
+      ReplicaSpec replica = new ReplicaSpec("g1", N1, Membership.ofVoters(List.of(N1)), settings,
           () -> new KvStateMachine("g1", 0), _ -> {}, persistence.journalArchive(), persistence.snapshotArchive(),
-          new FileSnapshotSpool(folder.resolve("spool")), RaftClock.system(), new SplittableRandom(1));
+          new FileSnapshotSpool(folder.resolve("spool")), () -> true, new NodeBudget(settings), Optional.empty(), RaftClock.system(),
+          new SplittableRandom(1), KvClientTest::recordedStep);
       context.spawn(ReplicaSupervisor.create(replica, context.getSystem().ignoreRef()), RaftPaths.groupName("g1"));
       String address = Cluster.get(context.getSystem()).selfMember().address().hostPort().replaceFirst(".*@", "");
       ClusterView view = new ClusterView(1, new TreeMap<>(Map.of("g1", new TreeSet<>(List.of(N1.node())))),
@@ -84,6 +96,13 @@ class KvClientTest {
     String contact = Cluster.get(node).selfMember().address().hostPort().replaceFirst(".*@", "");
     client = KvClients.connect(List.of("127.0.0.1:1", contact),
         ConfigFactory.parseString("flotilla.kv.request-timeout = 60 s").withFallback(ConfigFactory.load()));
+  }
+
+  private static Step recordedStep(RaftState state, Input input, long nowNanos) {
+    if (input instanceof Input.Propose(var proposals)) {
+      BATCH_SIZES.add(proposals.size());
+    }
+    return RaftAlgorithm.CORE.step(state, input, nowNanos);
   }
 
   @AfterAll
@@ -133,6 +152,24 @@ class KvClientTest {
     }
     assertThat(replies).allSatisfy(reply -> assertThat(reply.join()).isInstanceOf(Written.class));
     assertThat(done(client.get("many"))).isInstanceOfSatisfying(Found.class, it -> assertThat(it.value()).hasSize(2_000));
+  }
+
+  @Test
+  void theWritesOfOneCallbackTravelInOneMessage() {
+    Thread caller = Thread.currentThread();
+    List<CompletionStage<KvReply>> replies = new ArrayList<>();
+    BATCH_SIZES.clear();
+    // A callback runs on the caller's thread if the reply has already arrived.
+    while (replies.isEmpty()) {
+      client.put("first", new byte[] {1}).thenRun(() -> {
+        if (!Thread.currentThread().equals(caller)) {
+          IntStream.range(0, 200).forEach(i -> replies.add(client.put("next/" + i, new byte[] {1})));
+        }
+      }).toCompletableFuture().join();
+    }
+
+    assertThat(replies).allSatisfy(reply -> assertThat(done(reply)).isInstanceOf(Written.class));
+    assertThat(BATCH_SIZES).contains(200);
   }
 
   @Test
