@@ -2,6 +2,7 @@
 
 # The first of three consecutive ports. They differ from the default ports, so that the benchmarks do not disturb a cluster in use.
 FLOTILLA_PORT=${FLOTILLA_PORT:-18080}
+ETCD=etcd
 
 flotilla() { "$ROOT/flotilla" "$@"; }
 
@@ -22,7 +23,7 @@ take_number() { # default, the argument if there is one
 # fsync costs nothing in memory.
 make_work_folder() {
   mkdir -p "$1"
-  WORK=$(mktemp -d "$1/flotilla-bench.XXXXXX")
+  WORK=$(mktemp -d "$(realpath "$1")/flotilla-bench.XXXXXX")
   DATA=$WORK/flotilla
   trap cleanup EXIT
   trap 'exit 130' INT TERM
@@ -41,16 +42,28 @@ cleanup() {
 # The servers of other systems that the script has started.
 PEER_PIDS=""
 
-stop_peers() {
+stop_peers() { end_peers_by TERM; }
+
+end_peers_by() { # signal
   local pid
-  for pid in $PEER_PIDS; do kill "$pid" 2> /dev/null && wait "$pid" || true; done
+  for pid in $PEER_PIDS; do kill "-$1" "$pid" && wait "$pid" || true; done 2> /dev/null
   PEER_PIDS=""
+}
+
+# Prints the path of the Java that the launcher uses. The launcher first builds the jars if necessary.
+find_java() {
+  flotilla --version > /dev/null || return
+  JDK_JAVA_OPTIONS=-XshowSettings:properties flotilla --version 2>&1 | sed -n 's|^ *java\.home = \(.*\)|\1/bin/java|p'
+}
+
+fetch_libraries() { # folder in benchmarks with a pom.xml, file for the class path, further options of Maven
+  mvn -q -f "$ROOT/benchmarks/$1/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath \
+    -Dmdep.outputFile="$2" "${@:3}" >&2
 }
 
 # Starts a cluster for the programs in store-peers, sets JAVA and CONTACT, and prints the head of their table.
 start_for_programs() { # further options of "up"
-  mvn -q -f "$ROOT/benchmarks/store-peers/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath \
-    -Dmdep.outputFile="$WORK/classpath" >&2
+  fetch_libraries store-peers "$WORK/classpath"
   flotilla up --detach --nodes 3 --data "$DATA" --http-port "$FLOTILLA_PORT" "$@" > /dev/null
   JAVA=("$(readlink "/proc/$(node_field "$DATA" n1 pid)/exe")" -Dflotilla.log.level=ERROR -cp "$ROOT/cli/target/lib/*:$(cat "$WORK/classpath")")
   CONTACT=$(ask "$DATA" /v1/cluster | json_field address)
@@ -62,22 +75,38 @@ run_program() { # program in store-peers, its arguments
   "${JAVA[@]}" "@$ROOT/cli/jvm/bench.options" -Drounds="$NUMBER" "$ROOT/benchmarks/store-peers/$1.java" "${@:2}"
 }
 
+start_zookeeper() { # command that starts Java with ZooKeeper's libraries
+  local i
+  for i in 1 2 3; do
+    mkdir "$WORK/zookeeper$i"
+    echo "$i" > "$WORK/zookeeper$i/myid"
+    # The data folder is relative, because ZooKeeper reads this file as Latin-1.
+    printf '%s\n' tickTime=2000 initLimit=10 syncLimit=5 admin.enableServer=false "dataDir=./zookeeper$i" "clientPort=2751$i" \
+      clientPortAddress=127.0.0.1 server.1=127.0.0.1:27521:27531 server.2=127.0.0.1:27522:27532 server.3=127.0.0.1:27523:27533 \
+      > "$WORK/zookeeper$i.cfg"
+    (cd "$WORK" && exec "$@" org.apache.zookeeper.server.quorum.QuorumPeerMain "./zookeeper$i.cfg") > "$WORK/zookeeper$i.log" 2>&1 &
+    PEER_PIDS="$PEER_PIDS $!"
+  done
+}
+
+# etcd keeps every version of a key. With its default quota of 2 GB, it would refuse writes during a long run on a fast machine.
 start_etcd() {
   local i members=""
   for i in 1 2 3; do members="$members,e$i=http://127.0.0.1:2748$i"; done
   for i in 1 2 3; do
     mkdir -m 700 "$WORK/etcd$i"
-    etcd --name "e$i" --data-dir "$WORK/etcd$i" --log-level error --initial-cluster "${members#,}" --initial-cluster-state new \
+    "$ETCD" --name "e$i" --data-dir "$WORK/etcd$i" --log-level error --initial-cluster "${members#,}" --initial-cluster-state new \
       --listen-client-urls "http://127.0.0.1:2747$i" --advertise-client-urls "http://127.0.0.1:2747$i" \
       --listen-peer-urls "http://127.0.0.1:2748$i" --initial-advertise-peer-urls "http://127.0.0.1:2748$i" \
-      > "$WORK/etcd$i.log" 2>&1 &
+      --quota-backend-bytes 8000000000 > "$WORK/etcd$i.log" 2>&1 &
     PEER_PIDS="$PEER_PIDS $!"
   done
   for _ in $(seq 100); do
     etcd_endpoints > /dev/null && return
     sleep 0.2
   done
-  say "etcd did not become ready; its logs are $WORK/etcd*.log"
+  say "etcd did not become ready:"
+  tail -n 10 "$WORK"/etcd[123].log >&2
   exit 1
 }
 
