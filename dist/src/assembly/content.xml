@@ -9,6 +9,7 @@
     <file><source>../flotilla</source><outputDirectory>bin</outputDirectory></file>
     <file><source>../application.conf</source><outputDirectory>conf</outputDirectory></file>
     <file><source>../http-api/jvm/node.options</source><outputDirectory>conf</outputDirectory></file>
+    <file><source>../http-api/jvm/start-node</source><outputDirectory>lib</outputDirectory></file>
     <file><source>../http-api/target/flotilla-http-api-${project.version}.jar</source><outputDirectory>lib</outputDirectory></file>
     <file><source>target/rocksdbjni-${rocksdb.version}.jar</source><outputDirectory>lib</outputDirectory></file>
     <file><source>../examples/target/flotilla-examples.jar</source><outputDirectory>examples</outputDirectory></file>

@@ -59,9 +59,10 @@ public final class Cli {
     return run(workingFolder, Program.NODE, arguments);
   }
 
-  /** The {@code java} program with the JVM options of a node. Commands use the same options here. */
+  /** The {@code java} program with the JVM options of a node that has a small heap. Commands use the same options here. */
   static List<String> java() {
-    return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "@" + NODE_OPTIONS);
+    return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "@" + NODE_OPTIONS,
+        "-XX:+UseSerialGC", "-XX:NewRatio=1");
   }
 
   /** Starts {@code flotilla} with these arguments and does not wait. Its output goes into the file. */
@@ -104,6 +105,7 @@ public final class Cli {
     StartupCache.of(program).ifPresent(cache ->
         command.addAll(List.of("-XX:AOTCache=" + cache, "-Xlog:aot=off", "-Xlog:cds=off")));
     StartupCache.of(Program.NODE).ifPresent(cache -> command.add("-Dflotilla.node.aot=" + cache));
+    command.add("-Dflotilla.node.script=" + Program.HOME.resolve("http-api/jvm/start-node"));
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Dflotilla.node.jvm-options=" + NODE_OPTIONS,
         "-Dflotilla.node.classpath=" + Program.NODE.classPath(), "-cp", program.classPath(), program.mainClass()));
     command.addAll(arguments);

@@ -21,7 +21,8 @@ import java.util.TreeMap;
 
 /** Starts a node's JVM. It keeps running when this process ends, and Ctrl-C in the terminal does not reach it. */
 final class NodeProcess {
-  /** A system property that the launcher script {@code flotilla} sets, like the next two. */
+  /** A system property that the launcher script {@code flotilla} sets, like the next three. */
+  private static final String START_SCRIPT = "flotilla.node.script";
   private static final String OPTIONS_FILE = "flotilla.node.jvm-options";
   private static final String CLASS_PATH = "flotilla.node.classpath";
   private static final String AOT_CACHE = "flotilla.node.aot";
@@ -70,14 +71,15 @@ final class NodeProcess {
 
   private static List<String> javaCommand(String heap) {
     List<String> command = new ArrayList<>();
+    String script = System.getProperty(START_SCRIPT);
+    if (script != null) {
+      // The script chooses the garbage collector, and then becomes the JVM. So the process id stays the same.
+      command.addAll(List.of("bash", script, System.getProperty(AOT_CACHE, "")));
+    }
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     String optionsFile = System.getProperty(OPTIONS_FILE);
     if (optionsFile != null) {
       command.add("@" + optionsFile);
-    }
-    String aotCache = System.getProperty(AOT_CACHE);
-    if (aotCache != null && Files.exists(Path.of(aotCache))) {
-      command.add("-XX:AOTCache=" + aotCache);
     }
     command.add("-Xmx" + heap);
     String more = System.getenv().getOrDefault(MORE_OPTIONS, "").strip();
