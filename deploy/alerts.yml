@@ -22,6 +22,11 @@ groups:
         for: 15m
         labels: { severity: warning }
         annotations: { summary: "{{ $labels.node }} will have no room for more data within four hours. Add a node or delete keys." }
+      - alert: FlotillaNodePauses
+        expr: max by (instance) (jvm_gc_pause_seconds_max and on (instance) flotilla_build_info) > 0.35
+        for: 10m
+        labels: { severity: warning }
+        annotations: { summary: "Garbage collections stop {{ $labels.instance }} long enough to start elections. Give it more heap or processors." }
       - alert: FlotillaCertificateExpires
         expr: flotilla_tls_certificate_expiry_seconds - time() < 14 * 24 * 3600
         for: 1h

@@ -66,6 +66,7 @@ final class NodeParts {
     routes = allRoutes(startSamples(node));
     node.directory().follow(new ReachabilityGauge(metrics, core.reachability())::show);
     ProcessMetrics.bindTo(metrics, BuildInfo.version());
+    ProcessMetrics.recordPauses(metrics, system.getWhenTerminated());
     Certificates.watch(system, settings, metrics);
     onStop(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "hand-over-leaderships",
         () -> Handover.run(system, node.actors(), running.admin(), node.self()));

@@ -103,7 +103,8 @@ class ManualTest {
     Path deploy = Path.of("..", "deploy");
     List<String> queries = new ObjectMapper().readTree(deploy.resolve("dashboard.json").toFile()).findValuesAsText("expr");
     SortedSet<String> queried = namesIn(queries + Files.readString(deploy.resolve("alerts.yml")), QUERIED);
-    assertThat(queried).contains("flotilla_raft_leader", "flotilla_tls_certificate_expiry_seconds");
+    assertThat(queried).contains("flotilla_raft_leader", "flotilla_tls_certificate_expiry_seconds", "jvm_gc_pause_seconds_max");
+    System.gc(); // The metrics of pauses appear after the first one.
     await(() -> assertThat(namesIn(send("GET", "/metrics", "").body(), Pattern.compile("(?m)^(\\w+)"))).containsAll(queried));
   }
 
