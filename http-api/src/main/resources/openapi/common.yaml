@@ -112,6 +112,7 @@ components:
           description: With `unknown`, the write may have been applied, or may still be applied later.
         version: {type: integer, format: int64, description: With 412. The key's current version; 0 if it is absent.}
         revision: {type: integer, format: int64, description: With 412. The key's current revision; 0 if it is absent.}
+        value: {type: integer, format: int64, description: With 412 of an add. The number that it has found.}
         failedOp: {type: integer, description: With 412 of a batch. The index of the operation.}
         failedCheck: {type: integer, description: With 412 of a batch. The index of the check.}
         latestSequence: {type: integer, format: int64, description: With 409. The session's latest sequence number.}

@@ -340,7 +340,7 @@ components:
         op:
           type: string
           description: |
-            - `put` has `key`, `value` and `version`. After an append, the value is the whole value.
+            - `put` has `key`, `value` and `version`. After an append or an add, the value is the whole value.
             - `delete` has `key` and `reason`.
             - `acquire` has `lock`, `token`, `lease` and `value`.
             - `release` has `lock`, `token`, `lease` and `reason`.

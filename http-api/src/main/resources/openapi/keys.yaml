@@ -116,6 +116,42 @@ paths:
         '412': {$ref: '#/components/responses/ConditionFailed'}
         default: {$ref: '#/components/responses/Problem'}
 
+  /v1/kv/{key}/add:
+    parameters:
+      - $ref: '#/components/parameters/Key'
+    post:
+      operationId: addToKey
+      tags: [keys]
+      summary: Add to a number
+      description: The value must be a whole decimal number of 64 bits. An absent key counts as 0. The key keeps its lease.
+      security: [token: [write]]
+      parameters:
+        - name: by
+          in: query
+          required: true
+          description: The amount. A negative one subtracts.
+          schema: {type: integer, format: int64, examples: [1]}
+        - {name: min, in: query, schema: {type: integer, format: int64}, description: The lowest sum that is accepted.}
+        - {name: max, in: query, schema: {type: integer, format: int64}, description: The highest sum that is accepted.}
+        - $ref: '#/components/parameters/Session'
+        - $ref: '#/components/parameters/Sequence'
+      responses:
+        '200':
+          description: The sum is stored.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AddResult'}
+        '409':
+          $ref: '#/components/responses/WriteConflict'
+          description: |
+            The value is not a number, the sum overflows, the cluster is at level 1, or the sequence number is outdated.
+        '412':
+          $ref: '#/components/responses/ConditionFailed'
+          description: The sum would pass a bound. The problem has the current `value`.
+        default: {$ref: '#/components/responses/Problem'}
+
   /v1/kv:
     get:
       operationId: scanKeys
@@ -292,6 +328,13 @@ components:
         version: {$ref: '#/components/schemas/Version'}
         revision: {$ref: '#/components/schemas/Revision'}
         length: {type: integer, format: int64, description: The bytes of the whole value.}
+    AddResult:
+      type: object
+      required: [value, version, revision]
+      properties:
+        value: {type: integer, format: int64, description: The sum.}
+        version: {$ref: '#/components/schemas/Version'}
+        revision: {$ref: '#/components/schemas/Revision'}
     DeleteResult:
       type: object
       required: [deleted, revision]
@@ -370,12 +413,15 @@ components:
       type: object
       description: |
         A `put` or an `append` needs a `value`. A write may have one condition, `version` or `revision`.
-        A `put` may have either `ttl` or `lease`.
+        A `put` may have either `ttl` or `lease`. An `add` needs `by`, and may have `min` and `max`, but no condition.
       required: [op, key]
       properties:
-        op: {type: string, enum: [put, append, delete, get]}
+        op: {type: string, enum: [put, append, add, delete, get]}
         key: {type: string}
         value: {type: string, format: byte}
+        by: {type: integer, format: int64}
+        min: {type: integer, format: int64}
+        max: {type: integer, format: int64}
         version: {$ref: '#/components/schemas/Version'}
         revision: {$ref: '#/components/schemas/Revision'}
         ttl: {$ref: '#/components/schemas/Duration'}
@@ -393,9 +439,11 @@ components:
       type: object
       description: |
         A `get` has `value`, `version` and `revision`. A `put` or an `append` has `version`, `revision` and `length`.
+        An `add` has `value`, `version` and `revision`.
         A `delete` has `deleted` and `revision`. The writes of a batch over several groups have no `revision`.
       properties:
-        value: {type: [string, 'null'], format: byte, description: Null if the key is absent.}
+        value:
+          description: For a `get`, a string in base64, or null if the key is absent. For an `add`, the sum as a number.
         version: {$ref: '#/components/schemas/Version'}
         revision: {$ref: '#/components/schemas/Revision'}
         length: {type: integer, format: int64}

@@ -66,6 +66,8 @@ class RollingUpgradeTest {
 
     replaceOldProgram(n2);
     assertThat(upgrade().out()).containsPattern("n1 +older +1").contains("at level 1", "n1 runs an older version");
+    Await.until("an add is refused", () -> Cli.run(folder, "kv", "add", "visits", "1", "--endpoint", n2.url())
+        .err().contains("run: flotilla upgrade finish"));
     replaceOldProgram(n1);
     Cli.Result refused = upgrade("finish");
     assertThat(refused.status()).isEqualTo(1);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.Topic;
@@ -18,6 +19,7 @@ import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.simulation.kv.Bank;
 import io.flotilla.simulation.kv.ListHistory;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,6 +103,22 @@ class TransactionsTest {
 
     assertThat(batch(200, "{'then':[{'op':'get','key':'0a'},{'op':'delete','key':'0large'},{'op':'delete','key':'9large'}]}")
         .at("/results/0/version").asInt()).isEqualTo(1);
+  }
+
+  @Test
+  void addsTransferBetweenGroupsUntilTheBoundIsReached(@TempDir Path folder) throws IOException, InterruptedException {
+    put("0stock", "15\n".getBytes(StandardCharsets.UTF_8));
+    Cli.Result taken = Cli.run(folder, "kv", "add", "0stock", "-5", "--min", "0", "--timeout", "120",
+        "--endpoint", cluster.url("n1").toString());
+    assertThat(taken.out()).as("%s", taken).startsWith("value 10 version");
+
+    KvRequest.Batch sale = new KvRequest.Batch(
+        List.of(new KvRequest.Add(Key.of("9sold"), 3), new KvRequest.Add(Key.of("0stock"), -3).withMin(0)));
+    Await.until("the stock is too low", () -> client.execute(sale).toCompletableFuture().join() instanceof KvReply.ConditionFailed);
+    JsonNode refused = batch(412, "{'ops':[{'op':'add','key':'9sold','by':2},{'op':'add','key':'0stock','by':-2,'min':0}]}");
+    assertThat(refused.toString()).contains("\"value\":1,", "\"failedOp\":1");
+    assertThat(batch(200, "{'ops':[{'op':'add','key':'9sold','by':0},{'op':'add','key':'0stock','by':0}]}").findValuesAsText("value"))
+        .containsExactly("9", "1");
   }
 
   @Test

@@ -77,6 +77,10 @@ public final class BenchCommand implements Callable<Integer> {
       description = "from 0 (only writes) to 1 (only reads); a list gives one measurement for each (default: ${DEFAULT-VALUE})")
   private List<Double> readShares;
 
+  @Option(names = "--write", defaultValue = "put", paramLabel = "OPERATION",
+      description = "put: replace a value; add: add 1 to a counter (default: ${DEFAULT-VALUE})")
+  private WriteKind write;
+
   @Option(names = "--keys", defaultValue = "1000", description = "number of keys, used in turn (default: ${DEFAULT-VALUE})")
   private int keys;
 
@@ -123,7 +127,7 @@ public final class BenchCommand implements Callable<Integer> {
 
   private int measureWithJavaClient(List<URI> nodes) throws IOException, InterruptedException {
     try (KvClient connected = KvClients.connect(Cluster.addresses(nodes), ConfigFactory.load())) {
-      return measure(new JavaClientEngine(connected));
+      return measure(new JavaClientEngine(connected, write));
     }
   }
 
@@ -137,6 +141,7 @@ public final class BenchCommand implements Callable<Integer> {
     require(timeout.isPositive(), "--timeout = %d ms: must be positive", timeout.toMillis());
     require(valueSizeBytes >= 0, "--value-size = %d: must not be negative", valueSizeBytes);
     require(client == ClientKind.http || api == Api.flotilla, "--api etcd needs --client http");
+    require(write == WriteKind.put || api == Api.flotilla, "--write add needs --api flotilla");
   }
 
   private void require(boolean holds, String rule, Object... values) {
@@ -149,7 +154,7 @@ public final class BenchCommand implements Callable<Integer> {
     List<URI> used = target == Target.any ? nodes : List.of(Cluster.leader(nodes, "g1"));
     Values values = new Values(valueSizeBytes);
     Dialect dialect = switch (api) {
-      case flotilla -> new Dialect.Flotilla(values, valueSizeBytes);
+      case flotilla -> write == WriteKind.add ? new Dialect.Counters() : new Dialect.Flotilla(values, valueSizeBytes);
       case etcd -> new Dialect.Etcd(values);
     };
     return new HttpEngine(used.stream().map(url -> new InetSocketAddress(url.getHost(), url.getPort())).toList(), dialect);
@@ -158,7 +163,7 @@ public final class BenchCommand implements Callable<Integer> {
   private int measure(LoadEngine engine) throws InterruptedException {
     Meter meter = new Meter();
     Progress progress = new Progress(!json);
-    Report report = new Report(spec.commandLine().getOut(), json, api == Api.etcd ? "etcd-http" : client.name());
+    Report report = new Report(spec.commandLine().getOut(), json, api == Api.etcd ? "etcd-http" : client.name(), write);
     prepare(engine, meter, progress);
     boolean allSucceeded = true;
     for (double readShare : readShares) {

@@ -30,7 +30,7 @@ interface Dialect {
     private final ByteBuffer[] bodies;
 
     Flotilla(Values values, int valueSizeBytes) {
-      String common = " HTTP/1.1\r\nHost: localhost\r\n" + Cluster.AUTHORIZATION.map(value -> "Authorization: " + value + "\r\n").orElse("");
+      String common = commonHeaders();
       getTail = ascii(common + "\r\n");
       putTail = ascii(common + "Content-Type: application/octet-stream\r\nContent-Length: %d\r\n\r\n".formatted(valueSizeBytes));
       bodies = new ByteBuffer[values.count()];
@@ -48,6 +48,25 @@ interface Dialect {
     @Override
     public ByteBuffer body(Operation operation) {
       return operation.kind() == Operation.Kind.READ ? NO_BODY : bodies[operation.value() % bodies.length];
+    }
+  }
+
+  /** Flotilla's API, where each write adds 1 to a counter. */
+  final class Counters implements Dialect {
+    private static final byte[] POST = ascii("POST /v1/kv/");
+
+    private final byte[] getTail = ascii(commonHeaders() + "\r\n");
+    private final byte[] addTail = ascii("/add?by=1" + commonHeaders() + "Content-Length: 0\r\n\r\n");
+
+    @Override
+    public void writeHead(Operation operation, ByteBuffer target) {
+      boolean read = operation.kind() == Operation.Kind.READ;
+      target.put(read ? Flotilla.GET : POST).put(Keys.counter(operation.key())).put(read ? getTail : addTail);
+    }
+
+    @Override
+    public ByteBuffer body(Operation operation) {
+      return NO_BODY;
     }
   }
 
@@ -82,6 +101,11 @@ interface Dialect {
     public ByteBuffer body(Operation operation) {
       return operation.kind() == Operation.Kind.READ ? RANGE_TAIL : tails[operation.value() % tails.length];
     }
+  }
+
+  /** The end of the request line, and the headers of each request to Flotilla. */
+  private static String commonHeaders() {
+    return " HTTP/1.1\r\nHost: localhost\r\n" + Cluster.AUTHORIZATION.map(value -> "Authorization: " + value + "\r\n").orElse("");
   }
 
   private static byte[] ascii(String text) {

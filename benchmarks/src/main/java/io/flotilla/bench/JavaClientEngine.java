@@ -14,9 +14,11 @@ import java.util.concurrent.locks.LockSupport;
 /** Creates load through the Java client. The thread that receives a reply starts the next operation. */
 final class JavaClientEngine implements LoadEngine {
   private final KvClient client;
+  private final WriteKind write;
 
-  JavaClientEngine(KvClient client) {
+  JavaClientEngine(KvClient client, WriteKind write) {
     this.client = client;
+    this.write = write;
   }
 
   @Override
@@ -93,10 +95,11 @@ final class JavaClientEngine implements LoadEngine {
     }
 
     private KvRequest request(Operation operation) {
-      Key key = new Key(Keys.name(operation.key()));
+      Key key = new Key(write == WriteKind.add ? Keys.counter(operation.key()) : Keys.name(operation.key()));
       return switch (operation.kind()) {
         case READ -> new KvRequest.Get(key, KvRequest.Consistency.LINEARIZABLE);
-        case WRITE -> new KvRequest.Put(key, values.get(operation.value()), KvRequest.Condition.ALWAYS);
+        case WRITE -> write == WriteKind.add ? new KvRequest.Add(key, 1)
+            : new KvRequest.Put(key, values.get(operation.value()), KvRequest.Condition.ALWAYS);
       };
     }
 
@@ -128,6 +131,7 @@ final class JavaClientEngine implements LoadEngine {
         case KvReply.Invalid _ -> "invalid";
         case KvReply.TooLarge _ -> "too-large";
         case KvReply.Failed _ -> "failed";
+        case KvReply.Conflict _ -> "conflict";
         case KvReply.Deleted _, KvReply.BatchApplied _, KvReply.Scanned _, KvReply.Listed _, KvReply.ConditionFailed _,
             KvReply.SequenceSuperseded _, KvReply.OfCoordination _ -> "unexpected-reply";
       };

@@ -15,9 +15,15 @@ final class Report {
   private final PrintWriter out;
   private final boolean json;
   private final String client;
+  private final WriteKind write;
   private boolean begun;
 
   Report(PrintWriter out, boolean json, String client) {
+    this(out, json, client, WriteKind.put);
+  }
+
+  Report(PrintWriter out, boolean json, String client, WriteKind write) {
+    this.write = write;
     this.out = out;
     this.json = json;
     this.client = client;
@@ -35,7 +41,7 @@ final class Report {
 
   private ObjectNode toJson(Workload workload, double ratePerSecond, Meter.Interval interval) {
     ObjectNode line = JSON.createObjectNode();
-    line.put("client", client);
+    line.put("client", client).put("write", write.name());
     line.put("loop", ratePerSecond > 0 ? "open" : "closed");
     if (ratePerSecond > 0) {
       line.put("rate", ratePerSecond);

@@ -107,6 +107,15 @@ class BenchCommandTest {
   }
 
   @Test
+  void addsGoToKeysOfTheirOwn() {
+    measureUntil(0, () -> true, "--write", "add", "--keys", "1");
+
+    assertThat(values).containsOnlyKeys("/v1/kv/bench-n000000000/add");
+    assertThat(out.toString()).contains("\"write\":\"add\"");
+    assertThat(run("--write", "add", "--api", "etcd")).isEqualTo(2);
+  }
+
+  @Test
   void printsItsResultsWhenItIsInterrupted() throws IOException, InterruptedException {
     Thread bench = Thread.ofPlatform().start(() -> run("--endpoint", url(), "--warmup", "0ms", "--duration", "3600s", "--json"));
     while (bench.isAlive() && (writes.get() == 0 || bench.getState() != Thread.State.TIMED_WAITING)) {

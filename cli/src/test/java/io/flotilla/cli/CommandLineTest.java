@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the usage, the exit status and the requests of the commands, with a fake node. */
@@ -55,7 +56,8 @@ class CommandLineTest {
       "kv delete k --if-revision=-1", "node --id n1 -Dflotila.insecure=on", "kv scan --limit 0", "kv get k --endpoint nonsense",
       "kv get k --endpoint ftp://h", "kv get k --timeout 0", "kv get k --timeout soon", "bench --endpoint nonsense",
       "bench --connections 0", "kv cas k v --version 3", "groups members g1", "status --no-such", "kv get", "down --no-such",
-      "kv get k --endpoint http://127.0.0.1:99999", "up -Dflotila.raft.heartbeat-interval=1s", "up -Dflotilla.node.id=n9"})
+      "kv get k --endpoint http://127.0.0.1:99999", "up -Dflotila.raft.heartbeat-interval=1s", "up -Dflotilla.node.id=n9",
+      "kv add k", "kv add k 1.5", "kv add k 0x10", "kv add k 9223372036854775808", "kv add k 1 --min 2 --max 1"})
   void wrongUsageGivesStatus2AndPrintsTheUsage(String line) {
     assertThat(flotilla.run(line.isEmpty() ? new String[0] : line.split(" "))).isEqualTo(2);
     assertThat(flotilla.err()).contains("Usage:");
@@ -81,6 +83,14 @@ class CommandLineTest {
     assertThat(requests).containsExactly("PUT /v1/kv/k?version=2 v session");
   }
 
+  @ParameterizedTest
+  @CsvSource({"k -5 --min -10, by=-5&min=-10", "--max=-1 k -9223372036854775808, by=-9223372036854775808&max=-1",
+      "k +010, by=10", "k -08, by=-8"})
+  void anAddTakesNumbersAsUsersTypeThem(String arguments, String query) {
+    assertThat(flotilla.run(("kv add " + arguments + " --endpoint " + url()).split(" "))).isZero();
+    assertThat(requests).containsExactly("POST /v1/kv/k/add?" + query + "  session");
+  }
+
   @Test
   void aRefusedRequestGivesStatus1AndItsReason() {
     status = 412;
@@ -103,7 +113,7 @@ class CommandLineTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"kv put k v", "kv append k v", "kv delete k", "groups transfer g1 n2"})
+  @ValueSource(strings = {"kv put k v", "kv append k v", "kv add k 1", "kv delete k", "groups transfer g1 n2"})
   void aChangeWithoutAResponseStaysUnknownEvenIfTheNextNodeRefusesIt(String change) {
     swallowed = 1;
     status = 503;

@@ -73,8 +73,12 @@ public final class WriteHeaders {
 
   /** Refuses conditions in the headers of a batch, because they would not belong to any single key. */
   public void checkUnconditional() {
+    checkUnconditional("not allowed for a batch; put a condition into each operation instead");
+  }
+
+  public void checkUnconditional(String rule) {
     if (condition != null) {
-      throw Problem.badRequest("header %s: not allowed for a batch; put a condition into each operation instead".formatted(condition)).refused();
+      throw Problem.badRequest("header %s: %s".formatted(condition, rule)).refused();
     }
   }
 }

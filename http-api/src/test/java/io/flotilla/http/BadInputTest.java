@@ -132,7 +132,7 @@ class BadInputTest {
         batch("{\"ops\":[],\"more\":1}", "/more: unknown field", "must be one of if, then, else, ops"),
         batch("{\"ops\":[7]}", "/ops/0: must be an object, not a number"),
         batch("{\"ops\":[{\"key\":\"a\"}]}", "/ops/0/op: missing"),
-        batch("{\"ops\":[{\"op\":\"swap\",\"key\":\"a\"}]}", "/ops/0/op: must be one of put, append, delete, get, not 'swap'"),
+        batch("{\"ops\":[{\"op\":\"swap\",\"key\":\"a\"}]}", "/ops/0/op: must be one of put, append, add, delete, get, not 'swap'"),
         batch("{\"ops\":[{\"op\":\"put\",\"key\":\"a\"}]}", "/ops/0/value: missing"),
         batch("{\"ops\":[{\"op\":\"put\",\"key\":1,\"value\":\"\"}]}", "/ops/0/key: must be a string, not a number"),
         batch("{\"ops\":[{\"op\":\"put\",\"key\":\"\",\"value\":\"\"}]}", "/ops/0/key: 0 bytes", "1 to 4096"),

@@ -1,6 +1,7 @@
 package io.flotilla.http;
 
 import io.flotilla.kv.Check;
+import io.flotilla.kv.Decimal;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
@@ -8,6 +9,7 @@ import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvRequest.Condition;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.SessionStamp;
+import io.flotilla.kv.Sum;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +92,7 @@ final class FakeStore implements KvClient {
       case KvRequest.Put put -> holds(put) ? write(put.key(), put.value()) : failed(put.key());
       case KvRequest.Append append -> holds(append)
           ? write(append.key(), joined(entries.get(append.key()), append.suffix())) : failed(append.key());
+      case KvRequest.Add add -> add(add);
       case KvRequest.Delete delete -> holds(delete)
           ? new KvReply.Deleted(entries.remove(delete.key()) != null, revisions.incrementAndGet()) : failed(delete.key());
       case KvRequest.Batch batch -> applyBranch(batch);
@@ -104,6 +107,18 @@ final class FakeStore implements KvClient {
       case KvRequest.ScanLocks _ -> new KvReply.LocksScanned(List.of(), Optional.empty());
       case KvRequest.ListKeys _ -> new KvReply.Listed(List.of(), Optional.empty());
       default -> new KvReply.NoLease();
+    };
+  }
+
+  private KvReply add(KvRequest.Add add) {
+    Optional<Entry> entry = Optional.ofNullable(entries.get(add.key()));
+    return switch (Sum.of(add, entry.map(found -> found.value))) {
+      case Sum.Fits(long sum) -> {
+        write(add.key(), Decimal.format(sum));
+        yield apply(new KvRequest.Get(add.key(), KvRequest.Consistency.LINEARIZABLE));
+      }
+      case Sum.OutOfBounds(long number) -> new KvReply.ConditionFailed(number, entry.map(found -> found.revision).orElse(0L), 0);
+      case Sum.Undefined(var detail) -> new KvReply.Conflict(detail);
     };
   }
 

@@ -10,6 +10,7 @@ import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.transfer.ExportCommand;
 import io.flotilla.cli.transfer.ImportCommand;
+import io.flotilla.kv.Decimal;
 import io.flotilla.kv.Key;
 import io.flotilla.terminal.Terminal;
 import io.flotilla.text.Printable;
@@ -98,6 +99,15 @@ public final class KvCommand {
     }
   }
 
+  /** A number of an add. */
+  static final class Amount implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      return Decimal.parse(RawText.bytesOf(text)).orElseThrow(() ->
+          new TypeConversionException("'%s': must be a whole number of 64 bits".formatted(Printable.line(text))));
+    }
+  }
+
   /** Checks a key against the store's limits. */
   static final class KeyText implements ITypeConverter<String> {
     @Override
@@ -157,6 +167,22 @@ public final class KvCommand {
   int append(@Mixin Common common, @Parameters(paramLabel = "KEY", converter = KeyText.class) String key,
       @Parameters(paramLabel = "SUFFIX") String suffix) throws IOException {
     return write(common, new Request("POST", keyPath(key) + "/append", Map.of(), bytes(suffix)));
+  }
+
+  @Command(name = "add", mixinStandardHelpOptions = true, description = "Adds to the number in a key, and prints the sum.",
+      footer = {"", "An absent key counts as 0. Example: add stock -3 --min 0"})
+  int add(@Mixin Common common, @Parameters(paramLabel = "KEY", converter = KeyText.class) String key,
+      @Parameters(paramLabel = "AMOUNT", converter = Amount.class, description = "a whole number; a negative one subtracts")
+          long by,
+      @Option(names = "--min", paramLabel = "N", converter = Amount.class, description = "fail if the sum would be lower")
+          Long min,
+      @Option(names = "--max", paramLabel = "N", converter = Amount.class, description = "fail if the sum would be higher")
+          Long max) throws IOException {
+    if (min != null && max != null && min > max) {
+      throw new ParameterException(spec.subcommands().get("add"), "--min = " + min + ": must be at most --max = " + max);
+    }
+    String query = "?by=" + by + (min == null ? "" : "&min=" + min) + (max == null ? "" : "&max=" + max);
+    return write(common, new Request("POST", keyPath(key) + "/add" + query, Map.of(), NO_BODY));
   }
 
   @Command(name = "delete", mixinStandardHelpOptions = true, description = "Removes a key.")

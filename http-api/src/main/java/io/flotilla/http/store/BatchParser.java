@@ -88,6 +88,10 @@ public final class BatchParser {
         op.checkNames(List.of("op", "key", "value", "version", "revision"));
         yield new KvRequest.Append(op.key("key"), op.base64("value", maxValueBytes), condition(op));
       }
+      case "add" -> {
+        op.checkNames(List.of("op", "key", "by", "min", "max"));
+        yield Adds.of(op.key("key"), op);
+      }
       case "delete" -> {
         op.checkNames(List.of("op", "key", "version", "revision"));
         yield new KvRequest.Delete(op.key("key"), condition(op));
@@ -96,7 +100,7 @@ public final class BatchParser {
         op.checkNames(List.of("op", "key"));
         yield new KvRequest.Get(op.key("key"), KvRequest.Consistency.LINEARIZABLE);
       }
-      default -> throw op.refused("op", "must be one of put, append, delete, get, not '%s'".formatted(name));
+      default -> throw op.refused("op", "must be one of put, append, add, delete, get, not '%s'".formatted(name));
     };
   }
 

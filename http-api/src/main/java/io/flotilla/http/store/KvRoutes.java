@@ -41,6 +41,7 @@ final class KvRoutes {
         Route.put("/v1/kv/{key...}", Need.WRITE, this::put).asLoad(),
         Route.delete("/v1/kv/{key...}", Need.WRITE, this::delete).asLoad(),
         Route.post("/v1/kv/{key...}/append", Need.WRITE, this::append).asLoad(),
+        Route.post("/v1/kv/{key...}/add", Need.WRITE, this::add).asLoad(),
         Route.get("/v1/kv", Need.READ, this::scan).asLoad(),
         Route.post("/v1/batch", Need.READ, this::batch).asLoad(),
         Route.get("/v1/transactions", Need.OPERATE, this::transactions));
@@ -86,6 +87,14 @@ final class KvRoutes {
         precondition.execute(key, client, writer, condition -> new KvRequest.Append(key, suffix, condition)).thenApply(StoreAnswers::ofAppend));
   }
 
+  /** The answer shows the value. That needs no further check, because the permission to write includes reading. */
+  private CompletionStage<HttpResponse> add(Call call) {
+    KvRequest.Add add = Adds.of(StoreAccess.keyOf(call, "key"), call.query("by", "min", "max"));
+    WriteHeaders headers = WriteHeaders.of(call);
+    headers.checkUnconditional("not allowed for an add; use min and max, or a batch with a check");
+    return headers.writer(client).apply(add).thenApply(reply -> StoreAnswers.ofAdd(add, reply));
+  }
+
   private CompletionStage<HttpResponse> scan(Call call) {
     QueryParameters query = call.query("prefix", "start", "end", "limit", "cursor", "consistency", "delimiter", "values");
     KvRequest.Scan scan = query.scan();
@@ -107,7 +116,8 @@ final class KvRoutes {
     var writer = headers.writer(client);
     return bodies.read(call.request(), "body", settings.maxBatchBytes(), body -> {
       KvRequest.Batch batch = BatchParser.parse(body, settings.maxValueBytes(), call.caller());
-      return writer.apply(batch).thenApply(StoreAnswers::ofBatch).thenApply(batch.onlyReads() ? reads::counted : reads::countedAfterWrite);
+      return writer.apply(batch).thenApply(reply -> StoreAnswers.ofBatch(batch, reply))
+          .thenApply(batch.onlyReads() ? reads::counted : reads::countedAfterWrite);
     });
   }
 

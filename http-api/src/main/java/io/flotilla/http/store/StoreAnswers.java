@@ -9,7 +9,9 @@ import io.flotilla.http.Json;
 import io.flotilla.http.Problem;
 import io.flotilla.http.Problem.Kind;
 import io.flotilla.http.ReadAnswers;
+import io.flotilla.kv.Decimal;
 import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -39,7 +41,7 @@ final class StoreAnswers {
       case KvReply.Found found -> found(found);
       case KvReply.Scanned scanned -> json(scanned);
       case KvReply.Listed listed -> json(listed);
-      case KvReply.BatchApplied applied -> numbers(batch(applied));
+      case KvReply.BatchApplied applied -> numbers(batch(applied, List.of()));
       case KvReply.OfCoordination coordination -> ofCoordination(coordination);
       case KvReply.NotFound _ -> problem(Problem.of(Kind.NOT_FOUND, "the key does not exist"));
       case KvReply.ConditionFailed failed -> problem(conditionFailed(failed));
@@ -91,10 +93,22 @@ final class StoreAnswers {
         : of(reply);
   }
 
+  static HttpResponse ofAdd(KvRequest.Add add, KvReply reply) {
+    return switch (reply) {
+      case KvReply.Found found -> tagged(found.revision(), added(found));
+      case KvReply.ConditionFailed failed ->
+          problem(PassedBound.of(new KvRequest.Batch(List.of(add)), failed).orElseGet(() -> conditionFailed(failed)));
+      default -> of(reply);
+    };
+  }
+
   /** The response to a batch. If a condition failed, it also names the operation. */
-  static HttpResponse ofBatch(KvReply reply) {
+  static HttpResponse ofBatch(KvRequest.Batch batch, KvReply reply) {
+    if (reply instanceof KvReply.BatchApplied applied) {
+      return numbers(batch(applied, applied.checksHeld() ? batch.operations() : batch.otherwise().orElse(List.of())));
+    }
     if (reply instanceof KvReply.ConditionFailed failed) {
-      Problem problem = conditionFailed(failed);
+      Problem problem = PassedBound.of(batch, failed).orElseGet(() -> conditionFailed(failed));
       Map<String, Object> members = new LinkedHashMap<>(problem.members());
       members.put("failedOp", failed.failedWrite());
       return problem(problem.with(members));
@@ -133,6 +147,10 @@ final class StoreAnswers {
         + written.newLease().map(lease -> ",\"lease\":\"" + lease + '"').orElse("") + '}';
   }
 
+  private static String added(KvReply.Found found) {
+    return "{\"value\":" + found.number() + ",\"version\":" + found.version() + revision(found.revision()) + '}';
+  }
+
   private static String deleted(KvReply.Deleted deleted) {
     return "{\"deleted\":" + deleted.deleted() + revision(deleted.revision()) + '}';
   }
@@ -142,12 +160,16 @@ final class StoreAnswers {
     return revision == 0 ? "" : ",\"revision\":" + revision;
   }
 
-  private static String batch(KvReply.BatchApplied applied) {
+  /** If a client has used its sequence number twice, the replies are those of other operations. */
+  private static String batch(KvReply.BatchApplied applied, List<KvRequest.Operation> operations) {
     StringBuilder json = new StringBuilder("{\"branch\":\"" + (applied.checksHeld() ? "then" : "else") + "\",\"results\":[");
-    for (KvReply reply : applied.replies()) {
-      json.append(json.charAt(json.length() - 1) == '[' ? "" : ",").append(switch (reply) {
+    for (int i = 0; i < applied.replies().size(); i++) {
+      KvReply reply = applied.replies().get(i);
+      boolean isAdd = i < operations.size() && operations.get(i) instanceof KvRequest.Add;
+      json.append(i == 0 ? "" : ",").append(switch (reply) {
         case KvReply.Written written -> written(written, ",\"length\":" + written.lengthBytes());
         case KvReply.Deleted deleted -> deleted(deleted);
+        case KvReply.Found found when isAdd && Decimal.parse(found.value()).isPresent() -> added(found);
         case KvReply.Found found -> new String(Json.write(found), StandardCharsets.US_ASCII);
         case KvReply.NotFound _ -> "{\"value\":null,\"version\":0,\"revision\":0}";
         default -> throw new IllegalStateException("unexpected reply in an applied batch: " + reply);

@@ -38,6 +38,7 @@ import io.flotilla.simulation.scenario.raft.RaftLogScenarios;
 import io.flotilla.simulation.scenario.raft.RaftPersistenceScenarios;
 import io.flotilla.simulation.scenario.raft.RaftSnapshotScenarios;
 import io.flotilla.simulation.scenario.raft.SnapshotPitfallScenarios;
+import io.flotilla.simulation.scenario.transaction.AddScenarios;
 import io.flotilla.simulation.scenario.transaction.SalvageScenario;
 import io.flotilla.simulation.scenario.transaction.TransactionFailures;
 import io.flotilla.simulation.scenario.transaction.TransactionScenarios;
@@ -58,7 +59,7 @@ public final class Scenarios {
       ShardScenarios.all(), MoverScenarios.all(), MovePitfallScenarios.all(), ControllerScenarios.all(), PlacementScenarios.all(),
       CoordinationScenarios.all(), TransactionFailures.all(), TransactionScenarios.all(), MapReduceScenarios.all(),
       BackupScenarios.all(), RestoreScenarios.all(),
-      List.of(AccessScenario.scenario(), Playground.scenario(), SalvageScenario.scenario()))
+      List.of(AccessScenario.scenario(), Playground.scenario(), SalvageScenario.scenario()), AddScenarios.all())
       .flatMap(List::stream).toList();
 
   private Scenarios() {}

@@ -10,6 +10,7 @@ import io.flotilla.simulation.scenario.backup.BackupSwarm;
 import io.flotilla.simulation.scenario.cluster.PlacementSwarm;
 import io.flotilla.simulation.scenario.cluster.ShardSwarm;
 import io.flotilla.simulation.scenario.coordination.CoordinationScenarios;
+import io.flotilla.simulation.scenario.transaction.AddSwarm;
 import io.flotilla.simulation.scenario.transaction.TransactionSwarm;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
@@ -30,7 +31,7 @@ public final class Swarm {
 
   public static List<Scenario> all() {
     return List.of(raft(), store(), shards(), PlacementSwarm.scenario(), CoordinationScenarios.swarm(), TransactionSwarm.scenario(),
-        BackupSwarm.backups(), BackupSwarm.restores());
+        BackupSwarm.backups(), BackupSwarm.restores(), AddSwarm.scenario());
   }
 
   /** A Raft group with clients that propose and read. */

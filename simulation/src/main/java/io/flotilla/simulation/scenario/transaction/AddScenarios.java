@@ -1,0 +1,148 @@
+package io.flotilla.simulation.scenario.transaction;
+
+import static io.flotilla.simulation.law.LawBroken.require;
+
+import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.codec.Level;
+import io.flotilla.kv.Decimal;
+import io.flotilla.kv.GroupReplies;
+import io.flotilla.kv.Key;
+import io.flotilla.kv.KvClient;
+import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvRequest;
+import io.flotilla.kv.KvRequest.Add;
+import io.flotilla.kv.KvRequest.Batch;
+import io.flotilla.kv.SessionStamp;
+import io.flotilla.kv.WriteCommand;
+import io.flotilla.kv.transaction.Outcome;
+import io.flotilla.kv.transaction.Transaction;
+import io.flotilla.simulation.cluster.ClusterSimulation;
+import io.flotilla.simulation.cluster.Installation;
+import io.flotilla.simulation.scenario.Gate;
+import io.flotilla.simulation.scenario.Scenario;
+import io.flotilla.simulation.scenario.cluster.ShardStory;
+import io.flotilla.simulation.world.Node;
+import io.flotilla.simulation.world.World;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Directed scenarios of the operation add. */
+public final class AddScenarios {
+  /** In g1. */
+  private static final String FROM = TransactionStory.A + "$";
+  /** In g2. */
+  private static final String TO = TransactionStory.B + "$";
+
+  private AddScenarios() {}
+
+  public static List<Scenario> all() {
+    return List.of(
+        TransactionStory.of("AD1", "AddIsRepeatedAfterAMove", 4, AddScenarios::repeatedAfterMove),
+        TransactionStory.of("AD2", "TransferByAdds", 5, AddScenarios::transferByAdds),
+        TransactionStory.of("AD3", "AddInATransaction", 4, AddScenarios::inTransaction),
+        new Scenario("AD4", "AddAtLevelOne", AddScenarios::atLevelOne));
+  }
+
+  /** The reply is lost, and the retry reaches another group. */
+  private static void repeatedAfterMove(TransactionStory story) {
+    story.await(story.other().add(FROM, 10));
+    story.gate.loseReplies(Gate.commands(WriteCommand.class));
+    CompletionStage<KvReply> add = story.gated.add(FROM, 1);
+    story.reachGate();
+    story.cluster.expectDone(ShardStory.LIMIT, () -> story.move(FROM, "g2"));
+    story.shards.expect(() -> story.shards.groupOf(FROM).equals("g2") && !story.shards.isMoving(), "the move does not end");
+    story.await(story.other().add(FROM, 100));
+    story.gate.open();
+    expectSum(11, story.await(add));
+    expectSum(111, story.await(story.other().get(FROM)));
+  }
+
+  /** A bound in one group refuses the add in the other. Then the coordinator stops after the votes, and nodes crash. */
+  private static void transferByAdds(TransactionStory story) {
+    expectSum(7, story.await(story.other().add(FROM, 7)));
+    KvReply refused = story.await(story.gated.execute(transfer(8)));
+    require(refused instanceof KvReply.ConditionFailed failed && failed.failedWrite() == 1 && failed.number() == 7,
+        "Bounds", "a transfer of 8 from 7 gets %s", refused);
+    story.settle();
+
+    story.gate.hold(TransactionStory.COMMITS);
+    KvReply reply = story.await(story.gated.execute(transfer(7)));
+    require(reply instanceof KvReply.BatchApplied applied && ((KvReply.Found) applied.replies().getFirst()).revision() == 0,
+        "Contract", "a transfer of 7 from 7 gets %s", reply);
+    story.withoutMajorityOfG2(() -> story.shards.advance(1_000));
+    story.settle();
+    story.gate.repeatPrepares();
+    story.gate.open();
+    expectSum(0, story.await(story.other().get(FROM)));
+    expectSum(7, story.await(story.other().get(TO)));
+  }
+
+  private static void inTransaction(TransactionStory story) {
+    expectOutcome(story, new Outcome.Committed<>(5L), tx -> {
+      tx.add(FROM, 8);
+      tx.add(FROM, -3, 0, 10);
+      tx.add(TO, 3);
+      return Decimal.parse(tx.get(FROM).orElseThrow()).orElseThrow();
+    });
+    expectOutcome(story, new Outcome.Refused<>("an add would pass its bound"), tx -> {
+      tx.add(TO, 6);
+      tx.add(FROM, -6, 0, 10);
+      return 0L;
+    });
+    expectOutcome(story, new Outcome.Refused<>("key '" + FROM + "': the sum of 5 and 6 must be at most 10"), tx -> {
+      tx.add(FROM, 6, 0, 10);
+      return Decimal.parse(tx.get(FROM).orElseThrow()).orElseThrow();
+    });
+    expectSum(5, story.await(story.other().get(FROM)));
+    expectSum(3, story.await(story.other().get(TO)));
+  }
+
+  /** The refusal is final, even if a copy of the add arrives after the upgrade. An add during the upgrade waits for it. */
+  private static void atLevelOne(World world) {
+    ClusterSimulation cluster = ClusterSimulation.of(world, 3, 0, 2).config(TransactionStory.CONFIG);
+    world.nodes().forEach(node -> cluster.install(node.id(), Installation.of(node.id()).withHighestLevel(Level.FIRST)));
+    world.nodes().forEach(Node::start);
+    cluster.put("n1", FROM, "7");
+    cluster.put("n1", TO, "0");
+    for (Node node : world.nodes()) {
+      node.crash();
+      cluster.install(node.id(), Installation.of(node.id()));
+      node.start();
+    }
+    ShardStory shards = new ShardStory(world, cluster, "n1", 2, 2);
+    shards.executeAll(Stream.of(new RegistryCommand.MoveShard(shards.shards().shards().getLast().id(), "g2", false)));
+    shards.expect(() -> shards.groupOf(TO).equals("g2") && !shards.isMoving(), "the move does not end");
+
+    KvClient client = cluster.client("n1");
+    Add add = new Add(Key.of(FROM), 1);
+    List<KvRequest.Write> writes = List.of(add, new Batch(List.of(add)), transfer(1));
+    Runnable expectRefusals = () -> writes.forEach(write -> {
+      KvReply reply = world.kernel().await(client.execute(write, new SessionStamp(new UUID(1, writes.indexOf(write)), 0)));
+      require(reply.equals(GroupReplies.NEEDS_UPGRADE), "Levels", "%s gets %s", write, reply);
+    });
+    expectRefusals.run();
+    CompletionStage<KvReply> early = client.add(TO, 2);
+    shards.advance(100);
+    cluster.expectDone(ShardStory.LIMIT, () -> cluster.upgrades("n1").finish());
+    expectSum(2, world.kernel().await(early));
+    expectRefusals.run();
+    expectSum(8, world.kernel().await(client.execute(add)));
+  }
+
+  private static Batch transfer(long amount) {
+    return new Batch(List.of(new Add(Key.of(TO), amount), new Add(Key.of(FROM), -amount).withMin(0)));
+  }
+
+  private static void expectSum(long sum, KvReply reply) {
+    Object found = reply instanceof KvReply.Found value ? value.number() : reply;
+    require(found.equals(sum), "Once only", "expected %d, but got %s", sum, found);
+  }
+
+  private static void expectOutcome(TransactionStory story, Outcome<Long> expected, Function<Transaction, Long> function) {
+    Outcome<Long> outcome = story.transactions(story.other()).run(function);
+    require(outcome.equals(expected), "Contract", "expected %s, but got %s", expected, outcome);
+  }
+}
