@@ -64,7 +64,13 @@ final class Admission {
     if (!propose.reclaims() && !budget.hasRoomForState(WaitingProposals.costOf(propose))) {
       return Optional.of(new Reply.Overloaded(propose.requestId(), true));
     }
-    return maybeRefuseMalformed(propose);
+    // Until a new leader has applied an entry of its own term, its check may be that of a level that the group has left.
+    return maybeRefuseMalformed(propose)
+        .map(refusal -> hasAppliedOwnEntry(state) ? refusal : new Reply.NotLeader(propose.requestId()));
+  }
+
+  private static boolean hasAppliedOwnEntry(RaftState state) {
+    return state.log().covers(state.lastApplied()) && state.log().termAt(state.lastApplied()) == state.currentTerm();
   }
 
   /** The client gets what it would get if the command were applied: a reply of the state machine, or an error if that throws. */

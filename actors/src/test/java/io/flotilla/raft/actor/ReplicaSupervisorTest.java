@@ -52,7 +52,7 @@ class ReplicaSupervisorTest {
   @Test
   void aMalformedCommandOfAClientNeverGetsIntoTheLog() {
     TestCluster cluster = cluster().start("n1");
-    long lastIndex = cluster.status(cluster.leader()).lastIndex();
+    long lastIndex = cluster.awaitStatus(cluster.leader(), status -> status.lastApplied() == status.lastIndex()).lastIndex();
 
     assertThat(cluster.ask(N1, List.of(cluster.propose("malformed")))).extracting(TestCluster::text).containsExactly("refused");
     assertThat(cluster.status(N1).lastIndex()).isEqualTo(lastIndex);

@@ -21,8 +21,10 @@ import io.flotilla.simulation.cluster.Installation;
 import io.flotilla.simulation.scenario.Gate;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.cluster.ShardStory;
+import io.flotilla.simulation.world.DiskConditions;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
@@ -43,7 +45,8 @@ public final class AddScenarios {
         TransactionStory.of("AD1", "AddIsRepeatedAfterAMove", 4, AddScenarios::repeatedAfterMove),
         TransactionStory.of("AD2", "TransferByAdds", 5, AddScenarios::transferByAdds),
         TransactionStory.of("AD3", "AddInATransaction", 4, AddScenarios::inTransaction),
-        new Scenario("AD4", "AddAtLevelOne", AddScenarios::atLevelOne));
+        new Scenario("AD4", "AddAtLevelOne", AddScenarios::atLevelOne),
+        new Scenario("AD5", "AddWhileTheLogIsReplayed", AddScenarios::whileReplaying));
   }
 
   /** The reply is lost, and the retry reaches another group. */
@@ -130,6 +133,22 @@ public final class AddScenarios {
     expectSum(2, world.kernel().await(early));
     expectRefusals.run();
     expectSum(8, world.kernel().await(client.execute(add)));
+  }
+
+  /** Without a snapshot, each replica restarts at level 1. The add has waited so long that it would accept a refusal. */
+  private static void whileReplaying(World world) {
+    ClusterSimulation cluster = ClusterSimulation.of(world, 3, 1).config("flotilla.cluster.balance = off");
+    world.nodes().forEach(Node::start);
+    cluster.put("n4", FROM, "7");
+    expectSum(8, world.kernel().await(cluster.client("n4").add(FROM, 1)));
+    List<Node> members = world.nodes().stream().limit(3).toList();
+    members.forEach(Node::crash);
+    CompletionStage<KvReply> add = cluster.client("n4").add(FROM, 1);
+    world.advance(Duration.ofMillis(2_600));
+    members.forEach(node -> node.disk().become(DiskConditions.SLOW));
+    members.forEach(Node::start);
+    KvReply reply = world.kernel().await(add);
+    require(!(reply instanceof KvReply.Conflict), "Levels", "at level 2, an add gets %s", reply);
   }
 
   private static Batch transfer(long amount) {

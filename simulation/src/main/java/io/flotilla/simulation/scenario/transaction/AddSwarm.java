@@ -3,6 +3,7 @@ package io.flotilla.simulation.scenario.transaction;
 import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.codec.Level;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
@@ -55,6 +56,8 @@ public final class AddSwarm {
     ClusterSimulation cluster = ClusterSimulation.of(world, 3, 1, groups).config(TransactionStory.CONFIG);
     world.nodes().forEach(Node::start);
     story = new ShardStory(world, cluster, DOOR, SHARDS, 1);
+    story.expect(() -> cluster.registry().groups().keySet().stream().allMatch(id -> cluster.levels().of(id) == Level.HIGHEST),
+        "the groups do not reach their level");
     for (String key : story.keys()) {
       counters.put(key + "#", new Counter());
       balances.put(key + "$", FIRST_BALANCE);
