@@ -1,23 +1,74 @@
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.kv.Key;
+import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.transaction.Outcome;
 import io.flotilla.simulation.kv.Bank;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
 static final int CLIENTS = 64;
-static final int ACCOUNTS = 10_000;
+static final int MANY = 10_000;
+static final int FEW = 10;
+static final int ROUNDS = Integer.getInteger("rounds");
 
-/** Transfers between two groups with the Java client, and between two servers with JDBC. The arguments are a contact and PostgreSQL's ports. */
+/** One measurement among few accounts. */
+record Run(double entriesEach, double longestMillis) {}
+
+URL metrics;
+
+/**
+ * Transfers between two groups with the Java client, and between two servers with JDBC. The arguments are a contact,
+ * the URL of a node, and PostgreSQL's ports.
+ */
 void main(String[] arguments) throws Exception {
-  List<List<Statement>> servers = List.of(connect(arguments[1]), connect(arguments[2]));
+  metrics = URI.create(arguments[1] + "/metrics").toURL();
+  List<List<Statement>> servers = List.of(connect(arguments[2]), connect(arguments[3]));
   try (CoordinationClient client = KvClients.connect(List.of(arguments[0]), ConfigFactory.load())) {
-    for (int accounts : List.of(ACCOUNTS, 10)) {
-      Pairs.compare("transfers/s among %d accounts, beside PostgreSQL".formatted(accounts), accounts == ACCOUNTS ? 10 : 2,
-          () -> Clients.perSecond(CLIENTS, _ -> transfer(client, accounts)), () -> Clients.perSecond(CLIENTS, own -> transfer(servers, own, accounts)));
-    }
+    Pairs.compare("transfers/s among 10,000 accounts, beside PostgreSQL", 10,
+        () -> Clients.perSecond(CLIENTS, _ -> transact(client, MANY)),
+        () -> Clients.perSecond(CLIENTS, own -> update(servers, own, MANY)));
+    compareFew("`add`", "PostgreSQL", _ -> add(client), own -> update(servers, own, FEW));
+    compareFew("`transact`", "PostgreSQL with `FOR UPDATE`", _ -> transact(client, FEW),
+        own -> selectAndUpdate(servers, own));
+  }
+}
+
+void compareFew(String way, String peer, Clients.Work ours, Clients.Work theirs) throws Exception {
+  List<Run> ourRuns = new ArrayList<>();
+  List<Run> theirRuns = new ArrayList<>();
+  Pairs.compare("transfers/s among 10 accounts by %s, beside %s".formatted(way, peer), 4,
+      () -> perSecond(ours, ourRuns), () -> perSecond(theirs, theirRuns));
+  double ourLongest = median(ourRuns, Run::longestMillis);
+  double theirLongest = median(theirRuns, Run::longestMillis);
+  System.out.printf(Locale.ROOT, "| log entries for each of them | %.1f | | |%n", median(ourRuns, Run::entriesEach));
+  System.out.printf(Locale.ROOT, "| ms for the longest of them | %.0f | %.0f | %.2f |%n",
+      ourLongest, theirLongest, ourLongest / theirLongest);
+}
+
+double median(List<Run> runs, Function<Run, Double> figure) {
+  return Pairs.median(runs.reversed().stream().limit(ROUNDS).map(figure));
+}
+
+double perSecond(Clients.Work work, List<Run> runs) throws Exception {
+  double entriesBefore = logEntries();
+  long startedNanos = System.nanoTime();
+  Collection<Double> micros = Clients.micros(CLIENTS, work);
+  double seconds = (System.nanoTime() - startedNanos) / 1e9;
+  runs.add(new Run((logEntries() - entriesBefore) / micros.size(), Collections.max(micros) / 1e3));
+  return micros.size() / seconds;
+}
+
+/** The entries of all groups together. */
+double logEntries() throws IOException {
+  try (InputStream in = metrics.openStream()) {
+    return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines()
+        .filter(line -> line.startsWith("flotilla_raft_last_index{"))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1))).sum();
   }
 }
 
@@ -25,7 +76,7 @@ int any(int accounts) {
   return ThreadLocalRandom.current().nextInt(accounts / 2);
 }
 
-void transfer(CoordinationClient client, int accounts) {
+void transact(CoordinationClient client, int accounts) {
   String from = "account" + any(accounts);
   String to = "z-account" + any(accounts);
   Outcome<Long> outcome = client.transact(tx -> new Bank(List.of(from, to)).transfer(tx, from, to));
@@ -34,12 +85,44 @@ void transfer(CoordinationClient client, int accounts) {
   }
 }
 
-/** A real coordinator would also write its decision to a disk. */
-void transfer(List<List<Statement>> servers, int client, int accounts) throws SQLException {
-  for (int i = 0; i < servers.size(); i++) {
-    servers.get(i).get(client).execute(
-        "BEGIN; UPDATE accounts SET balance = balance + " + (2 * i - 1) + " WHERE id = " + any(accounts) + "; PREPARE TRANSACTION '" + client + "'");
+void add(CoordinationClient client) {
+  KvReply reply = client.execute(new KvRequest.Batch(List.of(new KvRequest.Add(Key.of("account" + any(FEW)), -1),
+      new KvRequest.Add(Key.of("z-account" + any(FEW)), 1)))).toCompletableFuture().join();
+  if (!(reply instanceof KvReply.BatchApplied)) {
+    throw new IllegalStateException("a transfer has failed: " + reply);
   }
+}
+
+void update(List<List<Statement>> servers, int client, int accounts) throws SQLException {
+  for (int i = 0; i < servers.size(); i++) {
+    servers.get(i).get(client).execute("BEGIN; UPDATE accounts SET balance = balance + " + (2 * i - 1)
+        + " WHERE id = " + any(accounts) + "; PREPARE TRANSACTION '" + client + "'");
+  }
+  commit(servers, client);
+}
+
+/** Reads both balances before it writes one, as the function of transact does. */
+void selectAndUpdate(List<List<Statement>> servers, int client) throws SQLException {
+  int[] ids = {any(FEW), any(FEW)};
+  long[] balances = new long[ids.length];
+  for (int i = 0; i < ids.length; i++) {
+    Statement statement = servers.get(i).get(client);
+    statement.execute("BEGIN; SELECT balance FROM accounts WHERE id = " + ids[i] + " FOR UPDATE");
+    statement.getMoreResults();
+    try (ResultSet row = statement.getResultSet()) {
+      row.next();
+      balances[i] = row.getLong(1);
+    }
+  }
+  for (int i = 0; i < ids.length; i++) {
+    servers.get(i).get(client).execute("UPDATE accounts SET balance = " + (balances[i] + 2 * i - 1)
+        + " WHERE id = " + ids[i] + "; PREPARE TRANSACTION '" + client + "'");
+  }
+  commit(servers, client);
+}
+
+/** A real coordinator would also write its decision to a disk. */
+void commit(List<List<Statement>> servers, int client) throws SQLException {
   for (List<Statement> server : servers) {
     server.get(client).execute("COMMIT PREPARED '" + client + "'");
   }
@@ -51,6 +134,6 @@ List<Statement> connect(String port) throws SQLException {
     statements.add(DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=bench").createStatement());
   }
   statements.getFirst().execute("CREATE TABLE accounts (id int PRIMARY KEY, balance bigint); INSERT INTO accounts SELECT generate_series(0, %d), 0"
-      .formatted(ACCOUNTS / 2 - 1));
+      .formatted(MANY / 2 - 1));
   return statements;
 }

@@ -5,8 +5,8 @@ import java.util.UUID;
 /**
  * The priority of a request that competes with transactions for keys. If a group refuses the request, it reserves the keys for this claim.
  *
- * @param owner the same in all attempts of the request
- * @param ageMillis the time from the first attempt to this one. It is the same in all groups. Otherwise two requests could wait for each other
+ * @param owner the same in all attempts of the request. Among claims of the same age, the lowest owner goes first
+ * @param ageMillis the time from the first attempt to this one, which may be rounded down. It is the same in all groups. Otherwise two requests could wait for each other
  * @param reruns whether the keys also stay reserved after a failed check, because the client will read them again
  */
 public record Claim(UUID owner, long ageMillis, boolean reruns) {

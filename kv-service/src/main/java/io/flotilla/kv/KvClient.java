@@ -17,9 +17,14 @@ public interface KvClient extends AutoCloseable {
    */
   CompletionStage<KvReply> execute(KvRequest.Write write, SessionStamp stamp);
 
-  /** Executes a batch with the priority of an earlier request. {@code transact} uses this when it runs a transaction again. */
+  /** Executes a batch with the priority of an earlier request. */
   default CompletionStage<KvReply> execute(KvRequest.Batch batch, Claim claim) {
     return execute(batch);
+  }
+
+  /** Only for {@code transact}. A client that wraps another one should pass this call on. */
+  default Contender newContender() {
+    return Contender.withoutPriority(this);
   }
 
   default CompletionStage<KvReply> get(String key) {

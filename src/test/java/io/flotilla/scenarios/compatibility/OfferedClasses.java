@@ -26,7 +26,7 @@ final class OfferedClasses {
   /** Internal types that an offered signature names. Only their names stay, and their members may change. */
   private static final Pattern INTERNAL = below(
       "raft.(RaftState|RaftAlgorithm|Effect.*)", "raft.actor.(?!RaftClientProtocol.Reply).*",
-      "cluster.(ClusterDirectory|client..*)", "kv.(KvQuery|KvResult|ChangesQuery.*)", "kv.client.KvSettings",
+      "cluster.(ClusterDirectory|client..*)", "kv.(Contender|KvQuery|KvResult|ChangesQuery.*)", "kv.client.KvSettings",
       "kv.transaction.Resolver", "kv.watch.Watches.*", "persistence.DurableRecord",
       "simulation.(world.(Node|World)|raft..*)");
 

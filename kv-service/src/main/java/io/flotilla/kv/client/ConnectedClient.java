@@ -2,6 +2,8 @@ package io.flotilla.kv.client;
 
 import io.flotilla.cluster.client.GroupRouter;
 import io.flotilla.kv.Claim;
+import io.flotilla.kv.Contender;
+import io.flotilla.kv.Key;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
@@ -39,6 +41,32 @@ final class ConnectedClient implements KvClient {
   @Override
   public CompletionStage<KvReply> execute(KvRequest.Batch batch, Claim claim) {
     return unlessClosed(() -> router.execute(batch, claim));
+  }
+
+  @Override
+  public Contender newContender() {
+    Contender contender = router.newContender();
+    return new Contender() {
+      @Override
+      public CompletionStage<KvReply> get(Key key) {
+        return unlessClosed(() -> contender.get(key));
+      }
+
+      @Override
+      public boolean isDoomed() {
+        return contender.isDoomed();
+      }
+
+      @Override
+      public CompletionStage<KvReply> commit(KvRequest.Batch batch, boolean yields) {
+        return unlessClosed(() -> contender.commit(batch, yields));
+      }
+
+      @Override
+      public void end() {
+        contender.end();
+      }
+    };
   }
 
   /** Checks {@code closed} again after sending. If the actor system has stopped meanwhile, the request would never get a reply. */

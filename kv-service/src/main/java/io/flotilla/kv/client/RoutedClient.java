@@ -7,6 +7,7 @@ import io.flotilla.cluster.client.DelayingClient;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.kv.Claim;
+import io.flotilla.kv.Contender;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvLimits;
@@ -30,7 +31,7 @@ import java.util.stream.Collectors;
  * client's session for the key's group. Limits the number and total size of the requests in progress. Thread-safe.
  */
 final class RoutedClient implements KvClient {
-  private final RoutedCall.Shared shared;
+  private final CallContext context;
   private final KvSettings settings;
   private final ClusterDirectory directory;
   private final Supplier<UUID> sessionIds;
@@ -45,7 +46,7 @@ final class RoutedClient implements KvClient {
   private record Taken(byte[] payload, Optional<WriteCommand> command, ClientSession session) {}
 
   RoutedClient(GroupClient groups, ClusterDirectory directory, KvSettings settings, boolean waitsForRoom, ClientTime time, Supplier<UUID> sessionIds) {
-    this.shared = new RoutedCall.Shared(new DelayingClient(groups, time), directory, settings.requestTimeout(), waitsForRoom, time, sessionIds);
+    this.context = new CallContext(new DelayingClient(groups, time), directory, settings.requestTimeout(), waitsForRoom, time, sessionIds);
     this.settings = settings;
     this.directory = directory;
     this.sessionIds = sessionIds;
@@ -62,21 +63,35 @@ final class RoutedClient implements KvClient {
 
   @Override
   public CompletionStage<KvReply> execute(KvRequest request) {
-    return execute(request, Optional.empty(), Optional.empty());
+    return executeAlone(request, Optional.empty(), new Turn(context));
   }
 
   @Override
   public CompletionStage<KvReply> execute(KvRequest.Write write, SessionStamp stamp) {
     boolean onlyReads = write instanceof KvRequest.Batch batch && batch.onlyReads();
-    return execute(write, onlyReads ? Optional.empty() : Optional.of(stamp), Optional.empty());
+    return executeAlone(write, onlyReads ? Optional.empty() : Optional.of(stamp), new Turn(context));
   }
 
   @Override
   public CompletionStage<KvReply> execute(KvRequest.Batch batch, Claim claim) {
-    return execute(batch, Optional.empty(), Optional.of(claim));
+    return executeAlone(batch, Optional.empty(), new Turn(context).with(claim));
   }
 
-  private CompletionStage<KvReply> execute(KvRequest request, Optional<SessionStamp> callersStamp, Optional<Claim> claim) {
+  @Override
+  public Contender newContender() {
+    return new RoutedContender(this, context);
+  }
+
+  /** Executes a request of a transaction, whose turn may last longer. */
+  CompletionStage<KvReply> execute(KvRequest request, Turn turn, boolean yields) {
+    return execute(request, Optional.empty(), turn, yields);
+  }
+
+  private CompletionStage<KvReply> executeAlone(KvRequest request, Optional<SessionStamp> callersStamp, Turn turn) {
+    return execute(request, callersStamp, turn, false).whenComplete((_, _) -> turn.end());
+  }
+
+  private CompletionStage<KvReply> execute(KvRequest request, Optional<SessionStamp> callersStamp, Turn turn, boolean yields) {
     Optional<KvReply> refusal = refusalOf(request);
     if (refusal.isPresent()) {
       return CompletableFuture.completedFuture(refusal.get());
@@ -85,7 +100,8 @@ final class RoutedClient implements KvClient {
     if (taken.isEmpty()) {
       return CompletableFuture.completedFuture(new KvReply.Unavailable(Reason.OVERLOADED));
     }
-    return new RoutedCall(shared, request, taken.get().command(), taken.get().payload(), callersStamp.isPresent(), claim).start()
+    Attempts.Encoded encoded = new Attempts.Encoded(request, taken.get().command(), taken.get().payload(), callersStamp.isPresent());
+    return new RoutedCall(context, encoded, turn, yields).start()
         .whenComplete((_, _) -> settle(taken.get())).thenCompose(reply -> skipEmptyPage(request, reply));
   }
 
@@ -146,6 +162,6 @@ final class RoutedClient implements KvClient {
 
   @Override
   public void close() {
-    shared.close();
+    context.close();
   }
 }

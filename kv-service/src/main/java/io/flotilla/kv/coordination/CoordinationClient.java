@@ -4,6 +4,7 @@ import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.kv.Claim;
+import io.flotilla.kv.Contender;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
@@ -56,7 +57,7 @@ public final class CoordinationClient implements KvClient {
     this.store = store;
     this.watches = new Watches(store, groups, directory, time.clock(), spawner);
     this.keepAlives = new KeepAlives(store, directory, time);
-    this.transactions = new Transactions(store, directory, time.clock(), random, reply -> reply.toCompletableFuture().join());
+    this.transactions = new Transactions(store, directory, time.clock(), reply -> reply.toCompletableFuture().join());
     this.resolver = new Resolver(groups, directory, time);
     this.time = time;
     this.random = random;
@@ -75,6 +76,11 @@ public final class CoordinationClient implements KvClient {
   @Override
   public CompletionStage<KvReply> execute(KvRequest.Batch batch, Claim claim) {
     return store.execute(batch, claim);
+  }
+
+  @Override
+  public Contender newContender() {
+    return store.newContender();
   }
 
   // Transactions

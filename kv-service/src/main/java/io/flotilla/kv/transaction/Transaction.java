@@ -3,6 +3,7 @@ package io.flotilla.kv.transaction;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.kv.Check;
+import io.flotilla.kv.Contender;
 import io.flotilla.kv.Decimal;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvClient;
@@ -38,6 +39,7 @@ public final class Transaction {
   }
 
   private final KvClient store;
+  private final Contender contender;
   private final Function<CompletionStage<KvReply>, KvReply> await;
   private final ShardMap shards;
   private final Map<Key, Optional<byte[]>> read = new HashMap<>();
@@ -47,8 +49,9 @@ public final class Transaction {
   private Optional<KvReply> failedRead = Optional.empty();
   private Optional<String> refusal = Optional.empty();
 
-  Transaction(KvClient store, Function<CompletionStage<KvReply>, KvReply> await, ShardMap shards) {
+  Transaction(KvClient store, Contender contender, Function<CompletionStage<KvReply>, KvReply> await, ShardMap shards) {
     this.store = store;
+    this.contender = contender;
     this.await = await;
     this.shards = shards;
   }
@@ -63,7 +66,7 @@ public final class Transaction {
     Map<Key, CompletionStage<KvReply>> replies = new LinkedHashMap<>();
     for (Key key : wanted) {
       if (!read.containsKey(key) && !replies.containsKey(key)) {
-        replies.put(key, store.execute(new KvRequest.Get(key, KvRequest.Consistency.LINEARIZABLE)));
+        replies.put(key, contender.get(key));
       }
     }
     replies.forEach((key, reply) -> read.put(key, valueOf(key, awaitRead(reply))));
@@ -147,7 +150,7 @@ public final class Transaction {
     writes.add(new KvRequest.Append(Key.of(key), suffix, KvRequest.Condition.ALWAYS));
   }
 
-  /** Adds to the number in a key without reading it, so other writes of the key do not make the function run again. */
+  /** Adds to the number in a key without reading it, so other writes of the key are no conflict. */
   public void add(String key, long by) {
     add(key, by, Long.MIN_VALUE, Long.MAX_VALUE);
   }
@@ -186,12 +189,12 @@ public final class Transaction {
     return unchanged.size();
   }
 
-  /** Empty if there is nothing to commit: a single read was true at its own moment. */
+  /** Empty if there is nothing to commit: a single linearizable read was true at its own moment. */
   Optional<KvRequest.Batch> batch(boolean commits) {
     if (commits && !(writes.isEmpty() && required.isEmpty())) {
       return Optional.of(new KvRequest.Batch(Stream.concat(unchanged.stream(), required.stream()).toList(), List.copyOf(writes), Optional.empty()));
     }
     boolean isSingleGet = unchanged.size() <= 1 && read.size() == unchanged.size();
-    return isSingleGet ? Optional.empty() : Optional.of(new KvRequest.Batch(unchanged, List.of(), Optional.empty()));
+    return isSingleGet && !contender.isDoomed() ? Optional.empty() : Optional.of(new KvRequest.Batch(unchanged, List.of(), Optional.empty()));
   }
 }

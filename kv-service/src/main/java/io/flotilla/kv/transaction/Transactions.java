@@ -2,60 +2,55 @@ package io.flotilla.kv.transaction;
 
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.sharding.ShardMap;
-import io.flotilla.kv.Claim;
+import io.flotilla.kv.Contender;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
-import io.flotilla.kv.KvRequest;
 import io.flotilla.raft.actor.RaftClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.random.RandomGenerator;
 
 /** Runs functions as transactions. If something that a function has read changes before the commit, the function runs again. Thread-safe. */
 public final class Transactions {
   private static final Duration LIMIT = Duration.ofSeconds(30);
+  /** A longer run waits for its keys with the values that it has. The next one could outlast its turn, again and again. */
+  private static final Duration QUICK_RUN = Duration.ofMillis(250);
 
   private final KvClient store;
   private final ClusterDirectory directory;
   private final RaftClock clock;
-  private final RandomGenerator random;
   private final Function<CompletionStage<KvReply>, KvReply> await;
 
   /** {@code await} blocks until a reply has arrived. A simulation waits in virtual time. */
-  public Transactions(KvClient store, ClusterDirectory directory, RaftClock clock, RandomGenerator random,
+  public Transactions(KvClient store, ClusterDirectory directory, RaftClock clock,
       Function<CompletionStage<KvReply>, KvReply> await) {
     this.store = store;
     this.directory = directory;
     this.clock = clock;
-    this.random = random;
     this.await = await;
   }
 
   public <T> Outcome<T> run(Function<Transaction, T> function) {
     long startedNanos = clock.nanos();
-    Claim claim = new Claim(new UUID(random.nextLong(), random.nextLong()), 0, true);
-    Reservations reservations = new Reservations(store, directory, claim.owner());
-    Optional<Outcome<T>> outcome = runOnce(function, store::execute);
+    Contender contender = store.newContender();
+    Optional<Outcome<T>> outcome = Optional.empty();
     try {
       while (outcome.isEmpty() && clock.nanos() - startedNanos < LIMIT.toNanos()) {
-        outcome = runOnce(function, batch -> store.execute(batch, claim.olderBy(TimeUnit.NANOSECONDS.toMillis(clock.nanos() - startedNanos)))
-            .thenApply(reply -> reservations.onAnswered(batch, reply)));
+        outcome = runOnce(function, contender);
       }
     } finally {
-      reservations.end();
+      contender.end();
     }
     return outcome.orElseGet(() -> new Outcome.Unavailable<>(KvReply.Reason.LOCKED));
   }
 
   /** Empty if the reads were outdated. They may not have fitted together, so a refusal or an exception counts only after they are checked. */
-  private <T> Optional<Outcome<T>> runOnce(Function<Transaction, T> function, Function<KvRequest.Batch, CompletionStage<KvReply>> commit) {
+  private <T> Optional<Outcome<T>> runOnce(Function<Transaction, T> function, Contender contender) {
+    long startedNanos = clock.nanos();
     ShardMap shards = directory.latest().shards();
-    Transaction transaction = new Transaction(store, await, shards);
+    Transaction transaction = new Transaction(store, contender, await, shards);
     T result = null;
     Optional<RuntimeException> thrown = Optional.empty();
     try {
@@ -64,11 +59,16 @@ public final class Transactions {
       thrown = Optional.of(e);
     }
     boolean commits = thrown.isEmpty() && transaction.refusal().isEmpty();
-    KvReply reply = transaction.failedRead().or(() -> transaction.batch(commits).map(commit).map(await)).orElse(new KvReply.BatchApplied(true, List.of()));
+    boolean yields = transaction.failedRead().isEmpty() && transaction.reads() > 0
+        && clock.nanos() - startedNanos < QUICK_RUN.toNanos();
+    KvReply reply = transaction.failedRead()
+        .or(() -> transaction.batch(commits).map(batch -> await.apply(contender.commit(batch, yields))))
+        .orElse(new KvReply.BatchApplied(true, List.of()));
     return switch (reply) {
       case KvReply.BatchApplied _ when commits -> Optional.of(new Outcome.Committed<>(result));
       case KvReply.BatchApplied _ -> Optional.of(new Outcome.Refused<>(transaction.refusal().orElseThrow(thrown::orElseThrow)));
       case KvReply.CheckFailed failed when failed.index() < transaction.reads() -> Optional.empty();
+      case KvReply.Unavailable(var reason, _) when yields && reason == KvReply.Reason.LOCKED -> Optional.empty();
       case KvReply.Invalid _ when !shards.equals(directory.latest().shards()) -> Optional.empty(); // A scanned shard may have been split.
       case KvReply failure -> Optional.of(outcomeOf(failure));
     };

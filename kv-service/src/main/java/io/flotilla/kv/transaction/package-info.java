@@ -6,6 +6,6 @@
  * neither stores anything. The groups' side is {@code store.Votes}, and {@code client.RoutedCall} repeats an attempt after a conflict.
  *
  * <p>{@link io.flotilla.kv.transaction.Transactions} runs a program's function as a transaction. It turns the function's reads into the checks of a
- * batch.
+ * batch. A {@link io.flotilla.kv.Contender} sends them, and waits for the keys.
  */
 package io.flotilla.kv.transaction;

@@ -76,6 +76,39 @@ class RoutedClientTest {
   }
 
   @Test
+  void closingEndsABatchThatWaitsInTheClient() {
+    directory.publish(new ClusterView(1, new TreeMap<>(), new TreeMap<>(), new ShardMap(List.of(
+        new Shard("s1", "", "g1", false, Optional.empty()), new Shard("s2", "m", "g2", false, Optional.empty())))));
+    KvRequest.Batch batch = new KvRequest.Batch(List.of(new KvRequest.Add(Key.of("a"), -1), new KvRequest.Add(Key.of("z"), 1)));
+    client.execute(batch);
+    int sentForFirst = sent.size();
+    CompletionStage<KvReply> waiting = client.execute(batch);
+
+    client.close();
+
+    assertThat(waiting).isCompletedWithValue(new KvReply.OutcomeUnknown());
+    assertThat(sent).hasSize(sentForFirst);
+  }
+
+  /** Only a command ends a reservation. After a query, the key would block writers until the reservation expires. */
+  @Test
+  void aReadThatHasReservedItsKeyStaysInTheLog() {
+    Answered busy = new Answered(KvResult.CODEC.encode(new KvResult.Busy()));
+    client.get("a");
+    answers.getLast().complete(busy);
+    answers.getLast().complete(busy);
+    CompletableFuture<GroupReply> turn = answers.getLast();
+    do {
+      client.get("b");
+      answers.getLast().complete(busy);
+    } while (sent.getLast().kind() != GroupRequest.Kind.QUERY);
+
+    turn.complete(new Answered(new byte[0]));
+
+    assertThat(sent.getLast().kind()).isEqualTo(GroupRequest.Kind.RECLAIMING_COMMAND);
+  }
+
+  @Test
   void aBatchOverTooManyGroupsIsRefused() {
     List<Shard> shards = IntStream.range(10, 75).mapToObj(i -> new Shard("s" + i, i == 10 ? "" : "k" + i, "g" + i, false, Optional.empty())).toList();
     directory.publish(new ClusterView(1, new TreeMap<>(), new TreeMap<>(), new ShardMap(shards)));

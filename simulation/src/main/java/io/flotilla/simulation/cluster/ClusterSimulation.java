@@ -309,7 +309,7 @@ public final class ClusterSimulation {
 
   /** Runs transactions through a client on the node, and waits in virtual time. */
   public Transactions transactions(String node, KvClient client) {
-    return new Transactions(client, contextOf(node).directory(), world.node(node).clock(), world.newRandom(), world.kernel()::await);
+    return new Transactions(client, contextOf(node).directory(), world.node(node).clock(), world.kernel()::await);
   }
 
   /** The administration interface of this node. */

@@ -39,6 +39,7 @@ import io.flotilla.simulation.scenario.raft.RaftPersistenceScenarios;
 import io.flotilla.simulation.scenario.raft.RaftSnapshotScenarios;
 import io.flotilla.simulation.scenario.raft.SnapshotPitfallScenarios;
 import io.flotilla.simulation.scenario.transaction.AddScenarios;
+import io.flotilla.simulation.scenario.transaction.QueueScenarios;
 import io.flotilla.simulation.scenario.transaction.SalvageScenario;
 import io.flotilla.simulation.scenario.transaction.TransactionFailures;
 import io.flotilla.simulation.scenario.transaction.TransactionScenarios;
@@ -57,7 +58,8 @@ public final class Scenarios {
       StorePitfallScenarios.all(), SessionPitfallScenarios.all(), RouterPitfallScenarios.all(), ClusterScenarios.all(), RestScenarios.all(),
       IdentityScenarios.all(), UpgradeScenarios.all(),
       ShardScenarios.all(), MoverScenarios.all(), MovePitfallScenarios.all(), ControllerScenarios.all(), PlacementScenarios.all(),
-      CoordinationScenarios.all(), TransactionFailures.all(), TransactionScenarios.all(), MapReduceScenarios.all(),
+      CoordinationScenarios.all(), TransactionFailures.all(), TransactionScenarios.all(), QueueScenarios.all(),
+      MapReduceScenarios.all(),
       BackupScenarios.all(), RestoreScenarios.all(),
       List.of(AccessScenario.scenario(), Playground.scenario(), SalvageScenario.scenario()), AddScenarios.all())
       .flatMap(List::stream).toList();

@@ -5,6 +5,7 @@ import static io.flotilla.simulation.law.LawBroken.require;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.codec.Level;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
@@ -13,6 +14,7 @@ import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.transaction.Transactions;
 import io.flotilla.simulation.cluster.ClusterSimulation;
+import io.flotilla.simulation.cluster.Installation;
 import io.flotilla.simulation.kernel.Kernel;
 import io.flotilla.simulation.kv.ListHistory;
 import io.flotilla.simulation.law.LawBroken;
@@ -54,9 +56,12 @@ final class TransactionStory {
   final Gate gate;
   final KvClient gated;
 
-  private TransactionStory(World world, int nodes) {
+  private TransactionStory(World world, int nodes, int level) {
     this.world = world;
     cluster = ClusterSimulation.of(world, 3, nodes - 3).config(CONFIG);
+    if (level < Level.HIGHEST) {
+      foundAt(level);
+    }
     world.nodes().forEach(Node::start);
     shards = new ShardStory(world, cluster, DOOR, 2, 2);
     shards.expect(() -> cluster.registry().nodes().size() == nodes, "the nodes do not join");
@@ -69,10 +74,27 @@ final class TransactionStory {
     settle();
   }
 
+  /** Older programs found the cluster. It keeps their level, because the upgrade is never finished. */
+  private void foundAt(int level) {
+    for (Node node : world.nodes()) {
+      cluster.install(node.id(), Installation.of(node.id()).withHighestLevel(level));
+      node.start();
+    }
+    cluster.put(DOOR, "old", "value");
+    for (Node node : world.nodes()) {
+      node.crash();
+      cluster.install(node.id(), Installation.of(node.id()));
+    }
+  }
+
   /** With four nodes, the leader of g2 is never on the clients' node. With five, g2 alone can lose its majority. */
   static Scenario of(String id, String title, int nodes, Consumer<TransactionStory> play) {
+    return of(id, title, nodes, Level.HIGHEST, play);
+  }
+
+  static Scenario of(String id, String title, int nodes, int level, Consumer<TransactionStory> play) {
     return new Scenario(id, title, world -> {
-      TransactionStory story = new TransactionStory(world, nodes);
+      TransactionStory story = new TransactionStory(world, nodes, level);
       play.accept(story);
       end(story.shards, story.history, story.other(), List.of(A, B));
     });

@@ -23,6 +23,9 @@ import io.flotilla.simulation.world.World;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -41,6 +44,8 @@ public final class TransactionSwarm {
   private final ShardStory story;
   private final ListHistory history = new ListHistory();
   private final Bank bank;
+  private final Map<String, Outcome<Long>> receipts = new TreeMap<>();
+  private int transfers;
   private boolean isEnding;
 
   private TransactionSwarm(World world, int groups) {
@@ -61,7 +66,11 @@ public final class TransactionSwarm {
   }
 
   private void play(int groups) {
-    IntStream.range(0, 3 + random.nextInt(3)).forEach(_ -> story.go(this::work));
+    // Threads that share a client meet in its queue, and the others in the groups.
+    List<Gate> gates = Stream.generate(() -> new Gate(story.cluster().groups(DOOR))).limit(2 + random.nextInt(3)).toList();
+    List<KvClient> clients = gates.stream().map(gate -> story.cluster().newClient(DOOR, gate)).toList();
+    IntStream.range(0, 4 + random.nextInt(3)).map(thread -> thread % gates.size())
+        .forEach(own -> story.go(() -> work(gates.get(own), clients.get(own))));
     new ShardSwarm(story, random, groups).disturb();
     isEnding = true;
     world.advance(ShardSwarm.LONGEST_FAULT);
@@ -71,11 +80,16 @@ public final class TransactionSwarm {
     Outcome<Long> sum = story.cluster().transactions(DOOR, client).run(bank::sumByScan);
     require(sum instanceof Outcome.Committed, "Progress", "the last scan ends as %s", sum);
     require(sum.equals(new Outcome.Committed<>(0L)), "Bank", "the last sum is %s", sum);
+    receipts.forEach((key, outcome) -> checkReceipt(world.kernel().await(client.get(key)), outcome));
   }
 
-  private void work() {
-    Gate gate = new Gate(story.cluster().groups(DOOR));
-    KvClient client = story.cluster().newClient(DOOR, gate);
+  private static void checkReceipt(KvReply receipt, Outcome<Long> outcome) {
+    long applied = receipt instanceof KvReply.Found found ? found.version() : 0;
+    boolean fits = outcome instanceof Outcome.OutcomeUnknown ? applied <= 1 : applied == (outcome instanceof Outcome.Committed ? 1 : 0);
+    require(fits, "Once only", "a transfer ends as %s, and its receipt is %s", outcome, receipt);
+  }
+
+  private void work(Gate gate, KvClient client) {
     Transactions transactions = story.cluster().transactions(DOOR, client);
     while (!isEnding) {
       if (random.nextInt(10) == 0) {
@@ -83,7 +97,7 @@ public final class TransactionSwarm {
         world.after(Duration.ofMillis(random.nextInt(LONGEST_STOP_MILLIS)), gate::open);
       }
       switch (random.nextInt(8)) {
-        case 0, 1 -> transactions.run(transaction -> bank.transfer(transaction, anyAccount(), anyAccount()));
+        case 0, 1, 4 -> transfer(transactions);
         case 2 -> {
           Outcome<Long> sum = transactions.run(random.nextBoolean() ? bank::sumByGets : bank::sumByScan);
           require(sum instanceof Outcome.Unavailable || sum.equals(new Outcome.Committed<>(0L)), "Bank", "the sum is %s", sum);
@@ -94,6 +108,16 @@ public final class TransactionSwarm {
       // The clients start at nearly the same moments, so that few transactions have many conflicts.
       story.advance(400 - (int) (TimeUnit.NANOSECONDS.toMillis(world.nowNanos()) % 400) + random.nextInt(4));
     }
+  }
+
+  /** The second account differs from run to run. The sum would not show a transfer that is applied twice, but its receipt does. */
+  private void transfer(Transactions transactions) {
+    String from = anyAccount();
+    String receipt = from + transfers++;
+    receipts.put(receipt, transactions.run(transaction -> {
+      transaction.append(receipt, new byte[1]);
+      return bank.transfer(transaction, from, anyAccount());
+    }));
   }
 
   private String anyAccount() {

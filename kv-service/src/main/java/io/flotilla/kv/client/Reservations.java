@@ -1,4 +1,4 @@
-package io.flotilla.kv.transaction;
+package io.flotilla.kv.client;
 
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.sharding.ShardMap;
@@ -19,27 +19,25 @@ import java.util.UUID;
 final class Reservations {
   private final KvClient store;
   private final ClusterDirectory directory;
-  private final UUID owner;
   /** One reserved key of each group. */
   private final SortedMap<String, Key> reserved = new TreeMap<>();
 
-  Reservations(KvClient store, ClusterDirectory directory, UUID owner) {
+  Reservations(KvClient store, ClusterDirectory directory) {
     this.store = store;
     this.directory = directory;
-    this.owner = owner;
   }
 
-  /** A failed check reserves the keys of the batch, and any other reply ends the reservations in its groups. Returns the reply. */
-  synchronized KvReply onAnswered(KvRequest.Batch batch, KvReply reply) {
+  /** A failed check or a lock reserves the keys of the batch. Any other reply ends the reservations in its groups. */
+  synchronized void onAnswered(KvRequest.Batch batch, KvReply reply) {
+    boolean reserves = reply instanceof KvReply.CheckFailed || reply.equals(RoutedCall.LOCKED);
     ShardMap shards = directory.latest().shards();
     for (Key key : batch.keys()) {
-      reserved.compute(shards.shardOf(key.utf8()).group(), (_, _) -> reply instanceof KvReply.CheckFailed ? key : null);
+      reserved.compute(shards.shardOf(key.utf8()).group(), (_, _) -> reserves ? key : null);
     }
-    return reply;
   }
 
   /** Sends each group a check that always holds. Does not wait, because a reservation that stays costs others only time. */
-  synchronized void end() {
+  synchronized void end(UUID owner) {
     reserved.values().forEach(key -> store.execute(
         KvRequest.Batch.when(new Check.KeyIs(key, KvRequest.Condition.ALWAYS)), new Claim(owner, Long.MAX_VALUE / 2, false)));
   }

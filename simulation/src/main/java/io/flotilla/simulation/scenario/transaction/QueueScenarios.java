@@ -1,0 +1,222 @@
+package io.flotilla.simulation.scenario.transaction;
+
+import static io.flotilla.simulation.law.LawBroken.require;
+import static io.flotilla.simulation.scenario.transaction.TransactionStory.A;
+import static io.flotilla.simulation.scenario.transaction.TransactionStory.B;
+import static io.flotilla.simulation.scenario.transaction.TransactionStory.COMMITS;
+import static io.flotilla.simulation.scenario.transaction.TransactionStory.get;
+
+import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.codec.Level;
+import io.flotilla.kv.KvClient;
+import io.flotilla.kv.KvCommand;
+import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvRequest.Batch;
+import io.flotilla.kv.transaction.Outcome;
+import io.flotilla.kv.transaction.Transaction;
+import io.flotilla.simulation.scenario.Gate;
+import io.flotilla.simulation.scenario.Scenario;
+import io.flotilla.simulation.world.Delay;
+import io.flotilla.simulation.world.LinkConditions;
+import io.flotilla.simulation.world.Node;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** Transactions that want the same keys: what they cost, and that each gets its turn. */
+public final class QueueScenarios {
+  private static final byte[] VALUE = {1};
+  /** Less than the time after which a waiter renews its claim. */
+  private static final Duration IN_ORDER = Duration.ofMillis(240);
+
+  private QueueScenarios() {}
+
+  public static List<Scenario> all() {
+    return List.of(
+        TransactionStory.of("TQ1", "ContendedTransactTakesFewEntries", 3, QueueScenarios::transactsOfOneClient),
+        TransactionStory.of("TQ2", "BatchesWaitInTheirClient", 3, QueueScenarios::batchesOfOneClient),
+        TransactionStory.of("TQ3", "ClientsAreServedInOrder", 3, QueueScenarios::manyClients),
+        TransactionStory.of("TQ4", "WrongClockStarvesNoClient", 3, QueueScenarios::wrongClocks),
+        TransactionStory.of("TQ5", "OldClaimsBesideNewOnesAtLevel1", 3, Level.FIRST, QueueScenarios::oldClaims),
+        TransactionStory.of("TQ6", "WaitersOutlastElectionAndMove", 4, QueueScenarios::electionAndMove),
+        TransactionStory.of("TQ7", "DeadWaiterBlocksBriefly", 3, QueueScenarios::deadWaiter),
+        TransactionStory.of("TQ8", "WaitersForADeadGroupBlockBriefly", 5, QueueScenarios::deadGroup),
+        TransactionStory.of("TQ9", "GivenUpRunIsNeverApplied", 3, QueueScenarios::givenUpRun),
+        TransactionStory.of("TQ10", "SlowRunKeepsItsValues", 3, QueueScenarios::slowRun),
+        TransactionStory.of("TQ11", "OutdatedReadIsNotReturned", 3, QueueScenarios::outdatedRead),
+        TransactionStory.of("TQ12", "AddsInOneGroupNeedNoTurns", 3, QueueScenarios::addsInOneGroup));
+  }
+
+  private static void transactsOfOneClient(TransactionStory story) {
+    HotAccounts accounts = new HotAccounts(story);
+    accounts.transact(accounts.newClient("n1"), 24);
+    accounts.end(100, 7, IN_ORDER);
+  }
+
+  /** The batch that needs all accounts would never find them free by chance. */
+  private static void batchesOfOneClient(TransactionStory story) {
+    HotAccounts accounts = new HotAccounts(story);
+    KvClient client = accounts.newClient("n1");
+    accounts.sendBatches(client, 24);
+    accounts.await(20);
+    expectWithin(story, 50, client.execute(accounts.lockAll()), "a batch with all accounts");
+    accounts.end(50, 4.5, IN_ORDER);
+  }
+
+  private static void manyClients(TransactionStory story) {
+    HotAccounts accounts = onSlowLinks(story);
+    IntStream.range(0, 12).forEach(number -> accounts.sendBatches(accounts.newClient("n" + (1 + number % 3)), 1));
+    accounts.end(80, 7, IN_ORDER);
+  }
+
+  private static void wrongClocks(TransactionStory story) {
+    HotAccounts accounts = onSlowLinks(story);
+    story.world.node("n2").jumpWallClock(Duration.ofHours(-1));
+    story.world.node("n3").jumpWallClock(Duration.ofHours(1));
+    accounts.sendBatches(accounts.newClient("n2"), 16);
+    accounts.transact(accounts.newClient("n1"), 1);
+    accounts.sendBatches(accounts.newClient("n3"), 1);
+    story.shards.advance(1_000);
+    accounts.end(1, 7, Duration.ofMillis(900));
+  }
+
+  private static void oldClaims(TransactionStory story) {
+    HotAccounts accounts = onSlowLinks(story);
+    accounts.transact(accounts.newClient("n1"), 4);
+    IntStream.range(0, 4).forEach(_ -> accounts.sendOldClaims("n2"));
+    story.shards.advance(1_000);
+    accounts.end(1, 12, Duration.ofMillis(900));
+    require(story.cluster.levels().of("g1") == Level.FIRST, "Contract", "the cluster has left its level");
+  }
+
+  private static void electionAndMove(TransactionStory story) {
+    HotAccounts accounts = onSlowLinks(story);
+    accounts.transact(accounts.newClient("n1"), 4);
+    accounts.sendBatches(accounts.newClient("n1"), 4);
+    accounts.await(10);
+    Node leader = story.world.node(story.cluster.leader("g2").orElseThrow());
+    leader.crash();
+    accounts.await(20);
+    leader.start();
+    story.await(story.move(B, "g1"));
+    story.shards.expect(() -> story.shards.groupOf(B).equals("g1"), "the move does not get its turn");
+    accounts.end(10, 15, Duration.ofSeconds(4));
+  }
+
+  /** A second has fewer transfers then, and so it is cheaper to simulate. */
+  private static HotAccounts onSlowLinks(TransactionStory story) {
+    story.world.network().setConditions(new LinkConditions(Delay.millis(2, 2), Delay.millis(2, 2), 0, 0, 0, 0));
+    return new HotAccounts(story);
+  }
+
+  private static void deadWaiter(TransactionStory story) {
+    story.gate.hold(COMMITS);
+    story.expectApplied(story.record(story.gated, story.appendToBoth()));
+    Gate dying = new Gate(story.cluster.groups("n1"));
+    var _ = story.record(story.cluster.newClient("n1", dying), story.appendToBoth());
+    story.shards.advance(50);
+    dying.hold(_ -> true);
+    story.gate.open();
+    expectWithin(story, 800, story.record(story.other(), story.appendToBoth()), "a batch behind a dead waiter");
+  }
+
+  private static void deadGroup(TransactionStory story) {
+    story.withoutMajorityOfG2(() -> {
+      story.shards.advance(2_000);
+      story.expectReply(story.gated.get(B), KvReply.Unavailable.class);
+      story.expectReply(story.record(story.gated, story.appendToBoth()), KvReply.Unavailable.class);
+      for (int i = 0; i < 8; i++) {
+        var _ = story.record(story.gated, story.appendToBoth());
+      }
+      expectWithin(story, 2_000, begin(story, story.gated, transaction -> transaction.get(A).isPresent()),
+          "a transaction that does not need the dead group");
+    });
+    story.shards.advance(6_000);
+  }
+
+  /** The first run meets a lock. A copy of its write arrives when the lock is gone, and its check still holds. */
+  private static void givenUpRun(TransactionStory story) {
+    String key = A + "once";
+    List<GroupRequest> writes = new ArrayList<>();
+    KvClient client = story.cluster.newClient("n1", request -> {
+      if (Gate.commands(KvCommand.ClaimedWrite.class).test(request)) {
+        writes.add(request);
+      }
+      return story.cluster.groups("n1").send(request);
+    });
+    story.gate.hold(COMMITS);
+    story.expectApplied(story.gated.execute(new Batch(List.of(get(key), HotAccounts.touch(B + "0")))));
+    story.world.after(Duration.ofMillis(50), story.gate::open);
+    story.transactions(client).run(transaction -> {
+      writes.forEach(copy -> story.await(story.cluster.groups("n1").send(copy)));
+      transaction.get(key);
+      transaction.append(key, VALUE);
+      return true;
+    });
+    require(writes.size() == 2, "Contract", "the function should run twice, not %d times", writes.size());
+    story.expectVersion(1, key);
+  }
+
+  /** The function takes longer than a turn, and the accounts are always in use. But nothing that it reads changes. */
+  private static void slowRun(TransactionStory story) {
+    HotAccounts accounts = onSlowLinks(story);
+    accounts.sendBatches(accounts.newClient("n2"), 4);
+    AtomicInteger runs = new AtomicInteger();
+    expectWithin(story, 1_200, begin(story, story.gated, transaction -> {
+      transaction.get(A);
+      story.shards.advance(600);
+      accounts.names().forEach(account -> transaction.add(account, 0));
+      return runs.incrementAndGet();
+    }), "a slow transaction");
+    require(runs.get() == 1, "Contract", "the function has run %d times without a conflict", runs.get());
+    accounts.end(1, 7, Duration.ofSeconds(1));
+  }
+
+  /** The first batch is answered, but not yet applied. The second one makes the transaction read without waiting. */
+  private static void outdatedRead(TransactionStory story) {
+    String key = A + "new";
+    Batch batch = new Batch(List.of(HotAccounts.touch(key), HotAccounts.touch(B + "new")));
+    story.gate.hold(COMMITS);
+    story.expectApplied(story.gated.execute(batch));
+    story.gated.execute(batch);
+    story.world.after(Duration.ofMillis(100), story.gate::open);
+    Outcome<Boolean> found = story.transactions(story.gated).run(transaction -> transaction.get(key).isPresent());
+    require(found.equals(new Outcome.Committed<>(true)), "Contract", "a transaction misses an answered write: %s", found);
+  }
+
+  private static void addsInOneGroup(TransactionStory story) {
+    Predicate<GroupRequest> writes = Gate.commands(KvCommand.ClaimedWrite.class);
+    Function<Transaction, Boolean> count = transaction -> {
+      transaction.add(A + "counter", 1);
+      return true;
+    };
+    story.gate.hold(writes);
+    CompletionStage<?> first = begin(story, story.gated, count);
+    story.reachGate();
+    story.gate.hold(_ -> false);
+    expectWithin(story, 100, begin(story, story.gated, count), "an add beside a slow one");
+    story.gate.open();
+    expectWithin(story, 100, first, "the slow add");
+  }
+
+  private static <T> CompletionStage<Outcome<T>> begin(TransactionStory story, KvClient client,
+      Function<Transaction, T> function) {
+    CompletableFuture<Outcome<T>> outcome = new CompletableFuture<>();
+    story.shards.go(() -> outcome.complete(story.transactions(client).run(function)));
+    return outcome;
+  }
+
+  private static void expectWithin(TransactionStory story, int millis, CompletionStage<?> call, String what) {
+    CompletableFuture<?> result = call.toCompletableFuture();
+    require(story.world.kernel().until(result::isDone, Duration.ofMillis(millis)), "Locks end",
+        "%s takes more than %d ms", what, millis);
+    require(result.join() instanceof KvReply.BatchApplied || result.join() instanceof Outcome.Committed, "Locks end",
+        "%s ends as %s", what, result.join());
+  }
+}
