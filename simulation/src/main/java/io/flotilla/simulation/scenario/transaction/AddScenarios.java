@@ -14,8 +14,11 @@ import io.flotilla.kv.KvRequest.Add;
 import io.flotilla.kv.KvRequest.Batch;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.WriteCommand;
+import io.flotilla.kv.store.KvStateMachine;
 import io.flotilla.kv.transaction.Outcome;
 import io.flotilla.kv.transaction.Transaction;
+import io.flotilla.raft.actor.RaftClientProtocol.Reply;
+import io.flotilla.simulation.Simulation;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.cluster.Installation;
 import io.flotilla.simulation.scenario.Gate;
@@ -46,7 +49,7 @@ public final class AddScenarios {
         TransactionStory.of("AD2", "TransferByAdds", 5, AddScenarios::transferByAdds),
         TransactionStory.of("AD3", "AddInATransaction", 4, AddScenarios::inTransaction),
         new Scenario("AD4", "AddAtLevelOne", AddScenarios::atLevelOne),
-        new Scenario("AD5", "AddWhileTheLogIsReplayed", AddScenarios::whileReplaying));
+        new Scenario("AD5", "NewLeaderDoesNotKnowTheLevel", AddScenarios::atNewLeader));
   }
 
   /** The reply is lost, and the retry reaches another group. */
@@ -135,20 +138,19 @@ public final class AddScenarios {
     expectSum(8, world.kernel().await(client.execute(add)));
   }
 
-  /** Without a snapshot, each replica restarts at level 1. The add has waited so long that it would accept a refusal. */
-  private static void whileReplaying(World world) {
-    ClusterSimulation cluster = ClusterSimulation.of(world, 3, 1).config("flotilla.cluster.balance = off");
-    world.nodes().forEach(Node::start);
-    cluster.put("n4", FROM, "7");
-    expectSum(8, world.kernel().await(cluster.client("n4").add(FROM, 1)));
-    List<Node> members = world.nodes().stream().limit(3).toList();
-    members.forEach(Node::crash);
-    CompletionStage<KvReply> add = cluster.client("n4").add(FROM, 1);
-    world.advance(Duration.ofMillis(2_600));
-    members.forEach(node -> node.disk().become(DiskConditions.SLOW));
-    members.forEach(Node::start);
-    KvReply reply = world.kernel().await(add);
-    require(!(reply instanceof KvReply.Conflict), "Levels", "at level 2, an add gets %s", reply);
+  /** The log of a new leader may have a raise that it has not applied, so it must not refuse an unknown command yet. */
+  private static void atNewLeader(World world) {
+    Simulation group = Simulation.in(world).peers(3).stateMachine(() -> new KvStateMachine("g1", 0)).start();
+    require(group.until(() -> group.leader().isPresent(), ShardStory.LIMIT), "Progress", "no leader is elected");
+    world.nodes().forEach(node -> node.disk().become(DiskConditions.SLOW));
+    byte[] unknown = {1, '?'};
+    Reply early = group.await(group.client().propose(group.leader().orElseThrow(), unknown));
+    require(early instanceof Reply.NotLeader, "Levels", "a leader that has applied nothing replies %s", early);
+    world.nodes().forEach(node -> node.disk().become(DiskConditions.FAST));
+    group.runUntil(Simulation::converged, ShardStory.LIMIT);
+    group.advance(Duration.ofSeconds(1));
+    Reply late = group.await(group.client().propose(group.leader().orElseThrow(), unknown));
+    require(late instanceof Reply.Applied, "Contract", "the leader does not refuse the command, but replies %s", late);
   }
 
   private static Batch transfer(long amount) {
