@@ -41,7 +41,7 @@ public final class QueueScenarios {
     return List.of(
         TransactionStory.of("TQ1", "ContendedTransactTakesFewEntries", 3, QueueScenarios::transactsOfOneClient),
         TransactionStory.of("TQ2", "BatchesWaitInTheirClient", 3, QueueScenarios::batchesOfOneClient),
-        TransactionStory.of("TQ3", "ClientsAreServedInOrder", 3, QueueScenarios::manyClients),
+        TransactionStory.of("TQ3", "ManyClientsDoNotPoll", 3, QueueScenarios::manyClients),
         TransactionStory.of("TQ4", "WrongClockStarvesNoClient", 3, QueueScenarios::wrongClocks),
         TransactionStory.of("TQ5", "OldClaimsBesideNewOnesAtLevel1", 3, Level.FIRST, QueueScenarios::oldClaims),
         TransactionStory.of("TQ6", "WaitersOutlastElectionAndMove", 4, QueueScenarios::electionAndMove),
@@ -50,7 +50,8 @@ public final class QueueScenarios {
         TransactionStory.of("TQ9", "GivenUpRunIsNeverApplied", 3, QueueScenarios::givenUpRun),
         TransactionStory.of("TQ10", "SlowRunKeepsItsValues", 3, QueueScenarios::slowRun),
         TransactionStory.of("TQ11", "OutdatedReadIsNotReturned", 3, QueueScenarios::outdatedRead),
-        TransactionStory.of("TQ12", "AddsInOneGroupNeedNoTurns", 3, QueueScenarios::addsInOneGroup));
+        TransactionStory.of("TQ12", "AddsInOneGroupNeedNoTurns", 3, QueueScenarios::addsInOneGroup),
+        TransactionStory.of("TQ13", "ClientsAreServedInOrder", 3, QueueScenarios::orderOfArrival));
   }
 
   private static void transactsOfOneClient(TransactionStory story) {
@@ -69,10 +70,26 @@ public final class QueueScenarios {
     accounts.end(50, 4.5, IN_ORDER);
   }
 
+  private static void orderOfArrival(TransactionStory story) {
+    story.gate.hold(COMMITS);
+    story.expectApplied(story.record(story.gated, story.appendToBoth()));
+    List<Integer> arrivals = IntStream.range(0, 6).boxed().toList();
+    List<Integer> answers = new ArrayList<>();
+    for (int number : arrivals) {
+      KvClient client = story.cluster.newClient("n" + (1 + number % 3), story.cluster.groups("n" + (1 + number % 3)));
+      var _ = story.record(client, story.appendToBoth()).thenRun(() -> answers.add(number));
+      story.shards.advance(20);
+    }
+    story.gate.open();
+    story.shards.advance(100);
+    require(answers.equals(arrivals), "Contract", "the clients are answered in the order %s", answers);
+  }
+
+  /** A refused attempt takes up to three entries, and the successful one four. Few transfers are refused twice. */
   private static void manyClients(TransactionStory story) {
     HotAccounts accounts = onSlowLinks(story);
     IntStream.range(0, 12).forEach(number -> accounts.sendBatches(accounts.newClient("n" + (1 + number % 3)), 1));
-    accounts.end(80, 7, IN_ORDER);
+    accounts.end(80, 8, IN_ORDER);
   }
 
   private static void wrongClocks(TransactionStory story) {
