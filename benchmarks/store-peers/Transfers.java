@@ -14,6 +14,7 @@ import java.sql.Statement;
 static final int CLIENTS = 64;
 static final int MANY = 10_000;
 static final int FEW = 10;
+static final int WARM_UP_RUNS = 36;
 static final int ROUNDS = Integer.getInteger("rounds");
 
 /** One measurement among few accounts. */
@@ -29,7 +30,8 @@ void main(String[] arguments) throws Exception {
   metrics = URI.create(arguments[1] + "/metrics").toURL();
   List<List<Statement>> servers = List.of(connect(arguments[2]), connect(arguments[3]));
   try (CoordinationClient client = KvClients.connect(List.of(arguments[0]), ConfigFactory.load())) {
-    Pairs.compare("transfers/s among 10,000 accounts, beside PostgreSQL", 10,
+    warmUp(List.of(_ -> transact(client, MANY), _ -> add(client), _ -> transact(client, FEW)));
+    Pairs.compare("transfers/s among 10,000 accounts, beside PostgreSQL", 1,
         () -> Clients.perSecond(CLIENTS, _ -> transact(client, MANY)),
         () -> Clients.perSecond(CLIENTS, own -> update(servers, own, MANY)));
     compareFew("`add`", "PostgreSQL", _ -> add(client), own -> update(servers, own, FEW));
@@ -38,10 +40,17 @@ void main(String[] arguments) throws Exception {
   }
 }
 
+/** All kinds of transfers take turns. Otherwise the JVMs would compile their code again during a later comparison. */
+void warmUp(List<Clients.Work> kinds) throws Exception {
+  for (int run = 0; run < WARM_UP_RUNS; run++) {
+    System.err.printf("  warming up: %.0f%n", Clients.perSecond(CLIENTS, kinds.get(run % kinds.size())));
+  }
+}
+
 void compareFew(String way, String peer, Clients.Work ours, Clients.Work theirs) throws Exception {
   List<Run> ourRuns = new ArrayList<>();
   List<Run> theirRuns = new ArrayList<>();
-  Pairs.compare("transfers/s among 10 accounts by %s, beside %s".formatted(way, peer), 4,
+  Pairs.compare("transfers/s among 10 accounts by %s, beside %s".formatted(way, peer), 1,
       () -> perSecond(ours, ourRuns), () -> perSecond(theirs, theirRuns));
   double ourLongest = median(ourRuns, Run::longestMillis);
   double theirLongest = median(theirRuns, Run::longestMillis);
