@@ -50,11 +50,13 @@ final class LocalQueue {
   /** The keys of both holders and waiters. */
   private final KeyUses wanted = new KeyUses();
   private long turns;
+  private long lastLeftNanos;
   private boolean isTimerSet;
 
   LocalQueue(ClientTime time, Duration longestWait) {
     this.time = time;
     this.longestWait = longestWait;
+    lastLeftNanos = time.nanos();
   }
 
   /** The caller must {@link #leave} the place. */
@@ -90,6 +92,7 @@ final class LocalQueue {
   }
 
   private synchronized List<Place> remove(Place place) {
+    lastLeftNanos = time.nanos();
     return forget(place) ? beginTurns() : List.of();
   }
 
@@ -122,7 +125,9 @@ final class LocalQueue {
 
   private synchronized List<Place> expire() {
     isTimerSet = false;
-    boolean isStalled = !drop(holders, holder -> hasLasted(holder, LONGEST_TURN)).isEmpty();
+    boolean hasExpired = !drop(holders, holder -> hasLasted(holder, LONGEST_TURN)).isEmpty();
+    // While transactions still end, the cluster is only slow. Sending all waiters to the groups would make it slower.
+    boolean isStalled = hasExpired && time.nanos() - lastLeftNanos >= LONGEST_STALL.toNanos();
     List<Place> woken = new ArrayList<>(
         drop(waiters, waiter -> hasLasted(waiter, longestWait) || (isStalled && hasLasted(waiter, LONGEST_STALL))));
     woken.addAll(beginTurns());

@@ -68,7 +68,7 @@ public final class Transactions {
       case KvReply.BatchApplied _ when commits -> Optional.of(new Outcome.Committed<>(result));
       case KvReply.BatchApplied _ -> Optional.of(new Outcome.Refused<>(transaction.refusal().orElseThrow(thrown::orElseThrow)));
       case KvReply.CheckFailed failed when failed.index() < transaction.reads() -> Optional.empty();
-      case KvReply.Unavailable(var reason, _) when yields && reason == KvReply.Reason.LOCKED -> Optional.empty();
+      case KvReply.Unavailable(var reason, _) when reason == KvReply.Reason.LOCKED -> Optional.empty();
       case KvReply.Invalid _ when !shards.equals(directory.latest().shards()) -> Optional.empty(); // A scanned shard may have been split.
       case KvReply failure -> Optional.of(outcomeOf(failure));
     };

@@ -51,7 +51,8 @@ public final class QueueScenarios {
         TransactionStory.of("TQ10", "SlowRunKeepsItsValues", 3, QueueScenarios::slowRun),
         TransactionStory.of("TQ11", "OutdatedReadIsNotReturned", 3, QueueScenarios::outdatedRead),
         TransactionStory.of("TQ12", "AddsInOneGroupNeedNoTurns", 3, QueueScenarios::addsInOneGroup),
-        TransactionStory.of("TQ13", "ClientsAreServedInOrder", 3, QueueScenarios::orderOfArrival));
+        TransactionStory.of("TQ13", "ClientsAreServedInOrder", 3, QueueScenarios::orderOfArrival),
+        TransactionStory.of("TQ14", "TransactOutlastsTheRequestTimeout", 5, QueueScenarios::longLock));
   }
 
   private static void transactsOfOneClient(TransactionStory story) {
@@ -155,6 +156,14 @@ public final class QueueScenarios {
           "a transaction that does not need the dead group");
     });
     story.shards.advance(6_000);
+  }
+
+  private static void longLock(TransactionStory story) {
+    story.gate.hold(COMMITS);
+    story.expectApplied(story.record(story.gated, story.appendToBoth()));
+    CompletionStage<?> reader = begin(story, story.other(), transaction -> transaction.get(A).isPresent());
+    story.withoutMajorityOfG2(() -> story.shards.advance(6_000));
+    expectWithin(story, 8_000, reader, "a transaction behind a long lock");
   }
 
   /** The first run meets a lock. A copy of its write arrives when the lock is gone, and its check still holds. */
