@@ -70,14 +70,24 @@ final class VoteClient {
     Part part = prepare.part();
     GroupRequest.Kind kind = prepare.batch().onlyReads() ? GroupRequest.Kind.RECLAIMING_COMMAND : GroupRequest.Kind.COMMAND;
     GroupRequest request = new GroupRequest(part.group(), kind, KvCommand.CODEC.encode(prepare), limit, false);
-    return groups.send(request).thenApply(reply -> {
+    return groups.send(request).thenCompose(reply -> {
       if (GroupReplies.needsUpgrade(reply)) {
-        return Optional.of(new Vote.No(GroupReplies.resultOf(request, reply)));
+        return settleRefused(part);
       }
       Optional<Vote> vote = voteOf(part, onReply(part.group(), reply));
       boolean mayBeApplied = reply instanceof GroupReply.Answered || reply instanceof GroupReply.OutcomeUnknown;
-      return vote.isPresent() || mayBeApplied ? vote : Optional.of(new Vote.No(GroupReplies.resultOf(request, reply)));
+      return CompletableFuture.completedFuture(
+          vote.isPresent() || mayBeApplied ? vote : Optional.of(new Vote.No(GroupReplies.resultOf(request, reply))));
     });
+  }
+
+  /**
+   * A refusal because of the level is in no log, and a later leader may have voted yes for another copy. So only a
+   * stored vote counts. Otherwise this coordinator could abort a transaction that a resolver commits.
+   */
+  private CompletionStage<Optional<Vote>> settleRefused(Part part) {
+    return recover(List.of(part)).thenApply(votes ->
+        votes.getFirst().map(vote -> vote instanceof Vote.No ? new Vote.No(GroupReplies.NEEDS_UPGRADE) : vote));
   }
 
   CompletionStage<List<Optional<Vote>>> recover(List<Part> parts) {

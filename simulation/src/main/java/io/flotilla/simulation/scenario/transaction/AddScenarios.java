@@ -2,6 +2,7 @@ package io.flotilla.simulation.scenario.transaction;
 
 import static io.flotilla.simulation.law.LawBroken.require;
 
+import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.codec.Level;
 import io.flotilla.kv.Decimal;
@@ -12,7 +13,9 @@ import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvRequest.Add;
 import io.flotilla.kv.KvRequest.Batch;
+import io.flotilla.kv.KvResult;
 import io.flotilla.kv.SessionStamp;
+import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.WriteCommand;
 import io.flotilla.kv.store.KvStateMachine;
 import io.flotilla.kv.transaction.Outcome;
@@ -31,6 +34,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -49,7 +53,8 @@ public final class AddScenarios {
         TransactionStory.of("AD2", "TransferByAdds", 5, AddScenarios::transferByAdds),
         TransactionStory.of("AD3", "AddInATransaction", 4, AddScenarios::inTransaction),
         new Scenario("AD4", "AddAtLevelOne", AddScenarios::atLevelOne),
-        new Scenario("AD5", "NewLeaderDoesNotKnowTheLevel", AddScenarios::atNewLeader));
+        new Scenario("AD5", "NewLeaderDoesNotKnowTheLevel", AddScenarios::atNewLeader),
+        TransactionStory.of("AD6", "FormerLeaderRefusesAPreparedAdd", 4, AddScenarios::refusedAfterVote));
   }
 
   /** The reply is lost, and the retry reaches another group. */
@@ -151,6 +156,24 @@ public final class AddScenarios {
     group.advance(Duration.ofSeconds(1));
     Reply late = group.await(group.client().propose(group.leader().orElseThrow(), unknown));
     require(late instanceof Reply.Applied, "Contract", "the leader does not refuse the command, but replies %s", late);
+  }
+
+  /** A new leader has voted yes, but the first reply is the refusal of a former leader that is still at level 1. */
+  private static void refusedAfterVote(TransactionStory story) {
+    byte[] refusal = KvResult.CODEC.encode(new KvReply.Invalid("there is no Operation Add"));
+    AtomicBoolean hasRefused = new AtomicBoolean();
+    KvClient client = story.cluster.newClient("n4", request -> story.gate.send(request).thenApply(reply -> {
+      boolean isVote = request.groupId().equals("g2") && Gate.commands(VoteCommand.Prepare.class).test(request);
+      return isVote && !hasRefused.getAndSet(true) ? new GroupReply.Answered(refusal) : reply;
+    }));
+    expectSum(7, story.await(story.other().add(FROM, 7)));
+    story.gate.hold(Gate.commands(VoteCommand.Abort.class).or(TransactionStory.COMMITS));
+    CompletionStage<KvReply> transfer = client.execute(transfer(3));
+    story.reachGate();
+    require(transfer.toCompletableFuture().isDone(), "Atomicity", "the coordinator aborts after two yes votes");
+    story.gate.open();
+    expectSum(4, story.await(story.other().get(FROM)));
+    expectSum(3, story.await(story.other().get(TO)));
   }
 
   private static Batch transfer(long amount) {
