@@ -23,7 +23,6 @@ import io.flotilla.simulation.world.World;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
