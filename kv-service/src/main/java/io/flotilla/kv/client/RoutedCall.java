@@ -72,8 +72,8 @@ final class RoutedCall {
   }
 
   /**
-   * A new cluster reaches its level a moment after it is ready, and a new leader may not have applied the raise yet.
-   * So another copy of the write may be applied, and only a refusal that the session has stored is final.
+   * A new cluster reaches its level a moment after it is ready, and a delayed copy of the write may then be applied.
+   * So only a refusal that the session has stored is final.
    */
   private void awaitLevel() {
     if (hasLasted(context.limit().dividedBy(2))) {
