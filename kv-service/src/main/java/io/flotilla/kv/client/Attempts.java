@@ -32,7 +32,7 @@ final class Attempts {
   private final Optional<KvRequest.Read> read;
   private Collection<String> groups = List.of();
   private boolean hasOtherCopies;
-  private boolean hasPermit;
+  private boolean mayHaveReserved;
 
   Attempts(CallContext context, Encoded encoded, Route route, Turn turn, CompletableFuture<KvReply> reply) {
     this.context = context;
@@ -95,9 +95,11 @@ final class Attempts {
       return send(group, kindOf(encoded.request),
           !turn.hasClaim() ? encoded.payload : KvCommand.CODEC.encode(new KvCommand.ClaimedWrite(command(), turn.claim())));
     }
-    if (turn.hasClaim() && mayReadThroughLog()) {
-      byte[] claimed = KvCommand.CODEC.encode(new KvCommand.ClaimedRead(read.get(), turn.claim()));
-      return send(group, GroupRequest.Kind.RECLAIMING_COMMAND, claimed);
+    if (turn.hasClaim() && context.claimedReads().tryAcquire()) {
+      return readThroughLog(group, read.get()).whenComplete((_, _) -> context.claimedReads().release());
+    }
+    if (mayHaveReserved) {
+      return CompletableFuture.completedFuture(new KvResult.TryLater()); // After a query, the keys would stay reserved.
     }
     // After a redirect, a replica with an outdated state must not answer.
     GroupRequest.Kind kind = route.isRedirected() ? GroupRequest.Kind.QUERY : kindOf(read.get());
@@ -107,13 +109,10 @@ final class Attempts {
         : result.thenApply(found -> found instanceof KvResult.Busy ? new KvResult.TryLater() : found);
   }
 
-  /** The permit lasts until the reply. If a later attempt were a query, the keys would stay reserved after it. */
-  private boolean mayReadThroughLog() {
-    if (!hasPermit && context.claimedReads().tryAcquire()) {
-      hasPermit = true;
-      var _ = reply.whenComplete((_, _) -> context.claimedReads().release());
-    }
-    return hasPermit;
+  private CompletionStage<KvResult> readThroughLog(String group, KvRequest.Read request) {
+    mayHaveReserved = true;
+    byte[] claimed = KvCommand.CODEC.encode(new KvCommand.ClaimedRead(request, turn.claim()));
+    return send(group, GroupRequest.Kind.RECLAIMING_COMMAND, claimed);
   }
 
   /** Stores the refusal in the session. Otherwise a delayed copy of the write could still be applied. */

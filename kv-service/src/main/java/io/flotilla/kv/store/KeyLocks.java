@@ -1,16 +1,17 @@
 package io.flotilla.kv.store;
 
+import io.flotilla.codec.Level;
 import io.flotilla.kv.Claim;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvResult;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.IntSupplier;
 
 /**
  * The keys that transactions have locked, and those that refused requests have reserved. No request waits while it holds locks, so there are no
@@ -25,13 +26,15 @@ final class KeyLocks {
   record Reservation(Claim claim, Footprint footprint, boolean locks, long untilMillis) {}
 
   private final Revisions revisions;
+  private final IntSupplier level;
   private final Map<UUID, Footprint> locked = new LinkedHashMap<>();
   /** By owner, in the order in which they end. */
   private final LinkedHashMap<UUID, Reservation> reserved = new LinkedHashMap<>();
   private boolean isHeld;
 
-  KeyLocks(Revisions revisions) {
+  KeyLocks(Revisions revisions, IntSupplier level) {
     this.revisions = revisions;
+    this.level = level;
   }
 
   void lock(UUID transaction, Footprint footprint) {
@@ -84,8 +87,16 @@ final class KeyLocks {
   void reserve(Claim claim, Footprint footprint, boolean locks) {
     restore(new Reservation(claim, footprint, locks, revisions.timeMillis() + RESERVED_MILLIS));
     if (reserved.size() > MAX_RESERVATIONS) {
-      reserved.remove(Collections.min(reserved.values(), Comparator.comparingLong(reservation -> reservation.claim.ageMillis())).claim.owner());
+      reserved.remove(youngest().owner());
     }
+  }
+
+  /** Level 1 takes the earliest reservation among those of one age. Its owner then tries again, and replaces the next. */
+  private Claim youngest() {
+    Comparator<Claim> byAge = Comparator.comparingLong(Claim::ageMillis);
+    return reserved.values().stream().map(Reservation::claim)
+        .min(level.getAsInt() == Level.FIRST ? byAge : byAge.thenComparing(Claim::owner, Comparator.reverseOrder()))
+        .orElseThrow();
   }
 
   boolean isTurnOf(UUID owner) {

@@ -107,7 +107,7 @@ public final class KvStateMachine implements StateMachine {
   }
 
   private void clear() {
-    store = new Store(stores.get(), initial);
+    store = new Store(stores.get(), initial, () -> level);
     sessions = new Sessions();
     votes = new Votes(store, sessions, initial.number());
     moves = new Moves(store, sessions, votes);

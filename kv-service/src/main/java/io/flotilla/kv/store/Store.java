@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** The keys, leases, locks and history of a group. Passes each request to the part that executes it. */
@@ -39,13 +40,13 @@ final class Store {
   private long expiredLeases;
   private Optional<BackupState.Restore> restore = Optional.empty();
 
-  Store(TreeStore empty, Ownership initial) {
+  Store(TreeStore empty, Ownership initial, IntSupplier level) {
     ranges = new Ranges(initial);
     revisions = new Revisions(ranges, history);
     records = new Records(empty, revisions);
     leases = new Leases(ranges, revisions);
     locks = new Locks(leases, revisions);
-    keyLocks = new KeyLocks(revisions);
+    keyLocks = new KeyLocks(revisions, level);
   }
 
   /** Applies a write whose first key this group serves. */

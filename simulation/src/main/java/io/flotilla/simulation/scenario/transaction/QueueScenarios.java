@@ -52,7 +52,9 @@ public final class QueueScenarios {
         TransactionStory.of("TQ11", "OutdatedReadIsNotReturned", 3, QueueScenarios::outdatedRead),
         TransactionStory.of("TQ12", "AddsInOneGroupNeedNoTurns", 3, QueueScenarios::addsInOneGroup),
         TransactionStory.of("TQ13", "ClientsAreServedInOrder", 3, QueueScenarios::orderOfArrival),
-        TransactionStory.of("TQ14", "TransactOutlastsTheRequestTimeout", 5, QueueScenarios::longLock));
+        TransactionStory.of("TQ14", "TransactOutlastsTheRequestTimeout", 5, QueueScenarios::longLock),
+        TransactionStory.of("TQ15", "StuckReadersLeaveRoomForOthers", 5, QueueScenarios::stuckReaders),
+        TransactionStory.of("TQ16", "TooManyWaitersPause", 3, QueueScenarios::tooManyWaiters));
   }
 
   private static void transactsOfOneClient(TransactionStory story) {
@@ -166,16 +168,54 @@ public final class QueueScenarios {
     expectWithin(story, 8_000, reader, "a transaction behind a long lock");
   }
 
+  /** A read that is refused must get a reservation, or a hot key would never be free for it. */
+  private static void stuckReaders(TransactionStory story) {
+    List<GroupRequest> claimedReads = new ArrayList<>();
+    KvClient client = recording(story, KvCommand.ClaimedRead.class, claimedReads);
+    story.gate.hold(COMMITS);
+    story.expectApplied(story.gated.execute(new Batch(List.of(HotAccounts.touch(A + "stuck"), HotAccounts.touch(B + "0")))));
+    story.expectApplied(story.record(story.gated, story.appendToBoth()));
+    story.withoutMajorityOfG2(() -> {
+      IntStream.range(0, 40).forEach(_ -> client.get(A + "stuck"));
+      story.shards.advance(200);
+      claimedReads.clear();
+      client.get(A);
+      story.shards.advance(200);
+    });
+    require(claimedReads.stream().map(sent -> (KvCommand.ClaimedRead) KvCommand.CODEC.decodeTrusted(sent.payload()))
+        .anyMatch(claimed -> claimed.read().equals(get(A))), "Locks end", "a read gets no reservation");
+    story.gate.open();
+    story.shards.advance(6_000);
+  }
+
+  /** A group has room for 256 reservations. The waiters must not replace each other's without end. */
+  private static void tooManyWaiters(TransactionStory story) {
+    int waiters = 260;
+    List<GroupRequest> writes = new ArrayList<>();
+    KvClient client = recording(story, KvCommand.ClaimedWrite.class, writes);
+    story.gate.hold(COMMITS);
+    story.expectApplied(story.gated.execute(new Batch(List.of(HotAccounts.touch(A + "0"), HotAccounts.touch(B + "0")))));
+    List<CompletionStage<KvReply>> calls = IntStream.range(0, waiters).mapToObj(_ -> client.put(A + "0", VALUE)).toList();
+    story.shards.advance(200);
+    require(writes.size() <= 2 * waiters, "Contract", "%d waiters send %d attempts", waiters, writes.size());
+    story.gate.open();
+    calls.forEach(call -> story.expectReply(call, KvReply.Written.class));
+  }
+
+  private static KvClient recording(TransactionStory story, Class<? extends KvCommand> type, List<GroupRequest> sent) {
+    return story.cluster.newClient("n1", request -> {
+      if (Gate.commands(type).test(request)) {
+        sent.add(request);
+      }
+      return story.cluster.groups("n1").send(request);
+    });
+  }
+
   /** The first run meets a lock. A copy of its write arrives when the lock is gone, and its check still holds. */
   private static void givenUpRun(TransactionStory story) {
     String key = A + "once";
     List<GroupRequest> writes = new ArrayList<>();
-    KvClient client = story.cluster.newClient("n1", request -> {
-      if (Gate.commands(KvCommand.ClaimedWrite.class).test(request)) {
-        writes.add(request);
-      }
-      return story.cluster.groups("n1").send(request);
-    });
+    KvClient client = recording(story, KvCommand.ClaimedWrite.class, writes);
     story.gate.hold(COMMITS);
     story.expectApplied(story.gated.execute(new Batch(List.of(get(key), HotAccounts.touch(B + "0")))));
     story.world.after(Duration.ofMillis(50), story.gate::open);
