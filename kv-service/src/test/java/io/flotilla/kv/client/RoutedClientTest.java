@@ -24,6 +24,7 @@ import io.flotilla.kv.KvResult;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.WriteCommand;
 import io.flotilla.raft.actor.RaftClock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks which requests a client sends to groups, and how it translates their replies. */
 class RoutedClientTest {
-  /** No timer fires. Otherwise a slow test could see a retry. */
+  /** No timer fires by itself. Otherwise a slow test could see a retry. */
   private static final ActorTestKit KIT = ActorTestKit.create(ManualTime.config().withFallback(ConfigFactory.load()));
   private static final byte[] WRITTEN = KvResult.CODEC.encode(new KvReply.Written(1, 1, 1));
 
@@ -98,13 +99,21 @@ class RoutedClientTest {
     answers.getLast().complete(busy);
     answers.getLast().complete(busy);
     CompletableFuture<GroupReply> turn = answers.getLast();
+    client.get("b");
+    answers.getLast().complete(busy);
+    CompletableFuture<GroupReply> withPermit = answers.getLast();
     do {
       client.get("b");
       answers.getLast().complete(busy);
     } while (sent.getLast().kind() != GroupRequest.Kind.QUERY);
+    int sentBeforeTurn = sent.size();
 
     turn.complete(new Answered(new byte[0]));
+    assertThat(sent).as("all permits for the log are in use").hasSize(sentBeforeTurn);
+    withPermit.complete(new Answered(KvResult.CODEC.encode(new KvReply.NotFound())));
+    ManualTime.get(KIT.system()).timePasses(Duration.ofMillis(20));
 
+    KIT.createTestProbe().awaitAssert(() -> assertThat(sent).hasSize(sentBeforeTurn + 1));
     assertThat(sent.getLast().kind()).isEqualTo(GroupRequest.Kind.RECLAIMING_COMMAND);
   }
 
