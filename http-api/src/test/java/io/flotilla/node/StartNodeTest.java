@@ -61,6 +61,18 @@ class StartNodeTest {
   }
 
   @Test
+  void asksForHugePagesOnlyWhereTheSystemWaitsForThat() throws Exception {
+    Path mode = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+    boolean mustAsk = Files.exists(mode) && Files.readString(mode).contains("[madvise]");
+    String option = "-XX:+UseTransparentHugePages";
+
+    assertThat(succeed("-Dany=option", Map.of()).contains(option)).isEqualTo(mustAsk);
+    for (String options : List.of("-XX:+UseZGC", "-XX:+UseLargePages", "-XX:-UseLargePages")) {
+      assertThat(succeed(options, Map.of())).doesNotContain(option);
+    }
+  }
+
+  @Test
   void aWrongOptionIsReportedOnce() throws Exception {
     Result result = start("-Xmxhuge", Map.of());
 
