@@ -20,6 +20,7 @@
   <modules>
     <module>parent</module>
     <module>persistence</module>
+    <module>clients/client</module>
     <module>actors</module>
     <module>cluster</module>
     <module>kv-service</module>
@@ -37,6 +38,7 @@
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-simulation</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <!-- The scenarios come last in the reactor because they depend on the topmost module. -->
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cli</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-client</artifactId><scope>test</scope></dependency>
     <!-- The jar that scenarios submit. -->
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-examples</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <!-- The archive that a scenario unpacks. -->

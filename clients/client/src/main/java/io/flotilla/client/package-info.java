@@ -1,0 +1,2 @@
+/** The client for Java 17. */
+package io.flotilla.client;
