@@ -115,6 +115,7 @@ components:
         value: {type: integer, format: int64, description: With 412 of an add. The number that it has found.}
         failedOp: {type: integer, description: With 412 of a batch. The index of the operation.}
         failedCheck: {type: integer, description: With 412 of a batch. The index of the check.}
+        border: {type: string, description: With 400 of a batch. The start of a shard inside a checked range.}
         latestSequence: {type: integer, format: int64, description: With 409. The session's latest sequence number.}
         oldest: {type: integer, format: int64, description: With 410 of a watch. The history's first revision.}
         reasons:

@@ -174,12 +174,21 @@ paths:
           in: query
           description: With `none`, the items have no values.
           schema: {type: string, enum: [all, none], default: all}
+        - name: checkable
+          in: query
+          description: |
+            With `true`, a page ends at the end of its shard at the latest, may be empty, and has a `check`.
+            Not together with `delimiter` or `values=none`.
+          schema: {type: boolean, default: false}
       responses:
         '200':
           description: One page.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/KeyPage'}
+        '409':
+          $ref: '#/components/responses/Conflict'
+          description: With `checkable`, too many keys in a row are not valid UTF-8.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/batch:
@@ -208,6 +217,33 @@ paths:
         '412':
           $ref: '#/components/responses/ConditionFailed'
           description: Nothing is applied. The problem has `failedCheck` or `failedOp`.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/pipeline:
+    post:
+      operationId: runPipeline
+      tags: [keys]
+      summary: Run up to 256 independent operations
+      description: |
+        The operations run at the same time, in no order. Each has its own access check, and a line that writes needs
+        the permission `write`. If the status is not 200, no line has been started, unless the `outcome` is `unknown`.
+      security: [token: [read]]
+      requestBody:
+        required: true
+        description: JSON Lines. Each line is a `PipelineOperation`. Blank lines are skipped.
+        content:
+          application/jsonl:
+            schema: {type: string, format: binary}
+            x-line: {$ref: '#/components/schemas/PipelineOperation'}
+          application/x-ndjson:
+            schema: {type: string, format: binary}
+      responses:
+        '200':
+          description: JSON Lines, with one `PipelineResult` for each operation. They are streamed as they finish.
+          content:
+            application/jsonl:
+              schema: {type: string, format: binary}
+              x-line: {$ref: '#/components/schemas/PipelineResult'}
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/transactions:
@@ -353,6 +389,17 @@ components:
           type: integer
           format: int64
           description: The page has all changes of its keys up to this one. Missing with `delimiter` or `values=none`.
+        check:
+          type: [object, 'null']
+          description: |
+            With `checkable`. In the `if` of a batch, it asserts that the page is unchanged. An empty `end` means that
+            the range has no end. Null if `prefix`, `start` and `end` together allow no key.
+          required: [start, end, count, revision]
+          properties:
+            start: {type: string}
+            end: {type: string}
+            count: {type: integer}
+            revision: {$ref: '#/components/schemas/Revision'}
     KeyItem:
       type: object
       description: |
@@ -449,6 +496,46 @@ components:
         length: {type: integer, format: int64}
         lease: {type: string, description: The new lease of a `put` with `ttl`.}
         deleted: {type: boolean}
+    PipelineOperation:
+      type: object
+      description: |
+        An `Operation` of a batch. A write may also have `session` and `sequence`, which mean the same as the headers
+        `Flotilla-Session` and `Flotilla-Sequence`. A `get` may have `consistency`.
+      required: [op, key]
+      properties:
+        op: {type: string, enum: [put, append, add, delete, get]}
+        key: {type: string}
+        value: {type: string, format: byte}
+        by: {type: integer, format: int64}
+        min: {type: integer, format: int64}
+        max: {type: integer, format: int64}
+        version: {$ref: '#/components/schemas/Version'}
+        revision: {$ref: '#/components/schemas/Revision'}
+        ttl: {$ref: '#/components/schemas/Duration'}
+        lease: {type: string, description: The id of a lease or `keep`.}
+        session: {type: string, format: uuid}
+        sequence: {type: integer, format: int64, minimum: 0}
+        consistency: {type: string, enum: [linearizable, lease, stale]}
+    PipelineResult:
+      type: object
+      description: The status and the fields of the answer to the single request. An error has those of a `Problem`.
+      required: [index, status]
+      properties:
+        index: {type: integer, description: The position of the operation. The first is 0. Blank lines do not count.}
+        status: {type: integer}
+        value:
+          description: For a `get`, a string in base64. For an `add`, a number.
+        version: {$ref: '#/components/schemas/Version'}
+        revision: {$ref: '#/components/schemas/Revision'}
+        length: {type: integer, format: int64}
+        lease: {type: string, description: The new lease of a `put` with `ttl`.}
+        deleted: {type: boolean}
+        type: {type: string}
+        title: {type: string}
+        detail: {type: string}
+        outcome: {type: string, enum: [not-applied, unknown]}
+        latestSequence: {type: integer, format: int64}
+        retryAfter: {type: integer, description: With 503. Seconds.}
     TransactionList:
       type: object
       required: [transactions, silentGroups]

@@ -32,13 +32,34 @@ public final class ByteBudget {
 
     /** Reserves more bytes. Throws a {@link RefusedException} (503) if the budget is exhausted. */
     synchronized void grow(long moreBytes) {
+      if (!tryGrow(moreBytes)) {
+        throw Problem.unavailable("overloaded: requests and responses hold %d bytes in memory, so %d more would exceed the limit of %d"
+            .formatted(takenBytes.get(), moreBytes, maxBytes), 1).refused();
+      }
+    }
+
+    /** The same, but returns false if the budget is exhausted. */
+    synchronized boolean tryGrow(long moreBytes) {
       // One atomic step: a request that is refused must not take bytes from others, not even for a moment.
       long taken = takenBytes.getAndUpdate(before -> fits(before, moreBytes) ? before + moreBytes : before);
       if (!fits(taken, moreBytes)) {
-        throw Problem.unavailable("overloaded: requests and responses hold %d bytes in memory, so %d more would exceed the limit of %d"
-            .formatted(taken, moreBytes, maxBytes), 1).refused();
+        return false;
       }
       bytes += moreBytes;
+      return true;
+    }
+
+    /** Counts a few bytes that cannot be refused, even beyond the limit. Further requests are then refused instead. */
+    synchronized void overdraw(long moreBytes) {
+      if (!givenBack) {
+        takenBytes.addAndGet(moreBytes);
+        bytes += moreBytes;
+      }
+    }
+
+    /** Releases some of the reserved bytes. */
+    void shrink(long fewerBytes) {
+      overdraw(-fewerBytes);
     }
 
     private boolean fits(long taken, long moreBytes) {

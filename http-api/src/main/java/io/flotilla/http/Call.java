@@ -48,10 +48,15 @@ public record Call(Route route, Target target, HttpRequest request, Caller calle
 
   /** Refuses the request unless its Content-Type is JSON. */
   public void checkJson() {
+    checkMediaType(List.of(MEDIA_TYPE));
+  }
+
+  /** Refuses the request unless its body has one of these types, and is not compressed. */
+  public void checkMediaType(List<String> allowed) {
     String mediaType = request.entity().getContentType().mediaType().toString();
-    if (!mediaType.equals(MEDIA_TYPE)) {
-      throw Problem.of(Problem.Kind.UNSUPPORTED_MEDIA_TYPE, "Content-Type: must be %s, not '%s'".formatted(MEDIA_TYPE, mediaType))
-          .refused();
+    if (!allowed.contains(mediaType)) {
+      throw Problem.of(Problem.Kind.UNSUPPORTED_MEDIA_TYPE,
+          "Content-Type: must be %s, not '%s'".formatted(String.join(" or ", allowed), mediaType)).refused();
     }
     request.getHeader("Content-Encoding").filter(coding -> !coding.value().equalsIgnoreCase("identity")).ifPresent(coding -> {
       throw Problem.of(Problem.Kind.UNSUPPORTED_MEDIA_TYPE, "Content-Encoding: '%s' is not supported".formatted(coding.value())).refused();

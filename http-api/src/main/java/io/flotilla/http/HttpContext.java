@@ -10,10 +10,14 @@ import org.apache.pekko.stream.Materializer;
  * @param load measures the requests of clients for the console's charts
  */
 public record HttpContext(HttpSettings settings, ByteBudget budget, Bodies bodies, ReadAnswers reads, Watchers watchers,
-    LoadMeter load) {
+    LoadMeter load, ActorSystem<?> system) {
   public static HttpContext of(ActorSystem<?> system, HttpSettings settings, LoadMeter load) {
     ByteBudget budget = new ByteBudget(settings.maxRequestBytesInFlight());
     return new HttpContext(settings, budget, new Bodies(settings, budget, Materializer.matFromSystem(system)),
-        new ReadAnswers(budget), new Watchers(settings.maxWatchers()), load);
+        new ReadAnswers(budget), new Watchers(settings.maxWatchers()), load, system);
+  }
+
+  public LineAnswer lineAnswer(int lines) {
+    return new LineAnswer(system, budget, lines);
   }
 }

@@ -22,6 +22,7 @@ import io.flotilla.text.FileKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Parses JSON strictly, and writes it. */
@@ -58,15 +59,24 @@ public final class Json {
     if (body.length == 0) {
       throw Problem.badRequest("body: empty, must be one JSON object").refused();
     }
+    return parse("body", body, at -> " at line %d, column %d".formatted(at.getLineNr(), at.getColumnNr()));
+  }
+
+  /** Parses one line of a body, which is not blank. {@code place} names it in error messages. */
+  public static JsonNode parseLine(String place, byte[] line) {
+    return parse(place, line, at -> " at column " + at.getColumnNr());
+  }
+
+  private static JsonNode parse(String place, byte[] body, Function<JsonLocation, String> position) {
     try {
       return READER.readValue(body);
     } catch (JsonProcessingException e) {
       JsonLocation at = e.getLocation();
-      throw Problem.badRequest("body: malformed JSON%s: %s"
-          .formatted(at == null ? "" : " at line %d, column %d".formatted(at.getLineNr(), at.getColumnNr()),
+      throw Problem.badRequest("%s: malformed JSON%s: %s"
+          .formatted(place, at == null ? "" : position.apply(at),
               FileKind.of(body) instanceof FileKind.Text ? reason(e) : "it is " + FileKind.of(body).description())).refused();
     } catch (IOException e) { // The library reports malformed UTF-32 in this way.
-      throw Problem.badRequest("body: malformed JSON: " + e.getMessage()).refused();
+      throw Problem.badRequest(place + ": malformed JSON: " + e.getMessage()).refused();
     }
   }
 

@@ -14,26 +14,43 @@ import java.util.stream.Stream;
 
 /** Reads one JSON object of a request strictly. Error messages begin with the JSON pointer (RFC 6901) of the wrong value. */
 public final class JsonFields {
+  /** The body, or one of its lines. */
+  private final String document;
   private final String pointer;
   private final JsonNode object;
 
-  private JsonFields(String pointer, JsonNode object) {
+  private JsonFields(String document, String pointer, JsonNode object) {
+    this.document = document;
     this.pointer = pointer;
     this.object = object;
   }
 
   public static JsonFields of(String pointer, JsonNode node) {
+    return of("body", pointer, node);
+  }
+
+  /** The object on one line of a body. {@code place} names the line in error messages. */
+  public static JsonFields ofLine(String place, JsonNode node) {
+    return of(place, "", node);
+  }
+
+  private static JsonFields of(String document, String pointer, JsonNode node) {
     if (!node.isObject()) {
-      throw Problem.badRequest("body%s: must be an object, not %s".formatted(at(pointer), kind(node))).refused();
+      throw Problem.badRequest("%s%s: must be an object, not %s".formatted(document, at(pointer), kind(node))).refused();
     }
-    return new JsonFields(pointer, node);
+    return new JsonFields(document, pointer, node);
   }
 
   public void checkNames(List<String> allowed) {
+    checkNames(allowed, List.of());
+  }
+
+  public void checkNames(List<String> allowed, List<String> alsoAllowed) {
     for (var names = object.fieldNames(); names.hasNext();) {
       String name = names.next();
-      if (!allowed.contains(name)) {
-        throw refused(name, "unknown field, must be one of " + String.join(", ", allowed));
+      if (!allowed.contains(name) && !alsoAllowed.contains(name)) {
+        List<String> all = Stream.concat(allowed.stream(), alsoAllowed.stream()).toList();
+        throw refused(name, "unknown field, must be one of " + String.join(", ", all));
       }
     }
   }
@@ -116,15 +133,15 @@ public final class JsonFields {
   /** An array of objects. Empty if the field is missing. */
   public List<JsonFields> objects(String name) {
     List<JsonNode> elements = has(name) ? array(name) : List.of();
-    return IntStream.range(0, elements.size()).mapToObj(i -> of(pointer + '/' + name + '/' + i, elements.get(i))).toList();
+    return IntStream.range(0, elements.size()).mapToObj(i -> of(document, pointer + '/' + name + '/' + i, elements.get(i))).toList();
   }
 
   /** The only one of these fields that the object has. */
   public String oneOf(String... names) {
     List<String> given = Stream.of(names).filter(this::has).toList();
     if (given.size() != 1) {
-      throw Problem.badRequest("body%s: must have exactly one of %s, but has %s"
-          .formatted(at(pointer), String.join(", ", names), given.isEmpty() ? "none" : String.join(" and ", given))).refused();
+      throw Problem.badRequest("%s%s: must have exactly one of %s, but has %s"
+          .formatted(document, at(pointer), String.join(", ", names), given.isEmpty() ? "none" : String.join(" and ", given))).refused();
     }
     return given.getFirst();
   }
@@ -145,14 +162,14 @@ public final class JsonFields {
 
   /** An object whose values are strings. */
   public SortedMap<String, String> stringsByName(String name) {
-    JsonFields inner = of(pointer + '/' + name, required(name));
+    JsonFields inner = of(document, pointer + '/' + name, required(name));
     SortedMap<String, String> strings = new TreeMap<>();
     inner.object.fieldNames().forEachRemaining(field -> strings.put(field, inner.string(field)));
     return strings;
   }
 
   public String pointer(String name) {
-    return "body at " + pointer + '/' + name.replace("~", "~0").replace("/", "~1");
+    return document + " at " + pointer + '/' + name.replace("~", "~0").replace("/", "~1");
   }
 
   public RefusedException refused(String name, String detail) {

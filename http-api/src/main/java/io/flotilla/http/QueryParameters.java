@@ -86,16 +86,18 @@ public final class QueryParameters {
   }
 
   public Consistency consistency() {
-    byte[] value = values.get("consistency");
-    if (value == null) {
-      return Consistency.LINEARIZABLE;
-    }
-    return switch (text(value)) {
+    return string("consistency").map(text -> consistency("query parameter consistency", text))
+        .orElse(Consistency.LINEARIZABLE);
+  }
+
+  /** {@code place} names the text in the error message. */
+  public static Consistency consistency(String place, String text) {
+    return switch (text) {
       case "linearizable" -> Consistency.LINEARIZABLE;
       case "lease" -> Consistency.LEASE;
       case "stale" -> Consistency.STALE;
-      default -> throw Problem.badRequest("query parameter consistency: must be one of %s, not '%s'".formatted(
-          Arrays.stream(Consistency.values()).map(c -> c.name().toLowerCase(Locale.ROOT)).collect(Collectors.joining(", ")), text(value)))
+      default -> throw Problem.badRequest("%s: must be one of %s, not '%s'".formatted(place,
+          Arrays.stream(Consistency.values()).map(c -> c.name().toLowerCase(Locale.ROOT)).collect(Collectors.joining(", ")), text))
           .refused();
     };
   }

@@ -14,9 +14,9 @@ import org.apache.pekko.util.ByteString;
  */
 public final class ReadAnswers {
   /** Responses up to this size are not counted, because the limit on connections bounds their total size. */
-  private static final int SMALL_BYTES = 16 * 1024;
+  static final int SMALL_BYTES = 16 * 1024;
 
-  private static final int PIECE_BYTES = 64 * 1024;
+  static final int PIECE_BYTES = 64 * 1024;
   /** Enough for the results of a batch that reads no values. */
   private static final int WRITE_RESULTS_BYTES = 128 * 1024;
 

@@ -57,12 +57,32 @@ public final class WriteHeaders {
       throw Problem.badRequest("header %s: missing; Flotilla-Session and Flotilla-Sequence must be sent together"
           .formatted(session == null ? "Flotilla-Session" : "Flotilla-Sequence")).refused();
     }
-    if (!UUID_TEXT.matcher(session).matches()) {
-      throw Problem.badRequest("header Flotilla-Session: must be a UUID such as %s, not '%s'"
-          .formatted("123e4567-e89b-12d3-a456-426614174000", session)).refused();
-    }
-    return Optional.of(new SessionStamp(caller.sessionOf(UUID.fromString(session)),
+    return Optional.of(new SessionStamp(sessionOf(caller, "header Flotilla-Session", session),
         Numbers.parse("header Flotilla-Sequence", sequence, 0, Long.MAX_VALUE)));
+  }
+
+  /** The same stamp from the fields {@code session} and {@code sequence}, which a line of a pipeline has instead. */
+  public static Optional<SessionStamp> stampOf(JsonFields line, Caller caller) {
+    if (line.has("session") != line.has("sequence")) {
+      throw line.refused(line.has("session") ? "sequence" : "session", "missing; session and sequence must be sent together");
+    }
+    return line.optionalString("session")
+        .map(text -> new SessionStamp(sessionOf(caller, line.pointer("session"), text), line.number("sequence")));
+  }
+
+  private static UUID sessionOf(Caller caller, String place, String text) {
+    if (!UUID_TEXT.matcher(text).matches()) {
+      throw Problem.badRequest("%s: must be a UUID such as %s, not '%s'"
+          .formatted(place, "123e4567-e89b-12d3-a456-426614174000", text)).refused();
+    }
+    return caller.sessionOf(UUID.fromString(text));
+  }
+
+  /** Refuses the headers of a session where they would have no effect. */
+  public void checkUnstamped(String rule) {
+    if (session != null || sequence != null) {
+      throw Problem.badRequest("header Flotilla-%s: %s".formatted(session != null ? "Session" : "Sequence", rule)).refused();
+    }
   }
 
   /** Checks the session's headers now, and returns a function that writes with them. */

@@ -37,7 +37,7 @@ final class KvParts implements ServiceParts {
     AccessClient access = new AccessClient(node.groups());
     Executor blocking = node.system().dispatchers().lookup(DispatcherSelector.blocking());
     List<Route> routes = Stream.of(
-        StoreRoutes.of(store.client(), store.shards(), http, metrics),
+        StoreRoutes.of(store.client(), store.shards(), node.directory(), http, metrics),
         new BackupRoutes(store.backups(), access, blocking).routes(),
         new RestoreRoutes(store.restores(), access, http, blocking).routes()).flatMap(List::stream).toList();
     return new Started(List.of(store), routes, new StoreGauges(metrics, node.groups()));

@@ -139,20 +139,47 @@ class AccessTest {
 
   @Test
   void theAuditLogHasChangesAndFirstRefusalsButNoToken() {
+    List<String> tokens = new ArrayList<>();
+    List<String> lines = auditOf(() -> {
+      String token = add("user", "{'write':['']}", "");
+      tokens.add(token);
+      send(token, "PUT", "/v1/kv/a", "value");
+      IntStream.range(0, 3).forEach(_ -> send(token, "DELETE", "/v1/access/user/tokens/" + token, ""));
+    });
+
+    assertThat(lines).hasSize(3).noneMatch(line -> line.contains(tokens.getFirst())).last().asString()
+        .contains("\"address\":\"127.0.0.1\",\"name\":\"user\"", "\"status\":403");
+  }
+
+  @Test
+  void aForbiddenLineOfAPipelineFailsAloneAndIsAudited() {
+    String token = add("user", "{'write':['a/','{b}c'],'read':['r/']}", "");
+    String session = UUID.randomUUID().toString();
+    List<String> audited = auditOf(() -> assertThat(send(token, "POST", "/v1/pipeline", """
+        {'op':'get','key':'r/1'}
+        {'op':'get','key':'x'}
+        {'op':'delete','key':'r/1'}
+        {'op':'put','key':'{b}c','value':'','ttl':'1s'}
+        {'op':'delete','key':'a/1','session':'%s','sequence':3}""".formatted(session)).body().lines())
+        .map(line -> Json.parse(line.getBytes(StandardCharsets.UTF_8)).get("status").asInt())
+        .containsExactly(404, 403, 403, 403, 200));
+    send(token, "DELETE", "/v1/kv/a/1", "", "Flotilla-Session", session, "Flotilla-Sequence", "3");
+
+    assertThat(audited).singleElement().asString().contains("\"request\":\"POST /v1/pipeline\",\"status\":403");
+    assertThat(server.store.requests()).hasSize(3);
+    assertThat(server.store.stamps()).hasSize(2).containsOnly(server.store.stamps().getLast());
+  }
+
+  private static List<String> auditOf(Runnable requests) {
     Logger audit = (Logger) LoggerFactory.getLogger("flotilla.audit");
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
     audit.addAppender(lines);
     audit.setLevel(Level.INFO);
-
-    String token = add("user", "{'write':['']}", "");
-    send(token, "PUT", "/v1/kv/a", "value");
-    IntStream.range(0, 3).forEach(_ -> send(token, "DELETE", "/v1/access/user/tokens/" + token, ""));
+    requests.run();
     audit.setLevel(null);
     audit.detachAppender(lines);
-
-    assertThat(lines.list).map(ILoggingEvent::getFormattedMessage).hasSize(3).noneMatch(line -> line.contains(token)).last().asString()
-        .contains("\"address\":\"127.0.0.1\",\"name\":\"user\"", "\"status\":403");
+    return lines.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
   }
 
   private static List<Row> table() throws IOException {
@@ -174,7 +201,7 @@ class AccessTest {
 
   private HttpResponse<String> send(String token, String method, String path, String body, String... more) {
     List<String> headers = new ArrayList<>(List.of(more));
-    headers.addAll(List.of("Content-Type", "application/json"));
+    headers.addAll(List.of("Content-Type", path.equals("/v1/pipeline") ? "application/jsonl" : "application/json"));
     headers.addAll(token.isEmpty() ? List.of() : List.of("Authorization", "Bearer " + token));
     return server.send(method, path, body.replace('\'', '"'), headers.toArray(String[]::new));
   }

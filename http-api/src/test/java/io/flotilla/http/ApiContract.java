@@ -111,7 +111,7 @@ public final class ApiContract {
         .map(name -> "the query parameter %s is not described".formatted(name));
     JsonNode json = resolved(operation.path("requestBody")).path("content").path("application/json");
     boolean hasJson = !json.isMissingNode() && !request.body.isEmpty();
-    return Stream.concat(ofQuery, hasJson ? faultsOfJson("request", json, request.body) : Stream.empty()).toList();
+    return Stream.concat(ofQuery, hasJson ? faultsOfJson("request", json.get("schema"), request.body) : Stream.empty()).toList();
   }
 
   private static List<String> faultsOfResponse(JsonNode operation, boolean isHead, Response response) {
@@ -143,11 +143,15 @@ public final class ApiContract {
     if (!content.has(type)) {
       return Stream.of("the content type '%s' is not described".formatted(type));
     }
-    return type.endsWith("json") && !isHead ? faultsOfJson("answer", content.get(type), response.body) : Stream.empty();
+    JsonNode described = content.get(type);
+    if (described.has("x-line")) {
+      return response.body.lines().flatMap(line -> faultsOfJson("line", described.get("x-line"), line));
+    }
+    return type.endsWith("json") && !isHead ? faultsOfJson("answer", described.get("schema"), response.body) : Stream.empty();
   }
 
-  private static Stream<String> faultsOfJson(String what, JsonNode mediaType, String body) {
-    Schema schema = SCHEMAS.computeIfAbsent(mediaType.get("schema"), node -> {
+  private static Stream<String> faultsOfJson(String what, JsonNode described, String body) {
+    Schema schema = SCHEMAS.computeIfAbsent(described, node -> {
       JsonNode closed = parse(node.toString().replace(COMPONENTS, ID + DEFS));
       close(closed);
       return REGISTRY.getSchema(closed);

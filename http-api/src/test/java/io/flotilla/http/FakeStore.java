@@ -31,6 +31,7 @@ final class FakeStore implements KvClient {
   private final AtomicLong revisions = new AtomicLong();
   private final List<KvRequest> requests = new CopyOnWriteArrayList<>();
   private final List<SessionStamp> stamps = new CopyOnWriteArrayList<>();
+  private final Map<Key, CompletableFuture<KvReply>> pendingKeys = new ConcurrentSkipListMap<>();
   private final Semaphore arrived = new Semaphore(0);
   private volatile Optional<KvReply> scripted = Optional.empty();
   private volatile Optional<CompletableFuture<KvReply>> pending = Optional.empty();
@@ -45,7 +46,13 @@ final class FakeStore implements KvClient {
     pending = Optional.of(reply);
   }
 
+  /** From now on, every operation on this key waits for this reply. */
+  void answerKeyWhenDone(String key, CompletableFuture<KvReply> reply) {
+    pendingKeys.put(Key.of(key), reply);
+  }
+
   void reset() {
+    pendingKeys.clear();
     entries.clear();
     requests.clear();
     arrived.drainPermits();
@@ -72,6 +79,9 @@ final class FakeStore implements KvClient {
   public CompletionStage<KvReply> execute(KvRequest request) {
     requests.add(request);
     arrived.release();
+    if (request instanceof KvRequest.Operation operation && pendingKeys.containsKey(operation.key())) {
+      return pendingKeys.get(operation.key());
+    }
     return pending.isPresent() ? pending.get()
         : CompletableFuture.completedFuture(scripted.isPresent() ? scripted.get() : apply(request));
   }

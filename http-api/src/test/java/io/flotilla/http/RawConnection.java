@@ -81,6 +81,18 @@ final class RawConnection implements AutoCloseable {
     }
   }
 
+  /** The next chunk of a streamed body, after {@link #receive} has returned its head. The last chunk is empty. */
+  String receiveChunk() {
+    try {
+      InputStream in = socket.getInputStream();
+      byte[] chunk = in.readNBytes(Integer.parseInt(line(in), 16));
+      line(in);
+      return new String(chunk, StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   private Response checked(Response response) {
     if (response.status != 100) { // The answer follows after "100 Continue".
       Map<String, List<String>> headers = new TreeMap<>();

@@ -117,7 +117,7 @@ final class TestServer implements AutoCloseable {
     Supplier<List<String>> whyNotReady =
         () -> settings.controlsAccess() && access.copy().isEmpty() ? List.of(AccessService.NO_NAMES) : List.of();
     List<Route> routes = Stream.of(
-        StoreRoutes.of(client, new ShardAdmin(NO_GROUPS, NO_PLANNER, clock), http, metrics),
+        StoreRoutes.of(client, new ShardAdmin(NO_GROUPS, NO_PLANNER, clock), directory, http, metrics),
         new BackupRoutes(new Backups(NO_GROUPS, new ClientTime(system, clock), Random::new), access, Runnable::run).routes(),
         new RestoreRoutes(new Restores(NO_GROUPS, NO_PLANNER, new ClientTime(system, clock), settings.maxValueBytes()),
             access, http, Runnable::run).routes(),

@@ -8,6 +8,7 @@ import io.flotilla.http.Caller;
 import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RefusedException;
+import io.flotilla.http.ResponseMarks;
 import io.flotilla.http.Route;
 import io.flotilla.http.Target;
 import io.flotilla.http.access.AuditLog;
@@ -99,7 +100,7 @@ final class Api {
     }
     Call answered = call;
     return answer.thenApply(response -> {
-      audit.onAnswered(answered, response.status().intValue());
+      audit.onAnswered(answered, ResponseMarks.auditedStatus(response));
       return answered.route().epilogue().apply(answered, response);
     });
   }

@@ -1,7 +1,9 @@
 package io.flotilla.http.server;
 
+import io.flotilla.http.ResponseMarks;
 import io.flotilla.net.ConnectionLimit;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -159,7 +161,9 @@ final class ConnectionStage extends GraphStage<FlowShape<HttpRequest, HttpRespon
         // Still busy: the response is sent only once the library has written it and closed the connection.
         push(out, response.addHeader(Connection.create("close")));
       } else {
-        push(out, response.entity().isChunked() ? asStream(response) : response);
+        Optional<CompletionStage<Void>> end = ResponseMarks.endOf(response);
+        end.ifPresent(connections::busyUntil);
+        push(out, response.entity().isChunked() && end.isEmpty() ? asStream(response) : response);
         busy = false;
         connections.idle();
       }

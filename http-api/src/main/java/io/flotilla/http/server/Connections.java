@@ -3,10 +3,14 @@ package io.flotilla.http.server;
 import io.flotilla.http.Watchers;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Counts the open connections, up to a limit, and those that wait for a response. */
 final class Connections {
+  /** The library does not report when it has written the end of a stream. A server that stops gives it this long. */
+  private static final long FLUSH_MILLIS = 1000;
+
   private final int max;
   private final Watchers watchers;
   private final AtomicInteger open = new AtomicInteger();
@@ -55,6 +59,18 @@ final class Connections {
     if (busy.decrementAndGet() == 0 && stopping) {
       quiet.complete(null);
     }
+  }
+
+  /** A connection carries a stream that ends by itself. It stays open afterwards. */
+  void busyUntil(CompletionStage<Void> sent) {
+    busy();
+    var _ = sent.thenRun(() -> {
+      if (stopping) {
+        CompletableFuture.delayedExecutor(FLUSH_MILLIS, TimeUnit.MILLISECONDS).execute(this::idle);
+      } else {
+        idle();
+      }
+    });
   }
 
   /** A connection carries a stream of events. The caller must later call {@link #streamClosed}. */

@@ -4,11 +4,13 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.http.Caller;
 import io.flotilla.http.Json;
 import io.flotilla.http.JsonFields;
+import io.flotilla.http.QueryParameters;
 import io.flotilla.kv.Check;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvRequest.Condition;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,8 +30,8 @@ public final class BatchParser {
       throw document.refused(then, "the batch has %d checks and operations, must be 1 to %d".formatted(steps, KvLimits.MAX_BATCH_STEPS));
     }
     KvRequest.Batch batch = new KvRequest.Batch(checks.stream().map(check -> check(check, maxValueBytes)).toList(),
-        operations.stream().map(op -> operation(op, maxValueBytes, caller)).toList(),
-        Optional.of(otherwise.stream().map(op -> operation(op, maxValueBytes, caller)).toList()).filter(_ -> document.has("else")));
+        operations.stream().map(op -> operation(op, List.of(), maxValueBytes, caller)).toList(),
+        Optional.of(otherwise.stream().map(op -> operation(op, List.of(), maxValueBytes, caller)).toList()).filter(_ -> document.has("else")));
     StoreAccess.checkBatch(caller, batch, then);
     return batch;
   }
@@ -47,7 +49,7 @@ public final class BatchParser {
       }
       default -> {
         check.checkNames(List.of("start", "end", "count", "revision"));
-        KeyRange range = new KeyRange(border(check, "start"), border(check, "end"));
+        KeyRange range = new KeyRange(border(check, "start"), end(check));
         yield rangeCheck(check, range.intersect(KeyRange.ALL).orElseThrow(() -> check.refused("end", "must be after start")));
       }
     };
@@ -76,29 +78,38 @@ public final class BatchParser {
     return check.optionalString(name).orElse("").isEmpty() ? "" : check.key(name).toString();
   }
 
-  private static KvRequest.Operation operation(JsonFields op, long maxValueBytes, Caller caller) {
+  /** The end of a prefix's range can be one byte longer than the longest key. */
+  private static String end(JsonFields check) {
+    String end = check.optionalString("end").orElse("");
+    return end.getBytes(StandardCharsets.UTF_8).length == KvLimits.MAX_KEY_BYTES + 1 ? end : border(check, "end");
+  }
+
+  /** {@code moreFields} are allowed too. A line of a pipeline has some. */
+  static KvRequest.Operation operation(JsonFields op, List<String> moreFields, long maxValueBytes, Caller caller) {
     String name = op.string("op");
     return switch (name) {
       case "put" -> {
-        op.checkNames(List.of("op", "key", "value", "version", "revision", "ttl", "lease"));
+        op.checkNames(List.of("op", "key", "value", "version", "revision", "ttl", "lease"), moreFields);
         Key key = op.key("key");
         yield new KvRequest.Put(key, op.base64("value", maxValueBytes), condition(op), Lifetimes.of(caller, key, op));
       }
       case "append" -> {
-        op.checkNames(List.of("op", "key", "value", "version", "revision"));
+        op.checkNames(List.of("op", "key", "value", "version", "revision"), moreFields);
         yield new KvRequest.Append(op.key("key"), op.base64("value", maxValueBytes), condition(op));
       }
       case "add" -> {
-        op.checkNames(List.of("op", "key", "by", "min", "max"));
+        op.checkNames(List.of("op", "key", "by", "min", "max"), moreFields);
         yield Adds.of(op.key("key"), op);
       }
       case "delete" -> {
-        op.checkNames(List.of("op", "key", "version", "revision"));
+        op.checkNames(List.of("op", "key", "version", "revision"), moreFields);
         yield new KvRequest.Delete(op.key("key"), condition(op));
       }
       case "get" -> {
-        op.checkNames(List.of("op", "key"));
-        yield new KvRequest.Get(op.key("key"), KvRequest.Consistency.LINEARIZABLE);
+        op.checkNames(List.of("op", "key"), moreFields);
+        yield new KvRequest.Get(op.key("key"), op.optionalString("consistency")
+            .map(text -> QueryParameters.consistency(op.pointer("consistency"), text))
+            .orElse(KvRequest.Consistency.LINEARIZABLE));
       }
       default -> throw op.refused("op", "must be one of put, append, add, delete, get, not '%s'".formatted(name));
     };

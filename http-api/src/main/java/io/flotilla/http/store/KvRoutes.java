@@ -1,5 +1,6 @@
 package io.flotilla.http.store;
 
+import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
@@ -24,12 +25,14 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 /** {@code /v1/kv}, {@code /v1/batch} and {@code /v1/transactions}. Invalid requests throw a {@link RefusedException}. */
 final class KvRoutes {
   private final CoordinationClient client;
+  private final ClusterDirectory directory;
   private final HttpSettings settings;
   private final Bodies bodies;
   private final ReadAnswers reads;
 
-  KvRoutes(CoordinationClient client, HttpContext http) {
+  KvRoutes(CoordinationClient client, ClusterDirectory directory, HttpContext http) {
     this.client = client;
+    this.directory = directory;
     this.settings = http.settings();
     this.bodies = http.bodies();
     this.reads = http.reads();
@@ -96,7 +99,8 @@ final class KvRoutes {
   }
 
   private CompletionStage<HttpResponse> scan(Call call) {
-    QueryParameters query = call.query("prefix", "start", "end", "limit", "cursor", "consistency", "delimiter", "values");
+    QueryParameters query = call.query("prefix", "start", "end", "limit", "cursor", "consistency", "delimiter", "values",
+        "checkable");
     KvRequest.Scan scan = query.scan();
     StoreAccess.checkScan(call.caller(), scan);
     String delimiter = query.string("delimiter").orElse("");
@@ -104,8 +108,24 @@ final class KvRoutes {
     if (!values.equals("all") && !values.equals("none")) {
       throw Problem.badRequest("query parameter values: must be all or none, not '%s'".formatted(values)).refused();
     }
+    if (isCheckable(query)) {
+      if (!delimiter.isEmpty() || values.equals("none")) {
+        throw Problem.badRequest("query parameter checkable: must not be combined with delimiter or values=none").refused();
+      }
+      CheckableScan page = new CheckableScan(scan, directory.latest().shards());
+      return client.execute(page.request()).thenApply(reply -> reply instanceof KvReply.Scanned scanned
+          ? reads.within(StoreAnswers.bytes(scanned), () -> page.answer(scanned)) : StoreAnswers.of(reply));
+    }
     return delimiter.isEmpty() && values.equals("all") ? client.execute(scan).thenApply(reply -> StoreAnswers.ofRead(reply, reads))
         : client.execute(new KvRequest.ListKeys(scan, delimiter, values.equals("all"))).thenApply(StoreAnswers::of).thenApply(reads::counted);
+  }
+
+  private static boolean isCheckable(QueryParameters query) {
+    String text = query.string("checkable").orElse("false");
+    if (!text.equals("true") && !text.equals("false")) {
+      throw Problem.badRequest("query parameter checkable: must be true or false, not '%s'".formatted(text)).refused();
+    }
+    return text.equals("true");
   }
 
   private CompletionStage<HttpResponse> batch(Call call) {
@@ -116,7 +136,7 @@ final class KvRoutes {
     var writer = headers.writer(client);
     return bodies.read(call.request(), "body", settings.maxBatchBytes(), body -> {
       KvRequest.Batch batch = BatchParser.parse(body, settings.maxValueBytes(), call.caller());
-      return writer.apply(batch).thenApply(reply -> StoreAnswers.ofBatch(batch, reply))
+      return writer.apply(batch).thenApply(reply -> StoreAnswers.ofBatch(batch, reply, directory.latest().shards()))
           .thenApply(batch.onlyReads() ? reads::counted : reads::countedAfterWrite);
     });
   }

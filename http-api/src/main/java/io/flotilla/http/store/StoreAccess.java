@@ -70,11 +70,14 @@ final class StoreAccess {
 
   private static void checkBranch(Caller caller, String branch, List<KvRequest.Operation> operations) {
     for (int i = 0; i < operations.size(); i++) {
-      String place = "body at /" + branch + "/" + i;
-      caller.checkKey(place, operations.get(i).key().toString(), operations.get(i) instanceof KvRequest.Write);
-      if (operations.get(i) instanceof KvRequest.Put put) {
-        checkLifetime(caller, place, put.key(), put.lifetime());
-      }
+      checkOperation(caller, "body at /" + branch + "/" + i, operations.get(i));
+    }
+  }
+
+  static void checkOperation(Caller caller, String place, KvRequest.Operation operation) {
+    caller.checkKey(place, operation.key().toString(), operation instanceof KvRequest.Write);
+    if (operation instanceof KvRequest.Put put) {
+      checkLifetime(caller, place, put.key(), put.lifetime());
     }
   }
 }

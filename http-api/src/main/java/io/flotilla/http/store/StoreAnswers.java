@@ -3,6 +3,8 @@ package io.flotilla.http.store;
 import static io.flotilla.http.Answers.json;
 import static io.flotilla.http.Answers.problem;
 
+import io.flotilla.cluster.sharding.Shard;
+import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Durations;
 import io.flotilla.http.Json;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
@@ -103,7 +106,12 @@ final class StoreAnswers {
   }
 
   /** The response to a batch. If a condition failed, it also names the operation. */
-  static HttpResponse ofBatch(KvRequest.Batch batch, KvReply reply) {
+  static HttpResponse ofBatch(KvRequest.Batch batch, KvReply reply, ShardMap shards) {
+    if (reply instanceof KvReply.Invalid(var detail)) {
+      Optional<String> border = batch.checkedRanges().stream().flatMap(range -> shards.shardsOf(range).stream().skip(1))
+          .map(Shard::start).findFirst();
+      return problem(Problem.badRequest(detail).with(border.isEmpty() ? Map.of() : Map.of("border", border.get())));
+    }
     if (reply instanceof KvReply.BatchApplied applied) {
       return numbers(batch(applied, applied.checksHeld() ? batch.operations() : batch.otherwise().orElse(List.of())));
     }
@@ -122,7 +130,7 @@ final class StoreAnswers {
   }
 
   /** The memory that a reply needs. A page of a scan is in memory twice: as values, and as JSON, where base64 makes it a third longer. */
-  private static long bytes(KvReply reply) {
+  static long bytes(KvReply reply) {
     return switch (reply) {
       case KvReply.Found found -> found.value().length;
       case KvReply.Scanned scanned -> {

@@ -1,5 +1,6 @@
 package io.flotilla.http.store;
 
+import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.Route;
 import io.flotilla.kv.coordination.CoordinationClient;
@@ -12,10 +13,12 @@ import java.util.stream.Stream;
 public final class StoreRoutes {
   private StoreRoutes() {}
 
-  public static List<Route> of(CoordinationClient client, ShardAdmin shards, HttpContext http, MeterRegistry metrics) {
+  public static List<Route> of(CoordinationClient client, ShardAdmin shards, ClusterDirectory directory,
+      HttpContext http, MeterRegistry metrics) {
     WatchMetrics watchMetrics = new WatchMetrics(metrics, client.watches());
     return Stream.of(
-        new KvRoutes(client, http).routes(),
+        new KvRoutes(client, directory, http).routes(),
+        new PipelineRoutes(client, http, metrics).routes(),
         new LeaseRoutes(client, http.bodies(), http.reads()).routes(),
         new LockRoutes(client, http.bodies(), http.reads(), http.watchers()).routes(),
         new WatchRoutes(client.watches(), http.watchers(), http.reads(), watchMetrics).routes(),

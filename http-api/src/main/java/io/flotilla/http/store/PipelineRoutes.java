@@ -1,0 +1,62 @@
+package io.flotilla.http.store;
+
+import io.flotilla.http.Call;
+import io.flotilla.http.HttpContext;
+import io.flotilla.http.LineAnswer;
+import io.flotilla.http.Need;
+import io.flotilla.http.Problem;
+import io.flotilla.http.ResponseMarks;
+import io.flotilla.http.Route;
+import io.flotilla.http.WriteHeaders;
+import io.flotilla.kv.KvClient;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** {@code POST /v1/pipeline}: many independent operations in one request. */
+final class PipelineRoutes {
+  private static final List<String> MEDIA_TYPES = List.of("application/jsonl", "application/x-ndjson");
+
+  private final KvClient client;
+  private final HttpContext http;
+  private final PipelineMetrics metrics;
+
+  PipelineRoutes(KvClient client, HttpContext http, MeterRegistry registry) {
+    this.client = client;
+    this.http = http;
+    this.metrics = new PipelineMetrics(registry, http.load());
+  }
+
+  List<Route> routes() {
+    return List.of(Route.post("/v1/pipeline", Need.READ, this::pipeline));
+  }
+
+  /** The body counts against the budget until the last operation has ended. The response may begin before that. */
+  private CompletionStage<HttpResponse> pipeline(Call call) {
+    long startedNanos = System.nanoTime();
+    call.query();
+    call.checkMediaType(MEDIA_TYPES);
+    WriteHeaders headers = WriteHeaders.of(call);
+    headers.checkUnconditional("not allowed for a pipeline; put a condition into each line instead");
+    headers.checkUnstamped("not allowed for a pipeline; put session and sequence into each line instead");
+    CompletableFuture<HttpResponse> response = new CompletableFuture<>();
+    var _ = http.bodies().read(call.request(), "body", http.settings().maxBatchBytes(), body -> {
+      List<PipelineParser.Line> lines = PipelineParser.parse(body, http.settings().maxValueBytes(), call.caller());
+      boolean hasForbidden = lines.stream().anyMatch(PipelineRoutes::isForbidden);
+      LineAnswer answer = http.lineAnswer(lines.size());
+      var _ = answer.response()
+          .thenAccept(begun -> response.complete(hasForbidden ? ResponseMarks.partlyForbidden(begun) : begun));
+      return new PipelineRun(client, call.caller(), answer, metrics, startedNanos).start(lines);
+    }).exceptionally(failure -> {
+      response.completeExceptionally(failure);
+      return null;
+    });
+    return response;
+  }
+
+  private static boolean isForbidden(PipelineParser.Line line) {
+    return line instanceof PipelineParser.Refused(var problem) && problem.kind() == Problem.Kind.FORBIDDEN;
+  }
+}

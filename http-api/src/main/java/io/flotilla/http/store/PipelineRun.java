@@ -1,0 +1,121 @@
+package io.flotilla.http.store;
+
+import io.flotilla.cluster.sharding.KeyRange;
+import io.flotilla.http.Answers;
+import io.flotilla.http.Caller;
+import io.flotilla.http.LineAnswer;
+import io.flotilla.http.Problem;
+import io.flotilla.http.RefusedException;
+import io.flotilla.http.store.PipelineParser.Accepted;
+import io.flotilla.http.store.PipelineParser.Line;
+import io.flotilla.http.store.PipelineParser.Refused;
+import io.flotilla.kv.KvClient;
+import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvRequest;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Executes the lines of one pipeline at the same time, and answers each exactly once. Thread-safe. */
+final class PipelineRun {
+  private static final Logger LOG = LoggerFactory.getLogger(PipelineRun.class);
+
+  private final KvClient client;
+  private final Caller caller;
+  private final LineAnswer answer;
+  private final PipelineMetrics metrics;
+  private final long startedNanos;
+  private final AtomicInteger running = new AtomicInteger();
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+  PipelineRun(KvClient client, Caller caller, LineAnswer answer, PipelineMetrics metrics, long startedNanos) {
+    this.client = client;
+    this.caller = caller;
+    this.answer = answer;
+    this.metrics = metrics;
+    this.startedNanos = startedNanos;
+  }
+
+  /** The result completes when all operations have ended, and never exceptionally. */
+  CompletionStage<Void> start(List<Line> lines) {
+    running.set(lines.size());
+    for (int index = 0; index < lines.size(); index++) {
+      switch (lines.get(index)) {
+        case Accepted accepted -> execute(index, accepted);
+        case Refused refused -> answerWith(index, refused, Answers.problem(refused.problem()));
+      }
+    }
+    return ended;
+  }
+
+  private void execute(int index, Accepted line) {
+    var _ = send(line).thenAccept(reply -> onReply(index, line, reply)).exceptionally(bug -> {
+      LOG.error("a line of a pipeline failed inside the node", bug);
+      answerWith(index, line, Answers.problem(Problem.internalError()));
+      return null;
+    });
+  }
+
+  private CompletionStage<KvReply> send(Accepted line) {
+    try {
+      return line.stamp().isPresent()
+          ? client.execute((KvRequest.Write) line.operation(), line.stamp().get()) : client.execute(line.operation());
+    } catch (RuntimeException bug) {
+      return CompletableFuture.failedFuture(bug);
+    }
+  }
+
+  private void onReply(int index, Accepted line, KvReply reply) {
+    switch (line.operation()) {
+      case KvRequest.Get _ when reply instanceof KvReply.Found found -> onFound(index, line, found);
+      case KvRequest.Add add -> answerWith(index, line, StoreAnswers.ofAdd(add, reply));
+      // If a client has used its sequence number twice, another write can get the reply to an add.
+      case KvRequest.Operation _ when reply instanceof KvReply.Found found ->
+          answerWith(index, line, Answers.json(found));
+      case KvRequest.Append _ -> answerWith(index, line, StoreAnswers.ofAppend(reply));
+      case KvRequest.Put _, KvRequest.Delete _, KvRequest.Get _ -> answerWith(index, line, StoreAnswers.of(reply));
+    }
+  }
+
+  /** A value that must wait for the client is dropped and read again, so that it takes no memory meanwhile. */
+  private void onFound(int index, Accepted line, KvReply.Found found) {
+    try {
+      if (answer.offer(found.value().length, () -> PipelineLines.of(index, found), () -> readAgain(index, line))) {
+        onAnswered(line, 200);
+      }
+    } catch (RefusedException refused) {
+      answerWith(index, line, Answers.problem(refused.problem()));
+    }
+  }
+
+  /** The client decides when this happens. So its permission may have ended. */
+  private void readAgain(int index, Accepted line) {
+    if (answer.isClosed()) {
+      onEnded();
+    } else if (caller.mayStillRead(KeyRange.only(line.operation().key().toString()))) {
+      execute(index, line);
+    } else {
+      answerWith(index, line, Answers.problem(Problem.of(Problem.Kind.FORBIDDEN, "the permission to read has ended")));
+    }
+  }
+
+  private void answerWith(int index, Line line, HttpResponse single) {
+    answer.add(PipelineLines.of(index, single));
+    onAnswered(line, single.status().intValue());
+  }
+
+  private void onAnswered(Line line, int status) {
+    metrics.answered(line, status, startedNanos);
+    onEnded();
+  }
+
+  private void onEnded() {
+    if (running.decrementAndGet() == 0) {
+      ended.complete(null);
+    }
+  }
+}
