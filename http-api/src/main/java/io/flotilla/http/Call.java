@@ -4,6 +4,7 @@ import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.registry.Registry;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.UUID;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 
 /** A parsed request, for the handler of its route. */
@@ -39,6 +40,11 @@ public record Call(Route route, Target target, HttpRequest request, Caller calle
       throw Problem.badRequest("%s: must be %s, not '%s'".formatted(parameter, Registry.ID_RULE, id)).refused();
     }
     return id;
+  }
+
+  /** A parameter of the path that is a UUID of the caller's choice. For another name, the result differs. */
+  public UUID ownId(String parameter) {
+    return WriteHeaders.sessionOf(caller, parameter, text(parameter));
   }
 
   /** The path's parameter {@code group}, which may also name the group of a service. */

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -28,11 +29,12 @@ import java.util.stream.Stream;
  * @param maxBatchBytes largest body of a batch
  * @param bodyTimeout for receiving a whole body
  * @param tls how to serve HTTPS; empty: plain HTTP
+ * @param cachedPrefixes near-caches may hold the keys that begin with one of these
  * @param controlsAccess whether requests need a name, {@code flotilla.access}
  */
 public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, int maxConnections, int maxWatchers,
     int spareConnections, long maxRequestBytesInFlight, long maxValueBytes, long maxBatchBytes, Duration bodyTimeout,
-    Optional<TlsSettings> tls, boolean controlsAccess) {
+    Optional<TlsSettings> tls, List<String> cachedPrefixes, boolean controlsAccess) {
   /** If set, remoting listens here, and not at {@code flotilla.remoting.host}. */
   public static final String BIND_HOST = "pekko.remote.artery.bind.hostname";
 
@@ -70,6 +72,7 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, i
         maxBatchBytes,
         reader.duration("flotilla.http.body-timeout", Duration.ofMillis(1), Duration.ofHours(1)),
         tls,
+        reader.prefixes("flotilla.http.cached-prefixes"),
         reader.isAuto("flotilla.access") ? !reader.isOn("flotilla.insecure") && !isLocal(reader) : reader.isOn("flotilla.access"));
   }
 

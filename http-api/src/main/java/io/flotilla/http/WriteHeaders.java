@@ -70,7 +70,7 @@ public final class WriteHeaders {
         .map(text -> new SessionStamp(sessionOf(caller, line.pointer("session"), text), line.number("sequence")));
   }
 
-  private static UUID sessionOf(Caller caller, String place, String text) {
+  static UUID sessionOf(Caller caller, String place, String text) {
     if (!UUID_TEXT.matcher(text).matches()) {
       throw Problem.badRequest("%s: must be a UUID such as %s, not '%s'"
           .formatted(place, "123e4567-e89b-12d3-a456-426614174000", text)).refused();

@@ -8,6 +8,7 @@ import io.flotilla.http.HttpContext;
 import io.flotilla.http.Route;
 import io.flotilla.http.backup.BackupRoutes;
 import io.flotilla.http.backup.RestoreRoutes;
+import io.flotilla.http.store.CacheRoutes;
 import io.flotilla.http.store.StoreRoutes;
 import io.flotilla.kv.client.KvSettings;
 import io.flotilla.kv.service.KvService;
@@ -38,6 +39,7 @@ final class KvParts implements ServiceParts {
     Executor blocking = node.system().dispatchers().lookup(DispatcherSelector.blocking());
     List<Route> routes = Stream.of(
         StoreRoutes.of(store.client(), store.shards(), node.directory(), http, metrics),
+        new CacheRoutes(store.caches(), http, metrics).routes(),
         new BackupRoutes(store.backups(), access, blocking).routes(),
         new RestoreRoutes(store.restores(), access, http, blocking).routes()).flatMap(List::stream).toList();
     return new Started(List.of(store), routes, new StoreGauges(metrics, node.groups()));

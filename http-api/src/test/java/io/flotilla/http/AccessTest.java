@@ -37,7 +37,7 @@ class AccessTest {
 
   private record Row(String allowed, String method, String path, String body) {}
 
-  private final TestServer server = new TestServer("flotilla { access = on, mapreduce.folders = [/jobs] }");
+  private final TestServer server = new TestServer("flotilla { access = on, mapreduce.folders = [/jobs], http.cached-prefixes = [a, b] }");
 
   @AfterEach
   void stop() {

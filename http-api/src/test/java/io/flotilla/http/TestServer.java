@@ -30,10 +30,12 @@ import io.flotilla.http.cluster.UpgradeRoutes;
 import io.flotilla.http.jobs.JobRoutes;
 import io.flotilla.http.openapi.OpenApiRoutes;
 import io.flotilla.http.server.HttpServer;
+import io.flotilla.http.store.CacheRoutes;
 import io.flotilla.http.store.StoreRoutes;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.backup.Backups;
 import io.flotilla.kv.backup.Restores;
+import io.flotilla.kv.cache.NearCaches;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.metrics.GaugeRefresh;
@@ -118,6 +120,7 @@ final class TestServer implements AutoCloseable {
         () -> settings.controlsAccess() && access.copy().isEmpty() ? List.of(AccessService.NO_NAMES) : List.of();
     List<Route> routes = Stream.of(
         StoreRoutes.of(client, new ShardAdmin(NO_GROUPS, NO_PLANNER, clock), directory, http, metrics),
+        new CacheRoutes(new NearCaches(store, NO_GROUPS, directory), http, metrics).routes(),
         new BackupRoutes(new Backups(NO_GROUPS, new ClientTime(system, clock), Random::new), access, Runnable::run).routes(),
         new RestoreRoutes(new Restores(NO_GROUPS, NO_PLANNER, new ClientTime(system, clock), settings.maxValueBytes()),
             access, http, Runnable::run).routes(),

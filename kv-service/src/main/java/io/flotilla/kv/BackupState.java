@@ -27,7 +27,8 @@ public record BackupState(int level, long revision, List<KeyRange> served, Conte
    * @param hasOverdueVote whether the coordinator of such a part has probably died
    */
   @Since(2)
-  public record Contents(long keys, long leases, boolean hasPreparedWrites, boolean hasOverdueVote, boolean isMoving) {
+  public record Contents(long keys, long leases, boolean hasPreparedWrites, boolean hasOverdueVote, boolean isMoving,
+      boolean hasCacheHolds) {
     public boolean isUnused() {
       return keys == 0 && leases == 0 && !hasPreparedWrites;
     }

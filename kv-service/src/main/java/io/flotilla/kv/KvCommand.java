@@ -5,7 +5,7 @@ import io.flotilla.codec.RecordCodec;
 /** A command in the log of a group that serves keys. */
 public sealed interface KvCommand
     permits WriteCommand, MoveCommand, VoteCommand, BackupCommand, RestoreCommand, KvCommand.ClaimedWrite, KvCommand.ClaimedRead,
-    KvCommand.Refuse, KvCommand.CheckDeadlines, KvCommand.RaiseRevision {
+    KvCommand.Refuse, KvCommand.CheckDeadlines, KvCommand.RaiseRevision, CacheHold.Take, CacheHold.Release {
   RecordCodec<KvCommand> CODEC = RecordCodec.of(KvCommand.class);
 
   /** A write that reserves its keys if transactions have locked them. */

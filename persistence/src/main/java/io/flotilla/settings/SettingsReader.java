@@ -75,6 +75,12 @@ public final class SettingsReader {
         paths -> paths.stream().allMatch(Path::isAbsolute), "a list of absolute paths, such as /data/in,/data/out");
   }
 
+  /** Prefixes of keys. The empty one stands for all keys, so it counts only in a list, and not after a stray comma. */
+  public List<String> prefixes(String key) {
+    return read(key, path -> texts(path).stream().filter(text -> !text.isEmpty() || root.getAnyRef(path) instanceof List).toList(),
+        _ -> true, "a list of prefixes, such as config/,flags/");
+  }
+
   /** A list, or one text with commas, because an option {@code -Dkey=value} can only give a text. */
   private List<String> texts(String path) {
     return root.getAnyRef(path) instanceof String text ? List.of(text.split(",", -1)) : root.getStringList(path);

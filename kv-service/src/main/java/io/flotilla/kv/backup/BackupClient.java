@@ -76,6 +76,18 @@ final class BackupClient {
     return sendAll(groupIds, group -> new GroupRequest(group, Kind.QUERY, GET_STATE, limit, true));
   }
 
+  /** Repeats the command while groups wait for near-caches. The repetitions also keep new holds away. */
+  CompletionStage<Answer<States>> close(Collection<String> groupIds, RestoreCommand.CloseForRestore command) {
+    return close(groupIds, command, time.nanos() + LIMIT.toNanos());
+  }
+
+  private CompletionStage<Answer<States>> close(Collection<String> groupIds, KvCommand command, long untilNanos) {
+    return Answer.after(tell(groupIds, command, LIMIT), states ->
+        states.any(state -> !state.isClosed() && state.contents().hasCacheHolds()) && time.nanos() < untilNanos
+            ? time.after(ClientTime.RETRY_PAUSE).thenCompose(_ -> close(groupIds, command, untilNanos))
+            : new Answer.Done<>(states).now());
+  }
+
   CompletionStage<Answer<States>> tell(Collection<String> groupIds, KvCommand command, Duration limit) {
     return tell(groupIds, _ -> command, limit);
   }

@@ -89,8 +89,8 @@ final class RestoreStart {
   }
 
   private CompletionStage<Answer<Restores.Begun>> close(long revision, States before) {
-    RestoreCommand close = new RestoreCommand.CloseForRestore(revision, backup.sha256());
-    return Answer.after(client.tell(before.groups(), close, BackupClient.LIMIT), states -> {
+    RestoreCommand.CloseForRestore close = new RestoreCommand.CloseForRestore(revision, backup.sha256());
+    return Answer.after(client.close(before.groups(), close), states -> {
       States closed = states.where(state -> state.isClosedFor(revision));
       if (closed.coverAllKeys()) {
         return new Answer.Done<>(new Restores.Begun(revision, closed.keys())).now();

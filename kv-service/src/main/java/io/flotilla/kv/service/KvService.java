@@ -8,6 +8,7 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.backup.Backups;
 import io.flotilla.kv.backup.Restores;
+import io.flotilla.kv.cache.NearCaches;
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.kv.client.KvSettings;
 import io.flotilla.kv.coordination.CoordinationClient;
@@ -27,6 +28,7 @@ public final class KvService implements Service {
   private final ShardMeter meter;
   private final Backups backups;
   private final Restores restores;
+  private final NearCaches caches;
   private final ViewBudget views = ViewBudget.ofHeap();
 
   /** Starts the service. The mover copies at most {@code moveBytesPerSecond}. */
@@ -37,6 +39,7 @@ public final class KvService implements Service {
     meter = new KvShardMeter(node.groups(), node.clock());
     backups = new Backups(node.groups(), node.time(), node::newRandom);
     restores = new Restores(node.groups(), node.planner(), node.time(), settings.bounds().maxValueBytes());
+    caches = new NearCaches(store, node.groups(), node.directory());
     node.spawn(ShardMover.create(node.directory(), () -> node.localReplica(Registry.META), node.groups(), node.clock(),
         moveBytesPerSecond, events), "shard-mover");
   }
@@ -55,6 +58,10 @@ public final class KvService implements Service {
 
   public Restores restores() {
     return restores;
+  }
+
+  public NearCaches caches() {
+    return caches;
   }
 
   @Override

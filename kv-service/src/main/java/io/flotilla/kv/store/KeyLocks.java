@@ -26,14 +26,16 @@ final class KeyLocks {
   record Reservation(Claim claim, Footprint footprint, boolean locks, long untilMillis) {}
 
   private final Revisions revisions;
+  private final CacheHolds cacheHolds;
   private final IntSupplier level;
   private final Map<UUID, Footprint> locked = new LinkedHashMap<>();
   /** By owner, in the order in which they end. */
   private final LinkedHashMap<UUID, Reservation> reserved = new LinkedHashMap<>();
   private boolean isHeld;
 
-  KeyLocks(Revisions revisions, IntSupplier level) {
+  KeyLocks(Revisions revisions, CacheHolds cacheHolds, IntSupplier level) {
     this.revisions = revisions;
+    this.cacheHolds = cacheHolds;
     this.level = level;
   }
 
@@ -62,15 +64,21 @@ final class KeyLocks {
     return locked.size();
   }
 
-  /** Whether a request without a claim may run now. Without transactions, this costs next to nothing. */
+  /** Whether a request without a claim may run now. Without transactions and holds, this costs next to nothing. */
   boolean allows(KvRequest request) {
-    return (!isHeld && locked.isEmpty() && reserved.isEmpty()) || !isBlocked(Optional.empty(), Footprint.of(request), false);
+    return (!isHeld && locked.isEmpty() && reserved.isEmpty() && cacheHolds.isEmpty())
+        || admits(Optional.empty(), Footprint.of(request), false);
+  }
+
+  private boolean admits(Optional<Claim> claim, Footprint footprint, boolean locks) {
+    cacheHolds.want(footprint);
+    return !isBlocked(claim, footprint, locks);
   }
 
   /** Returns the refusal if the request must wait, and then reserves its keys. Otherwise ends its reservation. */
   Optional<KvResult> admitOrReserve(Claim claim, Footprint footprint, boolean locks) {
     reserved.remove(claim.owner());
-    if (!isBlocked(Optional.of(claim), footprint, locks)) {
+    if (admits(Optional.of(claim), footprint, locks)) {
       return Optional.empty();
     }
     reserve(claim, footprint, locks);
@@ -125,7 +133,12 @@ final class KeyLocks {
         return true;
       }
     }
-    return isLocked(footprint);
+    return isLocked(footprint) || cacheHolds.block(footprint);
+  }
+
+  /** Whether a refused request has reserved keys that this footprint reads, in order to write them. */
+  boolean hasWaitingWriter(Footprint reading) {
+    return reserved.values().stream().anyMatch(other -> other.footprint.conflictsWith(reading));
   }
 
   void expire() {

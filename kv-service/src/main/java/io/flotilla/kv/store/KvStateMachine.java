@@ -7,6 +7,7 @@ import io.flotilla.codec.MalformedException;
 import io.flotilla.kv.BackupCommand;
 import io.flotilla.kv.BackupQuery;
 import io.flotilla.kv.BackupState;
+import io.flotilla.kv.CacheHold;
 import io.flotilla.kv.ChangesQuery;
 import io.flotilla.kv.Claim;
 import io.flotilla.kv.CopyPage;
@@ -145,6 +146,7 @@ public final class KvStateMachine implements StateMachine {
     }
     store.revisions.setTime(timeMillis);
     store.keyLocks.expire();
+    store.cacheHolds.expire();
     votes.expire();
     holds.expire();
     return switch (decoded) {
@@ -178,6 +180,11 @@ public final class KvStateMachine implements StateMachine {
         holds.apply(backup, index);
         yield BackupState.CODEC.encode(backupState());
       }
+      case CacheHold.Take(var hold) -> CacheHold.Reply.CODEC.encode(store.cacheHolds.take(hold, store.keyLocks::hasWaitingWriter));
+      case CacheHold.Release(var hold) -> {
+        store.cacheHolds.release(hold);
+        yield new byte[0];
+      }
       case RestoreCommand restore -> {
         parked.clear();
         new Loader(store).apply(restore, backupState());
@@ -188,7 +195,7 @@ public final class KvStateMachine implements StateMachine {
 
   private BackupState backupState() {
     BackupState.Contents contents = new BackupState.Contents(store.records.store().count(), store.leases.byId().size(),
-        store.keyLocks.hasLockedWrites(), votes.hasOverdueWrites(), store.ranges.isMoving());
+        store.keyLocks.hasLockedWrites(), votes.hasOverdueWrites(), store.ranges.isMoving(), !store.cacheHolds.isEmpty());
     return new BackupState(level, store.revisions.latest(), store.ranges.served(KeyRange.ALL), contents, holds.current(),
         store.restore());
   }
@@ -233,6 +240,7 @@ public final class KvStateMachine implements StateMachine {
       case VoteQuery.ListOverdue _ -> Optional.of(VoteQuery.Overdue.CODEC.encode(votes.overdue()));
       case BackupQuery.GetBackupState _ -> Optional.of(BackupState.CODEC.encode(backupState()));
       case BackupQuery.ReadCut page -> Optional.of(BackupQuery.Page.CODEC.encode(holds.read(page)));
+      case CacheHold.AwaitWanted(var hold) -> store.cacheHolds.isUndisturbed(hold) ? Optional.empty() : Optional.of(new byte[0]);
       case ChangesQuery changes -> changes(query, new ChangesReader(store, changes));
       case StoreStatistics.Query _ -> Optional.of(StoreStatistics.CODEC.encode(store.statistics()));
       case MoveQuery.GetState(var range) -> Optional.of(MoveState.CODEC.encode(moves.stateOf(range)));
@@ -270,6 +278,7 @@ public final class KvStateMachine implements StateMachine {
     long latestMillis = store.revisions.timeMillis() + SAVE_TIME_MILLIS;
     long dueMillis = Math.min(nextReportMillis(), store.nextToExpire().map(lease -> Math.min(lease.deadlineMillis(), latestMillis)).orElse(Long.MAX_VALUE));
     dueMillis = Math.min(dueMillis, holds.dueMillis());
+    dueMillis = Math.min(dueMillis, store.cacheHolds.dueMillis());
     return dueMillis == Long.MAX_VALUE ? Optional.empty() : Optional.of(new Alarm(dueMillis, CHECK_DEADLINES));
   }
 

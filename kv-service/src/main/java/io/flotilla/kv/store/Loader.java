@@ -3,6 +3,7 @@ package io.flotilla.kv.store;
 import io.flotilla.kv.BackupState;
 import io.flotilla.kv.BackupState.Phase;
 import io.flotilla.kv.BackupState.Restore;
+import io.flotilla.kv.Claim;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.RestoreCommand;
@@ -10,6 +11,7 @@ import io.flotilla.kv.SavedKey;
 import io.flotilla.kv.StoredLease;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /** A group's side of a restore. While the group is closed, only this class changes its keys. */
 final class Loader {
@@ -23,7 +25,7 @@ final class Loader {
     switch (command) {
       case RestoreCommand.CloseForRestore(var revision, var backup) -> {
         if (isFree(state) && !state.hasSeen(revision)) {
-          store.setRestore(new Restore(revision, backup, Phase.CLOSED));
+          closeAfterCaches(new Restore(revision, backup, Phase.CLOSED));
         }
       }
       case RestoreCommand.AbandonRestore(var revision) -> {
@@ -49,6 +51,17 @@ final class Loader {
   private boolean isFree(BackupState state) {
     boolean isIdle = !state.isClosed() && !state.contents().isMoving() && !store.keyLocks.isHeld();
     return isIdle && state.contents().isUnused() && !state.served().isEmpty();
+  }
+
+  /** A near-cache may know that a key is absent. Once the group is closed, a cache can read nothing until the end. */
+  private void closeAfterCaches(Restore closed) {
+    Footprint all = Footprint.writing(Span.ALL);
+    if (store.cacheHolds.block(all)) {
+      store.cacheHolds.want(all);
+      store.keyLocks.reserve(new Claim(new UUID(1, closed.revision()), 0, false), all, false);
+    } else {
+      store.setRestore(closed);
+    }
   }
 
   private void load(SavedKey saved, long restoreRevision) {

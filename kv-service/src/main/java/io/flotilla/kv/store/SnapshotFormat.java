@@ -55,6 +55,9 @@ final class SnapshotFormat {
   @Since(2)
   record RestorePart(BackupState.Restore restore) implements NamedPart {}
 
+  @Since(2)
+  record CacheHoldPart(CacheHolds.Saved hold) implements NamedPart {}
+
   /** The content of a snapshot. */
   private record State(long revision, long timeMillis, View<Versioned> records, List<Session> sessions, List<StoredLease> leases,
       List<History.Saved> history, byte[] moves, List<Votes.Stored> votes, List<KeyLocks.Reservation> reservations,
@@ -65,6 +68,7 @@ final class SnapshotFormat {
     List<NamedPart> parts = new ArrayList<>();
     holds.current().map(HoldPart::new).ifPresent(parts::add);
     store.restore().map(RestorePart::new).ifPresent(parts::add);
+    store.cacheHolds.view().stream().map(CacheHoldPart::new).forEach(parts::add);
     State state = new State(store.revisions.latest(), store.revisions.timeMillis(), store.records.store().view(), sessions.view(),
         List.copyOf(store.leases.byId().values()), store.history.view(), MovesSnapshot.CODEC.encode(MovesSnapshot.of(store, moves)), votes.view(),
         store.keyLocks.reservations(), parts);
@@ -187,6 +191,7 @@ final class SnapshotFormat {
       switch (part) {
         case HoldPart(var hold) -> holds.set(Optional.of(hold));
         case RestorePart(var restore) -> store.setRestore(restore);
+        case CacheHoldPart(var hold) -> store.cacheHolds.restore(hold);
       }
     }
     long computed = crc.getValue();

@@ -34,6 +34,7 @@ final class Store {
   final Revisions revisions;
   final Records records;
   final Leases leases;
+  final CacheHolds cacheHolds;
   final KeyLocks keyLocks;
   private final Locks locks;
   /** Only a statistic, and not a part of the replicated state. */
@@ -46,7 +47,8 @@ final class Store {
     records = new Records(empty, revisions);
     leases = new Leases(ranges, revisions);
     locks = new Locks(leases, revisions);
-    keyLocks = new KeyLocks(revisions, level);
+    cacheHolds = new CacheHolds(revisions, ranges);
+    keyLocks = new KeyLocks(revisions, cacheHolds, level);
   }
 
   /** Applies a write whose first key this group serves. */

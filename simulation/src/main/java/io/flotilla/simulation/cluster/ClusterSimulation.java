@@ -3,6 +3,7 @@ package io.flotilla.simulation.cluster;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.AccessService;
@@ -22,6 +23,7 @@ import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.backup.Backups;
 import io.flotilla.kv.backup.Restores;
+import io.flotilla.kv.cache.NearCaches;
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.kv.client.KvSettings;
 import io.flotilla.kv.coordination.CoordinationClient;
@@ -266,6 +268,16 @@ public final class ClusterSimulation {
   /** The administration of shards through this node. */
   public ShardAdmin shards(String node) {
     return started.get(node).store().shards();
+  }
+
+  /** This node's side of near-caches. */
+  public NearCaches caches(String node) {
+    return started.get(node).store().caches();
+  }
+
+  /** What the node knows about the cluster. */
+  public ClusterView view(String node) {
+    return contextOf(node).directory().latest();
   }
 
   /** Begins backups on this node, which sends its requests through {@code groups}. */

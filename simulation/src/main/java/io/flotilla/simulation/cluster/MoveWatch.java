@@ -3,6 +3,7 @@ package io.flotilla.simulation.cluster;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.kv.BackupCommand;
+import io.flotilla.kv.CacheHold;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvQuery;
@@ -76,7 +77,7 @@ public final class MoveWatch {
           case WriteCommand write -> onWrite(write, phaseOf(write.write().keys().getFirst()), KvResult.CODEC.decodeTrusted(result));
           case VoteCommand vote -> votes.onApplied(vote, Vote.Reply.CODEC.decodeTrusted(result).vote());
           case KvCommand.ClaimedWrite _, KvCommand.ClaimedRead _, KvCommand.Refuse _, KvCommand.CheckDeadlines _, KvCommand.RaiseRevision _,
-              BackupCommand _, RestoreCommand _ -> { }
+              BackupCommand _, RestoreCommand _, CacheHold.Take _, CacheHold.Release _ -> { }
         }
         return result;
       }

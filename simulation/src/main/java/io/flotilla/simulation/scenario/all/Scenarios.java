@@ -3,6 +3,7 @@ package io.flotilla.simulation.scenario.all;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.backup.BackupScenarios;
 import io.flotilla.simulation.scenario.backup.RestoreScenarios;
+import io.flotilla.simulation.scenario.cache.CacheScenarios;
 import io.flotilla.simulation.scenario.cluster.AccessScenario;
 import io.flotilla.simulation.scenario.cluster.ClusterScenarios;
 import io.flotilla.simulation.scenario.cluster.ControllerScenarios;
@@ -61,7 +62,8 @@ public final class Scenarios {
       CoordinationScenarios.all(), TransactionFailures.all(), TransactionScenarios.all(), QueueScenarios.all(),
       MapReduceScenarios.all(),
       BackupScenarios.all(), RestoreScenarios.all(),
-      List.of(AccessScenario.scenario(), Playground.scenario(), SalvageScenario.scenario()), AddScenarios.all())
+      List.of(AccessScenario.scenario(), Playground.scenario(), SalvageScenario.scenario()), AddScenarios.all(),
+      CacheScenarios.all())
       .flatMap(List::stream).toList();
 
   private Scenarios() {}

@@ -7,6 +7,7 @@ import io.flotilla.simulation.linearizability.Call;
 import io.flotilla.simulation.linearizability.Outcome;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.backup.BackupSwarm;
+import io.flotilla.simulation.scenario.cache.CacheSwarm;
 import io.flotilla.simulation.scenario.cluster.PlacementSwarm;
 import io.flotilla.simulation.scenario.cluster.ShardSwarm;
 import io.flotilla.simulation.scenario.coordination.CoordinationScenarios;
@@ -31,7 +32,7 @@ public final class Swarm {
 
   public static List<Scenario> all() {
     return List.of(raft(), store(), shards(), PlacementSwarm.scenario(), CoordinationScenarios.swarm(), TransactionSwarm.scenario(),
-        BackupSwarm.backups(), BackupSwarm.restores(), AddSwarm.scenario());
+        BackupSwarm.backups(), BackupSwarm.restores(), AddSwarm.scenario(), CacheSwarm.scenario());
   }
 
   /** A Raft group with clients that propose and read. */
