@@ -257,4 +257,13 @@ class KvRoutesTest {
   private static byte[] utf8(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
   }
+
+  @Test
+  void aCheckableScanHasACheckUnlessItsRangeIsEmpty() {
+    assertThat(server.get("/v1/kv?prefix=a&checkable=true").body())
+        .contains("\"check\":{\"start\":\"a\",\"end\":\"b\",\"count\":0,\"revision\":0}");
+    assertThat(server.get("/v1/kv?prefix=a&start=b&checkable=true").body()).contains("\"check\":null");
+    assertThat(server.get("/v1/kv?checkable=yes").statusCode()).isEqualTo(400);
+    assertThat(server.get("/v1/kv?checkable=true&values=none").statusCode()).isEqualTo(400);
+  }
 }
