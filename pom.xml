@@ -25,10 +25,11 @@
     <module>cluster</module>
     <module>kv-service</module>
     <module>mapreduce</module>
-    <module>examples</module>
     <module>simulation</module>
     <module>benchmarks</module>
     <module>http-api</module>
+    <module>embedded/node</module>
+    <module>examples</module>
     <module>cli</module>
     <module>bom</module>
     <module>dist</module>
@@ -39,6 +40,11 @@
     <!-- The scenarios come last in the reactor because they depend on the topmost module. -->
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cli</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-client</artifactId><scope>test</scope></dependency>
+    <!-- The command line already brings the classes of http-api. -->
+    <dependency>
+      <groupId>io.flotilla</groupId><artifactId>flotilla-embedded</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>io.flotilla</groupId><artifactId>flotilla-http-api</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- The jar that scenarios submit. -->
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-examples</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <!-- The archive that a scenario unpacks. -->

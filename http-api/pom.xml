@@ -48,6 +48,20 @@
     <plugins>
       <!-- The class path of nodes: see 'flotilla'. -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The same classes for flotilla-embedded. With logback.xml, they would configure an application's log. -->
+            <id>library</id><goals><goal>jar</goal></goals>
+            <configuration>
+              <classifier>library</classifier>
+              <excludes><exclude>logback.xml</exclude></excludes>
+              <outputDirectory>${project.build.directory}/attached</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -14,6 +14,10 @@ paths:
           in: query
           description: Any text. The backup replaces an unfinished one with the same id.
           schema: {type: string}
+        - name: keys-only
+          in: query
+          description: Must be true if the cluster has groups of an application's state machines, because the file lacks them.
+          schema: {type: boolean, default: false}
       responses:
         '200':
           description: The file. If the backup fails later, the connection breaks.

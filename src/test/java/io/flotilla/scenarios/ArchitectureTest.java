@@ -27,6 +27,7 @@ class ArchitectureTest {
       .layer("convert").definedBy("io.flotilla.convert..", "io.flotilla.salvage..")
       .layer("tls").definedBy("io.flotilla.tls..", "io.flotilla.net..")
       .layer("http-api").definedBy("io.flotilla.http..", "io.flotilla.metrics..", "io.flotilla.node..")
+      .layer("embedded").definedBy("io.flotilla.embedded..")
       .layer("backup").definedBy("io.flotilla.backup..")
       .layer("benchmarks").definedBy("io.flotilla.bench..", "io.flotilla.terminal..")
       .layer("simulation").definedBy("io.flotilla.simulation..")
@@ -38,14 +39,16 @@ class ArchitectureTest {
           "io.flotilla.os..", "io.flotilla.text..")
       .whereLayer("cli").mayNotBeAccessedByAnyLayer()
       .whereLayer("convert").mayOnlyBeAccessedByLayers("cli")
-      .whereLayer("http-api").mayOnlyBeAccessedByLayers("cli")
+      .whereLayer("embedded").mayNotBeAccessedByAnyLayer()
+      .whereLayer("http-api").mayOnlyBeAccessedByLayers("cli", "embedded")
       .whereLayer("backup").mayOnlyBeAccessedByLayers("cli", "convert", "http-api")
       .whereLayer("benchmarks").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("simulation").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("mapreduce").mayOnlyBeAccessedByLayers("http-api", "simulation")
-      .whereLayer("kv-service").mayOnlyBeAccessedByLayers("cli", "convert", "http-api", "backup", "benchmarks", "simulation", "mapreduce")
-      .whereLayer("cluster").mayOnlyBeAccessedByLayers("convert", "http-api", "backup", "simulation", "mapreduce", "kv-service")
-      .whereLayer("actors").mayOnlyBeAccessedByLayers("convert", "http-api", "simulation", "mapreduce", "kv-service", "cluster");
+      .whereLayer("kv-service").mayOnlyBeAccessedByLayers("cli", "convert", "http-api", "backup", "benchmarks", "simulation", "mapreduce",
+          "embedded")
+      .whereLayer("cluster").mayOnlyBeAccessedByLayers("convert", "http-api", "backup", "simulation", "mapreduce", "kv-service", "embedded")
+      .whereLayer("actors").mayOnlyBeAccessedByLayers("convert", "http-api", "simulation", "mapreduce", "kv-service", "cluster", "embedded");
 
   @ArchTest
   static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.flotilla.(**)").should().beFreeOfCycles()

@@ -2,6 +2,7 @@ package io.flotilla.node;
 
 import com.typesafe.config.Config;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.Service;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.jobs.JobRoutes;
 import io.flotilla.kv.KvClient;
@@ -21,6 +22,7 @@ import io.flotilla.mapreduce.job.JobPlanner;
 import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.metrics.JobMetrics;
 import io.flotilla.persistence.rocksdb.PersistenceSettings;
+import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.settings.SettingsReader;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -28,7 +30,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** MapReduce on a real node: tasks that run on files and records, and the port for map output. */
 final class JobParts implements ServiceParts {
@@ -42,7 +46,24 @@ final class JobParts implements ServiceParts {
   /** Where the jobs of names other than administrators may read and write. */
   private final List<Path> jobFolders;
 
-  JobParts(Config config) {
+  /** A node without MapReduce still has the jobs' section, because it may get a replica of {@code meta}. */
+  private static final class Off implements ServiceParts, Service {
+    @Override
+    public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
+      return new Started(List.of(this), List.of());
+    }
+
+    @Override
+    public Map<Byte, Supplier<StateMachine>> sections() {
+      return JobService.SECTIONS;
+    }
+  }
+
+  static ServiceParts read(Config config) {
+    return NodeSettings.isEnabled(config, "flotilla.mapreduce") ? new JobParts(config) : new Off();
+  }
+
+  private JobParts(Config config) {
     settings = MapReduceSettings.from(AdvertisedAddresses.withShuffleHost(config));
     kv = KvSettings.from(config);
     dataFolder = PersistenceSettings.from(config).directory();

@@ -40,7 +40,7 @@ final class KvParts implements ServiceParts {
     List<Route> routes = Stream.of(
         StoreRoutes.of(store.client(), store.shards(), node.directory(), http, metrics),
         new CacheRoutes(store.caches(), http, metrics).routes(),
-        new BackupRoutes(store.backups(), access, blocking).routes(),
+        new BackupRoutes(store.backups(), access, () -> node.directory().latest().members().keySet(), blocking).routes(),
         new RestoreRoutes(store.restores(), access, http, blocking).routes()).flatMap(List::stream).toList();
     return new Started(List.of(store), routes, new StoreGauges(metrics, node.groups()));
   }

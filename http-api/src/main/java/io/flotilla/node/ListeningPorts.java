@@ -20,7 +20,7 @@ public final class ListeningPorts {
    *
    * @throws IllegalArgumentException if a port is in use, or the address does not belong to this machine
    */
-  static void check(NodeSettings node) {
+  public static void check(NodeSettings node) {
     Config bind = node.config().getConfig("pekko.remote.artery.bind");
     String host = bind.getString("hostname").isEmpty() ? node.self().host() : bind.getString("hostname");
     if (!host.startsWith("<")) { // Pekko replaces a value such as <getHostAddress>.

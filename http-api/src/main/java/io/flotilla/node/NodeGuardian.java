@@ -34,6 +34,9 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
   /** Asks for all routes of the REST API, so that the manual can be compared with them. */
   record GetRoutes(ActorRef<List<Route>> replyTo) implements Command {}
 
+  /** Completes the promise once all parts run and all ports are open. */
+  record WhenStarted(CompletableFuture<NodeParts> promise) implements Command {}
+
   private record Host(HostCommand command) implements Command {}
 
   private record ReplicaStopped(String groupId) implements Command {}
@@ -57,6 +60,7 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
   private final NodeSettings settings;
   private final CompletableFuture<NodeRun.Failure> end;
   private final NodeParts parts;
+  private final CompletableFuture<NodeParts> started = new CompletableFuture<>();
   private final ActorRef<ReplicaSupervisor.Stopped> replicaStopped;
   private final ActorRef<ReplicaSupervisor.Failed> replicaFailed;
 
@@ -74,7 +78,11 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
     this.parts = new NodeParts(context, settings, folder, context.messageAdapter(HostCommand.class, Host::new));
     context.watch(parts.manager());
     context.pipeToSelf(RocksPersistence.get(context.getSystem()).failure(), (cause, _) -> new DiskFailed(cause));
-    context.pipeToSelf(parts.serveHttp(), (binding, failure) -> failure == null ? new HttpBound(binding) : new HttpNotBound(failure));
+    if (settings.servedUrl().isPresent()) {
+      context.pipeToSelf(parts.serveHttp(), (binding, failure) -> failure == null ? new HttpBound(binding) : new HttpNotBound(failure));
+    } else {
+      onStarted();
+    }
   }
 
   /**
@@ -89,7 +97,8 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
         return new NodeGuardian(context, timers, settings, folder, end);
       } catch (RuntimeException cannotStart) { // for example, the database cannot be opened
         end.complete(new NodeRun.Failure(cannotStart, false));
-        return Behaviors.stopped();
+        context.getSystem().terminate(); // Unlike a stop of this actor, this also stops the services that have started.
+        return Behaviors.ignore();
       }
     }));
   }
@@ -105,6 +114,10 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
           settings.http().port(), Failures.describe(cause))));
       case DiskFailed(var cause) -> stop(cause);
       case GetRoutes(var replyTo) -> onGetRoutes(replyTo);
+      case WhenStarted(var promise) -> {
+        var _ = started.thenAccept(promise::complete);
+        yield this;
+      }
       case LookWhetherReady _ -> lookWhetherReady();
       case Looked(var readiness) -> onLooked(readiness);
     };
@@ -150,7 +163,13 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
 
   private Behavior<Command> onHttpBound(HttpServer.Binding binding) {
     parts.stopWithSystem(binding);
-    return lookWhetherReady();
+    onStarted();
+    return this;
+  }
+
+  private void onStarted() {
+    started.complete(parts);
+    context.getSelf().tell(LookWhetherReady.INSTANCE);
   }
 
   private Behavior<Command> onGetRoutes(ActorRef<List<Route>> replyTo) {
@@ -165,8 +184,8 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
 
   private Behavior<Command> onLooked(Optional<ClusterAdmin.Readiness> readiness) {
     if (readiness.map(ClusterAdmin.Readiness::ready).orElse(false)) {
-      context.getLog().info("{} is ready: {}, remoting at {}, data in {}", settings.self().id(), settings.httpUrl(),
-          settings.self().address(), settings.folder());
+      context.getLog().info("{} is ready: {}, remoting at {}, data in {}", settings.self().id(),
+          settings.servedUrl().orElse("no HTTP"), settings.self().address(), settings.folder());
     } else {
       timers.startSingleTimer(LookWhetherReady.INSTANCE, LOOK_AGAIN);
     }

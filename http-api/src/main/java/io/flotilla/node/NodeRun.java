@@ -5,10 +5,6 @@ import java.io.IOException;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,8 +27,6 @@ final class NodeRun {
   /** After a run of this length, the pause before a restart is the shortest again. */
   private static final Duration STABLE = Duration.ofMinutes(1);
 
-  /** Longer than all phases of an orderly stop together. */
-  private static final Duration STOP_LIMIT = Duration.ofMinutes(1);
 
   private final NodeSettings node;
   private final FolderLevel folder;
@@ -61,34 +55,18 @@ final class NodeRun {
     }
   }
 
-  private Optional<Failure> runOnce() throws InterruptedException {
-    CompletableFuture<Failure> failure = new CompletableFuture<>();
-    ActorSystem<NodeGuardian.Command> system;
-    try {
-      system = ActorSystem.create(NodeGuardian.create(node, folder, failure), NodeSettings.SYSTEM, node.config());
-    } catch (RuntimeException | LinkageError cannotStart) { // for example, the port for remoting is in use
-      return Optional.of(new Failure(
-          new IllegalStateException("cannot start the actor system at " + node.self().address(), cannotStart), false));
-    }
-    CompletableFuture<?> terminated = system.getWhenTerminated().toCompletableFuture();
-    CompletableFuture.anyOf(terminated, failure).join();
-    awaitStop(terminated);
-    return Optional.ofNullable(failure.getNow(null));
-  }
-
   /**
-   * Waits for the actor system to stop, or ends the process. Otherwise a thread that hangs in a disk operation could keep the old system
+   * Ends the process if the actor system does not stop. Otherwise a thread that hangs in a disk operation could keep the old system
    * running next to the new one.
    */
-  private void awaitStop(CompletableFuture<?> terminated) throws InterruptedException {
-    try {
-      terminated.get(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS);
-    } catch (TimeoutException _) {
-      LOG.error("{} did not stop within {} s, so the process exits", node.self().id(), STOP_LIMIT.toSeconds());
+  private Optional<Failure> runOnce() {
+    RunningNode running = RunningNode.start(node, folder);
+    Optional<Failure> failure = running.end().join();
+    if (!running.hasStopped()) {
+      LOG.error("{} did not stop within {} s, so the process exits", node.self().id(), RunningNode.STOP_LIMIT.toSeconds());
       Runtime.getRuntime().halt(1);
-    } catch (java.util.concurrent.ExecutionException e) {
-      throw new IllegalStateException(e);
     }
+    return failure;
   }
 
   /** Whether the disk failed, so that a restart may help. It does not help against damaged data or a port in use. */

@@ -50,7 +50,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   static final String REMOTING_TLS = "flotilla.remoting.tls";
 
   /** The services of every node, in the order of their start. */
-  private static final List<ServiceParts.Factory> SERVICES = List.of(KvParts::new, JobParts::new);
+  private static final List<ServiceParts.Factory> SERVICES = List.of(KvParts::new, JobParts::read);
 
   private static final String NODE_CONFIG = "flotilla-node.conf";
   private static final String ID = "flotilla.node.id";
@@ -81,8 +81,14 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
 
   /** The same for a node that also has these services. */
   static NodeSettings from(Config given, List<ServiceParts.Factory> more) {
+    NodeSettings settings = from(given, ConfigFactory.defaultReference(), more);
+    var _ = LogSettings.from(given);
+    return settings;
+  }
+
+  /** The same with these defaults of Flotilla and its libraries. It ignores {@code flotilla.log}, and needs no Logback. */
+  public static NodeSettings from(Config given, Config reference, List<ServiceParts.Factory> more) {
     Config operator = OldKeys.translate(given);
-    Config reference = ConfigFactory.defaultReference();
     Config base = operator.withFallback(ConfigFactory.parseResources(NODE_CONFIG)).withFallback(TcpTap.CONFIG).withFallback(reference).resolve();
     UnknownKeys.check(operator, base, reference);
     Config config = RemotingConfig.of(base).withFallback(base).resolve();
@@ -92,7 +98,6 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     List<Contact> all = new ArrayList<>(initial);
     all.addAll(NodeList.read(config, CONTACTS));
     var _ = RemotingLimits.from(config);
-    var _ = LogSettings.from(operator);
     reader.integer(HTTP_PORT, 1, SettingsReader.MAX_PORT); // the port is published to other nodes, so it must not be chosen at random
     HttpSettings http = HttpSettings.from(config);
     KvSettings kv = KvSettings.from(config);
@@ -108,8 +113,19 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     return settings;
   }
 
+  /** Reads the key {@code enabled} of a block. An embedded node has replaced {@code auto} by {@code off}. */
+  static boolean isEnabled(Config config, String block) {
+    SettingsReader reader = SettingsReader.ofBlock(config, block);
+    return reader.isAuto("enabled") || reader.isOn("enabled");
+  }
+
+  /** The {@link #httpUrl}, or empty if HTTP is off. */
+  public Optional<String> servedUrl() {
+    return isEnabled(config, "flotilla.http") ? Optional.of(httpUrl) : Optional.empty();
+  }
+
   NodeCore.Settings core() {
-    return new NodeCore.Settings(self, Optional.of(httpUrl), zone, contacts, founding, raft, kv.routing(), placement,
+    return new NodeCore.Settings(self, servedUrl(), zone, contacts, founding, raft, kv.routing(), placement,
         BuildInfo.version());
   }
 
@@ -121,7 +137,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   /** All ports except that of remoting, which Pekko opens. */
   List<Port> ports() {
     Port rest = new Port("HTTP", "flotilla.http", http.host(), http.port(), Optional.of("flotilla.http.tls"));
-    return Stream.concat(servicePorts().stream(), Stream.of(rest)).toList();
+    return Stream.concat(servicePorts().stream(), servedUrl().map(_ -> rest).stream()).toList();
   }
 
   private void refuseOpenDoors(SettingsReader reader) {

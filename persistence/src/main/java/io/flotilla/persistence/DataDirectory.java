@@ -15,6 +15,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +35,8 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
   /** What a node creates, replaces and deletes in its folder, apart from the database. */
   private static final List<String> OWN_NAMES = List.of("reserve", "spool", "mapreduce", "mapreduce-jobs", "access-token");
   private static final int MAX_HOLDER_BYTES = 64;
+  /** The real paths of the folders that this JVM has locked. Closing a second channel to a lock file would release its lock. */
+  private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
 
   /** This process must not use the folder. The message gives the folder, the expected value and the actual one. */
   public static final class RefusedException extends RuntimeException {
@@ -42,13 +46,15 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
   }
 
   private final Path path;
+  private final Path realPath;
   private final FileChannel lockFile;
   private final FileLock lock;
   private final byte[] formerHolder;
   private volatile FormatFile format;
 
-  private DataDirectory(Path path, FileChannel lockFile, FileLock lock, byte[] formerHolder, FormatFile format) {
+  private DataDirectory(Path path, Path realPath, FileChannel lockFile, FileLock lock, byte[] formerHolder, FormatFile format) {
     this.path = path;
+    this.realPath = realPath;
     this.lockFile = lockFile;
     this.lock = lock;
     this.formerHolder = formerHolder;
@@ -66,7 +72,7 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
     try {
       PrivateFolders.create(path);
       refuseForeignFiles(path);
-      DataDirectory opened = lock(path, nodeId);
+      DataDirectory opened = lockOnce(path, nodeId);
       PrivateFolders.warningFor(path).ifPresent(warning -> LOG.warn("{}", warning));
       return opened;
     } catch (IOException e) {
@@ -111,6 +117,8 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
       lockFile.close();
     } catch (IOException e) {
       throw new UncheckedIOException("The lock on " + path + " cannot be released: " + e, e);
+    } finally {
+      LOCKED.remove(realPath);
     }
   }
 
@@ -144,8 +152,21 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
     return format;
   }
 
+  private static DataDirectory lockOnce(Path path, String nodeId) throws IOException {
+    Path realPath = path.toRealPath();
+    if (!LOCKED.add(realPath)) {
+      throw new RefusedException(path, "process %s uses it".formatted(ProcessHandle.current().pid()));
+    }
+    try {
+      return lock(path, realPath, nodeId);
+    } catch (IOException | RuntimeException e) {
+      LOCKED.remove(realPath);
+      throw e;
+    }
+  }
+
   /** Only the process with the lock reads the marker. Otherwise two nodes could both find a new folder, and each mark it as its own. */
-  private static DataDirectory lock(Path path, String nodeId) throws IOException {
+  private static DataDirectory lock(Path path, Path realPath, String nodeId) throws IOException {
     FileChannel file = FileChannel.open(
         path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
     try {
@@ -156,7 +177,7 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
       FormatFile format = readOrMark(path, nodeId);
       byte[] formerHolder = read(file);
       write(file, Long.toString(ProcessHandle.current().pid()).getBytes(StandardCharsets.US_ASCII));
-      return new DataDirectory(path, file, lock.get(), formerHolder, format);
+      return new DataDirectory(path, realPath, file, lock.get(), formerHolder, format);
     } catch (IOException | RuntimeException e) {
       file.close();
       throw e;

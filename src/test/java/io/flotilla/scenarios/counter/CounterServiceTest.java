@@ -146,8 +146,8 @@ class CounterServiceTest {
       node.kill();
 
       node.start("data", off);
-      node.awaitRefusal("this node has no service for groups of the kind counter");
-      node.stop();
+      assertThat(node.awaitExit()).isEqualTo(1);
+      assertThat(node.log()).contains("n1 has a replica of counter_1, but lacks the state machine counter");
 
       node.start(CounterParts.class, "data", on);
       node.awaitReady();

@@ -36,6 +36,9 @@ final class CreateCommand implements Callable<Integer> {
   @Parameters(paramLabel = "FILE", description = "the new file, such as shop.gz")
   private Path file;
 
+  @Option(names = "--keys-only", description = "accept that the backup lacks the groups of your own state machines")
+  private boolean keysOnly;
+
   @Option(names = "--json", description = "print JSON")
   private boolean json;
 
@@ -49,7 +52,7 @@ final class CreateCommand implements Callable<Integer> {
 
   /** All attempts have the same id. Otherwise one whose node has died would block the next one for a minute. */
   private BackupSummary create(Endpoints nodes, PrintWriter err) throws IOException {
-    Endpoints.Request request = Endpoints.Request.get("/v1/backup?id=" + UUID.randomUUID());
+    Endpoints.Request request = Endpoints.Request.get("/v1/backup?id=" + UUID.randomUUID() + (keysOnly ? "&keys-only=true" : ""));
     for (int attempt = 1;; attempt++) {
       try (NewBackupFile target = NewBackupFile.create(file); InputStream body = nodes.download(request)) {
         try {

@@ -7,9 +7,11 @@ import io.flotilla.cluster.Reachability;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.placement.Plan;
+import io.flotilla.cluster.placement.Survey;
 import io.flotilla.cluster.placement.Tolerance;
 import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.NodeEntry;
 import io.flotilla.cluster.registry.Registry;
@@ -108,6 +110,21 @@ public final class RegistryAdmin implements ClusterAdmin {
 
   @Override
   public CompletionStage<AdminReply> changeMembers(String groupId, SortedSet<String> voters, SortedSet<String> learners) {
+    if (!GroupKinds.isOfService(groupId)) {
+      return setMembers(groupId, voters, learners);
+    }
+    return RegistryChanges.with(planner.overview(), overview -> {
+      Survey survey = overview.survey();
+      List<String> unable = survey.registry().currentNodes().stream().map(NodeEntry::id)
+          .filter(node -> voters.contains(node) || learners.contains(node))
+          .filter(node -> !survey.registry().hasReplica(groupId, node) && !survey.canRun(groupId, node)).toList();
+      return unable.isEmpty() || !survey.registry().groups().containsKey(groupId) ? setMembers(groupId, voters, learners)
+          : new AdminReply.Conflict("%s cannot join %s: a new member must run, and have the state machine %s"
+              .formatted(unable, groupId, GroupKinds.of(groupId))).now();
+    });
+  }
+
+  private CompletionStage<AdminReply> setMembers(String groupId, SortedSet<String> voters, SortedSet<String> learners) {
     Members wanted = new Members(voters, learners);
     return RegistryChanges.with(changes.read(), before -> silentVoters(before, groupId, voters).thenCompose(silent ->
         !silent.isEmpty() && 2 * silent.size() >= voters.size()

@@ -454,6 +454,9 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
 
   private void carryOut(Action action) {
     switch (action) {
+      // The planner moves such a replica away. If the node recorded it, the node could not start again until then.
+      case Action.Start(var replica) when factory.lacksCode(replica.groupId()) ->
+          failures.put(replica.groupId(), "this node lacks the group's state machine");
       case Action.Start(var replica) -> {
         remember(record.with(replica));
         failures.remove(replica.groupId());

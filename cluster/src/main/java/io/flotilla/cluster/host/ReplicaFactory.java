@@ -14,4 +14,9 @@ public interface ReplicaFactory {
    * @param bootstrap the first membership, if the replica's log is empty
    */
   ReplicaSpec create(String groupId, long generation, PeerId self, Membership bootstrap);
+
+  /** Whether this node lacks the group's state machine. */
+  default boolean lacksCode(String groupId) {
+    return false;
+  }
 }

@@ -14,15 +14,19 @@ import io.flotilla.cluster.client.ViewFollower;
 import io.flotilla.cluster.client.ViewProtocol;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.host.NodeGate;
+import io.flotilla.cluster.host.ReplicaFactory;
 import io.flotilla.cluster.host.Standing;
+import io.flotilla.cluster.host.StoredNode;
 import io.flotilla.cluster.host.Views;
 import io.flotilla.cluster.placement.PlacementSettings;
 import io.flotilla.cluster.planner.Overview;
 import io.flotilla.cluster.planner.Planner;
 import io.flotilla.cluster.planner.Reporter;
+import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.upgrade.UpgradeAdmin;
 import io.flotilla.cluster.upgrade.Upgrader;
 import io.flotilla.cluster.upgrade.Upgrades;
+import io.flotilla.codec.MalformedException;
 import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.NodeBudget;
@@ -126,8 +130,13 @@ public final class NodeCore {
     return service;
   }
 
-  /** Starts the replicas. {@code onPlan} gets the overview of each of the planner's rounds, while this node plans. */
+  /**
+   * Starts the replicas. {@code onPlan} gets the overview of each of the planner's rounds, while this node plans.
+   *
+   * @throws IllegalStateException if the node has a replica of a service that it lacks
+   */
   public Running start(Consumer<Optional<Overview>> onPlan) {
+    storedReplicas().forEach(replica -> requireCode(replica.groupId()));
     node.spawn(pulses.exchange(settings.raft()), Pulses.NAME);
     ActorRef<GroupManager.Command> manager = startManager();
     startPlanning(onPlan);
@@ -137,24 +146,50 @@ public final class NodeCore {
     return new Running(manager, admin, new PlacementAdmin(node.groups(), node.planner(), node.clock()), startUpgrader());
   }
 
+  private List<StoredNode.Replica> storedReplicas() {
+    Optional<byte[]> record = platform.nodeRecord().read();
+    try {
+      return record.isEmpty() ? List.of() : StoredNode.decode(settings.self().id(), record.get()).replicas();
+    } catch (MalformedException _) {
+      return List.of(); // The manager reports the damage.
+    }
+  }
+
+  /** Otherwise a rolling restart with the wrong program would seem to work, and take the group's replicas one by one. */
+  private void requireCode(String groupId) {
+    if (services.lacksCode(groupId)) {
+      throw new IllegalStateException("%s has a replica of %s, but lacks the state machine %s; start the program that has it"
+          .formatted(settings.self().id(), groupId, GroupKinds.of(groupId)));
+    }
+  }
+
   private ActorRef<GroupManager.Command> startManager() {
     RandomGenerator random = node.newRandom();
     String newFolderId = new UUID(random.nextLong(), random.nextLong()).toString();
     GroupManager.Settings own = new GroupManager.Settings(settings.self(), settings.http(), settings.zone(), settings.founding(),
         REGISTRY_RETRY_INTERVAL, newFolderId);
     return node.spawnBlocking(GroupManager.create(own, node.directory(), platform.actors(), node.groups(), platform.nodeRecord(),
-        gate, this::specify, platform.host()), GroupManager.NAME);
+        gate, new Replicas(), platform.host()), GroupManager.NAME);
   }
 
-  private ReplicaSpec specify(String groupId, long generation, PeerId self, Membership bootstrap) {
-    return platform.specify(new ReplicaParts(groupId, generation, self, bootstrap, settings.raft(),
-        () -> platform.withLevels(groupId, generation, services.newMachine(groupId, generation)),
-        peer -> node.directory().latest().addressOf(peer).filter(gate::mayReplicateTo), budget, pulses));
+  private final class Replicas implements ReplicaFactory {
+    @Override
+    public ReplicaSpec create(String groupId, long generation, PeerId self, Membership bootstrap) {
+      return platform.specify(new ReplicaParts(groupId, generation, self, bootstrap, settings.raft(),
+          () -> platform.withLevels(groupId, generation, services.newMachine(groupId, generation)),
+          peer -> node.directory().latest().addressOf(peer).filter(gate::mayReplicateTo), budget, pulses));
+    }
+
+    @Override
+    public boolean lacksCode(String groupId) {
+      return services.lacksCode(groupId);
+    }
   }
 
   private void startPlanning(Consumer<Optional<Overview>> onPlan) {
     LongSupplier freeBytes = () -> platform.hasRoom() ? budget.freeStateBytes() : 0;
-    Reporter reporter = new Reporter(node.self(), node.directory(), node.actors(), services.shardMeter(), freeBytes, node.clock());
+    Reporter reporter = new Reporter(node.self(), node.directory(), node.actors(), services.shardMeter(), services.kinds(),
+        freeBytes, node.clock());
     node.spawn(reporter.serve(), Reporter.NAME);
     node.spawnBlocking(Planner.create(new Planner.Setup(node.self(), settings.placement(), node.directory(), node.actors(),
         node.groups(), node.clock(), onPlan)), Planner.NAME);

@@ -25,7 +25,7 @@ public interface Service {
 
   /**
    * The state machines of the service's groups, by their kind ({@code GroupKinds}). A service that is off must still
-   * return them, because the planner may put a replica on any node. Their commands and queries must not
+   * return them, because a node that lacks the kind of one of its replicas does not start. Their commands and queries must not
    * begin with the byte -128, which belongs to the levels. A sealed interface of records never does.
    */
   default Map<String, MachineFactory> kinds() {

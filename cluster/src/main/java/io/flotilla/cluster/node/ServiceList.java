@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 
 /** The services of one node, in the order of their start. Thread-safe. */
 final class ServiceList {
@@ -57,6 +58,14 @@ final class ServiceList {
     return services.stream().map(service -> service.kinds().get(kind)).filter(Objects::nonNull).findFirst()
         .orElseThrow(() -> UnknownEntryException.ofKind(kind))
         .create(groupId, generation);
+  }
+
+  Set<String> kinds() {
+    return services.stream().flatMap(service -> service.kinds().keySet().stream()).collect(Collectors.toSet());
+  }
+
+  boolean lacksCode(String groupId) {
+    return GroupKinds.isOfService(groupId) && !kinds().contains(GroupKinds.of(groupId));
   }
 
   List<String> wantedGroups() {

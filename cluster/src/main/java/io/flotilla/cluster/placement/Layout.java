@@ -88,7 +88,8 @@ final class Layout {
   }
 
   private Stream<String> targets(String groupId, Set<String> voters) {
-    return usable.stream().filter(node -> !voters.contains(node) && freeBytes.get(node) > groupBytes.getOrDefault(groupId, 0L));
+    return usable.stream().filter(node -> !voters.contains(node) && freeBytes.get(node) > groupBytes.getOrDefault(groupId, 0L))
+        .filter(node -> survey.canRun(groupId, node));
   }
 
   private List<String> zonesWithout(String node, Set<String> voters) {

@@ -35,6 +35,11 @@ public record Plan(List<PlanStep> steps) {
       if (!mayShrink && others.size() < needed) {
         return Optional.of("%s needs %d nodes, but the other active nodes are only %s; add a node first".formatted(group.id(), needed, others));
       }
+      List<String> able = others.stream().filter(other -> survey.canRun(group.id(), other)).toList();
+      if (!mayShrink && able.size() < needed) {
+        return Optional.of("%s needs %d nodes, but of the other active nodes only %s have its state machine; add a node first"
+            .formatted(group.id(), needed, able));
+      }
       if (!mayShrink && losesZone && zonesLeft < needed) {
         return Optional.of("it is the last active node in zone '%s', and the %d replicas of %s would have only %d zones; add a node there first"
             .formatted(survey.zoneOf(node), needed, group.id(), zonesLeft));

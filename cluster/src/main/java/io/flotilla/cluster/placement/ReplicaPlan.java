@@ -58,7 +58,7 @@ final class ReplicaPlan {
   }
 
   static Optional<SortedSet<String>> nodesFor(Survey survey, String groupId) {
-    int size = Math.clamp(survey.possibleVoters(), 1, survey.settings().replicationFactor());
+    int size = Math.clamp(survey.possibleVoters(groupId), 1, survey.settings().replicationFactor());
     return Optional.<SortedSet<String>>of(new Layout(survey).resized(groupId, List.of(), size)).filter(nodes -> nodes.size() == size);
   }
 
@@ -88,8 +88,8 @@ final class ReplicaPlan {
   }
 
   private Optional<String> obstacleToJoin(GroupEntry group, String node) {
-    if (survey.mustBeEmptied(node)) {
-      return Optional.of(stateOf(node));
+    if (mustLeave(group, node)) {
+      return Optional.of(reasonToLeave(node));
     }
     if (!survey.answers(node)) {
       return Optional.of(node + " is silent").filter(_ -> survey.silenceOf(node).compareTo(CANCEL_AFTER) >= 0);
@@ -116,7 +116,8 @@ final class ReplicaPlan {
   private void emptyNodes(GroupEntry group) {
     Members now = layout.membersOf(group);
     // Lost nodes come last, so that they are the first to be replaced if there are too few other nodes.
-    List<String> leaving = now.all().stream().filter(survey::mustBeEmptied).sorted(Comparator.comparing(node -> !survey.answers(node))).toList();
+    List<String> leaving = now.all().stream().filter(node -> mustLeave(group, node))
+        .sorted(Comparator.comparing(node -> !survey.answers(node))).toList();
     if (leaving.isEmpty()) {
       return;
     }
@@ -124,7 +125,7 @@ final class ReplicaPlan {
     NavigableSet<String> voters = layout.resized(group.id(), without(now.voters(), leaving), size);
     leaving.stream().filter(node -> now.voters().contains(node)).limit(size - voters.size()).forEach(voters::add);
     Members next = Members.of(voters, without(without(now.learners(), leaving), voters));
-    String reason = leaving.stream().map(this::stateOf).collect(Collectors.joining(", "));
+    String reason = leaving.stream().map(this::reasonToLeave).collect(Collectors.joining(", "));
     Optional<String> obstacle = obstacleToLeave(group, now, next);
     if (obstacle.isEmpty()) {
       change(group, next, reason, true);
@@ -145,14 +146,20 @@ final class ReplicaPlan {
     return survey.hasMajority(group, next) ? Optional.empty() : Optional.of("most of the remaining %s have failed".formatted(next));
   }
 
-  private String stateOf(String node) {
-    return node + " is " + survey.registry().nodes().get(node).state().label();
+  /** A node can lose a group's code by a restart, just after the planner has chosen it. */
+  private boolean mustLeave(GroupEntry group, String node) {
+    return survey.mustBeEmptied(node) || survey.lacksCode(group.id(), node);
+  }
+
+  private String reasonToLeave(String node) {
+    return survey.mustBeEmptied(node) ? node + " is " + survey.registry().nodes().get(node).state().label()
+        : node + " lacks the group's state machine";
   }
 
   /** A group that already lacks a replica is not changed only for the sake of balance. */
   private boolean isMovable(GroupEntry group) {
     return !group.pinned() && !group.leaving() && survey.leaderOf(group).isPresent() && layout.membersOf(group).voters().stream()
-        .noneMatch(node -> survey.hasFailed(group, node) || survey.mustBeEmptied(node));
+        .noneMatch(node -> survey.hasFailed(group, node) || mustLeave(group, node));
   }
 
   private void resize(GroupEntry group) {

@@ -1,6 +1,7 @@
 package io.flotilla.cluster.placement;
 
 import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.NodeEntry;
 import io.flotilla.cluster.registry.NodeState;
@@ -82,6 +83,17 @@ public record Survey(PlacementSettings settings, Registry registry, SortedMap<St
 
   // Groups
 
+  /** Whether the node is known to lack the group's state machine. False for a silent node. */
+  boolean lacksCode(String groupId, String node) {
+    return GroupKinds.isOfService(groupId) && answers(node)
+        && !reports.get(node).replicas().containsKey(GroupKinds.firstGroupOf(GroupKinds.of(groupId)));
+  }
+
+  /** Whether the node answers, and has the group's state machine. */
+  public boolean canRun(String groupId, String node) {
+    return answers(node) && !lacksCode(groupId, node);
+  }
+
   Collection<GroupEntry> groups() {
     return registry.groups().values();
   }
@@ -117,12 +129,13 @@ public record Survey(PlacementSettings settings, Registry registry, SortedMap<St
   int wantedVoters(GroupEntry group) {
     int current = group.desired().voters().size();
     int factor = group.id().equals(Registry.META) ? Math.max(META_REPLICAS, settings.replicationFactor()) : settings.replicationFactor();
-    return group.pinned() ? current : Math.min(factor, Math.max(possibleVoters(), Math.min(current, settings.replicationFactor())));
+    return group.pinned() ? current : Math.min(factor, Math.max(possibleVoters(group.id()), Math.min(current, settings.replicationFactor())));
   }
 
   /** An even number of voters survives no more failures than one voter fewer. But with two nodes, the second one protects against a lost disk. */
-  int possibleVoters() {
-    int nodes = (int) registry.currentNodes().stream().filter(node -> node.state() != NodeState.DRAINING).count();
+  int possibleVoters(String groupId) {
+    int nodes = (int) registry.currentNodes().stream().filter(node -> node.state() != NodeState.DRAINING)
+        .filter(node -> !lacksCode(groupId, node.id())).count();
     return nodes == 2 || nodes % 2 == 1 ? nodes : nodes - 1;
   }
 

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -42,12 +43,20 @@ public final class Reporter {
   private final ClusterDirectory directory;
   private final NodeActors actors;
   private final ShardMeter meter;
+  private final List<String> runnableGroups;
   private final LongSupplier freeBytes;
   private final RaftClock clock;
   private final long startedNanos;
 
-  /** Creates the reporter of a node. {@code freeBytes} returns {@link NodeReport#freeBytes}, and must be thread-safe. */
-  public Reporter(Contact self, ClusterDirectory directory, NodeActors actors, ShardMeter meter, LongSupplier freeBytes, RaftClock clock) {
+  /**
+   * Creates the reporter of a node.
+   *
+   * @param kinds the kinds of groups whose code the node has
+   * @param freeBytes returns {@link NodeReport#freeBytes}, and must be thread-safe
+   */
+  public Reporter(Contact self, ClusterDirectory directory, NodeActors actors, ShardMeter meter, Set<String> kinds,
+      LongSupplier freeBytes, RaftClock clock) {
+    this.runnableGroups = kinds.stream().map(GroupKinds::firstGroupOf).filter(GroupKinds::isOfService).toList();
     this.self = self;
     this.directory = directory;
     this.actors = actors;
@@ -71,8 +80,12 @@ public final class Reporter {
   private CompletionStage<SortedMap<String, NodeReport.Replica>> replicas(ActorSystem<?> system, ClusterView view) {
     return Asks.gather(view.members().entrySet().stream().filter(group -> group.getValue().contains(self.id())).map(group -> Asks
         .<RaftPeer.Command, ReplicaStatus>maybeAsk(system, actors.replica(self.address(), group.getKey()), RaftPeer.GetStatus::new, STATUS_LIMIT)))
-        .thenApply(statuses -> new TreeMap<>(statuses.stream().flatMap(Optional::stream)
-            .collect(Collectors.toMap(ReplicaStatus::groupId, Reporter::replica))));
+        .thenApply(statuses -> {
+          SortedMap<String, NodeReport.Replica> replicas = new TreeMap<>();
+          runnableGroups.forEach(groupId -> replicas.put(groupId, NodeReport.Replica.NONE));
+          statuses.stream().flatMap(Optional::stream).forEach(status -> replicas.put(status.groupId(), replica(status)));
+          return replicas;
+        });
   }
 
   private static NodeReport.Replica replica(ReplicaStatus status) {

@@ -39,6 +39,11 @@ public final class GroupKinds {
     return SERVICE_ID.matcher(groupId).matches();
   }
 
+  /** The id of the first group of a service's kind. */
+  public static String firstGroupOf(String kind) {
+    return kind + "_1";
+  }
+
   /** The level of the group's first entry. No older program runs a service's group, so that one need not be raised first. */
   public static int firstLevelOf(String groupId) {
     return isOfService(groupId) ? SERVICE_LEVEL : Level.FIRST;

@@ -8,6 +8,7 @@ import io.flotilla.simulation.scenario.cluster.AccessScenario;
 import io.flotilla.simulation.scenario.cluster.ClusterScenarios;
 import io.flotilla.simulation.scenario.cluster.ControllerScenarios;
 import io.flotilla.simulation.scenario.cluster.IdentityScenarios;
+import io.flotilla.simulation.scenario.cluster.MachineScenarios;
 import io.flotilla.simulation.scenario.cluster.MovePitfallScenarios;
 import io.flotilla.simulation.scenario.cluster.MoverScenarios;
 import io.flotilla.simulation.scenario.cluster.PlacementScenarios;
@@ -57,7 +58,7 @@ public final class Scenarios {
       SnapshotPitfallScenarios.all(), CatchUpScenarios.all(), NarrowLinkScenarios.all(), DiskPitfallScenarios.all(), FullDiskScenarios.all(), LogPitfallScenarios.all(),
       ReadPitfallScenarios.all(),
       StorePitfallScenarios.all(), SessionPitfallScenarios.all(), RouterPitfallScenarios.all(), ClusterScenarios.all(), RestScenarios.all(),
-      IdentityScenarios.all(), UpgradeScenarios.all(),
+      IdentityScenarios.all(), UpgradeScenarios.all(), MachineScenarios.all(),
       ShardScenarios.all(), MoverScenarios.all(), MovePitfallScenarios.all(), ControllerScenarios.all(), PlacementScenarios.all(),
       CoordinationScenarios.all(), TransactionFailures.all(), TransactionScenarios.all(), QueueScenarios.all(),
       MapReduceScenarios.all(),

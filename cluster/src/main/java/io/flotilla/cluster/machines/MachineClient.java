@@ -1,0 +1,111 @@
+package io.flotilla.cluster.machines;
+
+import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.client.GroupReply;
+import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.cluster.machines.MachineCommand.Stamped;
+import io.flotilla.cluster.registry.GroupKinds;
+import java.time.Duration;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+
+/** Sends commands and queries to the group of an application's machine. Results complete on the router's thread. Thread-safe. */
+public final class MachineClient {
+  /** How a command or a query has ended. */
+  public sealed interface Result {
+    record Replied(byte[] reply) implements Result {}
+
+    /** The machine has run, but its reply is lost. */
+    record ReplyTooLarge(String detail) implements Result {}
+
+    record Thrown(String detail) implements Result {}
+
+    record NotApplied(String detail) implements Result {}
+
+    record Unknown(String detail) implements Result {}
+  }
+
+  private final String name;
+  private final String groupId;
+  private final GroupClient groups;
+  private final ClusterDirectory directory;
+  private final UUID sessionId;
+  private final NavigableSet<Long> outstanding = new TreeSet<>();
+  private long nextSequence;
+
+  MachineClient(String name, GroupClient groups, ClusterDirectory directory, UUID sessionId) {
+    this.name = name;
+    this.groupId = GroupKinds.firstGroupOf(name);
+    this.groups = groups;
+    this.directory = directory;
+    this.sessionId = sessionId;
+  }
+
+  /** Repeats the command in this client's own session until it has a result, or until the time limit. */
+  public CompletionStage<Result> propose(byte[] command, Duration limit) {
+    Stamped stamped = stamp(command);
+    return send(stamped, limit).whenComplete((_, _) -> settle(stamped.sequence()));
+  }
+
+  /** The same in the caller's session, which has one command at a time. So the caller can repeat the command on any node. */
+  public CompletionStage<Result> propose(UUID session, long sequence, byte[] command, Duration limit) {
+    return send(new Stamped(session, sequence, sequence, command), limit);
+  }
+
+  /** A linearizable query. It waits while the machine answers "not yet". */
+  public CompletionStage<Result> query(byte[] query, Duration limit) {
+    return send(GroupRequest.Kind.LONG_QUERY, SessionMachine.wrapQuery(query), limit);
+  }
+
+  private synchronized Stamped stamp(byte[] command) {
+    long sequence = nextSequence++;
+    outstanding.add(sequence);
+    return new Stamped(sessionId, sequence, outstanding.first(), command);
+  }
+
+  private synchronized void settle(long sequence) {
+    outstanding.remove(sequence);
+  }
+
+  private CompletionStage<Result> send(Stamped command, Duration limit) {
+    return send(GroupRequest.Kind.COMMAND, MachineCommand.CODEC.encode(command), limit);
+  }
+
+  private CompletionStage<Result> send(GroupRequest.Kind kind, byte[] payload, Duration limit) {
+    return groups.send(new GroupRequest(groupId, kind, payload, limit, false)).thenApply(reply -> switch (reply) {
+      case GroupReply.Answered(var bytes) -> resultOf(MachineReply.CODEC.decodeTrusted(bytes));
+      case GroupReply.NotApplied(var reason) -> new Result.NotApplied(describe(reason, limit));
+      case GroupReply.TooLarge(var maxBytes) -> new Result.NotApplied(
+          "the request to %s has %d bytes with its header, and must have at most %d".formatted(name, payload.length, maxBytes));
+      case GroupReply.Failed _ -> new Result.Thrown("%s has failed; the log of its leader has the reason".formatted(groupId));
+      case GroupReply.OutcomeUnknown _ -> new Result.Unknown(
+          "%s did not reply within %d ms; the command may have been applied".formatted(groupId, limit.toMillis()));
+    });
+  }
+
+  private Result resultOf(MachineReply reply) {
+    return switch (reply) {
+      case MachineReply.Returned(var bytes) -> new Result.Replied(bytes);
+      case MachineReply.Oversized(var sizeBytes) -> new Result.ReplyTooLarge(
+          "%s has returned %d bytes, and a reply must have at most %d".formatted(name, sizeBytes, SessionMachine.MAX_REPLY_BYTES));
+      case MachineReply.Threw(var exception) -> new Result.Thrown("%s threw %s".formatted(name, exception));
+      case MachineReply.Superseded _ -> new Result.Unknown(
+          "%s has applied a later command of this session, and no longer knows the outcome of this one".formatted(name));
+      case MachineReply.Malformed _ -> new Result.NotApplied("the leader of %s cannot read the command".formatted(groupId));
+    };
+  }
+
+  private String describe(GroupReply.Reason reason, Duration limit) {
+    return switch (reason) {
+      case NO_LEADER -> directory.latest().members().containsKey(groupId) ? groupId + " has no leader"
+          : "this node knows no group %s; a node that has the machine %s creates it once it is ready".formatted(groupId, name);
+      case OVERLOADED -> groupId + " is overloaded: too many requests in progress";
+      case STATE_FULL -> groupId + " is full: its leader has reached flotilla.raft.max-state-size";
+      case DISKS_FULL -> "the disks of %s are full".formatted(groupId);
+      case TIMED_OUT -> "%s had no answer within %d ms".formatted(name, limit.toMillis());
+    };
+  }
+}

@@ -1,0 +1,27 @@
+package io.flotilla.cluster.machines;
+
+import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
+
+/** What the group of an application's machine answers to a command or a query. */
+sealed interface MachineReply {
+  RecordCodec<MachineReply> CODEC = RecordCodec.of(MachineReply.class);
+
+  @Since(2)
+  record Returned(byte[] bytes) implements MachineReply {}
+
+  /** The machine's reply would not fit into a message. */
+  @Since(2)
+  record Oversized(int sizeBytes) implements MachineReply {}
+
+  @Since(2)
+  record Threw(String exception) implements MachineReply {}
+
+  /** The session has moved on, so the reply is gone if there ever was one. */
+  @Since(2)
+  record Superseded() implements MachineReply {}
+
+  /** The bytes were no {@link MachineCommand}, and did not enter the log. */
+  @Since(2)
+  record Malformed() implements MachineReply {}
+}

@@ -1,0 +1,57 @@
+package io.flotilla.cluster.machines;
+
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.Service;
+import io.flotilla.cluster.registry.GroupKinds;
+import io.flotilla.raft.machine.StateMachine;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/** An application's state machines on one node. Each name is a kind of group, with one group. */
+public final class MachineService implements Service {
+  /** Later services of Flotilla take their kinds from here, so that they clash with no application. */
+  private static final String RESERVED = "flotilla";
+
+  private final NodeContext node;
+  private final UUID sessionId;
+  private final Map<String, MachineFactory> kinds = new TreeMap<>();
+  private final Map<String, MachineClient> clients = new ConcurrentHashMap<>();
+
+  /** {@code machines} creates the empty machines, by their names. */
+  public MachineService(NodeContext node, Map<String, Supplier<? extends StateMachine>> machines) {
+    this.node = node;
+    RandomGenerator random = node.newRandom();
+    sessionId = new UUID(random.nextLong(), random.nextLong());
+    machines.forEach((name, machine) -> kinds.put(checked(name), (_, _) -> new SessionMachine(name, machine.get())));
+  }
+
+  /** Returns the name, or throws an {@link IllegalArgumentException} with the rule. */
+  public static String checked(String name) {
+    if (!GroupKinds.isOfService(GroupKinds.firstGroupOf(name)) || name.startsWith(RESERVED)) {
+      throw new IllegalArgumentException(("machine '%s': a name must be 1 to 27 lower-case letters, digits and hyphens, a letter "
+          + "first. It must not be kv or meta, or begin with %s").formatted(name, RESERVED));
+    }
+    return name;
+  }
+
+  /** The client of a machine. This node need not have the machine itself. */
+  public MachineClient client(String name) {
+    return clients.computeIfAbsent(checked(name), _ -> new MachineClient(name, node.groups(), node.directory(), sessionId));
+  }
+
+  @Override
+  public Map<String, MachineFactory> kinds() {
+    return Map.copyOf(kinds);
+  }
+
+  @Override
+  public SortedSet<String> wantedGroups() {
+    return new TreeSet<>(kinds.keySet().stream().map(GroupKinds::firstGroupOf).toList());
+  }
+}

@@ -1,0 +1,103 @@
+package io.flotilla.cluster.machines;
+
+import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/** Applies each stamp only once (Raft §8). It keeps a reply until its sender no longer waits for it. Not thread-safe. */
+final class MachineSessions {
+  /** A session ends after this much of the group's time without a command. Old logs are replayed, so it must not change. */
+  static final Duration TIMEOUT = Duration.ofHours(1);
+
+  private static final long SESSION_BYTES = 200;
+  private static final long REPLY_BYTES = 80;
+
+  /** The sessions in a snapshot, the least recently used first. */
+  @Since(2)
+  record Saved(List<SavedSession> sessions) {
+    static final RecordCodec<Saved> CODEC = RecordCodec.of(Saved.class);
+  }
+
+  @Since(2)
+  record SavedSession(UUID id, long lastUsedMillis, long firstOutstanding, List<SavedReply> replies) {}
+
+  @Since(2)
+  record SavedReply(long sequence, byte[] reply) {}
+
+  private static final class Session {
+    final NavigableMap<Long, byte[]> replies = new TreeMap<>();
+    long firstOutstanding;
+    long lastUsedMillis;
+  }
+
+  private final LinkedHashMap<UUID, Session> byLastUse = new LinkedHashMap<>();
+  private long replyBytes;
+
+  static MachineSessions of(Saved saved) {
+    MachineSessions sessions = new MachineSessions();
+    for (SavedSession stored : saved.sessions()) {
+      Session session = sessions.use(stored.id(), stored.lastUsedMillis(), stored.firstOutstanding());
+      stored.replies().forEach(reply -> sessions.keep(session, reply.sequence(), reply.reply()));
+    }
+    return sessions;
+  }
+
+  /** Returns the encoded {@link MachineReply}. {@code apply} is called only for a stamp that is new. */
+  byte[] once(MachineCommand.Stamped command, long timeMillis, Supplier<MachineReply> apply) {
+    forgetUnusedSince(timeMillis - TIMEOUT.toMillis());
+    Session session = use(command.sessionId(), timeMillis, command.firstOutstanding());
+    if (command.sequence() < session.firstOutstanding) {
+      return MachineReply.CODEC.encode(new MachineReply.Superseded());
+    }
+    if (!session.replies.containsKey(command.sequence())) {
+      keep(session, command.sequence(), MachineReply.CODEC.encode(apply.get()));
+    }
+    return session.replies.get(command.sequence());
+  }
+
+  private Session use(UUID id, long timeMillis, long firstOutstanding) {
+    Session session = byLastUse.computeIfAbsent(id, _ -> new Session());
+    byLastUse.putLast(id, session);
+    session.lastUsedMillis = timeMillis;
+    session.firstOutstanding = Math.max(session.firstOutstanding, firstOutstanding);
+    drop(session.replies.headMap(session.firstOutstanding));
+    return session;
+  }
+
+  private void keep(Session session, long sequence, byte[] reply) {
+    session.replies.put(sequence, reply);
+    replyBytes += REPLY_BYTES + reply.length;
+  }
+
+  private void drop(SortedMap<Long, byte[]> replies) {
+    replies.values().forEach(reply -> replyBytes -= REPLY_BYTES + reply.length);
+    replies.clear();
+  }
+
+  private void forgetUnusedSince(long millis) {
+    while (!byLastUse.isEmpty() && byLastUse.firstEntry().getValue().lastUsedMillis < millis) {
+      drop(byLastUse.pollFirstEntry().getValue().replies);
+    }
+  }
+
+  /** A copy for another thread. It shares the bytes of the replies. */
+  Saved view() {
+    return new Saved(byLastUse.entrySet().stream().map(entry -> saved(entry.getKey(), entry.getValue())).toList());
+  }
+
+  private static SavedSession saved(UUID id, Session session) {
+    return new SavedSession(id, session.lastUsedMillis, session.firstOutstanding,
+        session.replies.entrySet().stream().map(reply -> new SavedReply(reply.getKey(), reply.getValue())).toList());
+  }
+
+  long sizeBytes() {
+    return SESSION_BYTES * byLastUse.size() + replyBytes;
+  }
+}

@@ -1,0 +1,156 @@
+package io.flotilla.cluster.machines;
+
+import io.flotilla.cluster.machines.MachineCommand.Alarmed;
+import io.flotilla.cluster.machines.MachineCommand.Stamped;
+import io.flotilla.codec.MalformedException;
+import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.raft.machine.CommandCheck;
+import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.UnknownEntryException;
+import java.io.DataInputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An application's state machine with sessions around it, so that a repeated command is applied only once.
+ *
+ * <p>A query is the byte 0, followed by the application's bytes. A snapshot is the length of the sessions as four bytes, the
+ * sessions, and the application's snapshot.
+ */
+public final class SessionMachine implements StateMachine {
+  static final int MAX_REPLY_BYTES = 1 << 20;
+
+  private static final Logger LOG = LoggerFactory.getLogger(SessionMachine.class);
+  private static final int MAX_EXCEPTION_CHARS = 1_000;
+
+  private final String name;
+  private final StateMachine machine;
+  private MachineSessions sessions = new MachineSessions();
+  private int level;
+
+  public SessionMachine(String name, StateMachine machine) {
+    this.name = name;
+    this.machine = machine;
+  }
+
+  static byte[] wrapQuery(byte[] query) {
+    return ByteBuffer.allocate(1 + query.length).put((byte) 0).put(query).array();
+  }
+
+  @Override
+  public byte[] apply(long index, long timeMillis, byte[] bytes) {
+    try {
+      return switch (MachineCommand.CODEC.decode(bytes)) {
+        case Stamped stamped -> sessions.once(stamped, timeMillis, () -> run(index, timeMillis, stamped.command()));
+        case Alarmed(var command) -> MachineReply.CODEC.encode(run(index, timeMillis, command));
+      };
+    } catch (MalformedException malformed) {
+      UnknownEntryException.throwUnlessUnchecked(index, level, malformed.getMessage());
+      return MachineReply.CODEC.encode(new MachineReply.Malformed());
+    }
+  }
+
+  /** The session keeps an exception like any reply. Otherwise a late copy could succeed after its sender saw the failure. */
+  private MachineReply run(long index, long timeMillis, byte[] command) {
+    try {
+      return replyOf(machine.apply(index, timeMillis, command));
+    } catch (UnknownEntryException unknown) {
+      throw unknown;
+    } catch (Exception | AssertionError | StackOverflowError thrown) { // Other JVM languages also throw checked exceptions.
+      LOG.warn("The state machine {} threw an exception at index {}", name, index, thrown);
+      return replyOf(thrown);
+    }
+  }
+
+  @Override
+  public Optional<byte[]> query(byte[] query) {
+    try {
+      return machine.query(Arrays.copyOfRange(query, 1, query.length)).map(SessionMachine::replyOf).map(MachineReply.CODEC::encode);
+    } catch (Exception | AssertionError | StackOverflowError thrown) {
+      LOG.warn("The state machine {} threw an exception at a query", name, thrown);
+      return Optional.of(MachineReply.CODEC.encode(replyOf(thrown)));
+    }
+  }
+
+  private static MachineReply replyOf(byte[] returned) {
+    byte[] bytes = returned == null ? new byte[0] : returned;
+    return bytes.length > MAX_REPLY_BYTES ? new MachineReply.Oversized(bytes.length) : new MachineReply.Returned(bytes);
+  }
+
+  private static MachineReply replyOf(Throwable thrown) {
+    StringBuilder text = new StringBuilder();
+    thrown.toString().codePoints().limit(MAX_EXCEPTION_CHARS).forEach(text::appendCodePoint);
+    return new MachineReply.Threw(text.toString());
+  }
+
+  @Override
+  public CommandCheck commandCheck() {
+    CommandCheck own = machine.commandCheck();
+    return bytes -> {
+      try {
+        return own.refusalOf(MachineCommand.CODEC.decode(bytes).command()).map(SessionMachine::replyOf).map(MachineReply.CODEC::encode);
+      } catch (MalformedException _) {
+        return Optional.of(MachineReply.CODEC.encode(new MachineReply.Malformed()));
+      } catch (RuntimeException thrown) {
+        return Optional.of(MachineReply.CODEC.encode(replyOf(thrown)));
+      }
+    };
+  }
+
+  @Override
+  public SnapshotContent snapshot() {
+    MachineSessions.Saved saved = sessions.view();
+    SnapshotContent content = machine.snapshot();
+    return out -> {
+      byte[] bytes = MachineSessions.Saved.CODEC.encode(saved);
+      out.write(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).array());
+      out.write(bytes);
+      content.writeTo(new StayingOpen(out));
+    };
+  }
+
+  @Override
+  public void restore(InputStream content) throws IOException {
+    int length = new DataInputStream(content).readInt();
+    sessions = MachineSessions.of(MachineSessions.Saved.CODEC.decode(content.readNBytes(length)));
+    machine.restore(content);
+  }
+
+  @Override
+  public long sizeBytes() {
+    return sessions.sizeBytes() + Math.max(0, machine.sizeBytes());
+  }
+
+  @Override
+  public Optional<Alarm> alarm() {
+    return machine.alarm().map(alarm -> new Alarm(alarm.timeMillis(), MachineCommand.CODEC.encode(new Alarmed(alarm.command()))));
+  }
+
+  @Override
+  public void useLevel(int next) {
+    level = next;
+    machine.useLevel(next);
+  }
+
+  /** Many serializers close the stream that they write to. */
+  private static final class StayingOpen extends FilterOutputStream {
+    StayingOpen(OutputStream out) {
+      super(out);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      out.write(bytes, offset, length);
+    }
+
+    @Override
+    public void close() {}
+  }
+}

@@ -1,0 +1,9 @@
+/**
+ * Runs the state machines of an application, each in a group of its own.
+ *
+ * <p>Start at {@link io.flotilla.cluster.machines.MachineService}. Its {@link io.flotilla.cluster.machines.MachineClient}
+ * stamps each command, and the {@code SessionMachine} around the application's machine applies each stamp only once.
+ *
+ * <p>Rules: the application's bytes are always wrapped, so they may have any form. What its machine throws is a reply.
+ */
+package io.flotilla.cluster.machines;

@@ -1,0 +1,121 @@
+package io.flotilla.cluster.machines;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.raft.machine.StateMachine;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class SessionMachineTest {
+  private static final UUID SESSION = new UUID(1, 2);
+
+  /** Counts its commands, and replies with each one. It always has an alarm. */
+  private static final class Echo implements StateMachine {
+    int applied;
+
+    @Override
+    public byte[] apply(long index, long timeMillis, byte[] command) {
+      applied++;
+      return command;
+    }
+
+    @Override
+    public Optional<byte[]> query(byte[] query) {
+      return Optional.of(query);
+    }
+
+    @Override
+    public SnapshotContent snapshot() {
+      int frozen = applied;
+      return out -> out.write(frozen);
+    }
+
+    @Override
+    public void restore(InputStream content) throws IOException {
+      applied = content.read();
+    }
+
+    @Override
+    public long sizeBytes() {
+      return 0;
+    }
+
+    @Override
+    public Optional<Alarm> alarm() {
+      return Optional.of(new Alarm(5, new byte[] {Byte.MIN_VALUE}));
+    }
+  }
+
+  private final Echo echo = new Echo();
+  private final SessionMachine machine = new SessionMachine("echo", echo);
+
+  private MachineReply apply(UUID session, long sequence, long timeMillis, byte[] command) {
+    byte[] stamped = MachineCommand.CODEC.encode(new MachineCommand.Stamped(session, sequence, sequence, command));
+    return MachineReply.CODEC.decodeTrusted(machine.apply(1, timeMillis, stamped));
+  }
+
+  private static byte[] bytesOf(MachineReply reply) {
+    return ((MachineReply.Returned) reply).bytes();
+  }
+
+  @Test
+  void anyBytesPassThroughAndNoneEnterTheLogWithoutAStamp() {
+    Random random = new Random(1);
+    for (int sequence = 0; sequence < 2_000; sequence++) {
+      byte[] bytes = new byte[random.nextInt(40)];
+      random.nextBytes(bytes);
+      assertThat(bytesOf(apply(SESSION, sequence, 0, bytes))).isEqualTo(bytes);
+      assertThat(bytesOf(MachineReply.CODEC.decodeTrusted(machine.query(SessionMachine.wrapQuery(bytes)).orElseThrow()))).isEqualTo(bytes);
+      assertThat(machine.commandCheck().refusalOf(bytes)).isPresent();
+    }
+    assertThat(machine.sizeBytes()).as("only the last reply is kept").isLessThan(500);
+  }
+
+  @Test
+  void aSessionEndsAnHourAfterItsLastCommand() {
+    long hourMillis = MachineSessions.TIMEOUT.toMillis();
+    apply(SESSION, 0, 0, new byte[10_000]);
+    apply(SESSION, 0, hourMillis, new byte[10_000]);
+    assertThat(echo.applied).isEqualTo(1);
+    apply(new UUID(3, 4), 0, 2 * hourMillis, new byte[0]);
+    assertThat(machine.sizeBytes()).isGreaterThan(10_000);
+    apply(new UUID(3, 4), 1, 2 * hourMillis + 1, new byte[0]);
+    assertThat(machine.sizeBytes()).isLessThan(500);
+  }
+
+  @Test
+  void aReplyThatFitsNoMessageIsReportedAndNotKept() {
+    int sizeBytes = SessionMachine.MAX_REPLY_BYTES + 1;
+    assertThat(apply(SESSION, 0, 0, new byte[sizeBytes])).isEqualTo(new MachineReply.Oversized(sizeBytes));
+    assertThat(machine.sizeBytes()).isLessThan(500);
+  }
+
+  @Test
+  void anAlarmReachesTheMachine() {
+    byte[] command = machine.alarm().orElseThrow().command();
+    assertThat(machine.commandCheck().refusalOf(command)).isEmpty();
+    assertThat(bytesOf(MachineReply.CODEC.decodeTrusted(machine.apply(1, 5, command)))).containsExactly(Byte.MIN_VALUE);
+  }
+
+  @Test
+  void theFormatOfASnapshotNeverChanges() throws IOException {
+    byte[] recorded = HexFormat.of().parseHex("000000210100000000000000010000000000000002080601060b0852657475726e6564010501");
+    apply(SESSION, 3, 4, new byte[] {5});
+    ByteArrayOutputStream written = new ByteArrayOutputStream();
+    machine.snapshot().writeTo(written);
+    assertThat(written.toByteArray()).isEqualTo(recorded);
+
+    apply(SESSION, 4, 4, new byte[0]);
+    machine.restore(new ByteArrayInputStream(recorded));
+    assertThat(bytesOf(apply(SESSION, 3, 4, new byte[0]))).containsExactly(5);
+    assertThat(echo.applied).isEqualTo(1);
+  }
+}

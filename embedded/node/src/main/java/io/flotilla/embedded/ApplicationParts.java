@@ -1,0 +1,91 @@
+package io.flotilla.embedded;
+
+import io.flotilla.cluster.machines.MachineService;
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.http.HttpContext;
+import io.flotilla.kv.KvClient;
+import io.flotilla.kv.KvReply;
+import io.flotilla.kv.client.GuardedClient;
+import io.flotilla.kv.client.KvClients;
+import io.flotilla.kv.client.KvSettings;
+import io.flotilla.kv.coordination.CoordinationClient;
+import io.flotilla.node.ServiceParts;
+import io.flotilla.raft.machine.StateMachine;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.Props;
+
+/** What an embedded node has in addition to a process: the application's machines, and its clients. Thread-safe. */
+final class ApplicationParts implements ServiceParts {
+  private record Running(NodeContext node, MachineService machines, CoordinationClient client) {}
+
+  private final Map<String, Supplier<? extends StateMachine>> machines;
+  private final OpenCalls calls = new OpenCalls();
+  private final CompletableFuture<Running> running = new CompletableFuture<>();
+
+  ApplicationParts(Map<String, Supplier<? extends StateMachine>> machines) {
+    this.machines = Map.copyOf(machines);
+  }
+
+  /** The application gets a client of its own, so that closing it does not affect the REST API. */
+  @Override
+  public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
+    KvSettings settings = KvSettings.from(node.system().settings().config());
+    KvClient store = new Store(KvClients.inNode(node.groups(), node.directory(), settings, node.time(), node.newRandom()));
+    CoordinationClient client = new CoordinationClient(store, node.groups(), node.directory(), node.time(), node.newRandom(),
+        (hub, name) -> node.system().systemActorOf(hub, name, Props.empty()));
+    MachineService service = new MachineService(node, machines);
+    running.complete(new Running(node, service, client));
+    return new Started(List.of(service), List.of());
+  }
+
+  CoordinationClient client() {
+    return running.join().client();
+  }
+
+  MachineGroup group(String name) {
+    return new MachineGroup(running.join().machines().client(name), calls, MachineGroup.DEFAULT_TIMEOUT);
+  }
+
+  /** Whether the node knows no other node, neither from its configuration nor from its data. */
+  boolean isAlone() {
+    NodeContext node = running.join().node();
+    return node.directory().latest().addresses().keySet().stream().allMatch(node.self().id()::equals);
+  }
+
+  /** Ends the application's watches, and reports its leases as lost. They need a running node for that. */
+  void closeClient() {
+    if (running.isDone()) {
+      client().close();
+    }
+  }
+
+  /** Ends the calls that the stopped node has not answered. */
+  void endCalls() {
+    calls.close();
+  }
+
+  private final class Store extends GuardedClient {
+    private final KvClient routed;
+
+    Store(KvClient routed) {
+      super(routed);
+      this.routed = routed;
+    }
+
+    @Override
+    protected CompletionStage<KvReply> guard(Supplier<CompletionStage<KvReply>> request) {
+      return calls.make(request, () -> CompletableFuture.failedFuture(new IllegalStateException("the node has stopped")),
+          new KvReply.OutcomeUnknown());
+    }
+
+    @Override
+    public void close() {
+      routed.close();
+    }
+  }
+}

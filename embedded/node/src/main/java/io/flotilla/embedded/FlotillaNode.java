@@ -1,0 +1,245 @@
+package io.flotilla.embedded;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.flotilla.cluster.admin.ClusterAdmin;
+import io.flotilla.cluster.machines.MachineService;
+import io.flotilla.kv.coordination.CoordinationClient;
+import io.flotilla.node.ListeningPorts;
+import io.flotilla.node.NodeSettings;
+import io.flotilla.node.RunningNode;
+import io.flotilla.persistence.DataDirectory;
+import io.flotilla.raft.machine.StateMachine;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * A node inside an application. It has its own actor system, never ends the JVM, and adds no shutdown hook. Thread-safe.
+ *
+ * {@snippet :
+ * try (FlotillaNode node = FlotillaNode.builder(config).machine("orders", Orders::new).start()) {
+ *   node.client().put("greeting", bytes).toCompletableFuture().join();
+ *   byte[] reply = node.group("orders").propose(command).join();
+ * }
+ * }
+ */
+public final class FlotillaNode implements AutoCloseable {
+  private static final long LOOK_AGAIN_MILLIS = 20;
+  private static final long READINESS_SECONDS = 5;
+
+  private final NodeSettings settings;
+  private final ApplicationParts application;
+  private final RunningNode running;
+  private final CompletableFuture<Optional<IllegalStateException>> end;
+
+  private FlotillaNode(NodeSettings settings, ApplicationParts application, DataDirectory folder) {
+    this.settings = settings;
+    this.application = application;
+    running = RunningNode.start(settings, folder);
+    end = running.ended().toCompletableFuture().whenCompleteAsync((_, _) -> {
+      try (folder) {
+        application.endCalls();
+        application.closeClient();
+      }
+    }, Thread::startVirtualThread);
+  }
+
+  /**
+   * Begins to describe a node.
+   *
+   * @param config only its block {@code flotilla} is used. It must set {@code persistence.directory} and
+   *     {@code raft.max-state-size}. If it names no nodes, this node founds a cluster of its own
+   */
+  public static Builder builder(Config config) {
+    return new Builder(Objects.requireNonNull(config, "config"));
+  }
+
+  /** The node's id, {@code flotilla.node.id}. */
+  public String id() {
+    return settings.self().id();
+  }
+
+  /** The URL of the REST API. Empty unless {@code flotilla.http.enabled = on}. */
+  public Optional<String> httpUrl() {
+    return settings.servedUrl();
+  }
+
+  /** The client of the cluster's keys, leases, locks and watches. It has all permissions, and is closed with the node. */
+  public CoordinationClient client() {
+    return application.client();
+  }
+
+  /**
+   * The group of the machine with this name. This node need not have the machine itself.
+   *
+   * @throws IllegalArgumentException if no machine can have this name
+   */
+  public MachineGroup group(String name) {
+    return application.group(name);
+  }
+
+  /** The reasons that {@code /readyz} would show. Empty if the node is ready. Blocks for a moment. */
+  public List<String> whyNotReady() {
+    List<String> silent = List.of("this node does not answer");
+    return end.isDone() ? List.of("this node has stopped") : running.readiness().toCompletableFuture()
+        .thenApply(ClusterAdmin.Readiness::reasons).orTimeout(READINESS_SECONDS, TimeUnit.SECONDS).exceptionally(_ -> silent).join();
+  }
+
+  /**
+   * Waits until each replica of this node has a leader and has caught up, and the groups of its machines exist.
+   *
+   * @throws IllegalStateException with the reasons, if the time is up or the node has stopped
+   */
+  public void awaitReady(Duration timeout) {
+    awaitReadyWhile(() -> true, timeout);
+  }
+
+  private void awaitReadyWhile(BooleanSupplier isWorthIt, Duration timeout) {
+    long startNanos = System.nanoTime();
+    for (List<String> reasons = whyNotReady(); !reasons.isEmpty() && isWorthIt.getAsBoolean(); reasons = whyNotReady()) {
+      throwIfEnded();
+      if (Duration.ofNanos(System.nanoTime() - startNanos).compareTo(timeout) >= 0 || Thread.currentThread().isInterrupted()) {
+        throw new IllegalStateException("%s is not ready: %s".formatted(id(), String.join("; ", reasons)));
+      }
+      end.copy().completeOnTimeout(Optional.empty(), LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS).join();
+    }
+  }
+
+  private void throwIfEnded() {
+    if (end.isDone()) {
+      throw end.join().orElseGet(() -> new IllegalStateException(id() + " has stopped"));
+    }
+  }
+
+  /**
+   * Completes when the node has stopped, and has released its ports and its folder. After a failure, such as one of the disk, it
+   * completes with an {@link IllegalStateException}. The application may then start a new node with the same configuration.
+   */
+  public CompletableFuture<Void> ended() {
+    return end.thenAccept(failure -> {
+      if (failure.isPresent()) {
+        throw failure.get();
+      }
+    });
+  }
+
+  /** Hands the node's leaderships over, stops it, and waits for that. It may be called again. Only {@link #ended} reports failures. */
+  @Override
+  public void close() {
+    stopBy(running::stop);
+  }
+
+  /** For tests: like {@link #close}, but without a handover. The other nodes must notice the loss and elect leaders. */
+  public void crash() {
+    stopBy(running::crash);
+  }
+
+  private void stopBy(Runnable stop) {
+    try {
+      application.closeClient();
+    } finally {
+      stop.run();
+      end.join();
+    }
+  }
+
+  /** Describes a node. Not thread-safe. */
+  public static final class Builder {
+    private final Config config;
+    private final Map<String, Supplier<? extends StateMachine>> machines = new TreeMap<>();
+    private Config pekko = ConfigFactory.empty();
+    private Duration startTimeout = Duration.ofMinutes(1);
+
+    private Builder(Config config) {
+      this.config = config;
+    }
+
+    /**
+     * Adds a state machine. The cluster creates the group {@code NAME_1} for it, on the nodes that have a machine of this name.
+     *
+     * @param name 1 to 27 lower-case letters, digits and hyphens, a letter first; not {@code kv}, {@code meta} or {@code flotilla…}
+     * @param factory returns a new, empty machine at each call. This method calls it to check that
+     * @throws IllegalArgumentException if the name is invalid or taken, or the factory returns no new machine
+     */
+    public Builder machine(String name, Supplier<? extends StateMachine> factory) {
+      if (machines.containsKey(MachineService.checked(name))) {
+        throw new IllegalArgumentException("machine '%s': the name is already taken".formatted(name));
+      }
+      requireNewMachines(name, factory);
+      machines.put(name, factory);
+      return this;
+    }
+
+    /** A replica that restarts applies its log again. A machine that it had used before would see each command twice. */
+    @SuppressWarnings("ReferenceEquality") // Two empty machines may be equal.
+    private static void requireNewMachines(String name, Supplier<? extends StateMachine> factory) {
+      StateMachine first = factory.get();
+      if (first == null || first == factory.get()) {
+        throw new IllegalArgumentException("machine '%s': the factory must return a new machine at each call".formatted(name));
+      }
+    }
+
+    /** Sets keys below {@code pekko} for the node's actor system, such as the size of its messages. Few nodes need this. */
+    public Builder pekko(Config settings) {
+      pekko = settings.withOnlyPath("pekko");
+      return this;
+    }
+
+    /** Sets how long {@link #start} waits for a node that is alone. The default is a minute. */
+    public Builder startTimeout(Duration timeout) {
+      startTimeout = Objects.requireNonNull(timeout, "timeout");
+      return this;
+    }
+
+    /**
+     * Starts the node. If it is alone in its cluster, waits until it is ready. Otherwise it may need nodes that are not started
+     * yet, so this returns once its ports are open: see {@link FlotillaNode#awaitReady}. After an exception, nothing is left running.
+     *
+     * @throws IllegalArgumentException if a setting is wrong, or a port is in use. The message has the key or port, and the rule
+     * @throws IllegalStateException if the folder cannot be used, it has a replica of a machine that was not added, or the time is up
+     */
+    public FlotillaNode start() {
+      // Pekko and its configuration find classes and defaults through this loader. A pool's thread may have another one.
+      Thread thread = Thread.currentThread();
+      ClassLoader callers = thread.getContextClassLoader();
+      thread.setContextClassLoader(FlotillaNode.class.getClassLoader());
+      try {
+        return awaitStart(launch());
+      } finally {
+        thread.setContextClassLoader(callers);
+      }
+    }
+
+    private FlotillaNode launch() {
+      ApplicationParts application = new ApplicationParts(machines);
+      NodeSettings settings = EmbeddedConfig.read(config, pekko, application);
+      ListeningPorts.check(settings);
+      try {
+        return new FlotillaNode(settings, application, DataDirectory.open(settings.folder(), settings.self().id()));
+      } catch (DataDirectory.RefusedException | UncheckedIOException refused) {
+        throw new IllegalStateException(refused.getMessage(), refused);
+      }
+    }
+
+    private FlotillaNode awaitStart(FlotillaNode node) {
+      try {
+        CompletableFuture.anyOf(node.running.started().toCompletableFuture(), node.end).join();
+        node.throwIfEnded();
+        node.awaitReadyWhile(node.application::isAlone, startTimeout);
+        return node;
+      } catch (RuntimeException failed) {
+        node.crash();
+        throw failed;
+      }
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package io.flotilla.embedded;
+
+import io.flotilla.cluster.machines.MachineClient;
+import io.flotilla.cluster.machines.MachineClient.Result;
+import io.flotilla.embedded.MachineException.Outcome;
+import io.flotilla.kv.SessionStamp;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * The replicas of one of the application's state machines. Commands, queries and replies may be any bytes. Thread-safe.
+ *
+ * <p>Each result completes within the timeout: with the machine's reply, or with a {@link MachineException}. It completes on a
+ * virtual thread, so callbacks may block. Commands that are in progress at the same time are applied in any order.
+ */
+public final class MachineGroup {
+  static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+
+  /** Sessions last an hour, so the copies of a command must end well before that. */
+  private static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
+  private static final Result NOT_SENT = new Result.NotApplied("the node has stopped");
+  private static final Result CUT_OFF = new Result.Unknown("the node has stopped; the command may have been applied");
+
+  private final MachineClient client;
+  private final OpenCalls calls;
+  private final Duration timeout;
+
+  MachineGroup(MachineClient client, OpenCalls calls, Duration timeout) {
+    this.client = client;
+    this.calls = calls;
+    this.timeout = timeout;
+  }
+
+  /** The same group with another timeout than 30 seconds. It must be positive, and at most ten minutes. */
+  public MachineGroup withTimeout(Duration timeout) {
+    if (!timeout.isPositive() || timeout.compareTo(MAX_TIMEOUT) > 0) {
+      throw new IllegalArgumentException("timeout = %s: must be positive, and at most 10 minutes".formatted(timeout));
+    }
+    return new MachineGroup(client, calls, timeout);
+  }
+
+  /** Applies the command on all replicas. The node repeats it if a leader fails, and it is still applied only once. */
+  public CompletableFuture<byte[]> propose(byte[] command) {
+    Objects.requireNonNull(command, "command");
+    return call(() -> client.propose(command, timeout), CUT_OFF);
+  }
+
+  /**
+   * The same with the caller's stamp. For an hour, a call with the same stamp on any node returns the first reply, and applies
+   * nothing. So the caller can repeat a command whose outcome is unknown.
+   *
+   * @param stamp a session has one command at a time, and each new one has a higher sequence number
+   */
+  public CompletableFuture<byte[]> propose(byte[] command, SessionStamp stamp) {
+    Objects.requireNonNull(command, "command");
+    return call(() -> client.propose(stamp.sessionId(), stamp.sequence(), command, timeout), CUT_OFF);
+  }
+
+  /** Asks the leader's machine, which has applied every command that was acknowledged before. Waits while it answers "not yet". */
+  public CompletableFuture<byte[]> query(byte[] query) {
+    Objects.requireNonNull(query, "query");
+    return call(() -> client.query(query, timeout), NOT_SENT);
+  }
+
+  private CompletableFuture<byte[]> call(Supplier<CompletionStage<Result>> request, Result cutOff) {
+    return calls.make(request, () -> CompletableFuture.completedFuture(NOT_SENT), cutOff)
+        .thenApplyAsync(MachineGroup::replyIn, Thread::startVirtualThread);
+  }
+
+  private static byte[] replyIn(Result result) {
+    return switch (result) {
+      case Result.Replied(var reply) -> reply;
+      case Result.NotApplied(var detail) -> throw new MachineException(Outcome.NOT_APPLIED, detail);
+      case Result.Unknown(var detail) -> throw new MachineException(Outcome.UNKNOWN, detail);
+      case Result.Thrown(var detail) -> throw new MachineException(Outcome.THROWN, detail);
+      case Result.ReplyTooLarge(var detail) -> throw new MachineException(Outcome.REPLY_TOO_LARGE, detail);
+    };
+  }
+}

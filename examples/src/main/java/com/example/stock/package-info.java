@@ -1,0 +1,2 @@
+/** A state machine for an embedded node. See {@code docs/embedding.md}. */
+package com.example.stock;

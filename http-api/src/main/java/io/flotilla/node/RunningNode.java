@@ -1,0 +1,102 @@
+package io.flotilla.node;
+
+import io.flotilla.cluster.admin.ClusterAdmin;
+import io.flotilla.node.NodeRun.Failure;
+import io.flotilla.persistence.FolderLevel;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** One start of a node, from the creation of its actor system to its end. A process and an embedded node both use it. Thread-safe. */
+public final class RunningNode {
+  /** Longer than all phases of an orderly stop together. */
+  static final Duration STOP_LIMIT = Duration.ofMinutes(1);
+
+  private final CompletableFuture<Failure> failure = new CompletableFuture<>();
+  private final CompletableFuture<NodeParts> parts = new CompletableFuture<>();
+  private final CompletableFuture<Void> stopping = new CompletableFuture<>();
+  private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+  private final CompletableFuture<Optional<Failure>> end;
+  private final Optional<ActorSystem<NodeGuardian.Command>> system;
+
+  private RunningNode(NodeSettings settings, FolderLevel folder) {
+    end = CompletableFuture.anyOf(failure, stopping, stopped)
+        .thenCompose(_ -> stopped.copy().completeOnTimeout(null, STOP_LIMIT.toSeconds(), TimeUnit.SECONDS))
+        .thenApply(_ -> Optional.ofNullable(failure.getNow(null)));
+    system = createSystem(settings, folder);
+    system.ifPresentOrElse(actors -> {
+      actors.tell(new NodeGuardian.WhenStarted(parts));
+      actors.getWhenTerminated().whenComplete((_, _) -> stopped.complete(null));
+    }, () -> stopped.complete(null));
+  }
+
+  /** Begins the start. If it fails, the node ends. The folder must stay open until then. */
+  public static RunningNode start(NodeSettings settings, FolderLevel folder) {
+    return new RunningNode(settings, folder);
+  }
+
+  private Optional<ActorSystem<NodeGuardian.Command>> createSystem(NodeSettings settings, FolderLevel folder) {
+    try {
+      return Optional.of(ActorSystem.create(NodeGuardian.create(settings, folder, failure), NodeSettings.SYSTEM, settings.config()));
+    } catch (RuntimeException | LinkageError cannotStart) { // for example, the port for remoting is in use
+      failure.complete(new Failure(
+          new IllegalStateException("cannot start the actor system at " + settings.self().address(), cannotStart), false));
+      return Optional.empty();
+    }
+  }
+
+  /** Completes once all parts run and all ports are open. It never completes if the node ends before that. */
+  public CompletionStage<?> started() {
+    return parts.minimalCompletionStage();
+  }
+
+  /** What {@code /readyz} shows. */
+  public CompletionStage<ClusterAdmin.Readiness> readiness() {
+    return parts.thenCompose(NodeParts::readiness);
+  }
+
+  /** Hands the leaderships over, answers the HTTP requests in progress, and stops. */
+  public void stop() {
+    stopBy(ActorSystem::terminate);
+  }
+
+  /** Stops without those two steps, so the other nodes must find out that this one is gone. */
+  public void crash() {
+    stopBy(actors -> CoordinatedShutdown.get(actors)
+        .run(CoordinatedShutdown.unknownReason(), Optional.of(CoordinatedShutdown.PhaseServiceStop())));
+  }
+
+  private void stopBy(Consumer<ActorSystem<?>> step) {
+    if (stopping.complete(null) && !hasStopped()) {
+      system.ifPresent(step);
+    }
+  }
+
+  /** Completes when the node has stopped, or has not stopped within {@link #STOP_LIMIT}. Empty unless the node has failed. */
+  CompletableFuture<Optional<Failure>> end() {
+    return end;
+  }
+
+  boolean hasStopped() {
+    return stopped.isDone();
+  }
+
+  /** Completes at the same time as {@link #end}. Empty if {@link #stop} or {@link #crash} has stopped the node. */
+  public CompletionStage<Optional<IllegalStateException>> ended() {
+    return end.thenApply(failed -> {
+      if (failed.isPresent()) {
+        return Optional.of(new IllegalStateException(Failures.describe(failed.get().cause()), failed.get().cause()));
+      }
+      if (!hasStopped()) {
+        return Optional.of(new IllegalStateException("the node did not stop within %d s".formatted(STOP_LIMIT.toSeconds())));
+      }
+      return stopping.isDone() ? Optional.empty()
+          : Optional.of(new IllegalStateException("the node has stopped after a fatal error, such as a full heap; see the log"));
+    });
+  }
+}

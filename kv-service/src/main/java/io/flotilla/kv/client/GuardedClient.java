@@ -1,0 +1,64 @@
+package io.flotilla.kv.client;
+
+import io.flotilla.kv.Claim;
+import io.flotilla.kv.Contender;
+import io.flotilla.kv.Key;
+import io.flotilla.kv.KvClient;
+import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvRequest;
+import io.flotilla.kv.SessionStamp;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** A client whose actor system can stop. It passes each request through {@link #guard}, because a stopped system never replies. */
+public abstract class GuardedClient implements KvClient {
+  private final KvClient client;
+
+  protected GuardedClient(KvClient client) {
+    this.client = client;
+  }
+
+  /** Sends the request, or fails. */
+  protected abstract CompletionStage<KvReply> guard(Supplier<CompletionStage<KvReply>> request);
+
+  @Override
+  public CompletionStage<KvReply> execute(KvRequest request) {
+    return guard(() -> client.execute(request));
+  }
+
+  @Override
+  public CompletionStage<KvReply> execute(KvRequest.Write write, SessionStamp stamp) {
+    return guard(() -> client.execute(write, stamp));
+  }
+
+  @Override
+  public CompletionStage<KvReply> execute(KvRequest.Batch batch, Claim claim) {
+    return guard(() -> client.execute(batch, claim));
+  }
+
+  @Override
+  public Contender newContender() {
+    Contender contender = client.newContender();
+    return new Contender() {
+      @Override
+      public CompletionStage<KvReply> get(Key key) {
+        return guard(() -> contender.get(key));
+      }
+
+      @Override
+      public boolean isDoomed() {
+        return contender.isDoomed();
+      }
+
+      @Override
+      public CompletionStage<KvReply> commit(KvRequest.Batch batch, boolean yields) {
+        return guard(() -> contender.commit(batch, yields));
+      }
+
+      @Override
+      public void end() {
+        contender.end();
+      }
+    };
+  }
+}
