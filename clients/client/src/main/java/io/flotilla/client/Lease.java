@@ -1,0 +1,230 @@
+package io.flotilla.client;
+
+import io.flotilla.client.NotAppliedException.Reason;
+import io.flotilla.client.internal.Answer;
+import io.flotilla.client.internal.JsonText;
+import io.flotilla.client.internal.Message;
+import io.flotilla.client.internal.Request;
+import io.flotilla.client.internal.Tasks;
+import io.flotilla.client.internal.Text;
+import io.flotilla.client.internal.Transport;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A time to live (TTL) for keys and locks. It renews itself after each third of the TTL, until it is closed or lost. A lost
+ * lease never becomes valid again. Thread-safe.
+ */
+public final class Lease implements AutoCloseable {
+  /** The leader's clock may run faster than the holder's. */
+  private static final int TRUSTED_PERCENT = 99;
+
+  private final Transport transport;
+  private final String id;
+  private final Duration ttl;
+  private final CompletableFuture<Void> lost = new CompletableFuture<>();
+  private final Resources dependents = new Resources();
+  /** The releases that are not answered yet, by the name of their lock. */
+  private final Map<String, CompletableFuture<Void>> releases = new ConcurrentHashMap<>();
+  private long validUntilNanos;
+  private boolean isLost;
+  private Tasks.Timer renewal = Tasks.Timer.NONE;
+  private Tasks.Timer expiry = Tasks.Timer.NONE;
+
+  private Lease(Transport transport, String id, Duration ttl, long sentNanos) {
+    this.transport = transport;
+    this.id = id;
+    this.ttl = ttl;
+    this.validUntilNanos = trustedUntil(sentNanos);
+  }
+
+  static CompletableFuture<Lease> grant(Transport transport, Resources owner, String key, Duration ttl) {
+    CompletableFuture<Lease> result = new CompletableFuture<>();
+    Message message =
+        Message.of("POST", "/v1/leases").withBody(new JsonText().with("key", Keys.checked(key)).with("ttl", Text.of(ttl)));
+    Request<String> request = Request.write("lease for '" + key + "'", message, Lease::idIn);
+    grant(transport, request, Duration.ofMillis(ttl.toMillis()), System.nanoTime(), result);
+    Futures.whenEnded(result, (lease, failure) -> {
+      if (lease != null) {
+        owner.add(lease::giveUp, lease.lost);
+      }
+    });
+    return result;
+  }
+
+  /** If a failover has used up half the TTL, asks again. Otherwise the caller would get a lease that is about to be lost. */
+  private static void grant(Transport transport, Request<String> request, Duration ttl, long firstSentNanos,
+      CompletableFuture<Lease> result) {
+    long sentNanos = System.nanoTime();
+    Futures.continueWith(transport.send(request), result, id -> {
+      long now = System.nanoTime();
+      if (now - sentNanos > ttl.toNanos() / 2 && now - firstSentNanos < transport.timeout().toNanos()) {
+        grant(transport, request, ttl, firstSentNanos, result);
+        return;
+      }
+      Lease lease = new Lease(transport, id, ttl, sentNanos);
+      lease.onRenewed(sentNanos);
+      if (!result.complete(lease)) {
+        lease.giveUp();
+      }
+    });
+  }
+
+  private static String idIn(Answer answer) {
+    return answer.body().string("lease");
+  }
+
+  /** The id in the REST API and the command line. */
+  public String id() {
+    return id;
+  }
+
+  /** The time for which the store keeps the lease after each renewal. */
+  public Duration ttl() {
+    return ttl;
+  }
+
+  /**
+   * Whether the lease cannot have expired yet. It looks only at the local clock. The process may be suspended right after
+   * this call, so guard writes with {@link Lock#check}.
+   */
+  public synchronized boolean isValid() {
+    isLost |= System.nanoTime() - validUntilNanos >= 0;
+    return !isLost;
+  }
+
+  /** Completes when the lease is closed, has ended, or could not be renewed in time. */
+  public CompletionStage<Void> lost() {
+    return lost.minimalCompletionStage();
+  }
+
+  /** Ends the lease with its keys and locks. If the request fails, the lease expires by itself. */
+  public CompletableFuture<Void> revoke() {
+    giveUp();
+    return transport.send(Request.<Void>write("revocation of a lease", message("DELETE"), answer -> {
+      if (answer.status() != 404) {
+        answer.body().number("revision");
+      }
+      return null;
+    }).expecting(404).urgent());
+  }
+
+  /** Revokes the lease unless it is lost, and waits for that for at most its TTL. Throws nothing. */
+  @Override
+  public void close() {
+    end().join();
+  }
+
+  /** Like {@link #close}, but does not block. */
+  CompletableFuture<Void> end() {
+    if (lost.isDone()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    CompletableFuture<Void> revocation = revoke();
+    Tasks.Timer limit = transport.tasks().after(ttl.toNanos(), () -> revocation.cancel(false));
+    return revocation.handle((ignored, failure) -> {
+      limit.cancel();
+      return null;
+    });
+  }
+
+  /** The TTL counts from the moment when the request was sent, because its answer may have been delayed. */
+  private long trustedUntil(long sentNanos) {
+    return sentNanos + ttl.toNanos() / 100 * TRUSTED_PERCENT;
+  }
+
+  private void onRenewed(long sentNanos) {
+    synchronized (this) {
+      if (isValid()) {
+        long now = System.nanoTime();
+        validUntilNanos = trustedUntil(sentNanos);
+        expiry.cancel();
+        expiry = transport.tasks().after(validUntilNanos - now, this::giveUpIfLate);
+        renewal = transport.tasks().after(sentNanos + ttl.toNanos() / 3 - now, this::renew);
+        return;
+      }
+    }
+    giveUp();
+  }
+
+  private void renew() {
+    long sentNanos = System.nanoTime();
+    CompletableFuture<String> renewed = send(Request.read("renewal of a lease",
+        message("POST").withSegment("keepalive"), Lease::idIn).withSilence(ttl.dividedBy(5)));
+    Futures.whenEnded(renewed, (ignored, failure) -> {
+      if (failure == null) {
+        onRenewed(sentNanos);
+      } else if (Failures.isPassing(failure) && isValid()) {
+        later(this::renew);
+      } else {
+        giveUp();
+      }
+    });
+  }
+
+  private Message message(String method) {
+    return Message.of(method, "/v1/leases").withSegment(id);
+  }
+
+  private void giveUpIfLate() {
+    if (!isValid()) {
+      giveUp();
+    }
+  }
+
+  /** Stops the renewals. The store then ends the lease, at the latest after its TTL. */
+  void giveUp() {
+    synchronized (this) {
+      isLost = true;
+      renewal.cancel();
+      expiry.cancel();
+    }
+    dependents.close();
+    lost.complete(null);
+  }
+
+  /** Sends a request that is useless once the lease is lost. */
+  <T> CompletableFuture<T> send(Request<T> request) {
+    return isValid() ? dependent(transport.send(request.urgent())) : CompletableFuture.failedFuture(lostException());
+  }
+
+  /** Lets the future fail when the lease is lost. */
+  <T> CompletableFuture<T> dependent(CompletableFuture<T> future) {
+    whenLost(() -> future.completeExceptionally(lostException()), future);
+    return future;
+  }
+
+  /** Runs the action when the lease is lost, unless {@code until} completes before. */
+  void whenLost(Runnable action, CompletionStage<?> until) {
+    dependents.add(action, until);
+  }
+
+  private NotAppliedException lostException() {
+    return transport.isClosed() ? new NotAppliedException(Reason.CLOSED, "the client is closed")
+        : new NotAppliedException(Reason.LEASE_LOST, "the lease has ended, or could not be renewed in time");
+  }
+
+  /** Repeats a step after a short pause, because some failures come at once. */
+  void later(Runnable step) {
+    transport.tasks().after(TimeUnit.MILLISECONDS.toNanos(50), step);
+  }
+
+  /** Completes when the lease's earlier releases of the lock are answered. A late one would end a new hold. */
+  CompletableFuture<Void> afterReleasesOf(String lock) {
+    return releases.getOrDefault(lock, CompletableFuture.completedFuture(null)).copy();
+  }
+
+  void onReleasing(String lock, CompletableFuture<Void> answered) {
+    CompletableFuture<Void> all = releases.merge(lock, answered, CompletableFuture::allOf);
+    Futures.whenEnded(all, (ignored, failure) -> releases.remove(lock, all));
+  }
+
+  @Override
+  public String toString() {
+    return "Lease[" + Text.printable(id) + "]";
+  }
+}

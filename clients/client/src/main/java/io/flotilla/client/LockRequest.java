@@ -1,0 +1,209 @@
+package io.flotilla.client;
+
+import io.flotilla.client.NotAppliedException.Reason;
+import io.flotilla.client.internal.Answer;
+import io.flotilla.client.internal.JsonText;
+import io.flotilla.client.internal.Message;
+import io.flotilla.client.internal.Request;
+import io.flotilla.client.internal.Sessions;
+import io.flotilla.client.internal.Tasks;
+import io.flotilla.client.internal.Text;
+import io.flotilla.client.internal.Transport;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * One place of a lease in a lock, from joining to leaving. Waiting and leaving go on until they are answered or the lease
+ * is lost. Leaving has a higher sequence number than joining, so a late copy cannot take the lock again. Thread-safe.
+ */
+final class LockRequest {
+  /** If the node stops in the meantime, the turn is noticed this much later. Each poll costs an entry in the log. */
+  private static final Duration POLL = Duration.ofSeconds(5);
+
+  /** What the lease asks for. {@code patience} limits its time in the queue. */
+  record Wish(String name, int permits, byte[] value, Optional<Duration> patience) {
+    Wish {
+      Keys.checked(name);
+      value = value.clone();
+    }
+
+    static Wish lock(String name, Optional<Duration> patience) {
+      return new Wish(name, 1, new byte[0], patience);
+    }
+
+    boolean queues() {
+      return patience.filter(limit -> limit.isZero() || limit.isNegative()).isEmpty();
+    }
+  }
+
+  private final Transport transport;
+  private final Lease lease;
+  private final Wish wish;
+  private final boolean ownsLease;
+  private final Sessions.Stamp stamp;
+  private final long startedNanos = System.nanoTime();
+  private final CompletableFuture<Optional<Lock>> turn = new CompletableFuture<>();
+  private final CompletableFuture<Void> left = new CompletableFuture<>();
+  /** The latest call to join. Empty if this request has certainly got no place. */
+  private Optional<CompletableFuture<?>> joining = Optional.empty();
+  private boolean isLeaving;
+
+  /** If the request owns the lease, it leaves the lock by revoking the lease. */
+  LockRequest(Transport transport, Lease lease, Wish wish, boolean ownsLease) {
+    this.transport = transport;
+    this.lease = lease;
+    this.wish = wish;
+    this.ownsLease = ownsLease;
+    this.stamp = transport.sessions().take();
+  }
+
+  /** Completes {@code result} with a view of the lock. If the caller completes or cancels it first, the lease leaves. */
+  <T> void start(CompletableFuture<T> result, Function<Optional<Lock>, T> view) {
+    // Leaving begins before the caller learns of the end, so that the caller's next request waits for it.
+    Futures.whenEnded(lease.dependent(turn), (lock, failure) -> {
+      if (failure != null) {
+        leave();
+        result.completeExceptionally(failure);
+      } else if (lock.isEmpty()) {
+        leave();
+        result.complete(view.apply(lock));
+      } else if (!result.complete(view.apply(lock))) {
+        leave();
+      }
+    });
+    Futures.whenEnded(result, (ignored, failure) -> turn.cancel(false));
+    Futures.whenEnded(lease.afterReleasesOf(wish.name()), (ignored, failure) -> join(false));
+  }
+
+  /** All attempts to join have the same stamp. So a repetition keeps the place, and only waits for the turn. */
+  private void join(boolean isQueued) {
+    CompletableFuture<OptionalLong> token;
+    synchronized (this) {
+      if (isLeaving) {
+        return;
+      }
+      token = transport.send(joinRequest(isQueued));
+      joining = Optional.of(token);
+    }
+    Futures.whenEnded(token, (granted, failure) -> {
+      if (failure != null) {
+        onJoinFailed(failure, isQueued);
+      } else if (granted.isPresent()) {
+        onGranted(granted.getAsLong());
+      } else if (wish.queues()) {
+        onQueued(isQueued);
+      } else {
+        onRefused();
+        turn.complete(Optional.empty());
+      }
+    });
+  }
+
+  private Request<OptionalLong> joinRequest(boolean waits) {
+    Message message = message("POST").withBody(new JsonText().with("lease", lease.id()).with("permits", wish.permits())
+        .with("value", wish.value()).with("queue", wish.queues()));
+    return Request.write("lock '" + wish.name() + "'", waits ? message.withParameter("wait", Text.of(POLL)) : message,
+        LockRequest::tokenIn).withStamp(stamp).longPoll(waits ? POLL : Duration.ZERO).expecting(wish.queues() ? 0 : 409);
+  }
+
+  private static OptionalLong tokenIn(Answer answer) {
+    boolean isTaken = answer.status() == 409 || answer.body().has("ahead");
+    return isTaken ? OptionalLong.empty() : OptionalLong.of(answer.body().number("token"));
+  }
+
+  private void onGranted(long token) {
+    if (lease.isValid()) {
+      turn.complete(Optional.of(new Lock(wish.name(), token, lease, this)));
+    } else {
+      lease.giveUp();
+    }
+  }
+
+  /** The patience counts only from here on. So even a very short one is enough to take a free lock. */
+  private void onQueued(boolean wasQueued) {
+    if (!wasQueued && wish.patience().isPresent()) {
+      long leftNanos = TimeUnit.NANOSECONDS.convert(wish.patience().get()) - (System.nanoTime() - startedNanos);
+      Tasks.Timer timer = transport.tasks().after(leftNanos, () -> turn.complete(Optional.empty()));
+      Futures.whenEnded(turn, (lock, failure) -> timer.cancel());
+    }
+    join(true);
+  }
+
+  private void onJoinFailed(Throwable failure, boolean isQueued) {
+    if (turn.isDone()) {
+      return;
+    }
+    if (Failures.is(failure, Reason.LEASE_LOST) || transport.isClosed()) {
+      lease.giveUp();
+    } else if (isQueued && Failures.isPassing(failure)) {
+      lease.later(() -> join(true));
+    } else {
+      if (!isQueued && failure instanceof NotAppliedException) {
+        onRefused();
+      }
+      turn.completeExceptionally(failure);
+    }
+  }
+
+  private synchronized void onRefused() {
+    joining = Optional.empty();
+  }
+
+  /** Releases the lock, or leaves its queue. A second call does nothing. */
+  void leave() {
+    Optional<CompletableFuture<?>> place;
+    synchronized (this) {
+      if (isLeaving) {
+        return;
+      }
+      isLeaving = true;
+      place = joining;
+    }
+    place.ifPresent(call -> call.cancel(false));
+    if (place.isPresent() && !ownsLease) {
+      lease.onReleasing(wish.name(), left);
+      lease.whenLost(() -> left.complete(null), left);
+      sendLeave();
+      return;
+    }
+    if (place.filter(CompletableFuture::isCompletedExceptionally).isEmpty()) {
+      transport.sessions().giveBack(stamp);
+    }
+    Futures.whenEnded(ownsLease ? lease.end() : CompletableFuture.completedFuture(null),
+        (ignored, failure) -> left.complete(null));
+  }
+
+  private void sendLeave() {
+    Request<Long> request = Request.write("release of the lock '" + wish.name() + "'",
+        message("DELETE").withParameter("lease", lease.id()),
+        answer -> answer.status() == 409 ? 0 : answer.body().number("revision"));
+    // 409 says that the lease has no place.
+    Futures.whenEnded(lease.send(request.withStamp(stamp.next()).expecting(409)), (ignored, failure) -> {
+      if (failure == null) {
+        transport.sessions().giveBack(stamp.next());
+        left.complete(null);
+      } else if (Failures.isPassing(failure)) {
+        lease.later(this::sendLeave);
+      } else {
+        lease.giveUp(); // Otherwise the lease would keep a lock that the program believes to be released.
+      }
+    });
+  }
+
+  synchronized boolean isLeaving() {
+    return isLeaving;
+  }
+
+  /** Completes when the lease has left the lock, or is lost. */
+  CompletableFuture<Void> left() {
+    return left.copy();
+  }
+
+  private Message message(String method) {
+    return Message.of(method, "/v1/locks").withSegment(wish.name());
+  }
+}

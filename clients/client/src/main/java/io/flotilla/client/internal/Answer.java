@@ -1,0 +1,57 @@
+package io.flotilla.client.internal;
+
+import java.net.http.HttpHeaders;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A node's answer to one request, or to one line of a pipeline. */
+public record Answer(int status, JsonObject body) {
+  private static final Pattern NUMBER = Pattern.compile("(?:W/)?\"?([0-9]{1,18})\"?");
+
+  /** The answer to a read of one key becomes the same object as in a pipeline. A body that is not JSON has no fields. */
+  static Answer of(int status, HttpHeaders headers, byte[] body, int length) {
+    try {
+      Optional<String> version = headers.firstValue("Flotilla-Version");
+      return new Answer(status, version.isEmpty() ? JsonObject.parse(body, 0, length) : new JsonObject(Map.of(
+          "value", Arrays.copyOf(body, length),
+          "version", numberIn(version.get()),
+          "revision", numberIn(headers.firstValue("ETag").orElse("")))));
+    } catch (MalformedAnswerException e) {
+      return new Answer(status, new JsonObject(Map.of()));
+    }
+  }
+
+  private static long numberIn(String header) {
+    Matcher number = NUMBER.matcher(header);
+    if (!number.matches()) {
+      throw new MalformedAnswerException("a header is not a number");
+    }
+    return Long.parseLong(number.group(1));
+  }
+
+  boolean isSuccess() {
+    return status >= 200 && status < 300;
+  }
+
+  /** Whether a node says that it has not applied this copy of the request. A proxy's status proves nothing. */
+  boolean isRefusal() {
+    return status >= 400 && text("outcome").equals("not-applied");
+  }
+
+  /** The status and the node's explanation, for people. */
+  String describe() {
+    String detail = text("detail");
+    return detail.isEmpty() ? "status " + status + " without an explanation" : detail;
+  }
+
+  private String text(String name) {
+    try {
+      return body.string(name);
+    } catch (MalformedAnswerException e) {
+      return "";
+    }
+  }
+}

@@ -1,0 +1,211 @@
+package io.flotilla.client.internal;
+
+import io.flotilla.client.internal.Failure.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends a request to one node after another, until one of them decides it or the time limit passes. A silent attempt stays
+ * open beside the next one, so a slow node can still answer. Thread-safe.
+ */
+final class Call<T> implements Attempt.Listener {
+  private static final System.Logger LOG = System.getLogger("io.flotilla.client");
+  private static final Backoff BETWEEN_ROUNDS = new Backoff(Duration.ofMillis(20), Duration.ofMillis(500));
+  /** A node cannot answer before it has the body. Otherwise copies of a large one would compete for a slow link. */
+  private static final int SLOW_BYTES_PER_SECOND = 128 * 1024;
+
+  private final Transport transport;
+  private final Request<T> request;
+  private final long deadlineNanos;
+  private final CompletableFuture<T> result = new CompletableFuture<>();
+  private final List<Attempt> open = new ArrayList<>(1);
+  /** The URLs at which a repetition is useless. */
+  private final Set<Endpoint> hopeless = new HashSet<>();
+  private Optional<Sessions.Stamp> stamp;
+  private Optional<Attempt> latest = Optional.empty();
+  private Failure lastFailure = Failure.of(Kind.UNAVAILABLE, "it has waited behind other calls of this client");
+  private Tasks.Timer timer = Tasks.Timer.NONE;
+  private long silenceNanos;
+  private int failures;
+  private boolean mayBeApplied;
+  private boolean hasEnded;
+
+  Call(Transport transport, Request<T> request) {
+    this.transport = transport;
+    this.request = request;
+    this.stamp = request.stamp;
+    this.deadlineNanos = System.nanoTime() + transport.timeout().plus(request.wait).toNanos();
+    this.silenceNanos =
+        request.silence.toNanos() + TimeUnit.SECONDS.toNanos(request.message.body().length) / SLOW_BYTES_PER_SECOND;
+  }
+
+  CompletableFuture<T> result() {
+    return result;
+  }
+
+  /** Lets the time limit end the call even if it is never admitted. */
+  synchronized void awaitAdmission() {
+    if (latest.isEmpty()) {
+      setTimer(Long.MAX_VALUE, this::onTimeLimit);
+    }
+  }
+
+  void start() {
+    send(transport.endpoints().current(), Optional.empty());
+  }
+
+  /** Sends the attempt that follows {@code previous}, unless another thread has done so. */
+  private void send(Endpoint endpoint, Optional<Attempt> previous) {
+    if (System.nanoTime() - deadlineNanos >= 0) {
+      onTimeLimit();
+      return;
+    }
+    Attempt attempt;
+    synchronized (this) {
+      if (hasEnded || !latest.equals(previous)) {
+        return;
+      }
+      if (request.isWrite && stamp.isEmpty()) {
+        stamp = Optional.of(transport.sessions().take());
+      }
+      attempt = new Attempt(request, stamp, endpoint, this);
+      open.add(attempt);
+      latest = Optional.of(attempt);
+      setTimer(request.wait.toNanos() + silenceNanos, () -> onSilence(attempt));
+    }
+    endpoint.send(attempt);
+  }
+
+  /** Each silence is twice as long as the one before. Otherwise the copies would add to the load of a slow cluster. */
+  private void onSilence(Attempt attempt) {
+    synchronized (this) {
+      if (!isLatest(attempt) || !open.contains(attempt)) {
+        return;
+      }
+      if (attempt.takeProgress() && System.nanoTime() - deadlineNanos < 0) {
+        setTimer(silenceNanos, () -> onSilence(attempt));
+        return;
+      }
+      silenceNanos *= 2;
+      if (failures == 0) {
+        lastFailure = Failure.of(Kind.UNAVAILABLE, attempt.endpoint() + " does not answer");
+      }
+    }
+    send(transport.endpoints().after(attempt.endpoint()), Optional.of(attempt));
+  }
+
+  @Override
+  public void onAnswer(Attempt attempt, Answer answer) {
+    if (!answer.isSuccess() && !(answer.isRefusal() && answer.status() == request.expectedRefusal)) {
+      onSetback(attempt, Setback.of(attempt.endpoint(), answer));
+      return;
+    }
+    T value;
+    try {
+      value = request.reader.apply(answer);
+    } catch (MalformedAnswerException e) {
+      onError(attempt, e);
+      return;
+    }
+    if (end(true)) {
+      result.complete(value);
+    }
+  }
+
+  @Override
+  public void onError(Attempt attempt, Throwable error) {
+    onSetback(attempt, Setback.of(attempt.endpoint(), error));
+  }
+
+  private void onSetback(Attempt attempt, Setback setback) {
+    boolean givesUp;
+    synchronized (this) {
+      open.remove(attempt);
+      mayBeApplied |= setback.mayBeApplied();
+      lastFailure = setback.failure();
+      if (lastFailure.kind() == Kind.UNTRUSTED || (request.triesEachUrlOnce && !setback.reachedNode())) {
+        hopeless.add(attempt.endpoint());
+      }
+      givesUp = setback.isFinal() || hopeless.size() == transport.endpoints().count();
+      if (!givesUp && isLatest(attempt)) {
+        retryLater(attempt);
+      }
+    }
+    if (givesUp) {
+      fail(setback.failure(), setback.coversAllCopies());
+    }
+  }
+
+  private void retryLater(Attempt failed) {
+    LOG.log(System.Logger.Level.DEBUG, () -> Text.printable(request.subject + ": " + lastFailure.message()));
+    int rounds = ++failures / transport.endpoints().count();
+    boolean endsRound = failures % transport.endpoints().count() == 0;
+    Endpoint next = transport.endpoints().after(failed.endpoint());
+    setTimer(endsRound ? BETWEEN_ROUNDS.nanosAfter(rounds - 1) : 0, () -> send(next, Optional.of(failed)));
+  }
+
+  private boolean isLatest(Attempt attempt) {
+    return !hasEnded && latest.equals(Optional.of(attempt));
+  }
+
+  private void setTimer(long delayNanos, Runnable task) {
+    timer.cancel();
+    if (!hasEnded) {
+      timer = transport.tasks().after(Math.min(delayNanos, deadlineNanos - System.nanoTime()), task);
+    }
+  }
+
+  private void onTimeLimit() {
+    Failure last;
+    synchronized (this) {
+      last = lastFailure;
+    }
+    fail(last.with(Kind.UNAVAILABLE, "no result within " + transport.timeout().toMillis() + " ms; " + last.message()),
+        false);
+  }
+
+  /** If any copy of a write may have been applied, its outcome is unknown, even if a later copy was certainly refused. */
+  void fail(Failure failure, boolean coversAllCopies) {
+    boolean isUnknown;
+    synchronized (this) {
+      if (hasEnded) {
+        return;
+      }
+      isUnknown = request.isWrite && !coversAllCopies && (mayBeApplied || !open.isEmpty());
+      hasEnded = true;
+    }
+    cleanUp(!isUnknown);
+    result.completeExceptionally(transport.exceptionFor(isUnknown
+        ? failure.with(Kind.OUTCOME_UNKNOWN, request.subject + " may or may not have been applied: " + failure.message())
+        : failure.with(failure.kind(), request.subject + ": " + failure.message())));
+  }
+
+  /** Returns false if the call has ended before. */
+  boolean end(boolean isOutcomeKnown) {
+    synchronized (this) {
+      if (hasEnded) {
+        return false;
+      }
+      hasEnded = true;
+    }
+    cleanUp(isOutcomeKnown);
+    return true;
+  }
+
+  private void cleanUp(boolean isOutcomeKnown) {
+    List<Attempt> useless;
+    synchronized (this) {
+      timer.cancel();
+      useless = List.copyOf(open);
+      stamp.filter(used -> isOutcomeKnown && request.stamp.isEmpty()).ifPresent(transport.sessions()::giveBack);
+    }
+    useless.forEach(Attempt::withdraw);
+    transport.onEnded(this);
+  }
+}

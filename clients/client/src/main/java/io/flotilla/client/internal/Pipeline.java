@@ -1,0 +1,132 @@
+package io.flotilla.client.internal;
+
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** One {@code POST /v1/pipeline}. It passes each line of the answer to its attempt as soon as the line has arrived. */
+final class Pipeline implements Exchange.Receiver {
+  /** A slower pipeline gives its slot back. Otherwise a few locked keys would delay all other operations. */
+  private static final Duration SLOT_TIME = Duration.ofMillis(50);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+  /** The node does not have the route, or allows only smaller bodies. */
+  private static final Set<Integer> NOT_OFFERED = Set.of(404, 405, 413);
+  private static final Message EMPTY = Message.of("POST", "/v1/pipeline").withHeader("Content-Type", "application/jsonl");
+
+  private final Endpoint endpoint;
+  private final Tasks tasks;
+  private final List<Attempt> attempts;
+  private final Runnable onSlotFreed;
+  private final Exchange exchange = new Exchange(this);
+  private final AtomicBoolean hasSlot = new AtomicBoolean(true);
+  private volatile Tasks.Timer timer = Tasks.Timer.NONE;
+  private volatile boolean hasEnded;
+  /** So many unused bytes of the answer have no line break. */
+  private int searched;
+
+  Pipeline(Endpoint endpoint, Tasks tasks, List<Attempt> attempts, Runnable onSlotFreed) {
+    this.endpoint = endpoint;
+    this.tasks = tasks;
+    this.attempts = attempts;
+    this.onSlotFreed = onSlotFreed;
+  }
+
+  void start() {
+    StringBuilder lines = new StringBuilder();
+    attempts.forEach(attempt -> lines.append(attempt.line()).append('\n'));
+    timer = tasks.after(SLOT_TIME.toNanos(), this::onSlow);
+    endpoint.start(exchange, EMPTY.withBody(lines.toString().getBytes(StandardCharsets.UTF_8)));
+    attempts.forEach(attempt -> attempt.whenWithdrawn(this::abortIfUseless));
+  }
+
+  private void onSlow() {
+    freeSlot();
+    checkLater();
+  }
+
+  /** A server may send all lines, and never end the response. */
+  private void checkLater() {
+    if (!hasEnded) {
+      timer = tasks.after(CHECK_INTERVAL.toNanos(), () -> {
+        abortIfUseless();
+        checkLater();
+      });
+    }
+  }
+
+  private void abortIfUseless() {
+    if (!hasEnded && attempts.stream().allMatch(Attempt::hasEnded)) {
+      exchange.abort();
+      end();
+    }
+  }
+
+  @Override
+  public int onPart(HttpResponse.ResponseInfo head, byte[] body, int length) {
+    if (head.statusCode() != 200) {
+      return 0;
+    }
+    int used = 0;
+    for (int at = searched; at < length; at++) {
+      if (body[at] == '\n') {
+        onLine(JsonObject.parse(body, used, at - used));
+        used = at + 1;
+      }
+    }
+    searched = length - used;
+    if (searched > 0) {
+      attempts.forEach(Attempt::markProgress);
+    }
+    return used;
+  }
+
+  private void onLine(JsonObject line) {
+    long index = line.number("index");
+    long status = line.number("status");
+    if (index < 0 || index >= attempts.size() || status < 200 || status > 599) {
+      throw new MalformedAnswerException("a line has the index " + index + " and the status " + status);
+    }
+    attempts.get((int) index).answer(new Answer((int) status, line));
+  }
+
+  @Override
+  public void onEnd(HttpResponse.ResponseInfo head, byte[] body, int length) {
+    if (head.statusCode() < 400) {
+      attempts.stream().filter(attempt -> !attempt.hasEnded()).forEach(attempt -> attempt.fail(
+          new MalformedAnswerException("it has the status " + head.statusCode() + " and no line for this operation")));
+    } else {
+      onRefused(Answer.of(head.statusCode(), head.headers(), body, length));
+    }
+    end();
+  }
+
+  private void onRefused(Answer answer) {
+    if (answer.isRefusal() && NOT_OFFERED.contains(answer.status())) {
+      endpoint.pausePipelines();
+      attempts.forEach(endpoint::sendSingly);
+    } else {
+      attempts.forEach(attempt -> attempt.answer(answer));
+    }
+  }
+
+  @Override
+  public void onError(Throwable error) {
+    attempts.forEach(attempt -> attempt.fail(error));
+    end();
+  }
+
+  private void end() {
+    hasEnded = true;
+    timer.cancel();
+    freeSlot();
+  }
+
+  private void freeSlot() {
+    if (hasSlot.compareAndSet(true, false)) {
+      onSlotFreed.run();
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package io.flotilla.client.internal;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** What a call sends, and how it reads the answer. Set it up completely before you pass it to the {@link Transport}. */
+public final class Request<T> {
+  private static final Duration USUAL_SILENCE = Duration.ofSeconds(1);
+
+  final String subject;
+  final Message message;
+  final boolean isWrite;
+  final Function<Answer, T> reader;
+  Optional<String> line = Optional.empty();
+  Optional<Sessions.Stamp> stamp = Optional.empty();
+  int expectedRefusal;
+  Duration wait = Duration.ZERO;
+  Duration silence = USUAL_SILENCE;
+  boolean isUrgent;
+  boolean triesEachUrlOnce;
+
+  private Request(String subject, Message message, boolean isWrite, Function<Answer, T> reader) {
+    this.subject = subject;
+    this.message = message;
+    this.isWrite = isWrite;
+    this.reader = reader;
+  }
+
+  /**
+   * A request that may be repeated freely.
+   *
+   * @param subject begins the message of a failure, such as {@code get 'a'}
+   * @param reader makes the result of a successful answer. It may run more than once. If it throws a
+   *     {@link MalformedAnswerException}, the call tries the next node
+   */
+  public static <T> Request<T> read(String subject, Message message, Function<Answer, T> reader) {
+    return new Request<>(subject, message, false, reader);
+  }
+
+  /** Like {@link #read}, but all copies carry the same stamp, so that the store applies only one. */
+  public static <T> Request<T> write(String subject, Message message, Function<Answer, T> reader) {
+    return new Request<>(subject, message, true, reader);
+  }
+
+  /** The same request as an operation of a pipeline. */
+  public Request<T> orLine(String operation) {
+    line = Optional.of(operation);
+    return this;
+  }
+
+  /** The write uses this stamp instead of one from the pool. */
+  public Request<T> withStamp(Sessions.Stamp own) {
+    stamp = Optional.of(own);
+    return this;
+  }
+
+  /** The reader also gets refusals with this status. */
+  public Request<T> expecting(int status) {
+    expectedRefusal = status;
+    return this;
+  }
+
+  /** The node may hold the request for this long. That time is added to the time limit. Implies {@link #urgent}. */
+  public Request<T> longPoll(Duration limit) {
+    wait = limit;
+    return urgent();
+  }
+
+  /** The request waits for no others. Otherwise a burst of writes could delay a renewal until its lease ends. */
+  public Request<T> urgent() {
+    isUrgent = true;
+    return this;
+  }
+
+  /** The call tries another node after this silence, if that is sooner than usual. */
+  public Request<T> withSilence(Duration limit) {
+    silence = limit.compareTo(USUAL_SILENCE) < 0 ? limit : USUAL_SILENCE;
+    return this;
+  }
+
+  /** The call fails as soon as no URL has led to a node. */
+  public Request<T> tryingEachUrlOnce() {
+    triesEachUrlOnce = true;
+    return this;
+  }
+}

@@ -1,0 +1,72 @@
+package io.flotilla.client.internal;
+
+import io.flotilla.client.internal.Failure.Kind;
+import java.net.ConnectException;
+import java.net.http.HttpConnectTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
+import java.security.cert.CertificateException;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
+
+/**
+ * What an attempt without a result proves.
+ *
+ * @param mayBeApplied whether the node may have applied this copy, or may still do so
+ * @param reachedNode whether the URL leads to a node of Flotilla
+ */
+record Setback(Failure failure, boolean mayBeApplied, boolean reachedNode) {
+  private static final int MAX_CAUSES = 10;
+
+  static Setback of(Endpoint endpoint, Answer answer) {
+    int status = answer.status();
+    boolean isPassing = status == 408 || status == 503;
+    boolean isDenial = status == 401 || status == 403;
+    // The session has a later write, so a repetition would get the same answer.
+    boolean isSuperseded = status == 409 && answer.body().has("latestSequence");
+    Failure failure = isDenial || isSuperseded || (answer.isRefusal() && !isPassing)
+        ? new Failure(Kind.REFUSED, answer.describe(), Optional.of(answer), Optional.empty())
+        : Failure.of(Kind.UNAVAILABLE, endpoint + " answers: " + answer.describe());
+    return new Setback(failure, !answer.isRefusal(), answer.body().has("outcome"));
+  }
+
+  static Setback of(Endpoint endpoint, Throwable thrown) {
+    Throwable error = thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+    boolean isUnsent = error instanceof ConnectException || error instanceof HttpConnectTimeoutException
+        || error instanceof SSLHandshakeException;
+    Kind kind = isUnsent && hasCause(error, CertificateException.class) ? Kind.UNTRUSTED : Kind.UNAVAILABLE;
+    return new Setback(new Failure(kind, endpoint + " " + describe(error), Optional.empty(), Optional.of(error)),
+        !isUnsent, false);
+  }
+
+  /** The JDK gives most of its errors of connecting no message. */
+  private static String describe(Throwable error) {
+    if (error instanceof MalformedAnswerException) {
+      return "gives an answer that is not Flotilla's: " + error.getMessage();
+    } else if (hasCause(error, UnresolvedAddressException.class)) {
+      return "has an unknown host";
+    } else if (hasCause(error, CertificateException.class)) {
+      return "has a certificate that is not trusted, or is for another host: " + error.getMessage();
+    }
+    String detail = error.getMessage() == null ? "" : ": " + error.getMessage();
+    return (error instanceof ConnectException ? "accepts no connection" : "fails") + detail;
+  }
+
+  private static boolean hasCause(Throwable error, Class<? extends Throwable> type) {
+    return Stream.iterate(error, cause -> cause != null, Throwable::getCause).limit(MAX_CAUSES).anyMatch(type::isInstance);
+  }
+
+  /** Whether every node would give the same answer. */
+  boolean isFinal() {
+    return failure.kind() == Kind.REFUSED;
+  }
+
+  /**
+   * Whether no other copy of the write can be applied either. The store keeps these refusals in the session. Others, such
+   * as 403 or an {@code add} during an upgrade, are made before the session is looked at.
+   */
+  boolean coversAllCopies() {
+    return !mayBeApplied && failure.refusal().filter(answer -> answer.status() == 404 || answer.status() == 412).isPresent();
+  }
+}

@@ -1,0 +1,59 @@
+package io.flotilla.client.internal;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The client's threads. Their number has no limit, so a user's callback that blocks cannot stop the renewal of a lease.
+ * They are daemons, and end when they are idle. Thread-safe.
+ */
+public final class Tasks implements Executor {
+  /** A task that has not started yet. */
+  public interface Timer {
+    Timer NONE = () -> {};
+
+    void cancel();
+  }
+
+  private static final long IDLE_SECONDS = 30;
+
+  /** After {@link #close}, the caller runs its own task. Otherwise a future that waits for it would never complete. */
+  private final ExecutorService workers = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS,
+      new SynchronousQueue<>(), daemons("flotilla-client"), (task, pool) -> task.run());
+  private final ScheduledThreadPoolExecutor timers =
+      new ScheduledThreadPoolExecutor(1, daemons("flotilla-client-timer"), new ThreadPoolExecutor.DiscardPolicy());
+
+  Tasks() {
+    timers.setRemoveOnCancelPolicy(true);
+  }
+
+  private static ThreadFactory daemons(String name) {
+    return task -> {
+      Thread thread = new Thread(task, name);
+      thread.setDaemon(true);
+      return thread;
+    };
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    workers.execute(task);
+  }
+
+  /** Runs the task later, unless the client is closed before. */
+  public Timer after(long delayNanos, Runnable task) {
+    Future<?> scheduled = timers.schedule(() -> workers.execute(task), delayNanos, TimeUnit.NANOSECONDS);
+    return () -> scheduled.cancel(false);
+  }
+
+  void close() {
+    timers.shutdownNow();
+    workers.shutdown();
+  }
+}
