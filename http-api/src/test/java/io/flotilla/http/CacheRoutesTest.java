@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The groups of this server have no leader. {@code NearCacheScenariosTest} takes holds in a real cluster. */
+/** The groups of this server have no leader. {@code NearCacheTest} takes holds in a real cluster. */
 class CacheRoutesTest {
   private static final String HOLD = "123e4567-e89b-12d3-a456-426614174000";
   private static final TestServer SERVER = new TestServer("flotilla.http.cached-prefixes = \"config/,flags/,\"");

@@ -35,6 +35,7 @@ import java.util.function.Function;
 public final class Flotilla implements AutoCloseable {
   private final Transport transport;
   private final Resources resources = new Resources();
+  private final Resources caches = new Resources();
   private final AsyncFlotilla async;
 
   Flotilla(Transport transport) {
@@ -226,9 +227,28 @@ public final class Flotilla implements AutoCloseable {
     return await(async.follow(prefix));
   }
 
+  // Near-caches
+
+  /** Like {@link #cache(String, long)}, with 32 MiB. */
+  public Cache cache(String prefix) {
+    return cache(prefix, Cache.DEFAULT_MAX_BYTES);
+  }
+
+  /**
+   * Opens a linearizable cache of the keys with this prefix. Close it, because it delays their writers.
+   *
+   * @param maxBytes about the most memory that it takes. Beyond that, the oldest entries are dropped
+   * @throws NotAppliedException with {@code FORBIDDEN} if the nodes do not list the prefix in
+   *     {@code flotilla.http.cached-prefixes}, or the token may not read it; with {@code INVALID} if the cluster is too old
+   */
+  public Cache cache(String prefix, long maxBytes) {
+    return Cache.open(transport, caches, prefix, maxBytes);
+  }
+
   /** Fails the calls in progress, and ends the watches. Leases that are still open count as lost, and expire by themselves. */
   @Override
   public void close() {
+    caches.close(); // They need the transport to release their holds.
     transport.close();
     resources.close();
   }

@@ -17,6 +17,7 @@ public record Answer(int status, JsonObject body) {
       Optional<String> version = headers.firstValue("Flotilla-Version");
       return new Answer(status, version.isEmpty() ? JsonObject.parse(body, 0, length) : new JsonObject(Map.of(
           "value", Arrays.copyOf(body, length),
+          "cacheable", headers.firstValue("Flotilla-Cacheable").equals(Optional.of("true")),
           "version", numberIn(version.get()),
           "revision", numberIn(headers.firstValue("ETag").orElse("")))));
     } catch (MalformedAnswerException e) {

@@ -1,0 +1,152 @@
+package io.flotilla.client;
+
+import io.flotilla.client.NotAppliedException.Reason;
+import io.flotilla.client.internal.Text;
+import io.flotilla.client.internal.Transport;
+import io.flotilla.client.internal.cache.HeldCache;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Answers reads of one prefix from memory. Its reads are linearizable, like those of {@link Flotilla#get(String)}.
+ * Thread-safe.
+ *
+ * <p>The cache has a hold on its prefix. Each write of such a key waits until the cache is empty and has released the hold,
+ * or for up to three seconds if this program is dead. While there is no hold, reads go to the cluster. Keys with a lease
+ * are never cached.
+ *
+ * <p>The guarantee fails if {@link System#nanoTime} stands still, as it may on a suspended machine.
+ */
+public final class Cache implements AutoCloseable {
+  static final long DEFAULT_MAX_BYTES = 32L * 1024 * 1024;
+
+  private static final System.Logger LOG = System.getLogger("io.flotilla.client");
+  /** A new cluster reaches its level a moment after it is ready. */
+  private static final Duration LEVEL_LIMIT = Duration.ofSeconds(3);
+
+  private final String prefix;
+  private final String subject;
+  private final HeldCache<Optional<Entry>> held;
+  private final Thread keeper = new Thread(this::keepHold, "flotilla-client-cache");
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+  private Cache(String prefix, CacheRequests requests, long maxBytes) {
+    this.prefix = prefix;
+    this.subject = requests.subject();
+    this.held = new HeldCache<>(requests, System::nanoTime, UUID::randomUUID, maxBytes);
+  }
+
+  static Cache open(Transport transport, Resources owner, String prefix, long maxBytes) {
+    if (maxBytes < 1) {
+      throw new IllegalArgumentException("maxBytes = " + maxBytes + ": must be positive");
+    }
+    Cache cache = new Cache(prefix, new CacheRequests(transport, Keys.checkedPrefix(prefix)), maxBytes);
+    cache.askForFirstHold();
+    cache.keeper.setDaemon(true);
+    cache.keeper.start();
+    owner.add(cache::close, cache.closed);
+    return cache;
+  }
+
+  /** Throws if the cluster refuses the cache. If only a writer is in the way, the keeper tries again. */
+  private void askForFirstHold() {
+    long startNanos = System.nanoTime();
+    while (true) {
+      try {
+        if (!held.step()) {
+          held.release();
+        }
+        return;
+      } catch (NotAppliedException e) {
+        boolean mayGetLevel = e.reason() == Reason.CONFLICT && System.nanoTime() - startNanos < LEVEL_LIMIT.toNanos();
+        if (!mayGetLevel) {
+          throw explained(e); // A release could exceed the time limit. Any hold expires by itself.
+        }
+        held.release();
+        pause();
+      }
+    }
+  }
+
+  /** A node of level 1 does not have the route, and its 404 is not about a lease. */
+  private NotAppliedException explained(NotAppliedException refusal) {
+    return refusal.reason() == Reason.CONFLICT || refusal.reason() == Reason.LEASE_LOST
+        ? new NotAppliedException(Reason.INVALID,
+            subject + ": needs a cluster of level 2; upgrade all nodes, and run: flotilla upgrade finish", refusal)
+        : refusal;
+  }
+
+  private void keepHold() {
+    boolean hasWarned = false;
+    while (!closed.isDone()) {
+      try {
+        while (!closed.isDone() && held.step()) {
+          hasWarned = false;
+        }
+      } catch (FlotillaException e) {
+        if (!hasWarned && !closed.isDone()) {
+          LOG.log(System.Logger.Level.WARNING, () -> "Reads go to the cluster until there is a new hold: " + e.getMessage());
+        }
+        hasWarned = true;
+      } finally {
+        held.release();
+      }
+      pause();
+    }
+    held.release(); // The cache may have been closed before this thread began.
+  }
+
+  private void pause() {
+    try {
+      TimeUnit.NANOSECONDS.sleep(held.pause().toNanos());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Reads a key. The read sees every write that was acknowledged before it began. That a key is absent is cached too.
+   *
+   * @throws IllegalArgumentException if the key does not begin with the prefix
+   * @throws NotAppliedException if the cache is closed, or a read from the cluster fails
+   */
+  public Optional<Entry> get(String key) {
+    if (!key.startsWith(prefix)) {
+      throw new IllegalArgumentException(subject + ": the key '" + Text.printable(key) + "' must begin with the prefix");
+    }
+    if (closed.isDone()) {
+      throw new NotAppliedException(Reason.CLOSED, subject + " is closed");
+    }
+    return held.get(key);
+  }
+
+  /** Whether the cache has a hold at this moment. Reads are correct either way. */
+  public boolean isHeld() {
+    return held.isHeld();
+  }
+
+  /** The number of reads that were answered from memory. */
+  public long hits() {
+    return held.hits();
+  }
+
+  /** The number of reads that went to the cluster. */
+  public long misses() {
+    return held.misses();
+  }
+
+  /** Releases the hold, so that writers need not wait until it expires. Waits for that for about two seconds at most. */
+  @Override
+  public void close() {
+    closed.complete(null);
+    keeper.interrupt();
+    try {
+      keeper.join(CacheRequests.RELEASE_LIMIT.toMillis());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
