@@ -29,6 +29,7 @@
     <module>benchmarks</module>
     <module>http-api</module>
     <module>embedded/node</module>
+    <module>embedded/junit</module>
     <module>examples</module>
     <module>cli</module>
     <module>bom</module>
@@ -44,6 +45,10 @@
     <dependency>
       <groupId>io.flotilla</groupId><artifactId>flotilla-embedded</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>io.flotilla</groupId><artifactId>flotilla-http-api</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.flotilla</groupId><artifactId>flotilla-junit</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>io.flotilla</groupId><artifactId>flotilla-embedded</artifactId></exclusion></exclusions>
     </dependency>
     <!-- The jar that scenarios submit. -->
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-examples</artifactId><version>${project.version}</version><scope>test</scope></dependency>

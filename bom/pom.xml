@@ -22,6 +22,7 @@
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-http-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-embedded</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-junit</artifactId><version>${project.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
 

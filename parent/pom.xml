@@ -70,6 +70,7 @@
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-benchmarks</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-http-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-embedded</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-junit</artifactId><version>${project.version}</version></dependency>
       <dependency>
         <groupId>org.apache.pekko</groupId><artifactId>pekko-bom_${scala.binary}</artifactId>
         <version>${pekko.version}</version><type>pom</type><scope>import</scope>

@@ -15,7 +15,7 @@ final class OfferedClasses {
   private static final List<String> IN_GUIDES = List.of(
       "kv.client.KvClients", "kv.coordination.CoordinationException", "kv.KvLimits",
       "raft.machine.StateMachine",
-      "embedded.FlotillaNode", "embedded.MachineException",
+      "embedded.FlotillaNode", "embedded.MachineException", "junit.FlotillaTest", "junit.TestCluster",
       "persistence.CorruptedDataException", "persistence.StreamedSnapshot", "persistence.kryo.KryoModule",
       "persistence.kryo.RecordModule", "persistence.kryo.Wire", "persistence.rocksdb.RocksPersistence",
       "simulation.Simulation", "simulation.law.LawBroken", "simulation.linearizability.LinearizabilityChecker",

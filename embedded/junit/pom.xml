@@ -1,0 +1,27 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.flotilla</groupId>
+    <artifactId>flotilla-parent</artifactId>
+    <version>1.0.0</version>
+    <relativePath>../../parent/pom.xml</relativePath>
+  </parent>
+  <artifactId>flotilla-junit</artifactId>
+  <name>Flotilla JUnit extension</name>
+  <description>A cluster for the tests of an application, on Java 17 or newer.</description>
+
+  <properties>
+    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <surefire.jit>-XX:TieredStopAtLevel=1</surefire.jit>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-client</artifactId></dependency>
+    <!-- It needs Java 25, and is loaded only for nodes in the test's JVM. -->
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-embedded</artifactId></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>compile</scope></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,131 @@
+package io.flotilla.junit;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
+import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.TestAbortedException;
+
+/** Gives each class or method with {@link FlotillaTest} a cluster, from its start to its end. */
+final class FlotillaExtension implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
+  private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(FlotillaExtension.class);
+  private static final int MAX_NODES = 9;
+  private static final int EMBEDDED_JAVA = 25;
+
+  /** A cluster with the id of the class or method that has started it. */
+  private static final class Owned {
+    final String owner;
+    final TestCluster cluster;
+    volatile boolean hasFailed;
+
+    Owned(String owner, TestCluster cluster) {
+      this.owner = owner;
+      this.cluster = cluster;
+    }
+  }
+
+  @Override
+  public void beforeAll(ExtensionContext context) {
+    prepare(context);
+  }
+
+  @Override
+  public void beforeEach(ExtensionContext context) {
+    prepare(context);
+  }
+
+  @Override
+  public void afterEach(ExtensionContext context) throws IOException {
+    finish(context);
+  }
+
+  @Override
+  public void afterAll(ExtensionContext context) throws IOException {
+    finish(context);
+  }
+
+  @Override
+  public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+    return parameter.getParameter().getType() == TestCluster.class;
+  }
+
+  @Override
+  public TestCluster resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    return find(context).orElseThrow(() -> new ParameterResolutionException(
+        "the cluster has not started yet; take it as a parameter of a test or of a @BeforeEach method")).cluster;
+  }
+
+  /** A store also has the values of the enclosing classes. */
+  private static Optional<Owned> find(ExtensionContext context) {
+    return Optional.ofNullable(context.getStore(NAMESPACE).get(Owned.class, Owned.class));
+  }
+
+  private static void prepare(ExtensionContext context) {
+    AnnotationSupport.findAnnotation(context.getElement(), FlotillaTest.class).ifPresent(wanted ->
+        context.getStore(NAMESPACE).put(Owned.class, new Owned(context.getUniqueId(), create(wanted, context))));
+    find(context).ifPresent(owned -> owned.cluster.startAll());
+  }
+
+  private static TestCluster create(FlotillaTest wanted, ExtensionContext context) {
+    require(wanted.nodes() >= 1 && wanted.nodes() <= MAX_NODES, "nodes = " + wanted.nodes() + ": must be from 1 to " + MAX_NODES);
+    require(!wanted.processes() || wanted.machines().length == 0, "machines need nodes in the test's JVM; remove processes = true");
+    int java = Runtime.version().feature();
+    require(wanted.processes() || java >= EMBEDDED_JAVA,
+        "nodes in the test's JVM need Java " + EMBEDDED_JAVA + ", and this is Java " + java + "; add processes = true");
+    Nodes nodes = wanted.processes() ? new ProcessNodes(context.getConfigurationParameter(ProcessNodes.HOME_PROPERTY))
+        : new EmbeddedNodes(List.of(wanted.machines()));
+    try {
+      return new TestCluster(nodes, wanted.nodes(), List.of(wanted.config()), Files.createTempDirectory("flotilla-test-"));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot create a temporary folder for the cluster", e);
+    }
+  }
+
+  private static void require(boolean holds, String rule) {
+    if (!holds) {
+      throw new ExtensionConfigurationException("@FlotillaTest: " + rule);
+    }
+  }
+
+  private static void finish(ExtensionContext context) throws IOException {
+    Owned owned = find(context).orElse(null);
+    if (owned == null) {
+      return;
+    }
+    context.getExecutionException().filter(failure -> !(failure instanceof TestAbortedException)).ifPresent(failure -> {
+      owned.hasFailed = true;
+      Exception note = new Exception(owned.cluster.describe());
+      note.setStackTrace(new StackTraceElement[0]);
+      failure.addSuppressed(note);
+    });
+    if (owned.owner.equals(context.getUniqueId())) {
+      owned.cluster.stop();
+      if (!owned.hasFailed) {
+        delete(owned.cluster.folder());
+      }
+    }
+  }
+
+  /** This extension has created the folder. Links in it are not followed. */
+  private static void delete(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    }
+  }
+}
