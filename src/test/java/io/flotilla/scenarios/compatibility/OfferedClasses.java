@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 final class OfferedClasses {
   /** What the README and the guides offer, below {@code io.flotilla}. The imports of the examples count too. */
   private static final List<String> IN_GUIDES = List.of(
+      "client.Flotilla", "client.ConditionFailedException", "client.OutcomeUnknownException",
       "kv.client.KvClients", "kv.coordination.CoordinationException", "kv.KvLimits",
       "raft.machine.StateMachine",
       "embedded.FlotillaNode", "embedded.MachineException", "junit.FlotillaTest", "junit.TestCluster",
@@ -31,8 +32,8 @@ final class OfferedClasses {
       "kv.transaction.Resolver", "kv.watch.Watches.*", "persistence.DurableRecord",
       "simulation.(world.(Node|World)|raft..*)");
 
-  /** Sealed types and enums that programs only pass in. They may get new cases, because no program switches over them. */
-  private static final Pattern GROWING = below("kv.(KvRequest|Check|Lifetime).*");
+  /** Sealed types and enums that may get new cases. Programs only pass them in, or their Javadoc asks for a default. */
+  private static final Pattern GROWING = below("kv.(KvRequest|Check|Lifetime).*", "client..*");
 
   private static final List<String> MAIN_CLASSES = List.of("io.flotilla.node.NodeMain", "io.flotilla.cli.Main");
   private static final Pattern IMPORT = Pattern.compile("import (io\\.flotilla[.a-z0-9]+[A-Z]\\w*)");
