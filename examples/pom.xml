@@ -20,6 +20,7 @@
     <!-- Provided: a cluster has these classes, the jar needs only its own. -->
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-kv-service</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-mapreduce</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-client</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
 

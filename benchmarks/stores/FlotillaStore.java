@@ -7,7 +7,7 @@ import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.client.KvClients;
 
-/** Flotilla through its Java client. */
+/** Flotilla through its cluster client. */
 record FlotillaStore(KvClient client) implements Store {
   static void main() {
     StoreLoad.serve(contacts -> new FlotillaStore(KvClients.connect(contacts, ConfigFactory.load())));

@@ -2,7 +2,8 @@ import module java.base;
 
 /** A store together with one of its clients, in the order of the tables. */
 enum Form {
-  JAVA("Flotilla, Java client"),
+  JAVA("Flotilla, cluster client"),
+  THIN("Flotilla, thin client"),
   HTTP("Flotilla, HTTP"),
   JRAFT("JRaft"),
   ZOOKEEPER("ZooKeeper"),
@@ -20,7 +21,7 @@ enum Form {
   }
 
   boolean isFlotilla() {
-    return this == JAVA || this == HTTP;
+    return this == JAVA || this == THIN || this == HTTP;
   }
 
   /** The title, with a mark if the operation promises less than in the other stores. */

@@ -8,6 +8,7 @@ start_client() { # form
   local program orders answers
   case $1 in
     java) program=(FlotillaStore.java) ;;
+    thin) program=(ThinStore.java) ;;
     http) program=(HttpLoad.java flotilla) ;;
     jraft) program=(JRaftStore.java) ;;
     zookeeper) program=(ZooKeeperStore.java) ;;

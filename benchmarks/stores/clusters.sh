@@ -9,7 +9,7 @@ declare -A SERVERS=()
 
 cluster_of() { # form
   case $1 in
-    java | http) echo flotilla ;;
+    java | thin | http) echo flotilla ;;
     jetcd | etcd-http) echo etcd ;;
     *) echo "$1" ;;
   esac
@@ -23,7 +23,7 @@ is_available() { # form
   fi
   case $1 in
     # As in the launcher, the jars of Flotilla come first, because their settings override those of the libraries.
-    java | http | etcd-http) echo "$(printf %s: "$ROOT"/cli/target/lib/flotilla-*.jar)$ROOT/cli/target/lib/*" > "$WORK/$1.classpath" ;;
+    java | thin | http | etcd-http) echo "$(printf %s: "$ROOT"/cli/target/lib/flotilla-*.jar)$ROOT/cli/target/lib/*" > "$WORK/$1.classpath" ;;
     *) fetch_libraries stores "$WORK/$1.classpath" "-P$1" || { say "skipping $1: Maven could not fetch its libraries"; return 1; } ;;
   esac
 }
@@ -104,7 +104,7 @@ addresses() { # form
   case $1:$TARGET in
     java:*) node_fields remoting ;;
     http:any) node_fields http ;;
-    http:*) id=$(leader "$DATA") && node_field "$DATA" "$id" http ;;
+    http:* | thin:*) id=$(leader "$DATA") && node_field "$DATA" "$id" http ;;
     etcd-http:*) etcd_endpoints ;;
     jetcd:*) TARGET=leader etcd_endpoints ;;
     zookeeper:*) zookeeper_leader ;;

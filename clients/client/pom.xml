@@ -34,7 +34,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- Moves jackson-core into a package of the client, so that it cannot conflict with the version of an application. -->
+        <!-- Moves jackson-core into another package, so that it cannot conflict with the version of an application. -->
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version>
         <executions>
           <execution>
@@ -42,7 +42,7 @@
             <configuration>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <relocations>
-                <relocation><pattern>com.fasterxml.jackson.core</pattern><shadedPattern>io.flotilla.client.internal.jackson</shadedPattern></relocation>
+                <relocation><pattern>com.fasterxml.jackson.core</pattern><shadedPattern>shaded.io.flotilla.jackson</shadedPattern></relocation>
               </relocations>
               <filters>
                 <filter>

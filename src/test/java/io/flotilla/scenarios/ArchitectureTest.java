@@ -55,6 +55,11 @@ class ArchitectureTest {
       .ignoreDependency("io.flotilla.simulation.law.LawBroken", "io.flotilla.simulation.LawBroken"); // its former name
 
   @ArchTest
+  static final ArchRule THE_THIN_CLIENT_NEEDS_ONLY_THE_JDK = noClasses().that().resideInAPackage("io.flotilla.client..")
+      .should().dependOnClassesThat().resideOutsideOfPackages("io.flotilla.client..", "java..", "javax.net..",
+          "com.fasterxml.jackson.core..", "shaded.io.flotilla..");
+
+  @ArchTest
   static final ArchRule THE_HTTP_SERVER_KNOWS_NO_ROUTES = noClasses().that().resideInAPackage("io.flotilla.http.server")
       .should().dependOnClassesThat().haveSimpleNameEndingWith("Routes");
 
