@@ -105,6 +105,19 @@ class BothClientsTest {
   }
 
   @Test
+  void theThinLocksOfOneLeaseAndNameEndTogether() {
+    try (Flotilla store = cluster.connect(); Lease lease = store.lease("twice", LONG)) {
+      Lock outer = store.lock("twice", lease);
+      store.lock("twice", lease).close();
+      assertThat(outer.isHeld()).isFalse();
+      Lock later = store.lock("twice", lease);
+      outer.close();
+      assertThat(later.isHeld()).isTrue();
+      assertThat(store.holders("twice")).map(Holder::token).containsExactly(later.token());
+    }
+  }
+
+  @Test
   void closingTheThinClientEndsEverythingThatWaits() {
     Flotilla store = cluster.connect();
     Lock lock = store.lock("closing", LONG);

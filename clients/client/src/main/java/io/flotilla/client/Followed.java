@@ -118,6 +118,8 @@ public final class Followed implements AutoCloseable {
       }
       if (Failures.isPassing(failure) || Failures.is(failure, Reason.HISTORY_LOST)) {
         transport.tasks().after(RETRY_PAUSE.toNanos(), () -> reloadIfFails(load()));
+      } else if (transport.isClosed()) {
+        close();
       } else {
         ended.completeExceptionally(failure);
       }

@@ -10,6 +10,7 @@ import io.flotilla.client.internal.Text;
 import io.flotilla.client.internal.Transport;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +31,7 @@ public final class Lease implements AutoCloseable {
   private final Resources dependents = new Resources();
   /** The releases that are not answered yet, by the name of their lock. */
   private final Map<String, CompletableFuture<Void>> releases = new ConcurrentHashMap<>();
+  private final Set<LockRequest> requests = ConcurrentHashMap.newKeySet();
   private long validUntilNanos;
   private boolean isLost;
   private Tasks.Timer renewal = Tasks.Timer.NONE;
@@ -211,6 +213,11 @@ public final class Lease implements AutoCloseable {
   /** Repeats a step after a short pause, because some failures come at once. */
   void later(Runnable step) {
     transport.tasks().after(TimeUnit.MILLISECONDS.toNanos(50), step);
+  }
+
+  /** The lease's requests for locks that have not left yet. Those for one lock share one place in the store. */
+  Set<LockRequest> requests() {
+    return requests;
   }
 
   /** Completes when the lease's earlier releases of the lock are answered. A late one would end a new hold. */

@@ -37,7 +37,7 @@ public final class Lock implements AutoCloseable {
    * may be suspended right after this call, so guard writes with {@link #check}.
    */
   public boolean isHeld() {
-    return !request.isLeaving() && lease.isValid();
+    return request.hasPlace() && lease.isValid();
   }
 
   /** The check for a batch that must apply only while this lock is held. */

@@ -10,6 +10,7 @@ import io.flotilla.client.internal.Tasks;
 import io.flotilla.client.internal.Text;
 import io.flotilla.client.internal.Transport;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -48,8 +49,10 @@ final class LockRequest {
   private final long startedNanos = System.nanoTime();
   private final CompletableFuture<Optional<Lock>> turn = new CompletableFuture<>();
   private final CompletableFuture<Void> left = new CompletableFuture<>();
-  /** The latest call to join. Empty if this request has certainly got no place. */
+  /** The latest call to join. Empty if this request certainly has no place. */
   private Optional<CompletableFuture<?>> joining = Optional.empty();
+  private CompletableFuture<?> callersResult = new CompletableFuture<>();
+  private boolean isGranted;
   private boolean isLeaving;
 
   /** If the request owns the lease, it leaves the lock by revoking the lease. */
@@ -63,6 +66,10 @@ final class LockRequest {
 
   /** Completes {@code result} with a view of the lock. If the caller completes or cancels it first, the lease leaves. */
   <T> void start(CompletableFuture<T> result, Function<Optional<Lock>, T> view) {
+    callersResult = result;
+    othersOfSameLock().forEach(LockRequest::leaveIfAbandoned);
+    lease.requests().add(this);
+    Futures.whenEnded(left, (ignored, failure) -> lease.requests().remove(this));
     // Leaving begins before the caller learns of the end, so that the caller's next request waits for it.
     Futures.whenEnded(lease.dependent(turn), (lock, failure) -> {
       if (failure != null) {
@@ -77,6 +84,20 @@ final class LockRequest {
     });
     Futures.whenEnded(result, (ignored, failure) -> turn.cancel(false));
     Futures.whenEnded(lease.afterReleasesOf(wish.name()), (ignored, failure) -> join(false));
+  }
+
+  private List<LockRequest> othersOfSameLock() {
+    return lease.requests().stream().filter(other -> !other.equals(this) && other.wish.name().equals(wish.name())).toList();
+  }
+
+  /**
+   * The caller's own callbacks of a cancelled wait run before this class learns of it, and may ask for the lock again. The
+   * release must come first. Otherwise it would end the new place.
+   */
+  private void leaveIfAbandoned() {
+    if (callersResult.isCompletedExceptionally() || (callersResult.isDone() && turn.cancel(false))) {
+      leave();
+    }
   }
 
   /** All attempts to join have the same stamp. So a repetition keeps the place, and only waits for the turn. */
@@ -116,6 +137,9 @@ final class LockRequest {
   }
 
   private void onGranted(long token) {
+    synchronized (this) {
+      isGranted = true;
+    }
     if (lease.isValid()) {
       turn.complete(Optional.of(new Lock(wish.name(), token, lease, this)));
     } else {
@@ -153,6 +177,13 @@ final class LockRequest {
     joining = Optional.empty();
   }
 
+  /** Otherwise this request would still count as a holder, and its own release could end a later hold of the lease. */
+  private synchronized void onReleasedByOther() {
+    if (isGranted) {
+      joining = Optional.empty();
+    }
+  }
+
   /** Releases the lock, or leaves its queue. A second call does nothing. */
   void leave() {
     Optional<CompletableFuture<?>> place;
@@ -162,10 +193,13 @@ final class LockRequest {
       }
       isLeaving = true;
       place = joining;
+      if (place.isPresent() && !ownsLease) {
+        lease.onReleasing(wish.name(), left);
+      }
     }
     place.ifPresent(call -> call.cancel(false));
     if (place.isPresent() && !ownsLease) {
-      lease.onReleasing(wish.name(), left);
+      othersOfSameLock().forEach(LockRequest::onReleasedByOther);
       lease.whenLost(() -> left.complete(null), left);
       sendLeave();
       return;
@@ -194,8 +228,8 @@ final class LockRequest {
     });
   }
 
-  synchronized boolean isLeaving() {
-    return isLeaving;
+  synchronized boolean hasPlace() {
+    return joining.isPresent() && !isLeaving;
   }
 
   /** Completes when the lease has left the lock, or is lost. */
