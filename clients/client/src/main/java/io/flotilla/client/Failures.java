@@ -24,17 +24,17 @@ final class Failures {
   private static NotAppliedException refusal(String message, Answer answer) {
     try {
       return answer.status() == 412 ? new ConditionFailedException(message, answer.body())
-          : new NotAppliedException(reasonOf(answer.status()), message).aboutShardBorder(answer.body().has("border"));
+          : new NotAppliedException(reasonOf(answer), message).aboutShardBorder(answer.body().has("border"));
     } catch (MalformedAnswerException e) {
       return new NotAppliedException(Reason.UNAVAILABLE, message, e);
     }
   }
 
-  private static Reason reasonOf(int status) {
-    return switch (status) {
+  private static Reason reasonOf(Answer answer) {
+    return switch (answer.status()) {
       case 401, 429 -> Reason.UNAUTHORIZED; // 429 replaces 401 after many wrong tokens.
       case 403 -> Reason.FORBIDDEN;
-      case 404 -> Reason.LEASE_LOST; // An absent key is a result, and not a failure.
+      case 404 -> answer.lacksRoute() ? Reason.INVALID : Reason.LEASE_LOST; // An absent key is a result, and not a failure.
       case 409 -> Reason.CONFLICT;
       case 410 -> Reason.HISTORY_LOST;
       case 500 -> Reason.UNAVAILABLE;

@@ -37,13 +37,14 @@ public final class FlotillaBuilder {
   private static URI parse(String text) {
     try {
       URI url = new URI(text);
-      if (URL.matcher(text).matches() && url.getHost() != null && url.getPort() <= MAX_PORT) {
+      if (URL.matcher(text).matches() && url.getHost() != null && url.getPort() != 0 && url.getPort() <= MAX_PORT) {
         return new URI(url.getScheme().toLowerCase(Locale.ROOT) + "://" + url.getRawAuthority());
       }
     } catch (URISyntaxException e) {
       // The message below says more.
     }
-    throw new IllegalArgumentException("URL '" + Text.printable(text.replaceFirst("//.*@", "//…@"))
+    String shown = text.replaceFirst("(\\w+://)?.*@", "$1…@").replaceFirst("\\?.*", "?…"); // These parts may be secret.
+    throw new IllegalArgumentException("URL '" + Text.printable(shown)
         + "': must be like https://host:8080, without a user or a path, and without an underscore in the host");
   }
 

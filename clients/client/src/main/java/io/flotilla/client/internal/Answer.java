@@ -14,7 +14,7 @@ public record Answer(int status, JsonObject body) {
   /** The answer to a read of one key becomes the same object as in a pipeline. A body that is not JSON has no fields. */
   static Answer of(int status, HttpHeaders headers, byte[] body, int length) {
     try {
-      Optional<String> version = headers.firstValue("Flotilla-Version");
+      Optional<String> version = headers.firstValue("Flotilla-Version").filter(any -> status == 200);
       return new Answer(status, version.isEmpty() ? JsonObject.parse(body, 0, length) : new JsonObject(Map.of(
           "value", Arrays.copyOf(body, length),
           "cacheable", headers.firstValue("Flotilla-Cacheable").equals(Optional.of("true")),
@@ -40,6 +40,11 @@ public record Answer(int status, JsonObject body) {
   /** Whether a node says that it has not applied this copy of the request. A proxy's status proves nothing. */
   boolean isRefusal() {
     return status >= 400 && text("outcome").equals("not-applied");
+  }
+
+  /** Whether the node lacks the route. Such a 404 says nothing about a key or a lease. */
+  public boolean lacksRoute() {
+    return status == 404 && text("detail").startsWith("path:");
   }
 
   /** The status and the node's explanation, for people. */

@@ -20,6 +20,8 @@ final class Attempt {
   private final AtomicBoolean hasProgressed = new AtomicBoolean();
   private volatile boolean isWithdrawn;
   private volatile Runnable onWithdrawal = () -> {};
+  /** How often the request has left without being refused. */
+  private int unrefused;
 
   Attempt(Request<?> request, Optional<Sessions.Stamp> stamp, Endpoint endpoint, Listener listener) {
     this.request = request;
@@ -56,8 +58,30 @@ final class Attempt {
     return hasEnded.get();
   }
 
+  /** Call it just before the request is written. If it returns false, the request must not be sent. */
+  synchronized boolean depart() {
+    if (hasEnded()) {
+      return false;
+    }
+    unrefused++;
+    return true;
+  }
+
+  /** Records the answer to the latest departure, without ending the attempt. */
+  synchronized void note(Answer answer) {
+    if (answer.isRefusal() && unrefused > 0) {
+      unrefused--;
+    }
+  }
+
+  /** Whether the node may have applied the request, or may still do so. Once the attempt has ended, false is final. */
+  synchronized boolean mayBeApplied() {
+    return unrefused > 0;
+  }
+
   void answer(Answer answer) {
     if (hasEnded.compareAndSet(false, true)) {
+      note(answer);
       listener.onAnswer(this, answer);
     }
   }
@@ -68,7 +92,7 @@ final class Attempt {
     }
   }
 
-  /** The call no longer needs the answer. The node may still apply the request. */
+  /** The call no longer needs the answer. If the request has left, the node may still apply it. */
   void withdraw() {
     if (hasEnded.compareAndSet(false, true)) {
       isWithdrawn = true;

@@ -33,7 +33,8 @@ final class Call<T> implements Attempt.Listener {
   private Tasks.Timer timer = Tasks.Timer.NONE;
   private long silenceNanos;
   private int failures;
-  private boolean mayBeApplied;
+  /** Whether an attempt has failed without a refusal after it had left. */
+  private boolean hasLostCopy;
   private boolean hasEnded;
 
   Call(Transport transport, Request<T> request) {
@@ -102,14 +103,16 @@ final class Call<T> implements Attempt.Listener {
 
   @Override
   public void onAnswer(Attempt attempt, Answer answer) {
-    if (!answer.isSuccess() && !(answer.isRefusal() && answer.status() == request.expectedRefusal)) {
+    boolean isExpected = answer.isRefusal() && answer.status() == request.expectedRefusal && !answer.lacksRoute();
+    if (!answer.isSuccess() && !isExpected) {
       onSetback(attempt, Setback.of(attempt.endpoint(), answer));
       return;
     }
     T value;
     try {
       value = request.reader.apply(answer);
-    } catch (MalformedAnswerException e) {
+    } catch (RuntimeException e) {
+      // Any exception, because it would otherwise break off the other lines of a pipeline.
       onError(attempt, e);
       return;
     }
@@ -127,7 +130,7 @@ final class Call<T> implements Attempt.Listener {
     boolean givesUp;
     synchronized (this) {
       open.remove(attempt);
-      mayBeApplied |= setback.mayBeApplied();
+      hasLostCopy |= attempt.mayBeApplied();
       lastFailure = setback.failure();
       if (lastFailure.kind() == Kind.UNTRUSTED || (request.triesEachUrlOnce && !setback.reachedNode())) {
         hopeless.add(attempt.endpoint());
@@ -172,40 +175,48 @@ final class Call<T> implements Attempt.Listener {
 
   /** If any copy of a write may have been applied, its outcome is unknown, even if a later copy was certainly refused. */
   void fail(Failure failure, boolean coversAllCopies) {
-    boolean isUnknown;
-    synchronized (this) {
-      if (hasEnded) {
-        return;
-      }
-      isUnknown = request.isWrite && !coversAllCopies && (mayBeApplied || !open.isEmpty());
-      hasEnded = true;
+    if (!stop()) {
+      return;
     }
-    cleanUp(!isUnknown);
+    boolean isUnknown = request.isWrite && !coversAllCopies && mayBeApplied();
+    release(!isUnknown);
     result.completeExceptionally(transport.exceptionFor(isUnknown
         ? failure.with(Kind.OUTCOME_UNKNOWN, request.subject + " may or may not have been applied: " + failure.message())
         : failure.with(failure.kind(), request.subject + ": " + failure.message())));
   }
 
+  private synchronized boolean mayBeApplied() {
+    return hasLostCopy || open.stream().anyMatch(Attempt::mayBeApplied);
+  }
+
   /** Returns false if the call has ended before. */
   boolean end(boolean isOutcomeKnown) {
+    if (!stop()) {
+      return false;
+    }
+    release(isOutcomeKnown);
+    return true;
+  }
+
+  /** Afterwards no further copy leaves. Returns false if the call has ended before. */
+  private boolean stop() {
+    List<Attempt> useless;
     synchronized (this) {
       if (hasEnded) {
         return false;
       }
       hasEnded = true;
+      timer.cancel();
+      useless = List.copyOf(open);
     }
-    cleanUp(isOutcomeKnown);
+    useless.forEach(Attempt::withdraw);
     return true;
   }
 
-  private void cleanUp(boolean isOutcomeKnown) {
-    List<Attempt> useless;
+  private void release(boolean isOutcomeKnown) {
     synchronized (this) {
-      timer.cancel();
-      useless = List.copyOf(open);
       stamp.filter(used -> isOutcomeKnown && request.stamp.isEmpty()).ifPresent(transport.sessions()::giveBack);
     }
-    useless.forEach(Attempt::withdraw);
     transport.onEnded(this);
   }
 }

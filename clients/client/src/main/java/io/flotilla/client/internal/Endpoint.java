@@ -6,6 +6,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 
 /** One URL of the cluster. It sends an attempt as a line of a pipeline if it can. Thread-safe. */
 final class Endpoint {
@@ -62,14 +63,18 @@ final class Endpoint {
         attempt.fail(error);
       }
     });
-    start(exchange, attempt.message());
+    Message message = attempt.message();
+    start(exchange, message, new LateBody(() -> {
+      if (!attempt.depart()) {
+        throw new CancellationException();
+      }
+      return message.body();
+    }));
     attempt.whenWithdrawn(exchange::abort);
   }
 
-  void start(Exchange exchange, Message message) {
-    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + message.target())).method(message.method(),
-        message.body().length == 0 ? HttpRequest.BodyPublishers.noBody()
-            : HttpRequest.BodyPublishers.ofByteArray(message.body()));
+  void start(Exchange exchange, Message message, LateBody body) {
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + message.target())).method(message.method(), body);
     message.headers().forEach(request::header);
     authorization.ifPresent(value -> request.header("Authorization", value));
     exchange.start(http, request.build());

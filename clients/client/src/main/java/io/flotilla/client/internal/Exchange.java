@@ -51,6 +51,8 @@ final class Exchange implements HttpResponse.BodySubscriber<Void> {
     CompletionStage<?> stage = response;
     stage.whenComplete((ignored, error) -> {
       if (error != null) {
+        // HttpClient leaves the connection open after a head that it cannot parse. Only an incomplete future can cancel.
+        response.newIncompleteFuture().cancel(true);
         onError(error);
       }
     });
@@ -111,7 +113,6 @@ final class Exchange implements HttpResponse.BodySubscriber<Void> {
   @Override
   public void onError(Throwable error) {
     if (hasEnded.compareAndSet(false, true)) {
-      // Once a response has begun, no error may count as a failure to connect.
       boolean breaksOff = head != null && !(error instanceof MalformedAnswerException);
       receiver.onError(breaksOff ? new IOException("the answer breaks off", error) : error);
     }

@@ -18,8 +18,10 @@ import java.util.Optional;
  */
 public final class JsonObject {
   private static final int MAX_DEPTH = 32;
+  /** Otherwise an answer of nothing but empty objects would take gigabytes. */
+  private static final int MAX_TOKENS = 2_000_000;
   private static final JsonFactory PARSERS = JsonFactory.builder().streamReadConstraints(StreamReadConstraints.builder()
-      .maxNestingDepth(MAX_DEPTH).maxStringLength(Exchange.MAX_ANSWER_BYTES).build()).build();
+      .maxNestingDepth(MAX_DEPTH).maxTokenCount(MAX_TOKENS).maxStringLength(Exchange.MAX_ANSWER_BYTES).build()).build();
 
   private final Map<String, Object> fields;
 

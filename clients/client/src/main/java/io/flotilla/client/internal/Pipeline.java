@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** One {@code POST /v1/pipeline}. It passes each line of the answer to its attempt as soon as the line has arrived. */
@@ -12,9 +13,9 @@ final class Pipeline implements Exchange.Receiver {
   /** A slower pipeline gives its slot back. Otherwise a few locked keys would delay all other operations. */
   private static final Duration SLOT_TIME = Duration.ofMillis(50);
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
-  /** The node does not have the route, or allows only smaller bodies. */
+  /** The node or its proxy does not have the route, or allows only smaller bodies. */
   private static final Set<Integer> NOT_OFFERED = Set.of(404, 405, 413);
-  private static final Message EMPTY = Message.of("POST", "/v1/pipeline").withHeader("Content-Type", "application/jsonl");
+  private static final Message HEAD = Message.of("POST", "/v1/pipeline").withHeader("Content-Type", "application/jsonl");
 
   private final Endpoint endpoint;
   private final Tasks tasks;
@@ -23,6 +24,7 @@ final class Pipeline implements Exchange.Receiver {
   private final Exchange exchange = new Exchange(this);
   private final AtomicBoolean hasSlot = new AtomicBoolean(true);
   private volatile Tasks.Timer timer = Tasks.Timer.NONE;
+  private volatile List<Attempt> sent = List.of();
   private volatile boolean hasEnded;
   /** So many unused bytes of the answer have no line break. */
   private int searched;
@@ -35,11 +37,20 @@ final class Pipeline implements Exchange.Receiver {
   }
 
   void start() {
-    StringBuilder lines = new StringBuilder();
-    attempts.forEach(attempt -> lines.append(attempt.line()).append('\n'));
     timer = tasks.after(SLOT_TIME.toNanos(), this::onSlow);
-    endpoint.start(exchange, EMPTY.withBody(lines.toString().getBytes(StandardCharsets.UTF_8)));
+    endpoint.start(exchange, HEAD, new LateBody(this::depart));
     attempts.forEach(attempt -> attempt.whenWithdrawn(this::abortIfUseless));
+  }
+
+  /** Leaves out the lines that were withdrawn while the connection was made. Their calls have reported "not applied". */
+  byte[] depart() {
+    StringBuilder lines = new StringBuilder();
+    sent = attempts.stream().filter(Attempt::depart).toList();
+    if (sent.isEmpty()) {
+      throw new CancellationException();
+    }
+    sent.forEach(attempt -> lines.append(attempt.line()).append('\n'));
+    return lines.toString().getBytes(StandardCharsets.UTF_8);
   }
 
   private void onSlow() {
@@ -86,10 +97,10 @@ final class Pipeline implements Exchange.Receiver {
   private void onLine(JsonObject line) {
     long index = line.number("index");
     long status = line.number("status");
-    if (index < 0 || index >= attempts.size() || status < 200 || status > 599) {
+    if (index < 0 || index >= sent.size() || status < 200 || status > 599) {
       throw new MalformedAnswerException("a line has the index " + index + " and the status " + status);
     }
-    attempts.get((int) index).answer(new Answer((int) status, line));
+    sent.get((int) index).answer(new Answer((int) status, line));
   }
 
   @Override
@@ -104,8 +115,9 @@ final class Pipeline implements Exchange.Receiver {
   }
 
   private void onRefused(Answer answer) {
-    if (answer.isRefusal() && NOT_OFFERED.contains(answer.status())) {
+    if (NOT_OFFERED.contains(answer.status())) {
       endpoint.pausePipelines();
+      sent.forEach(attempt -> attempt.note(answer));
       attempts.forEach(endpoint::sendSingly);
     } else {
       attempts.forEach(attempt -> attempt.answer(answer));

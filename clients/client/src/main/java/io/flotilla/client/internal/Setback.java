@@ -2,21 +2,18 @@ package io.flotilla.client.internal;
 
 import io.flotilla.client.internal.Failure.Kind;
 import java.net.ConnectException;
-import java.net.http.HttpConnectTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertificateException;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLHandshakeException;
 
 /**
  * What an attempt without a result proves.
  *
- * @param mayBeApplied whether the node may have applied this copy, or may still do so
  * @param reachedNode whether the URL leads to a node of Flotilla
  */
-record Setback(Failure failure, boolean mayBeApplied, boolean reachedNode) {
+record Setback(Failure failure, boolean reachedNode) {
   private static final int MAX_CAUSES = 10;
 
   static Setback of(Endpoint endpoint, Answer answer) {
@@ -28,16 +25,13 @@ record Setback(Failure failure, boolean mayBeApplied, boolean reachedNode) {
     Failure failure = isDenial || isSuperseded || (answer.isRefusal() && !isPassing)
         ? new Failure(Kind.REFUSED, answer.describe(), Optional.of(answer), Optional.empty())
         : Failure.of(Kind.UNAVAILABLE, endpoint + " answers: " + answer.describe());
-    return new Setback(failure, !answer.isRefusal(), answer.body().has("outcome"));
+    return new Setback(failure, answer.body().has("outcome"));
   }
 
   static Setback of(Endpoint endpoint, Throwable thrown) {
     Throwable error = thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
-    boolean isUnsent = error instanceof ConnectException || error instanceof HttpConnectTimeoutException
-        || error instanceof SSLHandshakeException;
-    Kind kind = isUnsent && hasCause(error, CertificateException.class) ? Kind.UNTRUSTED : Kind.UNAVAILABLE;
-    return new Setback(new Failure(kind, endpoint + " " + describe(error), Optional.empty(), Optional.of(error)),
-        !isUnsent, false);
+    Kind kind = hasCause(error, CertificateException.class) ? Kind.UNTRUSTED : Kind.UNAVAILABLE;
+    return new Setback(new Failure(kind, endpoint + " " + describe(error), Optional.empty(), Optional.of(error)), false);
   }
 
   /** The JDK gives most of its errors of connecting no message. */
@@ -67,6 +61,7 @@ record Setback(Failure failure, boolean mayBeApplied, boolean reachedNode) {
    * as 403 or an {@code add} during an upgrade, are made before the session is looked at.
    */
   boolean coversAllCopies() {
-    return !mayBeApplied && failure.refusal().filter(answer -> answer.status() == 404 || answer.status() == 412).isPresent();
+    return failure.refusal()
+        .filter(answer -> answer.status() == 412 || (answer.status() == 404 && !answer.lacksRoute())).isPresent();
   }
 }

@@ -31,6 +31,8 @@ public final class Tasks implements Executor {
 
   Tasks() {
     timers.setRemoveOnCancelPolicy(true);
+    timers.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+    timers.allowCoreThreadTimeOut(true);
   }
 
   private static ThreadFactory daemons(String name) {
