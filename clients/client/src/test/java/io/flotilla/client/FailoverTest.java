@@ -133,6 +133,12 @@ class FailoverTest {
   }
 
   @Test
+  void aLongKeyLeavesRoomForTheReason() {
+    Flotilla client = cluster.client(cluster.node(refuses(403)).url());
+    assertThat(failureOf(client.async().get("k".repeat(4096)))).hasMessageEndingWith("refused with 403");
+  }
+
+  @Test
   void onlyASessionWithAKnownOutcomeIsUsedAgain() {
     FakeNode node = cluster.node(request -> {
       if (request.body().contains("lost")) {

@@ -7,6 +7,8 @@ import java.util.function.Function;
 /** What a call sends, and how it reads the answer. Set it up completely before you pass it to the {@link Transport}. */
 public final class Request<T> {
   private static final Duration USUAL_SILENCE = Duration.ofSeconds(1);
+  /** Otherwise a long key would push the reason out of the message of a failure. */
+  private static final int MAX_SUBJECT_LENGTH = 300;
 
   final String subject;
   final Message message;
@@ -21,7 +23,7 @@ public final class Request<T> {
   boolean triesEachUrlOnce;
 
   private Request(String subject, Message message, boolean isWrite, Function<Answer, T> reader) {
-    this.subject = subject;
+    this.subject = subject.length() <= MAX_SUBJECT_LENGTH ? subject : subject.substring(0, MAX_SUBJECT_LENGTH) + "…";
     this.message = message;
     this.isWrite = isWrite;
     this.reader = reader;
