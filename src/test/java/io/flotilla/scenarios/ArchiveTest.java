@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.flotilla.junit.FlotillaTest;
+import io.flotilla.junit.TestCluster;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.Installation;
 import io.flotilla.scenarios.cluster.LocalCluster;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ArchiveTest {
   private static final String WITH_CACHE = "export XDG_CACHE_HOME=\"$PWD/my cache\"\n";
+  private static final String HOME_OF_EXTENSION = "flotilla-junit.home";
 
   private static Installation installation;
   private Path work;
@@ -35,10 +38,12 @@ class ArchiveTest {
   @BeforeAll
   static void unpack(@TempDir Path folder) throws Exception {
     installation = Installation.unpack(folder);
+    System.setProperty(HOME_OF_EXTENSION, installation.home().toString());
   }
 
   @AfterAll
   static void cleanUp() throws IOException {
+    System.clearProperty(HOME_OF_EXTENSION);
     if (installation != null) {
       installation.deleteLinksToPrograms();
     }
@@ -128,6 +133,16 @@ class ArchiveTest {
   void aNodeMakesNoTrialRun() throws Exception {
     assertThat(succeed(WITH_CACHE + "./flotilla node --help")).contains("--config");
     assertThat(cachesOf(work)).isEmpty();
+  }
+
+  @Test
+  @FlotillaTest(processes = true)
+  void theExtensionForJUnitRunsANodeAsAProcess(TestCluster cluster) {
+    cluster.client().put("greeting", "hello");
+    cluster.crash("n1");
+    cluster.restart("n1");
+    assertThat(cluster.client().get("greeting").orElseThrow().text()).isEqualTo("hello");
+    assertThat(cluster.folder().resolve("n1.log")).isNotEmptyFile();
   }
 
   /** It also shows that commands need no folder for caches. */

@@ -35,7 +35,7 @@ public final class RunningNode {
     }, () -> stopped.complete(null));
   }
 
-  /** Begins the start. If it fails, the node ends. The folder must stay open until then. */
+  /** Begins the start. If it fails, the node ends. The folder must stay open until {@link #stopped}. */
   public static RunningNode start(NodeSettings settings, FolderLevel folder) {
     return new RunningNode(settings, folder);
   }
@@ -80,6 +80,11 @@ public final class RunningNode {
   /** Completes when the node has stopped, or has not stopped within {@link #STOP_LIMIT}. Empty unless the node has failed. */
   CompletableFuture<Optional<Failure>> end() {
     return end;
+  }
+
+  /** Completes once the actor system has stopped. That may be later than {@link #ended}, or never. */
+  public CompletionStage<?> stopped() {
+    return stopped.minimalCompletionStage();
   }
 
   boolean hasStopped() {

@@ -25,6 +25,9 @@ public final class MachineClient {
 
     record NotApplied(String detail) implements Result {}
 
+    /** Not applied, and the same holds for each repetition. */
+    record TooLarge(String detail) implements Result {}
+
     record Unknown(String detail) implements Result {}
   }
 
@@ -50,9 +53,14 @@ public final class MachineClient {
     return send(stamped, limit).whenComplete((_, _) -> settle(stamped.sequence()));
   }
 
-  /** The same in the caller's session, which has one command at a time. So the caller can repeat the command on any node. */
+  /**
+   * The same in the caller's session, which has one command at a time. So the caller can repeat the command on any node. The result
+   * is never {@link Result.NotApplied}, because an earlier call with this stamp may have been applied.
+   */
   public CompletionStage<Result> propose(UUID session, long sequence, byte[] command, Duration limit) {
-    return send(new Stamped(session, sequence, sequence, command), limit);
+    return send(new Stamped(session, sequence, sequence, command), limit).thenApply(result ->
+        result instanceof Result.NotApplied(var detail)
+            ? new Result.Unknown(detail + "; another call with this stamp may have been applied") : result);
   }
 
   /** A linearizable query. It waits while the machine answers "not yet". */
@@ -78,7 +86,7 @@ public final class MachineClient {
     return groups.send(new GroupRequest(groupId, kind, payload, limit, false)).thenApply(reply -> switch (reply) {
       case GroupReply.Answered(var bytes) -> resultOf(MachineReply.CODEC.decodeTrusted(bytes));
       case GroupReply.NotApplied(var reason) -> new Result.NotApplied(describe(reason, limit));
-      case GroupReply.TooLarge(var maxBytes) -> new Result.NotApplied(
+      case GroupReply.TooLarge(var maxBytes) -> new Result.TooLarge(
           "the request to %s has %d bytes with its header, and must have at most %d".formatted(name, payload.length, maxBytes));
       case GroupReply.Failed _ -> new Result.Thrown("%s has failed; the log of its leader has the reason".formatted(groupId));
       case GroupReply.OutcomeUnknown _ -> new Result.Unknown(

@@ -8,9 +8,6 @@ import java.util.UUID;
 sealed interface MachineCommand {
   RecordCodec<MachineCommand> CODEC = RecordCodec.of(MachineCommand.class);
 
-  /** The application's own bytes. */
-  byte[] command();
-
   /** The sender no longer waits for the commands of this session before {@code firstOutstanding}. */
   @Since(2)
   record Stamped(UUID sessionId, long sequence, long firstOutstanding, byte[] command) implements MachineCommand {}
@@ -18,4 +15,8 @@ sealed interface MachineCommand {
   /** The command of an alarm, which may be applied more than once. */
   @Since(2)
   record Alarmed(byte[] command) implements MachineCommand {}
+
+  /** Ends the sessions whose time is up. It is the command of an alarm, so it also passes a full node. */
+  @Since(2)
+  record ForgetSessions() implements MachineCommand {}
 }

@@ -51,7 +51,6 @@ final class MachineSessions {
 
   /** Returns the encoded {@link MachineReply}. {@code apply} is called only for a stamp that is new. */
   byte[] once(MachineCommand.Stamped command, long timeMillis, Supplier<MachineReply> apply) {
-    forgetUnusedSince(timeMillis - TIMEOUT.toMillis());
     Session session = use(command.sessionId(), timeMillis, command.firstOutstanding());
     if (command.sequence() < session.firstOutstanding) {
       return MachineReply.CODEC.encode(new MachineReply.Superseded());
@@ -81,8 +80,13 @@ final class MachineSessions {
     replies.clear();
   }
 
-  private void forgetUnusedSince(long millis) {
-    while (!byLastUse.isEmpty() && byLastUse.firstEntry().getValue().lastUsedMillis < millis) {
+  /** The oldest session ends after this time. {@code Long.MAX_VALUE} if there is none. */
+  long nextExpiryMillis() {
+    return byLastUse.isEmpty() ? Long.MAX_VALUE : byLastUse.firstEntry().getValue().lastUsedMillis + TIMEOUT.toMillis();
+  }
+
+  void forgetExpired(long timeMillis) {
+    while (nextExpiryMillis() < timeMillis) {
       drop(byLastUse.pollFirstEntry().getValue().replies);
     }
   }

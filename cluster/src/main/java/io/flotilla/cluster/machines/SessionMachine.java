@@ -1,6 +1,7 @@
 package io.flotilla.cluster.machines;
 
 import io.flotilla.cluster.machines.MachineCommand.Alarmed;
+import io.flotilla.cluster.machines.MachineCommand.ForgetSessions;
 import io.flotilla.cluster.machines.MachineCommand.Stamped;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.persistence.SnapshotContent;
@@ -29,6 +30,7 @@ public final class SessionMachine implements StateMachine {
 
   private static final Logger LOG = LoggerFactory.getLogger(SessionMachine.class);
   private static final int MAX_EXCEPTION_CHARS = 1_000;
+  private static final byte[] FORGET_SESSIONS = MachineCommand.CODEC.encode(new ForgetSessions());
 
   private final String name;
   private final StateMachine machine;
@@ -46,10 +48,12 @@ public final class SessionMachine implements StateMachine {
 
   @Override
   public byte[] apply(long index, long timeMillis, byte[] bytes) {
+    sessions.forgetExpired(timeMillis);
     try {
       return switch (MachineCommand.CODEC.decode(bytes)) {
         case Stamped stamped -> sessions.once(stamped, timeMillis, () -> run(index, timeMillis, stamped.command()));
         case Alarmed(var command) -> MachineReply.CODEC.encode(run(index, timeMillis, command));
+        case ForgetSessions _ -> new byte[0];
       };
     } catch (MalformedException malformed) {
       UnknownEntryException.throwUnlessUnchecked(index, level, malformed.getMessage());
@@ -63,7 +67,9 @@ public final class SessionMachine implements StateMachine {
       return replyOf(machine.apply(index, timeMillis, command));
     } catch (UnknownEntryException unknown) {
       throw unknown;
-    } catch (Exception | AssertionError | StackOverflowError thrown) { // Other JVM languages also throw checked exceptions.
+    } catch (AssertionError | StackOverflowError local) {
+      throw new LocalError("the state machine %s threw %s at index %d".formatted(name, local, index), local);
+    } catch (Exception thrown) { // Other JVM languages also throw checked exceptions.
       LOG.warn("The state machine {} threw an exception at index {}", name, index, thrown);
       return replyOf(thrown);
     }
@@ -95,7 +101,12 @@ public final class SessionMachine implements StateMachine {
     CommandCheck own = machine.commandCheck();
     return bytes -> {
       try {
-        return own.refusalOf(MachineCommand.CODEC.decode(bytes).command()).map(SessionMachine::replyOf).map(MachineReply.CODEC::encode);
+        Optional<byte[]> refusal = switch (MachineCommand.CODEC.decode(bytes)) {
+          case Stamped stamped -> own.refusalOf(stamped.command());
+          case Alarmed(var command) -> own.refusalOf(command);
+          case ForgetSessions _ -> Optional.empty();
+        };
+        return refusal.map(SessionMachine::replyOf).map(MachineReply.CODEC::encode);
       } catch (MalformedException _) {
         return Optional.of(MachineReply.CODEC.encode(new MachineReply.Malformed()));
       } catch (RuntimeException thrown) {
@@ -128,15 +139,31 @@ public final class SessionMachine implements StateMachine {
     return sessions.sizeBytes() + Math.max(0, machine.sizeBytes());
   }
 
+  /** Sessions need an alarm, because a node that they have filled refuses all other commands. */
   @Override
   public Optional<Alarm> alarm() {
-    return machine.alarm().map(alarm -> new Alarm(alarm.timeMillis(), MachineCommand.CODEC.encode(new Alarmed(alarm.command()))));
+    long expiryMillis = sessions.nextExpiryMillis();
+    return machine.alarm().filter(own -> own.timeMillis() <= expiryMillis)
+        .map(own -> new Alarm(own.timeMillis(), MachineCommand.CODEC.encode(new Alarmed(own.command()))))
+        .or(() -> expiryMillis == Long.MAX_VALUE ? Optional.empty() : Optional.of(new Alarm(expiryMillis, FORGET_SESSIONS)));
   }
 
   @Override
   public void useLevel(int next) {
     level = next;
     machine.useLevel(next);
+  }
+
+  /**
+   * Wraps an error that depends on the JVM's options, so that the replica stops. If the replica skipped the command, it could
+   * differ from the others.
+   */
+  private static final class LocalError extends Error {
+    private static final long serialVersionUID = 1L;
+
+    LocalError(String message, Error cause) {
+      super(message, cause);
+    }
   }
 
   /** Many serializers close the stream that they write to. */

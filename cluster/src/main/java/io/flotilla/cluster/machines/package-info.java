@@ -4,6 +4,7 @@
  * <p>Start at {@link io.flotilla.cluster.machines.MachineService}. Its {@link io.flotilla.cluster.machines.MachineClient}
  * stamps each command, and the {@code SessionMachine} around the application's machine applies each stamp only once.
  *
- * <p>Rules: the application's bytes are always wrapped, so they may have any form. What its machine throws is a reply.
+ * <p>Rules: the application's bytes are always wrapped, so they may have any form. An exception of its machine is a reply.
+ * An error stops the replica.
  */
 package io.flotilla.cluster.machines;

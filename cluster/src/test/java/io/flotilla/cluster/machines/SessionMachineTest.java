@@ -13,13 +13,16 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SessionMachineTest {
   private static final UUID SESSION = new UUID(1, 2);
 
-  /** Counts its commands, and replies with each one. It always has an alarm. */
+  /** Counts its commands, and replies with each one. It has an alarm. */
   private static final class Echo implements StateMachine {
     int applied;
+    long alarmMillis = 5;
 
     @Override
     public byte[] apply(long index, long timeMillis, byte[] command) {
@@ -50,7 +53,7 @@ class SessionMachineTest {
 
     @Override
     public Optional<Alarm> alarm() {
-      return Optional.of(new Alarm(5, new byte[] {Byte.MIN_VALUE}));
+      return Optional.of(new Alarm(alarmMillis, new byte[] {Byte.MIN_VALUE}));
     }
   }
 
@@ -89,6 +92,23 @@ class SessionMachineTest {
     assertThat(machine.sizeBytes()).isGreaterThan(10_000);
     apply(new UUID(3, 4), 1, 2 * hourMillis + 1, new byte[0]);
     assertThat(machine.sizeBytes()).isLessThan(500);
+  }
+
+  /** A full node refuses all commands except those of alarms. */
+  @ParameterizedTest
+  @CsvSource({"5, 2", "9999999999, 1"})
+  void anAlarmEndsASessionEvenIfTheMachineHasItsOwn(long ownAlarmMillis, int applied) {
+    echo.alarmMillis = ownAlarmMillis;
+    apply(SESSION, 0, 7, new byte[10_000]);
+    long lastMillis = 7 + MachineSessions.TIMEOUT.toMillis();
+    StateMachine.Alarm alarm = machine.alarm().orElseThrow();
+    assertThat(alarm.timeMillis()).isEqualTo(Math.min(ownAlarmMillis, lastMillis));
+    assertThat(machine.commandCheck().refusalOf(alarm.command())).isEmpty();
+
+    machine.apply(2, lastMillis + 1, alarm.command());
+    assertThat(machine.sizeBytes()).isZero();
+    assertThat(echo.applied).isEqualTo(applied);
+    assertThat(machine.alarm().orElseThrow().timeMillis()).isEqualTo(ownAlarmMillis);
   }
 
   @Test

@@ -77,21 +77,33 @@ final class FlotillaExtension implements BeforeAllCallback, BeforeEachCallback, 
   private static void prepare(ExtensionContext context) {
     AnnotationSupport.findAnnotation(context.getElement(), FlotillaTest.class).ifPresent(wanted ->
         context.getStore(NAMESPACE).put(Owned.class, new Owned(context.getUniqueId(), create(wanted, context))));
-    find(context).ifPresent(owned -> owned.cluster.startAll());
+    find(context).ifPresent(owned -> owned.cluster.prepareForTest());
   }
 
   private static TestCluster create(FlotillaTest wanted, ExtensionContext context) {
     require(wanted.nodes() >= 1 && wanted.nodes() <= MAX_NODES, "nodes = " + wanted.nodes() + ": must be from 1 to " + MAX_NODES);
     require(!wanted.processes() || wanted.machines().length == 0, "machines need nodes in the test's JVM; remove processes = true");
-    int java = Runtime.version().feature();
-    require(wanted.processes() || java >= EMBEDDED_JAVA,
-        "nodes in the test's JVM need Java " + EMBEDDED_JAVA + ", and this is Java " + java + "; add processes = true");
+    checkJvm(wanted);
     Nodes nodes = wanted.processes() ? new ProcessNodes(context.getConfigurationParameter(ProcessNodes.HOME_PROPERTY))
         : new EmbeddedNodes(List.of(wanted.machines()));
     try {
       return new TestCluster(nodes, wanted.nodes(), List.of(wanted.config()), Files.createTempDirectory("flotilla-test-"));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot create a temporary folder for the cluster", e);
+    }
+  }
+
+  private static void checkJvm(FlotillaTest wanted) {
+    int java = Runtime.version().feature();
+    boolean hasEmbedded = FlotillaExtension.class.getResource("/io/flotilla/embedded/FlotillaNode.class") != null;
+    require(wanted.processes() || java >= EMBEDDED_JAVA,
+        "nodes in the test's JVM need Java " + EMBEDDED_JAVA + ", and this is Java " + java + "; add processes = true");
+    require(wanted.processes() || hasEmbedded,
+        "nodes in the test's JVM need flotilla-embedded; remove its exclusion, or add processes = true");
+    if (java < EMBEDDED_JAVA && hasEmbedded) { // It harms only an application that uses Pekko.
+      System.getLogger(FlotillaTest.class.getName()).log(System.Logger.Level.WARNING, "On Java " + java
+          + ", exclude io.flotilla:flotilla-embedded from the dependency flotilla-junit. Otherwise an actor system of your own"
+          + " fails with UnsupportedClassVersionError.");
     }
   }
 

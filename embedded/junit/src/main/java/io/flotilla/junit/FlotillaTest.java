@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Starts a cluster on loopback, with free ports and temporary folders, and passes it to parameters of the type {@link TestCluster}.
  *
- * <p>The tests of an annotated class share the cluster and its data, and crashed nodes are restarted before each of them. An
+ * <p>The tests of an annotated class share the cluster and its data, and stopped nodes are restarted before each of them. An
  * annotated test method gets a cluster of its own. After a failure the folder is kept, and the failure names it.
  */
 @Documented

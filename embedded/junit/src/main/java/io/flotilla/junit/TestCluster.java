@@ -106,8 +106,14 @@ public final class TestCluster {
     }
   }
 
+  /** Also restarts the nodes that have stopped by themselves, or that an earlier test has closed. */
+  synchronized void prepareForTest() {
+    running.stream().filter(node -> nodes.failure(node).isPresent()).toList().forEach(this::crash);
+    startAll();
+  }
+
   /** Starts the nodes that do not run, and waits until all are ready. */
-  synchronized void startAll() {
+  private void startAll() {
     nodes().stream().filter(node -> !running.contains(node)).forEach(this::start);
     nodes().forEach(node -> await(node, "/readyz"));
   }

@@ -28,6 +28,12 @@ class FlotillaExtensionTest {
     assertThatIllegalStateException().isThrownBy(() -> cluster.crash(leader)).withMessage(leader + " has crashed");
   }
 
+  @RepeatedTest(2)
+  void aNodeThatHasStoppedRunsAgainInTheNextTest(TestCluster cluster) {
+    assertThat(Probe.get(cluster.url("n2") + "/livez").status()).isEqualTo(200);
+    cluster.embedded("n2").close();
+  }
+
   @Test
   @FlotillaTest
   void aMethodGetsAClusterOfItsOwn(TestCluster cluster) {

@@ -15,6 +15,8 @@ final class EmbeddedConfig {
   private static final String ID = "flotilla.node.id";
   private static final String INITIAL_NODES = "flotilla.cluster.initial-nodes";
   private static final String MAX_STATE_SIZE = "flotilla.raft.max-state-size";
+  private static final List<String> MESSAGE_KEYS = List.of("large-message-destinations", "advanced.maximum-frame-size",
+      "advanced.buffer-pool-size", "advanced.maximum-large-frame-size", "advanced.large-buffer-pool-size");
 
   /** The JVM belongs to the application. */
   private static final Config GUEST = ConfigFactory.parseString("""
@@ -28,11 +30,11 @@ final class EmbeddedConfig {
 
   /**
    * Takes only the block {@code flotilla} of the application's configuration, because its block {@code pekko} is meant for its own
-   * actor system. For the same reason the defaults lack the system properties, which {@code defaultReference} would add.
+   * actor system. For the same reason no system property overrides a default, as it would in {@code defaultReference}.
    */
   static NodeSettings read(Config application, Config pekko, ServiceParts service) {
     try {
-      Config reference = ConfigFactory.parseResources("reference.conf").resolve();
+      Config reference = reference();
       Config given = GUEST.withFallback(application.resolve().withOnlyPath("flotilla")).withFallback(pekko);
       Config all = given.withFallback(reference).resolve();
       requireStateSize(SettingsReader.of(all));
@@ -40,6 +42,18 @@ final class EmbeddedConfig {
     } catch (ConfigException malformed) {
       throw new IllegalArgumentException(malformed.getMessage(), malformed);
     }
+  }
+
+  /** The defaults of all libraries. Those of the application's other libraries may refer to system properties. */
+  private static Config reference() {
+    Config properties = ConfigFactory.systemProperties().withoutPath("pekko").withoutPath("flotilla");
+    Config reference = ConfigFactory.parseResources("reference.conf").withFallback(properties).resolve();
+    // Pekko's file has these keys too, and wins if it comes first on the class path. The client's copy of them has no such rival.
+    for (String key : MESSAGE_KEYS) {
+      String path = "pekko.remote.artery." + key;
+      reference = reference.withValue(path, reference.getValue("flotilla.kv.client.system." + path));
+    }
+    return reference;
   }
 
   private static void requireStateSize(SettingsReader reader) {

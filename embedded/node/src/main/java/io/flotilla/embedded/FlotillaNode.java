@@ -46,9 +46,11 @@ public final class FlotillaNode implements AutoCloseable {
     this.application = application;
     running = RunningNode.start(settings, folder);
     end = running.ended().toCompletableFuture().whenCompleteAsync((_, _) -> {
-      try (folder) {
+      try {
         application.endCalls();
         application.closeClient();
+      } finally {
+        running.stopped().thenRun(folder::close); // A node that has not stopped in time may still write.
       }
     }, Thread::startVirtualThread);
   }
@@ -123,6 +125,7 @@ public final class FlotillaNode implements AutoCloseable {
   /**
    * Completes when the node has stopped, and has released its ports and its folder. After a failure, such as one of the disk, it
    * completes with an {@link IllegalStateException}. The application may then start a new node with the same configuration.
+   * It also completes with that exception if the node has not stopped within a minute. The folder then stays locked until it has.
    */
   public CompletableFuture<Void> ended() {
     return end.thenAccept(failure -> {

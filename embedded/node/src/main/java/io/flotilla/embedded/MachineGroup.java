@@ -45,28 +45,29 @@ public final class MachineGroup {
   /** Applies the command on all replicas. The node repeats it if a leader fails, and it is still applied only once. */
   public CompletableFuture<byte[]> propose(byte[] command) {
     Objects.requireNonNull(command, "command");
-    return call(() -> client.propose(command, timeout), CUT_OFF);
+    return call(() -> client.propose(command, timeout), NOT_SENT, CUT_OFF);
   }
 
   /**
    * The same with the caller's stamp. For an hour, a call with the same stamp on any node returns the first reply, and applies
-   * nothing. So the caller can repeat a command whose outcome is unknown.
+   * nothing. So the caller can repeat a command whose outcome is unknown. A refusal is {@code UNKNOWN} too, because an earlier call
+   * may have been applied. Only a command that is too large is {@code NOT_APPLIED}.
    *
    * @param stamp a session has one command at a time, and each new one has a higher sequence number
    */
   public CompletableFuture<byte[]> propose(byte[] command, SessionStamp stamp) {
     Objects.requireNonNull(command, "command");
-    return call(() -> client.propose(stamp.sessionId(), stamp.sequence(), command, timeout), CUT_OFF);
+    return call(() -> client.propose(stamp.sessionId(), stamp.sequence(), command, timeout), CUT_OFF, CUT_OFF);
   }
 
   /** Asks the leader's machine, which has applied every command that was acknowledged before. Waits while it answers "not yet". */
   public CompletableFuture<byte[]> query(byte[] query) {
     Objects.requireNonNull(query, "query");
-    return call(() -> client.query(query, timeout), NOT_SENT);
+    return call(() -> client.query(query, timeout), NOT_SENT, NOT_SENT);
   }
 
-  private CompletableFuture<byte[]> call(Supplier<CompletionStage<Result>> request, Result cutOff) {
-    return calls.make(request, () -> CompletableFuture.completedFuture(NOT_SENT), cutOff)
+  private CompletableFuture<byte[]> call(Supplier<CompletionStage<Result>> request, Result notSent, Result cutOff) {
+    return calls.make(request, () -> CompletableFuture.completedFuture(notSent), cutOff)
         .thenApplyAsync(MachineGroup::replyIn, Thread::startVirtualThread);
   }
 
@@ -74,6 +75,7 @@ public final class MachineGroup {
     return switch (result) {
       case Result.Replied(var reply) -> reply;
       case Result.NotApplied(var detail) -> throw new MachineException(Outcome.NOT_APPLIED, detail);
+      case Result.TooLarge(var detail) -> throw new MachineException(Outcome.NOT_APPLIED, detail);
       case Result.Unknown(var detail) -> throw new MachineException(Outcome.UNKNOWN, detail);
       case Result.Thrown(var detail) -> throw new MachineException(Outcome.THROWN, detail);
       case Result.ReplyTooLarge(var detail) -> throw new MachineException(Outcome.REPLY_TOO_LARGE, detail);

@@ -15,6 +15,7 @@ final class Counter implements StateMachine {
   static final byte[] INCREMENT = {Byte.MIN_VALUE};
   static final byte[] THROW = {1};
   static final byte[] FATAL = {2};
+  static final byte[] TOO_DEEP = {3};
   static final byte[] READ = {};
   static final byte[] NOT_YET = {1};
 
@@ -31,6 +32,9 @@ final class Counter implements StateMachine {
     }
     if (command[0] == FATAL[0]) {
       throw new NoClassDefFoundError("com/example/Missing");
+    }
+    if (command[0] == TOO_DEEP[0]) {
+      throw new StackOverflowError();
     }
     return ByteBuffer.allocate(Long.BYTES).putLong(++count).array();
   }

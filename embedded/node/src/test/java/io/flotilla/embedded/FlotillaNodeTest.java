@@ -71,11 +71,15 @@ class FlotillaNodeTest {
     FlotillaNode node = Nodes.withCounter(config(""));
     MachineGroup counter = node.group("counter");
     CompletableFuture<byte[]> waiting = counter.withTimeout(Duration.ofMinutes(10)).query(Counter.NOT_YET);
+    SessionStamp stamp = new SessionStamp(UUID.randomUUID(), 0);
     Lease lease;
     try (node) {
       assertFails(counter.propose(Counter.THROW), Outcome.THROWN, "counter threw java.lang.ArithmeticException: no such operation");
       assertFails(counter.propose(new byte[3 << 20]), Outcome.NOT_APPLIED, "must have at most");
       assertFails(node.group("orders").withTimeout(Duration.ofMillis(100)).propose(Counter.INCREMENT), Outcome.NOT_APPLIED,
+          "no group orders_1");
+      assertFails(counter.propose(new byte[3 << 20], stamp), Outcome.NOT_APPLIED, "must have at most");
+      assertFails(node.group("orders").withTimeout(Duration.ofMillis(100)).propose(Counter.INCREMENT, stamp), Outcome.UNKNOWN,
           "no group orders_1");
       assertThat(Nodes.count(node)).isZero();
       lease = node.client().lease("key", Duration.ofMinutes(10)).join();
@@ -86,6 +90,7 @@ class FlotillaNodeTest {
     assertThat(lease.isValid()).isFalse();
     assertFails(waiting, Outcome.NOT_APPLIED, "");
     assertFails(counter.propose(Counter.INCREMENT), Outcome.NOT_APPLIED, "the node has stopped");
+    assertFails(counter.propose(Counter.INCREMENT, stamp), Outcome.UNKNOWN, "the node has stopped");
     assertThatThrownBy(node.client().get("key").toCompletableFuture()::join).hasMessageContaining("the node has stopped");
     assertThatIllegalStateException().isThrownBy(() -> node.awaitReady(Nodes.LIMIT)).withMessage("n1 has stopped");
   }
@@ -95,6 +100,17 @@ class FlotillaNodeTest {
     try (FlotillaNode node = Nodes.withCounter(config(""))) {
       assertFails(node.group("counter").propose(Counter.FATAL), Outcome.UNKNOWN, "may have been applied");
       assertThatThrownBy(node.ended()::join).cause().isInstanceOf(IllegalStateException.class).hasMessageContaining("fatal error");
+    }
+  }
+
+  @Test
+  void anErrorThatDependsOnTheJvmStopsOnlyTheReplica() throws Exception {
+    try (FlotillaNode node = Nodes.withCounter(config("raft.max-restarts = 1"))) {
+      CompletableFuture<byte[]> result = node.group("counter").withTimeout(Duration.ofMinutes(10)).propose(Counter.TOO_DEEP);
+      Nodes.await(() -> result.isDone() || node.whyNotReady().toString().contains("StackOverflowError"), true);
+      assertThat(result).isNotDone();
+      assertThat(node.ended()).isNotDone();
+      assertThat(node.client().put("key", new byte[1]).toCompletableFuture().join()).isInstanceOf(KvReply.Written.class);
     }
   }
 
