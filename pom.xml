@@ -30,6 +30,8 @@
     <module>http-api</module>
     <module>embedded/node</module>
     <module>embedded/junit</module>
+    <module>clients/pekko-lease</module>
+    <module>clients/spring</module>
     <module>examples</module>
     <module>cli</module>
     <module>bom</module>
@@ -49,6 +51,15 @@
     <dependency>
       <groupId>io.flotilla</groupId><artifactId>flotilla-junit</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>io.flotilla</groupId><artifactId>flotilla-embedded</artifactId></exclusion></exclusions>
+    </dependency>
+    <!-- JavaApiTest reads the adapters' classes, and so needs the types that they use. -->
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-pekko-lease</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-spring</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>org.springframework.integration</groupId><artifactId>spring-integration-core</artifactId>
+      <version>${spring-integration.version}</version><scope>test</scope>
+      <!-- Otherwise Spring would choose the version of the node's Micrometer. -->
+      <exclusions><exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <!-- The jar that scenarios submit. -->
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-examples</artifactId><version>${project.version}</version><scope>test</scope></dependency>

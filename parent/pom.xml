@@ -42,6 +42,7 @@
     <jakarta-annotation.version>2.1.1</jakarta-annotation.version>
     <fabric8.version>8.0.0</fabric8.version>
     <snakeyaml.version>3.0.1</snakeyaml.version>
+    <spring-integration.version>7.2.0</spring-integration.version>
     <errorprone.version>2.50.0</errorprone.version>
     <!-- What the gates let through; a module may add to it, with a reason. -->
     <errorprone.options>-XepDisableWarningsInGeneratedCode -Xep:RemoveUnusedImports:WARN -Xep:ArrayRecordComponent:OFF -Xep:AnnotateFormatMethod:OFF</errorprone.options>
@@ -71,6 +72,8 @@
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-http-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-embedded</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-junit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-pekko-lease</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-spring</artifactId><version>${project.version}</version></dependency>
       <dependency>
         <groupId>org.apache.pekko</groupId><artifactId>pekko-bom_${scala.binary}</artifactId>
         <version>${pekko.version}</version><type>pom</type><scope>import</scope>

@@ -17,6 +17,7 @@ final class OfferedClasses {
       "kv.client.KvClients", "kv.coordination.CoordinationException", "kv.KvLimits",
       "raft.machine.StateMachine",
       "embedded.FlotillaNode", "embedded.MachineException", "junit.FlotillaTest", "junit.TestCluster",
+      "spring.FlotillaLockRegistry",
       "persistence.CorruptedDataException", "persistence.StreamedSnapshot", "persistence.kryo.KryoModule",
       "persistence.kryo.RecordModule", "persistence.kryo.Wire", "persistence.rocksdb.RocksPersistence",
       "simulation.Simulation", "simulation.law.LawBroken", "simulation.linearizability.LinearizabilityChecker",
@@ -64,6 +65,7 @@ final class OfferedClasses {
     List<String> names = new ArrayList<>(MAIN_CLASSES);
     names.addAll(findAll(QUOTED_CLASS, Path.of("application.conf")));
     names.addAll(findAll(QUOTED_CLASS, Path.of("persistence/src/main/resources/reference.conf")));
+    names.addAll(findAll(QUOTED_CLASS, Path.of("clients/pekko-lease/src/main/resources/reference.conf")));
     return names;
   }
 

@@ -1,0 +1,54 @@
+package io.flotilla.spring;
+
+import io.flotilla.client.Flotilla;
+import java.time.Duration;
+import java.util.Objects;
+import org.springframework.integration.support.locks.LockRegistry;
+
+/**
+ * Spring Integration's {@link LockRegistry} on the locks of Flotilla. It remembers only the locks that are held, so any
+ * number of names may be used. It does not close the client. Thread-safe.
+ *
+ * <pre>{@code
+ * FlotillaLockRegistry locks = new FlotillaLockRegistry(store, "shop/locks/");
+ * locks.executeLocked("invoices", () -> sendInvoices());
+ * }</pre>
+ */
+public final class FlotillaLockRegistry implements LockRegistry<FlotillaLock> {
+  private static final Duration DEFAULT_TTL = Duration.ofSeconds(30);
+
+  private final Flotilla store;
+  private final String prefix;
+  private final Duration ttl;
+  private final Holds holds = new Holds();
+
+  /** A registry whose locks have a TTL of 30 s. */
+  public FlotillaLockRegistry(Flotilla store, String prefix) {
+    this(store, prefix, DEFAULT_TTL);
+  }
+
+  /**
+   * A registry whose locks have this TTL.
+   *
+   * @param prefix the name of a lock in the store is this prefix and its key
+   * @param ttl if this program dies, the next one gets the lock after this time: from 1 s to 1 day
+   */
+  public FlotillaLockRegistry(Flotilla store, String prefix, Duration ttl) {
+    this.store = Objects.requireNonNull(store);
+    this.prefix = Objects.requireNonNull(prefix);
+    this.ttl = FlotillaLock.checkedTtl(ttl);
+  }
+
+  /**
+   * Returns the lock without taking it. All objects that this registry returns for a key are the same lock.
+   *
+   * @throws IllegalArgumentException if the key is not a {@link String}
+   */
+  @Override
+  public FlotillaLock obtain(Object lockKey) {
+    if (Objects.requireNonNull(lockKey) instanceof String key) {
+      return new FlotillaLock(store, holds, prefix + key, ttl);
+    }
+    throw new IllegalArgumentException("the key of a lock must be a String, not a " + lockKey.getClass().getName());
+  }
+}
