@@ -38,12 +38,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class BothClientsTest {
   private static final Duration LONG = ClientContract.LONG;
+  /** The client with actors needs it too, because each write carries its writer's limits. */
+  private static final String SMALL_HISTORY = "flotilla.kv.history-size=64KiB";
 
   private TwoGroups cluster;
 
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
-    cluster = TwoGroups.start(folder);
+    cluster = TwoGroups.start(folder, SMALL_HISTORY);
     cluster.divide();
   }
 
@@ -63,7 +65,7 @@ class BothClientsTest {
   class WithActors extends ClientContract {
     WithActors() {
       super(cluster, new ActorStore(KvClients.connect(cluster.nodes().contacts(),
-          ConfigFactory.parseString(LocalCluster.PATIENT).withFallback(ConfigFactory.load()))));
+          ConfigFactory.parseString(LocalCluster.PATIENT + "\n" + SMALL_HISTORY).withFallback(ConfigFactory.load()))));
     }
   }
 

@@ -146,7 +146,7 @@ abstract class ClientContract {
       cluster.nodes().expect(200, "DELETE", "/v1/leases/" + waiter.id(), "");
       waiter.lost().toCompletableFuture().join();
       assertThat(waiter.isValid()).isFalse();
-      assertThatThrownBy(wait.turn()::join).hasMessageContaining("ease");
+      assertThatThrownBy(wait.turn()::join).hasMessageFindingMatch("(?i)lease");
     }
   }
 
@@ -245,6 +245,21 @@ abstract class ClientContract {
     Await.until("the copy has both keys", () -> copy.get().equals(List.of("k/a=1", "k/z=1")));
     store.execute(Batch.when().then(delete("k/a"), put("k/b", "2"), add("k/z", 2)));
     Await.until("the copy has the changes", () -> copy.get().equals(List.of("k/b=2", "k/z=3")));
+  }
+
+  @Test
+  void lostHistoryIsRefusedByAWatchAndRepairedByACopy() {
+    Supplier<List<String>> copy = store.follow("k/");
+    CompletableFuture<Event> first = new CompletableFuture<>();
+    try (Watching _ = store.watch("k/", Optional.empty(), first::complete)) {
+      store.execute(put("k/a", "1"));
+      first.join();
+    }
+    String moreThanTheHistory = "x".repeat(100_000);
+    store.execute(put("k/a", moreThanTheHistory));
+    store.execute(Batch.when().then(delete("k/a"), put("k/b", "2")));
+    assertThatThrownBy(() -> store.watch("k/", Optional.of(first.join().id()), _ -> {})).hasMessageFindingMatch("(?i)history");
+    Await.until("the copy has the changes", () -> copy.get().equals(List.of("k/b=2")));
   }
 
   // Transactions

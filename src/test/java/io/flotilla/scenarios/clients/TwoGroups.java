@@ -7,12 +7,13 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Three nodes. The keys before {@code k/m} are in the group g1, and the others in g2. */
 record TwoGroups(LocalCluster nodes) implements AutoCloseable {
-  static TwoGroups start(Path folder) {
-    return new TwoGroups(
-        LocalCluster.start(folder.resolve("cluster"), 3, "flotilla.cluster.balance=off", LocalCluster.PATIENT));
+  static TwoGroups start(Path folder, String... settings) {
+    return new TwoGroups(LocalCluster.start(folder.resolve("cluster"), 3,
+        Stream.concat(Stream.of("flotilla.cluster.balance=off", LocalCluster.PATIENT), Stream.of(settings)).toArray(String[]::new)));
   }
 
   /** Apart from {@link #start}, so that the test closes the nodes even if this fails. */
