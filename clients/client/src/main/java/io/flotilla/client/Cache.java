@@ -71,9 +71,8 @@ public final class Cache implements AutoCloseable {
     }
   }
 
-  /** A node of level 1 does not have the route, and its 404 is not about a lease. */
   private NotAppliedException explained(NotAppliedException refusal) {
-    return refusal.reason() == Reason.CONFLICT || refusal.reason() == Reason.LEASE_LOST
+    return refusal.reason() == Reason.CONFLICT
         ? new NotAppliedException(Reason.INVALID,
             subject + ": needs a cluster of level 2; upgrade all nodes, and run: flotilla upgrade finish", refusal)
         : refusal;
