@@ -20,10 +20,9 @@
 
   <dependencies>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-client</artifactId></dependency>
-    <!-- Before Pekko, so that the node's reference.conf overrides that of Pekko. -->
-    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-junit</artifactId><scope>test</scope></dependency>
     <!-- The application brings Pekko, whose modules must all have one version and one Scala version. -->
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-coordination_${scala.binary}</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster-tools_${scala.binary}</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>
