@@ -143,7 +143,7 @@ public final class Cache implements AutoCloseable {
     closed.complete(null);
     keeper.interrupt();
     try {
-      keeper.join(CacheRequests.RELEASE_LIMIT.toMillis());
+      keeper.join(CacheRequests.HOLD_LIMIT.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

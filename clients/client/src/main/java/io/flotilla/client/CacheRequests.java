@@ -10,18 +10,22 @@ import io.flotilla.client.internal.cache.CacheServer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The requests of one {@link Cache}. Thread-safe. */
 final class CacheRequests implements CacheServer<Optional<Entry>> {
-  /** By then the hold has expired anyway. */
-  static final Duration RELEASE_LIMIT = Duration.ofSeconds(2);
+  /** After this time an answer is useless, because the hold has expired. */
+  static final Duration HOLD_LIMIT = Duration.ofSeconds(2);
   private static final long MAX_TTL_MILLIS = 60_000;
   private static final int ABSENT = 404;
 
   private final Transport transport;
   private final String prefix;
   private final String subject;
+  /** The first request has the whole time limit, because it must find out whether the cache is allowed. */
+  private final AtomicBoolean isFirstTake = new AtomicBoolean(true);
 
   CacheRequests(Transport transport, String prefix) {
     this.transport = transport;
@@ -40,7 +44,11 @@ final class CacheRequests implements CacheServer<Optional<Entry>> {
 
   @Override
   public Optional<Duration> take(UUID hold) {
-    return Futures.await(transport.send(Request.read(subject, message("POST", hold), CacheRequests::ttlIn).urgent()));
+    CompletableFuture<Optional<Duration>> ttl =
+        transport.send(Request.read(subject, message("POST", hold), CacheRequests::ttlIn).urgent());
+    // Otherwise the repetitions for one group without a leader would keep renewing the hold in the other groups.
+    return Futures.await(isFirstTake.getAndSet(false) ? ttl
+        : ttl.completeOnTimeout(Optional.empty(), HOLD_LIMIT.toMillis(), TimeUnit.MILLISECONDS));
   }
 
   private static Optional<Duration> ttlIn(Answer answer) {
@@ -64,7 +72,7 @@ final class CacheRequests implements CacheServer<Optional<Entry>> {
   @Override
   public void release(UUID hold) {
     transport.send(Request.read(subject, message("DELETE", hold), answer -> answer.body().bool("released")).urgent())
-        .orTimeout(RELEASE_LIMIT.toMillis(), TimeUnit.MILLISECONDS).exceptionally(failure -> false).join();
+        .orTimeout(HOLD_LIMIT.toMillis(), TimeUnit.MILLISECONDS).exceptionally(failure -> false).join();
   }
 
   @Override
