@@ -19,7 +19,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ThinClientFaultsTest {
   private static final Duration TTL = Duration.ofSeconds(90);
+  private static final int ADDERS = 64;
 
   private volatile boolean isEnding;
 
@@ -47,7 +51,7 @@ class ThinClientFaultsTest {
         Followed copy = store.follow("k/");
         CompletableFuture<Counted> counting = CompletableFuture.supplyAsync(() -> count(store, lock), Thread::startVirtualThread);
         try {
-          disturb(cluster, traffic);
+          disturb(cluster, store, traffic);
         } finally {
           isEnding = true;
         }
@@ -70,22 +74,52 @@ class ThinClientFaultsTest {
   }
 
   /** Each node fails once, so the one that the client uses does too. */
-  private static void disturb(TwoGroups cluster, ThinTraffic traffic) throws IOException {
+  private static void disturb(TwoGroups cluster, Flotilla store, ThinTraffic traffic) throws IOException {
     LocalCluster nodes = cluster.nodes();
     traffic.awaitProgress();
     cluster.split("k/z");
     cluster.move("k/z", "g1");
     for (String id : List.of("n1", "n2")) {
-      nodes.kill(id);
+      addDuring(store, "kill " + id, () -> nodes.kill(id));
       traffic.awaitProgress();
       nodes.restart(id);
       nodes.awaitReady(List.of(id));
     }
-    nodes.suspend("n3");
+    addDuring(store, "stop", () -> nodes.suspend("n3"));
     traffic.awaitProgress();
     nodes.resume("n3");
     cluster.move("k/z", "g2");
     traffic.awaitProgress();
+  }
+
+  /** Adds without pauses, so that the fault meets writes that are applied but not answered. The client repeats those. */
+  private static void addDuring(Flotilla store, String key, Runnable fault) {
+    AtomicBoolean isOver = new AtomicBoolean();
+    AtomicLong applied = new AtomicLong();
+    AtomicLong unknown = new AtomicLong();
+    Runnable adding = () -> {
+      while (!isOver.get()) {
+        try {
+          store.add(key, 1);
+          applied.incrementAndGet();
+        } catch (OutcomeUnknownException _) {
+          unknown.incrementAndGet();
+        } catch (NotAppliedException e) {
+          assertThat(e.reason()).isEqualTo(NotAppliedException.Reason.UNAVAILABLE);
+        }
+      }
+    };
+    List<CompletableFuture<Void>> threads =
+        Stream.generate(() -> CompletableFuture.runAsync(adding, Thread::startVirtualThread)).limit(ADDERS).toList();
+    try {
+      Await.until("the adds have begun", () -> applied.get() > ADDERS);
+      fault.run();
+    } finally {
+      isOver.set(true);
+    }
+    threads.forEach(CompletableFuture::join);
+    assertThat(Long.parseLong(Await.value("the sum", () -> store.get(key)).text())).as(key)
+        .isBetween(applied.get(), applied.get() + unknown.get());
   }
 
   /** Adds to a key in each group, while the lock is held. */
