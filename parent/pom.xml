@@ -43,6 +43,8 @@
     <fabric8.version>8.0.0</fabric8.version>
     <snakeyaml.version>3.0.1</snakeyaml.version>
     <spring-integration.version>7.2.0</spring-integration.version>
+    <!-- The compiler does not start unless this folder exists. -->
+    <javac.archive.directory>${maven.multiModuleProjectDirectory}/persistence/target</javac.archive.directory>
     <errorprone.version>2.50.0</errorprone.version>
     <!-- What the gates let through; a module may add to it, with a reason. -->
     <errorprone.options>-XepDisableWarningsInGeneratedCode -Xep:RemoveUnusedImports:WARN -Xep:ArrayRecordComponent:OFF -Xep:AnnotateFormatMethod:OFF</errorprone.options>
@@ -188,7 +190,7 @@
               <arg>-J-XX:+UseSerialGC</arg>
               <!-- The first compilation saves the loaded classes of javac and Error Prone for all later ones. -->
               <arg>-J-XX:+AutoCreateSharedArchive</arg>
-              <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/persistence/target/javac.jsa</arg>
+              <arg>-J-XX:SharedArchiveFile=${javac.archive.directory}/javac.jsa</arg>
               <arg>-J-Xlog:disable</arg>
               <arg>-J-Xms512m</arg>
               <arg>--should-stop=ifError=FLOW</arg>

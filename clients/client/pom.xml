@@ -15,6 +15,8 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <!-- This module can be built without any other. -->
+    <javac.archive.directory>${project.build.directory}</javac.archive.directory>
     <surefire.jit>-XX:TieredStopAtLevel=1</surefire.jit>
   </properties>
 
