@@ -10,7 +10,8 @@ import java.util.Queue;
  * So a lone operation is sent at once, and pipelines grow with the load. Thread-safe.
  */
 final class LineQueue {
-  private static final int SLOTS = 4;
+  /** Each request has a fixed cost, so one large pipeline is faster than several small ones. */
+  private static final int SLOTS = 1;
   private static final int MAX_LINES = 256;
   /** A larger pipeline would keep its last lines waiting on a slow link. */
   private static final int MAX_CHARACTERS = 256 * 1024;

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** One {@code POST /v1/pipeline}. It passes each line of the answer to its attempt as soon as the line has arrived. */
 final class Pipeline implements Exchange.Receiver {
-  /** A slower pipeline gives its slot back. Otherwise a few locked keys would delay all other operations. */
+  /** A slower pipeline gives its slot back. Otherwise a locked key would stop all later operations. */
   private static final Duration SLOT_TIME = Duration.ofMillis(50);
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
   /** The node or its proxy does not have the route, or allows only smaller bodies. */
