@@ -25,6 +25,7 @@
     <module>cluster</module>
     <module>kv-service</module>
     <module>mapreduce</module>
+    <module>zookeeper</module>
     <module>simulation</module>
     <module>benchmarks</module>
     <module>http-api</module>
@@ -68,6 +69,7 @@
       <groupId>io.flotilla</groupId><artifactId>flotilla-dist</artifactId><version>${project.version}</version>
       <type>pom</type><scope>test</scope>
     </dependency>
+    <dependency><groupId>org.apache.curator</groupId><artifactId>curator-recipes</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>

@@ -31,6 +31,11 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <xz.version>1.12</xz.version>
     <zstd.version>1.5.7-28</zstd.version>
+    <netty.version>4.2.21.Final</netty.version>
+    <zookeeper.version>3.9.5</zookeeper.version>
+    <dropwizard-metrics.version>4.2.30</dropwizard-metrics.version>
+    <snappy.version>1.1.10.7</snappy.version>
+    <curator.version>5.9.0</curator.version>
     <logback.version>1.5.18</logback.version>
     <junit.version>5.14.1</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -69,6 +74,7 @@
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-kv-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-mapreduce</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-zookeeper</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-benchmarks</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-http-api</artifactId><version>${project.version}</version></dependency>
@@ -96,6 +102,33 @@
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
       <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><version>${xz.version}</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
+      <dependency>
+        <groupId>io.netty</groupId><artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version><type>pom</type><scope>import</scope>
+      </dependency>
+      <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>${zookeeper.version}</version></dependency>
+      <!-- The command line reads ZooKeeper's folders with it, and the tests use its client and server. Neither needs native code for Netty. -->
+      <dependency>
+        <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>${zookeeper.version}</version>
+        <exclusions>
+          <exclusion><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId></exclusion>
+          <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId></exclusion>
+          <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion>
+          <exclusion><groupId>commons-io</groupId><artifactId>commons-io</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>${dropwizard-metrics.version}</version>
+        <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${snappy.version}</version></dependency>
+      <dependency>
+        <groupId>org.apache.curator</groupId><artifactId>curator-recipes</artifactId><version>${curator.version}</version>
+        <exclusions>
+          <exclusion><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId></exclusion>
+          <exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency>
         <groupId>org.junit</groupId><artifactId>junit-bom</artifactId>

@@ -1,0 +1,42 @@
+package io.flotilla.zookeeper.gateway;
+
+import io.flotilla.zookeeper.wire.Identity;
+import java.util.List;
+
+/** The transport of one connection: a TCP socket, or a simulated one. The gateway calls it from its actor, so no method may block. */
+public interface ClientSocket {
+  /** While more than this waits for the client to read it, the gateway starts no run. */
+  int BUSY_BYTES = 1 << 20;
+
+  /** What the transport has proved: the client's address, and the subject of its certificate. */
+  List<Identity> identities();
+
+  /** Takes the next step of the connection's SASL exchange. */
+  SaslStep sasl(byte[] token);
+
+  /**
+   * Sends frames in order, each after its length. The arrays may be shared between sockets.
+   *
+   * @param answeredFrames how many of the client's frames have their answer with this call. Each gets exactly one
+   * @param answeredBytes the size of those. The socket limits the frames and bytes without an answer by pausing its reads
+   */
+  void send(List<byte[]> frames, int answeredFrames, long answeredBytes);
+
+  /** The bytes that were passed to {@link #send}, and that the operating system has not yet taken. */
+  long unsentBytes();
+
+  /** Whether the socket has paused its reads, so that the client's pings cannot arrive. */
+  boolean isPaused();
+
+  /** Closes the socket, after the frames that it can still send soon. */
+  void close(CloseReason reason);
+
+  /** The result of a step of SASL. */
+  sealed interface SaslStep {
+    record Challenge(byte[] token) implements SaslStep {}
+
+    record Authenticated(byte[] token, String name) implements SaslStep {}
+
+    record Failed() implements SaslStep {}
+  }
+}

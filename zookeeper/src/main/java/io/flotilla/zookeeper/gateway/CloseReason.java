@@ -1,0 +1,27 @@
+package io.flotilla.zookeeper.gateway;
+
+/** Why a connection has ended. */
+public enum CloseReason {
+  /** The client has closed the socket, or the network has. */
+  DISCONNECTED,
+  SESSION_CLOSED,
+  /** The session has expired, or another connection has it. */
+  SESSION_LOST,
+  /** No frame for the session's timeout, or no handshake in time. */
+  SILENT,
+  /** The tree has not answered in time. The outcome of the last writes is unknown. */
+  NO_ANSWER,
+  /** The tree no longer has the changes that the connection's watches need. */
+  FEED_LOST,
+  /** A wrong length, a cut header or a malformed handshake. */
+  BAD_FRAME,
+  UNKNOWN_OPCODE,
+  /** A failed {@code auth}, SASL or TLS, or none in time where one is required. */
+  NOT_AUTHENTICATED,
+  /** The client does not read its events. */
+  SLOW_READER,
+  TOO_MANY_CONNECTIONS,
+  TOO_MANY_SESSIONS,
+  TOO_MANY_WATCHES,
+  NODE_STOPPING
+}

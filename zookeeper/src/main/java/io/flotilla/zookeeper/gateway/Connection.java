@@ -1,0 +1,197 @@
+package io.flotilla.zookeeper.gateway;
+
+import io.flotilla.zookeeper.tree.Attachment;
+import io.flotilla.zookeeper.tree.TreeCommand;
+import io.flotilla.zookeeper.tree.TreeReply;
+import io.flotilla.zookeeper.wire.Frames;
+import io.flotilla.zookeeper.wire.Handshake;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** One client's connection: its handshake, its session's renewals, and its time limits. {@link Runs} serves its requests. */
+final class Connection {
+  private static final long AUTHENTICATION_NANOS = Duration.ofSeconds(5).toNanos();
+
+  private sealed interface Phase {}
+
+  /** The socket limits how long this takes. */
+  private record AwaitingHandshake() implements Phase {}
+
+  /** Clients send their first requests without waiting for the answer to the handshake. */
+  private record Attaching(List<byte[]> earlyFrames) implements Phase {}
+
+  private record Serving(Runs runs, Outbox outbox, long attachedNanos) implements Phase {}
+
+  private record Closed() implements Phase {}
+
+  private final Shared shared;
+  private final ClientSocket socket;
+  private final Credentials credentials;
+  private Phase phase = new AwaitingHandshake();
+  private Attachment attachment = new Attachment(0, 0);
+  private Duration timeout = Duration.ZERO;
+  private long heardNanos;
+
+  Connection(Shared shared, ClientSocket socket) {
+    this.shared = shared;
+    this.socket = socket;
+    credentials = new Credentials(shared.settings, socket);
+  }
+
+  void onFrames(List<byte[]> frames) {
+    for (byte[] frame : frames) {
+      switch (phase) {
+        case AwaitingHandshake _ -> Handshake.parse(frame)
+            .ifPresentOrElse(handshake -> onHandshake(handshake, frame.length), () -> close(CloseReason.BAD_FRAME));
+        case Attaching(var earlyFrames) -> earlyFrames.add(frame);
+        case Serving serving -> onRequest(serving.runs(), frame);
+        case Closed _ -> {}
+      }
+    }
+    if (phase instanceof Serving serving) {
+      if (!frames.isEmpty()) {
+        noteActivity();
+      }
+      serving.runs().proceed();
+    }
+  }
+
+  private void onHandshake(Handshake handshake, int frameBytes) {
+    boolean isNew = handshake.sessionId() == 0;
+    byte[] password = isNew ? newPassword() : handshake.password();
+    int timeoutMillis = shared.settings.timeoutMillisFor(handshake.timeoutMillis());
+    timeout = Duration.ofMillis(timeoutMillis);
+    var login = new TreeCommand.Login(Credentials.hash("SHA-256", password), timeoutMillis, shared.random.nextLong(), handshake.lastZxidSeen());
+    TreeCommand command =
+        isNew ? new TreeCommand.Open(login, shared.settings.maxSessions()) : new TreeCommand.Attach(handshake.sessionId(), login);
+    phase = new Attaching(new ArrayList<>());
+    Attempt attempt = new Attempt(handshake, frameBytes, password, shared.nanos());
+    shared.tree.send(command, true, patience(), outcome -> onAttachOutcome(attempt, outcome));
+  }
+
+  private record Attempt(Handshake handshake, int frameBytes, byte[] password, long sentNanos) {}
+
+  private byte[] newPassword() {
+    byte[] password = new byte[Handshake.PASSWORD_BYTES];
+    shared.random.nextBytes(password);
+    return password;
+  }
+
+  /** Only the tree can say "expired". On a guess, a client would give up a session that is alive. */
+  private void onAttachOutcome(Attempt attempt, TreeOutcome outcome) {
+    if (!(phase instanceof Attaching(var earlyFrames))) {
+      return;
+    }
+    if (outcome instanceof TreeOutcome.Replied(TreeReply.Attached attached)) {
+      becomeServing(attempt, attached);
+      onFrames(earlyFrames);
+      return;
+    }
+    if (outcome instanceof TreeOutcome.Replied(TreeReply.Expired _)) {
+      socket.send(List.of(attempt.handshake().expired()), 1, attempt.frameBytes());
+    }
+    closeFor(outcome);
+  }
+
+  private void becomeServing(Attempt attempt, TreeReply.Attached attached) {
+    attachment = attached.attachment();
+    heardNanos = shared.nanos();
+    shared.feed.start(attached.zxid());
+    Outbox outbox = new Outbox(shared, socket, timeout.toNanos(), attempt.sentNanos());
+    outbox.addAnswer(attempt.handshake().answer(attachment.sessionId(), (int) timeout.toMillis(), attempt.password()), attempt.frameBytes());
+    phase = new Serving(new Runs(shared, this, credentials, outbox, attempt.handshake().lastZxidSeen()), outbox, heardNanos);
+    if (!outbox.isSessionSurelyAlive()) {
+      noteActivity(); // The client sends no ping before it has this answer.
+    }
+  }
+
+  private void onRequest(Runs runs, byte[] frame) {
+    if (frame.length < Frames.REQUEST_HEADER_BYTES) {
+      close(CloseReason.BAD_FRAME);
+    } else {
+      runs.add(Waiting.parse(frame, shared.nanos()));
+    }
+  }
+
+  /** While the socket does not read, the client's pings cannot arrive. An answered run then stands in for them. */
+  void onRunAnswered() {
+    if (socket.isPaused()) {
+      noteActivity();
+    }
+  }
+
+  private void noteActivity() {
+    heardNanos = shared.nanos();
+    shared.renewals.mark(this);
+  }
+
+  void onRenewed(long sentNanos) {
+    serving().ifPresent(serving -> {
+      serving.outbox().onRenewed(sentNanos);
+      serving.runs().proceed();
+    });
+  }
+
+  /** If the client is closing its session, the answer to that follows. */
+  void onSessionLost() {
+    serving().filter(serving -> !serving.runs().isClosingSession()).ifPresent(_ -> close(CloseReason.SESSION_LOST));
+  }
+
+  void onDrained() {
+    serving().ifPresent(serving -> serving.runs().proceed());
+  }
+
+  void onTick() {
+    if (!(phase instanceof Serving serving)) {
+      return;
+    }
+    long nowNanos = shared.nanos();
+    if (nowNanos - heardNanos > timeout.toNanos()) {
+      close(CloseReason.SILENT);
+    } else if (serving.runs().isOverdue(nowNanos)) {
+      close(CloseReason.NO_ANSWER);
+    } else if (nowNanos - serving.attachedNanos() > AUTHENTICATION_NANOS && !credentials.isAdmitted()) {
+      close(CloseReason.NOT_AUTHENTICATED);
+    }
+  }
+
+  /** Ends the connection because a call has not given the expected reply. The client gets no error, since a write may still happen. */
+  void closeFor(TreeOutcome outcome) {
+    close(switch (outcome) {
+      case TreeOutcome.Replied(TreeReply.Expired _), TreeOutcome.Replied(TreeReply.Superseded _) -> CloseReason.SESSION_LOST;
+      case TreeOutcome.Replied(TreeReply.TooManySessions _) -> CloseReason.TOO_MANY_SESSIONS;
+      case TreeOutcome.Replied _, TreeOutcome.Full _, TreeOutcome.Unknown _ -> CloseReason.NO_ANSWER;
+    });
+  }
+
+  void close(CloseReason reason) {
+    if (isOpen()) {
+      onClosed();
+      socket.close(reason);
+    }
+  }
+
+  void onClosed() {
+    serving().ifPresent(serving -> serving.runs().release());
+    phase = new Closed();
+  }
+
+  boolean isOpen() {
+    return !(phase instanceof Closed);
+  }
+
+  Attachment attachment() {
+    return attachment;
+  }
+
+  /** How long a client waits for an answer. */
+  Duration patience() {
+    return timeout.multipliedBy(2).dividedBy(3);
+  }
+
+  private Optional<Serving> serving() {
+    return phase instanceof Serving serving ? Optional.of(serving) : Optional.empty();
+  }
+}

@@ -1,0 +1,80 @@
+package io.flotilla.zookeeper.gateway;
+
+import io.flotilla.zookeeper.wire.Request;
+import io.flotilla.zookeeper.wire.Watch;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The watches of one connection. It is subscribed to those that it has, and to those that its run in progress asks for. */
+final class ConnectionWatches {
+  private final Subscriptions subscriptions;
+  private final Runs owner;
+  private final Set<Watch> active = new HashSet<>();
+  private Set<Watch> wanted = Set.of();
+
+  ConnectionWatches(Subscriptions subscriptions, Runs owner) {
+    this.subscriptions = subscriptions;
+    this.owner = owner;
+  }
+
+  /** Subscribes for a run. Returns false if that exceeds the node's limit. */
+  boolean want(List<Watch> watches) {
+    if (watches.isEmpty()) {
+      return true;
+    }
+    wanted = new HashSet<>(watches);
+    watches.forEach(watch -> subscriptions.add(watch, owner));
+    return !subscriptions.isOverLimit();
+  }
+
+  void set(Watch watch) {
+    active.add(watch);
+  }
+
+  /** Ends the subscriptions of the run that have not become watches. */
+  void endRun() {
+    Set<Watch> ended = wanted;
+    wanted = Set.of();
+    ended.forEach(this::maybeUnsubscribe);
+  }
+
+  /** Returns whether a watch of this connection matches. One-time watches end. */
+  boolean fire(Notice notice) {
+    boolean matches = false;
+    for (Watch watch : notice.watches()) {
+      matches |= watch.isOneTime() ? remove(watch) : active.contains(watch);
+    }
+    return matches;
+  }
+
+  boolean find(Request.FindWatches request) {
+    boolean isFound = false;
+    for (Watch.Kind kind : request.kinds()) {
+      Watch watch = new Watch(kind, request.path());
+      isFound |= request.removes() ? remove(watch) : active.contains(watch);
+    }
+    return isFound;
+  }
+
+  boolean isEmpty() {
+    return active.isEmpty() && wanted.isEmpty();
+  }
+
+  void clear() {
+    endRun();
+    List.copyOf(active).forEach(this::remove);
+  }
+
+  private boolean remove(Watch watch) {
+    boolean wasActive = active.remove(watch);
+    maybeUnsubscribe(watch);
+    return wasActive;
+  }
+
+  private void maybeUnsubscribe(Watch watch) {
+    if (!active.contains(watch) && !wanted.contains(watch)) {
+      subscriptions.remove(watch, owner);
+    }
+  }
+}

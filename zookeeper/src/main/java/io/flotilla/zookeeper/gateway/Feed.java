@@ -1,0 +1,99 @@
+package io.flotilla.zookeeper.gateway;
+
+import io.flotilla.zookeeper.tree.Change;
+import io.flotilla.zookeeper.tree.Position;
+import io.flotilla.zookeeper.tree.TreeQuery;
+import io.flotilla.zookeeper.tree.TreeReply;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Pulls the tree's changes in order, while the gateway has connections. Its position is always committed. So it is never beyond the
+ * zxid of a read that is sent later.
+ */
+final class Feed {
+  private static final Duration LIMIT = Duration.ofSeconds(10);
+
+  private final TreeCalls tree;
+  private final Subscriptions subscriptions;
+  /** The connections whose answers wait for the feed. */
+  private final Set<Runs> waiting = new LinkedHashSet<>();
+  private Optional<Position> position = Optional.empty();
+  private boolean isAsking;
+  private long newestZxid;
+
+  Feed(TreeCalls tree, Subscriptions subscriptions) {
+    this.tree = tree;
+    this.subscriptions = subscriptions;
+  }
+
+  /** Starts at the zxid of a handshake, unless the feed is running. */
+  void start(long zxid) {
+    position = position.or(() -> Optional.of(Position.after(zxid)));
+  }
+
+  void stop() {
+    position = Optional.empty();
+  }
+
+  void maybeAsk() {
+    if (!isAsking && position.isPresent()) {
+      Position asked = position.get();
+      isAsking = true;
+      tree.ask(new TreeQuery.ChangesAfter(asked), LIMIT, outcome -> onOutcome(asked, outcome));
+    }
+  }
+
+  /** After a failure, or without any watches, the next tick asks again. That saves a message for each write. */
+  private void onOutcome(Position asked, TreeOutcome outcome) {
+    isAsking = false;
+    if (outcome instanceof TreeOutcome.Replied(TreeReply reply)) {
+      if (position.equals(Optional.of(asked))) {
+        advance(reply);
+      }
+      if (!subscriptions.isEmpty()) {
+        maybeAsk();
+      }
+    }
+  }
+
+  private void advance(TreeReply reply) {
+    Set<Runs> concerned = new LinkedHashSet<>(waiting);
+    waiting.clear();
+    if (reply instanceof TreeReply.Page(var changes, var next)) {
+      for (Change change : changes) {
+        concerned.addAll(subscriptions.publish(change));
+      }
+      position = Optional.of(next);
+    } else if (reply instanceof TreeReply.Forgotten(long zxid)) {
+      // Their clients reconnect and set their watches again, which compares them with the tree.
+      subscriptions.all().forEach(runs -> runs.close(CloseReason.FEED_LOST));
+      position = Optional.of(Position.after(zxid));
+    }
+    concerned.forEach(Runs::proceed);
+  }
+
+  void noteAnswer(long zxid) {
+    newestZxid = Math.max(newestZxid, zxid);
+  }
+
+  /** Whether all changes up to the zxid have been published. If not, the connection proceeds after the next page. */
+  boolean hasReached(long zxid, Runs asker) {
+    boolean hasReached = position.orElseThrow().zxid() >= zxid;
+    if (!hasReached) {
+      waiting.add(asker);
+      maybeAsk();
+    }
+    return hasReached;
+  }
+
+  void forget(Runs closed) {
+    waiting.remove(closed);
+  }
+
+  long lag() {
+    return position.map(reached -> Math.max(0, newestZxid - reached.zxid())).orElse(0L);
+  }
+}

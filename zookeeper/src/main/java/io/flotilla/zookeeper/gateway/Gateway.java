@@ -1,0 +1,54 @@
+package io.flotilla.zookeeper.gateway;
+
+import io.flotilla.cluster.node.NodeContext;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** Serves the connections of one node. Thread-safe. */
+public final class Gateway {
+  private static final String ACTOR_NAME = "zookeeper-gateway";
+
+  private final ActorRef<GatewayActor.Command> actor;
+  private final AtomicReference<Status> status = new AtomicReference<>(new Status(0, 0, 0));
+
+  /**
+   * The gateway's numbers, at most a tenth of a second old.
+   *
+   * @param feedLag by how many zxids the feed is behind the newest answer
+   */
+  public record Status(int connections, int watches, long feedLag) {}
+
+  private Gateway(NodeContext node, GatewaySettings settings, InstantSource wallClock, GatewayEvents events) {
+    actor = node.spawn(GatewayActor.create(node, settings, wallClock, events, status::set), ACTOR_NAME);
+  }
+
+  public static Gateway start(NodeContext node, GatewaySettings settings, InstantSource wallClock, GatewayEvents events) {
+    return new Gateway(node, settings, wallClock, events);
+  }
+
+  /** Begins a connection. The following calls for one socket must come in order. */
+  public void accepted(ClientSocket socket) {
+    actor.tell(new GatewayActor.Accepted(socket));
+  }
+
+  /** Passes on frames without their lengths. The first frame of a socket is its handshake. */
+  public void received(ClientSocket socket, List<byte[]> frames) {
+    actor.tell(new GatewayActor.Received(socket, List.copyOf(frames)));
+  }
+
+  /** Reports that the unsent bytes have fallen to {@link ClientSocket#BUSY_BYTES} or less. */
+  public void drained(ClientSocket socket) {
+    actor.tell(new GatewayActor.Drained(socket));
+  }
+
+  /** Reports that the socket is closed, by either side. */
+  public void closed(ClientSocket socket) {
+    actor.tell(new GatewayActor.Closed(socket));
+  }
+
+  public Status status() {
+    return status.get();
+  }
+}

@@ -1,0 +1,107 @@
+package io.flotilla.zookeeper.gateway;
+
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.zookeeper.tree.TreeCommand;
+import io.flotilla.zookeeper.tree.TreeQuery;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/** Feeds the connections with frames, replies of the tree, and time. */
+final class GatewayActor implements TreeCalls {
+  sealed interface Command {}
+
+  record Accepted(ClientSocket socket) implements Command {}
+
+  record Received(ClientSocket socket, List<byte[]> frames) implements Command {}
+
+  record Drained(ClientSocket socket) implements Command {}
+
+  record Closed(ClientSocket socket) implements Command {}
+
+  private record TreeAnswered(TreeOutcome outcome, Consumer<TreeOutcome> handler) implements Command {}
+
+  private enum Tick implements Command { INSTANCE }
+
+  private static final Duration TICK = Duration.ofMillis(100);
+
+  private final ActorContext<Command> context;
+  private final TimerScheduler<Command> timers;
+  private final TreeClient tree;
+  private final Shared shared;
+  private final Consumer<Gateway.Status> status;
+  private final Map<ClientSocket, Connection> connections = new LinkedHashMap<>();
+
+  private GatewayActor(ActorContext<Command> context, TimerScheduler<Command> timers, NodeContext node, GatewaySettings settings,
+      InstantSource wallClock, GatewayEvents events, Consumer<Gateway.Status> status) {
+    this.context = context;
+    this.timers = timers;
+    this.status = status;
+    tree = new TreeClient(node.groups(), node.time());
+    shared = new Shared(settings, this, node.clock()::nanos, wallClock, node.newRandom(), events);
+  }
+
+  static Behavior<Command> create(NodeContext node, GatewaySettings settings, InstantSource wallClock, GatewayEvents events,
+      Consumer<Gateway.Status> status) {
+    return Behaviors.setup(context -> Behaviors.withTimers(timers ->
+        Behaviors.receiveMessage(new GatewayActor(context, timers, node, settings, wallClock, events, status)::onCommand)));
+  }
+
+  private Behavior<Command> onCommand(Command command) {
+    switch (command) {
+      case Accepted(var socket)                   -> onAccepted(socket);
+      case Received(var socket, var frames)       -> find(socket).ifPresent(connection -> connection.onFrames(frames));
+      case Drained(var socket)                    -> find(socket).ifPresent(Connection::onDrained);
+      case Closed(var socket)                     -> Optional.ofNullable(connections.remove(socket)).ifPresent(Connection::onClosed);
+      case TreeAnswered(var outcome, var handler) -> handler.accept(outcome);
+      case Tick _                                 -> onTick();
+    }
+    return Behaviors.same();
+  }
+
+  private void onAccepted(ClientSocket socket) {
+    connections.put(socket, new Connection(shared, socket));
+    if (!timers.isTimerActive(Tick.INSTANCE)) {
+      timers.startTimerWithFixedDelay(Tick.INSTANCE, TICK);
+    }
+  }
+
+  private void onTick() {
+    connections.values().forEach(Connection::onTick);
+    shared.renewals.onTick();
+    if (connections.isEmpty()) {
+      shared.feed.stop();
+      timers.cancel(Tick.INSTANCE);
+    } else {
+      shared.feed.maybeAsk();
+    }
+    status.accept(new Gateway.Status(connections.size(), shared.subscriptions.count(), shared.feed.lag()));
+  }
+
+  private Optional<Connection> find(ClientSocket socket) {
+    return Optional.ofNullable(connections.get(socket));
+  }
+
+  @Override
+  public void send(TreeCommand command, boolean reclaims, Duration limit, Consumer<TreeOutcome> handler) {
+    pipe(tree.send(command, reclaims, limit), handler);
+  }
+
+  @Override
+  public void ask(TreeQuery query, Duration limit, Consumer<TreeOutcome> handler) {
+    pipe(tree.ask(query, limit), handler);
+  }
+
+  private void pipe(CompletionStage<TreeOutcome> call, Consumer<TreeOutcome> handler) {
+    context.pipeToSelf(call, (outcome, bug) -> new TreeAnswered(bug == null ? outcome : new TreeOutcome.Unknown(), handler));
+  }
+}

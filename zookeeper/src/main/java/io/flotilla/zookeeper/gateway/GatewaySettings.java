@@ -1,0 +1,28 @@
+package io.flotilla.zookeeper.gateway;
+
+import io.flotilla.zookeeper.wire.Identity;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The gateway's part of {@code flotilla.zookeeper}. {@code application.conf} explains each value.
+ *
+ * @param requiresAuthentication whether a client needs a certificate or SASL
+ */
+public record GatewaySettings(Duration minSessionTimeout, Duration maxSessionTimeout, Duration containerDelay, int maxFrameBytes,
+    int maxSessions, int maxWatches, List<Identity> superUsers, boolean requiresAuthentication) {
+  private static final int ANSWER_EXTRA_BYTES = 1024;
+
+  public GatewaySettings {
+    superUsers = List.copyOf(superUsers);
+  }
+
+  /** The largest data of a request comes back with a {@code Stat}. */
+  public int maxAnswerBytes() {
+    return maxFrameBytes + ANSWER_EXTRA_BYTES;
+  }
+
+  int timeoutMillisFor(int requestedMillis) {
+    return (int) Math.clamp(requestedMillis, minSessionTimeout.toMillis(), maxSessionTimeout.toMillis());
+  }
+}

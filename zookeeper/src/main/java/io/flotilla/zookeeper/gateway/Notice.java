@@ -1,0 +1,13 @@
+package io.flotilla.zookeeper.gateway;
+
+import io.flotilla.zookeeper.tree.Change;
+import io.flotilla.zookeeper.wire.Watch;
+import java.util.List;
+
+/**
+ * A change that concerns at least one connection. All of them share this object.
+ *
+ * @param watches those that the change fires, as far as any connection has subscribed to them
+ * @param frame its event
+ */
+record Notice(Change change, List<Watch> watches, byte[] frame) {}

@@ -1,0 +1,79 @@
+package io.flotilla.zookeeper.gateway;
+
+import io.flotilla.zookeeper.wire.Opcode;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The frames for a client, in order. They leave only if a confirmed renewal was sent less than a third of the timeout ago. A client
+ * gives up after two thirds of the timeout without a frame. So it doubts its locks before its session can end, even at a node that
+ * is cut off from the leader.
+ */
+final class Outbox {
+  private final Shared shared;
+  private final ClientSocket socket;
+  private final long thirdOfTimeoutNanos;
+  private final List<byte[]> frames = new ArrayList<>();
+  private final List<Waiting> answered = new ArrayList<>();
+  private long heldBytes;
+  private int answeredFrames;
+  private long answeredBytes;
+  private long renewalSentNanos;
+
+  /** {@code renewalSentNanos} is when the command that gave the session to this connection was sent. */
+  Outbox(Shared shared, ClientSocket socket, long timeoutNanos, long renewalSentNanos) {
+    this.shared = shared;
+    this.socket = socket;
+    this.renewalSentNanos = renewalSentNanos;
+    thirdOfTimeoutNanos = timeoutNanos / 3;
+  }
+
+  void addEvent(byte[] frame) {
+    frames.add(frame);
+    heldBytes += frame.length;
+  }
+
+  void addAnswer(byte[] frame, Waiting request) {
+    addAnswer(frame, request.frameBytes());
+    answered.add(request);
+  }
+
+  void addAnswer(byte[] frame, int requestBytes) {
+    addEvent(frame);
+    answeredFrames++;
+    answeredBytes += requestBytes;
+  }
+
+  void onRenewed(long sentNanos) {
+    renewalSentNanos = sentNanos;
+  }
+
+  boolean isSessionSurelyAlive() {
+    return shared.nanos() - renewalSentNanos < thirdOfTimeoutNanos;
+  }
+
+  void maybeFlush() {
+    if (!frames.isEmpty() && isSessionSurelyAlive()) {
+      flush();
+    }
+  }
+
+  /** Only the last frames of a connection may leave without a renewal, because the client then sees the socket close. */
+  void flush() {
+    socket.send(List.copyOf(frames), answeredFrames, answeredBytes);
+    long nowNanos = shared.nanos();
+    for (Waiting request : answered) {
+      Opcode.of(request.operation().opcode()).ifPresent(opcode -> shared.events.answered(opcode, nowNanos - request.receivedNanos()));
+    }
+    frames.clear();
+    answered.clear();
+    heldBytes = 0;
+    answeredFrames = 0;
+    answeredBytes = 0;
+  }
+
+  /** Here and in the socket. */
+  long unsentBytes() {
+    return heldBytes + socket.unsentBytes();
+  }
+}

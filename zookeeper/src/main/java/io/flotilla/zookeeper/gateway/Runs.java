@@ -1,0 +1,246 @@
+package io.flotilla.zookeeper.gateway;
+
+import io.flotilla.zookeeper.tree.Answer;
+import io.flotilla.zookeeper.tree.Run;
+import io.flotilla.zookeeper.tree.TreeCommand;
+import io.flotilla.zookeeper.tree.TreeQuery;
+import io.flotilla.zookeeper.tree.TreeReply;
+import io.flotilla.zookeeper.wire.Acl;
+import io.flotilla.zookeeper.wire.ErrorCode;
+import io.flotilla.zookeeper.wire.Frames;
+import io.flotilla.zookeeper.wire.Request;
+import io.flotilla.zookeeper.wire.Watch;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Serves the requests of a connection that has its session. The router repeats and reorders calls, so only one run is in progress.
+ * The client gets answers and events in the order of their zxids:
+ *
+ * <ol>
+ *   <li>Before a run is sent, the connection subscribes to the watches that it asks for. So no change falls between a read and its watch.
+ *   <li>While the run is in progress, changes are queued. Otherwise an event could overtake the answer that sets its watch.
+ *   <li>An answer waits until the feed has reached its zxid. Otherwise the client could see new data before the event.
+ *   <li>The changes up to that zxid fire the existing watches. Then the answer leaves, and its watch begins.
+ * </ol>
+ */
+final class Runs {
+  private static final long MAX_UNSENT_BYTES = 8 << 20;
+  private static final byte[] NO_BODY = new byte[0];
+
+  private final Shared shared;
+  private final Connection connection;
+  private final Credentials credentials;
+  private final Outbox outbox;
+  private final RequestQueue requests = new RequestQueue();
+  private final ConnectionWatches watches;
+  private final Deque<Notice> queued = new ArrayDeque<>(1);
+  private long queuedBytes;
+  private Optional<InProgress> run = Optional.empty();
+  private long lastNumber;
+  /** The zxid in the last answer. The gateway's own answers repeat it. */
+  private long lastZxid;
+
+  /** {@code answers} is empty until the tree has replied. */
+  private record InProgress(Waiting.Kind kind, long deadlineNanos, List<Answer> answers) {}
+
+  Runs(Shared shared, Connection connection, Credentials credentials, Outbox outbox, long lastZxidSeen) {
+    this.shared = shared;
+    this.connection = connection;
+    this.credentials = credentials;
+    this.outbox = outbox;
+    watches = new ConnectionWatches(shared.subscriptions, this);
+    lastZxid = lastZxidSeen;
+  }
+
+  /** A ping does not wait for runs. */
+  void add(Waiting request) {
+    if (request.request() instanceof Request.Ping) {
+      answerLocally(request, ErrorCode.OK, NO_BODY);
+    } else {
+      requests.add(request);
+    }
+  }
+
+  /** Does all that is possible now. */
+  void proceed() {
+    if (!connection.isOpen()) {
+      return;
+    }
+    if (run.isPresent() && canDeliver(run.get().answers())) {
+      deliver(run.get());
+    }
+    outbox.maybeFlush();
+    while (connection.isOpen() && run.isEmpty() && !requests.isEmpty() && outbox.unsentBytes() <= ClientSocket.BUSY_BYTES) {
+      startNext();
+      outbox.maybeFlush();
+    }
+  }
+
+  private void startNext() {
+    Request first = requests.first().request();
+    if (!credentials.isAdmitted() && !(first instanceof Request.Auth || first instanceof Request.Sasl)) {
+      answerAndClose(requests.removeFirst(), ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH, CloseReason.NOT_AUTHENTICATED);
+    } else if (first instanceof Request.Local local) {
+      serveLocally(requests.removeFirst(), local);
+    } else {
+      send(requests.nextRun());
+    }
+  }
+
+  private void serveLocally(Waiting request, Request.Local local) {
+    switch (local) {
+      case Request.Auth auth -> answerAuthentication(request, credentials.onAuth(auth));
+      case Request.Sasl sasl -> answerAuthentication(request, credentials.onSasl(sasl));
+      case Request.Refused(var code) when code == ErrorCode.UNIMPLEMENTED -> answerAndClose(request, code, CloseReason.UNKNOWN_OPCODE);
+      case Request.Refused(var code) -> answerLocally(request, code, NO_BODY);
+      case Request.Ping _ -> throw new IllegalStateException("a ping is never queued");
+    }
+  }
+
+  private void answerAuthentication(Waiting request, Optional<byte[]> body) {
+    body.ifPresentOrElse(bytes -> answerLocally(request, ErrorCode.OK, bytes),
+        () -> answerAndClose(request, ErrorCode.AUTH_FAILED, CloseReason.NOT_AUTHENTICATED));
+  }
+
+  private void answerLocally(Waiting request, ErrorCode code, byte[] body) {
+    outbox.addAnswer(Frames.answer(request.xid(), lastZxid, code, body), request);
+  }
+
+  private void answerAndClose(Waiting request, ErrorCode code, CloseReason reason) {
+    answerLocally(request, code, NO_BODY);
+    outbox.flush();
+    close(reason);
+  }
+
+  private void send(List<Waiting> next) {
+    Waiting.Kind kind = next.getFirst().kind();
+    if (kind == Waiting.Kind.READ && !watches.want(next.stream().flatMap(request -> watchesOf(request).stream()).toList())) {
+      close(CloseReason.TOO_MANY_WATCHES);
+      return;
+    }
+    run = Optional.of(new InProgress(kind, shared.nanos() + connection.patience().toNanos(), List.of()));
+    Run sent = new Run(connection.attachment(), credentials.caller(), shared.settings.maxAnswerBytes(),
+        next.stream().map(Waiting::operation).toList());
+    if (kind == Waiting.Kind.READ) {
+      shared.tree.ask(new TreeQuery.Read(sent), connection.patience(), outcome -> onOutcome(next.size(), outcome));
+    } else {
+      shared.tree.send(commandOf(kind, sent), kind != Waiting.Kind.WRITE, connection.patience(), outcome -> onOutcome(next.size(), outcome));
+    }
+  }
+
+  private TreeCommand commandOf(Waiting.Kind kind, Run sent) {
+    return kind == Waiting.Kind.CLOSE
+        ? new TreeCommand.Close(sent.attachment())
+        : new TreeCommand.Write(sent, ++lastNumber, shared.wallClock.millis(), shared.settings.containerDelay().toMillis());
+  }
+
+  private void onOutcome(int requestCount, TreeOutcome outcome) {
+    if (!connection.isOpen()) {
+      return;
+    }
+    if (outcome instanceof TreeOutcome.Replied(TreeReply.Answers(var answers))) {
+      shared.feed.noteAnswer(answers.getLast().zxid());
+      onAnswers(answers);
+    } else if (outcome instanceof TreeOutcome.Full && !isClosingSession()) {
+      onAnswers(Collections.nCopies(requestCount, Answer.withoutBody(lastZxid, ErrorCode.QUOTA_EXCEEDED)));
+    } else {
+      connection.closeFor(outcome);
+    }
+  }
+
+  private void onAnswers(List<Answer> answers) {
+    run = run.map(sent -> new InProgress(sent.kind(), sent.deadlineNanos(), answers));
+    proceed();
+  }
+
+  private boolean canDeliver(List<Answer> answers) {
+    return !answers.isEmpty() && (watches.isEmpty() || shared.feed.hasReached(answers.getLast().zxid(), this));
+  }
+
+  private void deliver(InProgress answered) {
+    for (Answer answer : answered.answers()) {
+      fireQueuedUpTo(answer.zxid());
+      deliver(requests.removeFirst(), answer);
+    }
+    if (answered.kind() == Waiting.Kind.CLOSE) {
+      outbox.flush();
+      close(CloseReason.SESSION_CLOSED);
+      return;
+    }
+    fireQueuedUpTo(Long.MAX_VALUE);
+    watches.endRun();
+    run = Optional.empty();
+    connection.onRunAnswered();
+  }
+
+  private void deliver(Waiting request, Answer answer) {
+    List<Watch> asked = answer.watches().isEmpty() ? List.of() : watchesOf(request);
+    for (int i = 0; i < asked.size(); i++) {
+      Watch watch = asked.get(i);
+      Answer.WatchOutcome outcome = answer.watches().get(i);
+      outcome.missedEvent().ifPresent(type -> outbox.addEvent(Frames.event(Frames.NO_ZXID, type, watch.path())));
+      if (outcome == Answer.WatchOutcome.SET) {
+        watches.set(watch);
+      }
+    }
+    boolean lacksWatch = request.request() instanceof Request.FindWatches find && !watches.find(find);
+    // Clients send their watches in pieces. With the tree's zxid here, a second reconnect would skip changes for the later pieces.
+    lastZxid = request.request() instanceof Request.SetWatches again ? again.relativeZxid() : answer.zxid();
+    outbox.addAnswer(Frames.answer(request.xid(), lastZxid, lacksWatch ? ErrorCode.NO_WATCHER : answer.error(), answer.body()), request);
+  }
+
+  void onNotice(Notice notice) {
+    if (run.isPresent()) {
+      queued.addLast(notice);
+      queuedBytes += notice.frame().length;
+    } else {
+      fire(notice);
+    }
+    if (queuedBytes + outbox.unsentBytes() > MAX_UNSENT_BYTES) {
+      close(CloseReason.SLOW_READER);
+    }
+  }
+
+  private void fireQueuedUpTo(long zxid) {
+    while (!queued.isEmpty() && queued.getFirst().change().zxid() <= zxid) {
+      Notice notice = queued.removeFirst();
+      queuedBytes -= notice.frame().length;
+      fire(notice);
+    }
+  }
+
+  /** Without READ, a one-time watch ends silently. */
+  private void fire(Notice notice) {
+    if (watches.fire(notice) && credentials.caller().may(Acl.READ, notice.change().acl())) {
+      outbox.addEvent(notice.frame());
+    }
+  }
+
+  private static List<Watch> watchesOf(Waiting request) {
+    return request.request() instanceof Request.Read read ? read.watches() : List.of();
+  }
+
+  boolean isClosingSession() {
+    return run.isPresent() && run.get().kind() == Waiting.Kind.CLOSE;
+  }
+
+  boolean isOverdue(long nowNanos) {
+    return run.isPresent() && nowNanos - run.get().deadlineNanos() > 0;
+  }
+
+  void close(CloseReason reason) {
+    connection.close(reason);
+  }
+
+  /** The connection has ended. */
+  void release() {
+    watches.clear();
+    requests.clear();
+    queued.clear();
+    shared.feed.forget(this);
+  }
+}

@@ -1,0 +1,36 @@
+package io.flotilla.zookeeper.gateway;
+
+import java.time.InstantSource;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/** What the connections of a gateway have in common. */
+final class Shared {
+  final GatewaySettings settings;
+  final TreeCalls tree;
+  final InstantSource wallClock;
+  final RandomGenerator random;
+  final GatewayEvents events;
+  final Subscriptions subscriptions;
+  final Feed feed;
+  final Renewals renewals;
+
+  private final LongSupplier clock;
+
+  Shared(GatewaySettings settings, TreeCalls tree, LongSupplier clock, InstantSource wallClock, RandomGenerator random,
+      GatewayEvents events) {
+    this.settings = settings;
+    this.tree = tree;
+    this.clock = clock;
+    this.wallClock = wallClock;
+    this.random = random;
+    this.events = events;
+    subscriptions = new Subscriptions(settings.maxWatches());
+    feed = new Feed(tree, subscriptions);
+    renewals = new Renewals(tree, clock);
+  }
+
+  long nanos() {
+    return clock.getAsLong();
+  }
+}

@@ -1,0 +1,82 @@
+package io.flotilla.zookeeper.gateway;
+
+import io.flotilla.zookeeper.tree.Change;
+import io.flotilla.zookeeper.wire.Frames;
+import io.flotilla.zookeeper.wire.Watch;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Which connections have a watch, or are about to get it. */
+final class Subscriptions {
+  /** A watch counts towards the limit once more for each so many characters of its path. Otherwise long paths could fill the heap. */
+  private static final int CHARS_PER_WATCH = 256;
+
+  private final int maxWatches;
+  private final Map<Watch, Set<Runs>> subscribers = new LinkedHashMap<>();
+  private int count;
+  private long weight;
+
+  Subscriptions(int maxWatches) {
+    this.maxWatches = maxWatches;
+  }
+
+  void add(Watch watch, Runs subscriber) {
+    if (subscribers.computeIfAbsent(watch, _ -> LinkedHashSet.newLinkedHashSet(1)).add(subscriber)) {
+      count++;
+      weight += weightOf(watch);
+    }
+  }
+
+  void remove(Watch watch, Runs subscriber) {
+    Set<Runs> present = subscribers.get(watch);
+    if (present != null && present.remove(subscriber)) {
+      count--;
+      weight -= weightOf(watch);
+      subscribers.remove(watch, Set.of());
+    }
+  }
+
+  /** Passes a change to each connection that it concerns, once. Returns these connections. */
+  Set<Runs> publish(Change change) {
+    List<Watch> fired = new ArrayList<>();
+    Set<Runs> concerned = new LinkedHashSet<>();
+    for (Watch watch : Watch.firedBy(change.type(), change.path())) {
+      Set<Runs> found = subscribers.get(watch);
+      if (found != null) {
+        fired.add(watch);
+        concerned.addAll(found);
+      }
+    }
+    if (!concerned.isEmpty()) {
+      Notice notice = new Notice(change, fired, Frames.event(change.zxid(), change.type(), change.path()));
+      concerned.forEach(subscriber -> subscriber.onNotice(notice));
+    }
+    return concerned;
+  }
+
+  Set<Runs> all() {
+    Set<Runs> all = new LinkedHashSet<>();
+    subscribers.values().forEach(all::addAll);
+    return all;
+  }
+
+  boolean isEmpty() {
+    return count == 0;
+  }
+
+  boolean isOverLimit() {
+    return weight > maxWatches;
+  }
+
+  int count() {
+    return count;
+  }
+
+  private static int weightOf(Watch watch) {
+    return 1 + watch.path().length() / CHARS_PER_WATCH;
+  }
+}

@@ -1,0 +1,64 @@
+package io.flotilla.zookeeper.tree;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The latest changes, for the gateways' feeds. They are not in the snapshot, so replicas may remember different amounts. No
+ * command reads them.
+ */
+final class ChangeLog {
+  private static final int PAGE_BYTES = 1 << 20;
+
+  private final long capacityBytes;
+  private final NavigableMap<Long, List<Change>> byZxid = new TreeMap<>();
+  private long sizeBytes;
+  /** All changes after this zxid are here. */
+  private long forgottenUpTo;
+
+  ChangeLog(long capacityBytes, long zxid) {
+    this.capacityBytes = capacityBytes;
+    forgottenUpTo = zxid;
+  }
+
+  void addAll(List<Change> changes) {
+    for (Change change : changes) {
+      byZxid.computeIfAbsent(change.zxid(), _ -> new ArrayList<>(2)).add(change);
+      sizeBytes += change.sizeBytes();
+    }
+    while (sizeBytes > capacityBytes) {
+      var oldest = byZxid.pollFirstEntry();
+      forgottenUpTo = oldest.getKey();
+      sizeBytes -= oldest.getValue().stream().mapToLong(Change::sizeBytes).sum();
+    }
+  }
+
+  /** The next page, or empty if the tree is not beyond the position. */
+  Optional<TreeReply> after(Position position, long treeZxid) {
+    if (treeZxid <= position.zxid()) {
+      return Optional.empty();
+    }
+    return Optional.of(position.zxid() < forgottenUpTo ? new TreeReply.Forgotten(treeZxid) : page(position, treeZxid));
+  }
+
+  private TreeReply page(Position position, long treeZxid) {
+    List<Change> page = new ArrayList<>();
+    long pageBytes = 0;
+    int first = position.more();
+    for (List<Change> changes : byZxid.tailMap(position.zxid(), false).values()) {
+      for (int i = first; i < changes.size(); i++) {
+        Change change = changes.get(i);
+        pageBytes += change.sizeBytes();
+        if (pageBytes > PAGE_BYTES && !page.isEmpty()) {
+          return new TreeReply.Page(page, new Position(change.zxid() - 1, i));
+        }
+        page.add(change);
+      }
+      first = 0;
+    }
+    return new TreeReply.Page(page, Position.after(treeZxid));
+  }
+}

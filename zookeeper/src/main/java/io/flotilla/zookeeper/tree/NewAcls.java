@@ -1,0 +1,70 @@
+package io.flotilla.zookeeper.tree;
+
+import io.flotilla.zookeeper.wire.Acl;
+import io.flotilla.zookeeper.wire.ErrorCode;
+import io.flotilla.zookeeper.wire.Identity;
+import io.flotilla.zookeeper.wire.Jute;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.security.auth.x500.X500Principal;
+
+/** Checks the ACLs of one request, and replaces the scheme {@code auth} in them. */
+final class NewAcls {
+  /** Each {@code auth} can grow to all identities of the caller. Paths count too, because a change has both and must fit a message. */
+  static final int MAX_BYTES = 1 << 20;
+
+  private static final Pattern DIGEST = Pattern.compile("[^:]*+:[^:]++:*+");
+  /** A Kerberos name has at most one slash, before its realm. Any name without a realm is accepted. */
+  private static final Pattern SASL = Pattern.compile("[^@]*+|[^/@]*+(/[^/@]*+)?@[^/@]*+");
+
+  private final Caller caller;
+  private long usedBytes;
+
+  NewAcls(Caller caller) {
+    this.caller = caller;
+  }
+
+  List<Acl> resolve(String path, List<Acl> sent) throws Refusal {
+    Refusal.unless(!sent.isEmpty(), ErrorCode.INVALID_ACL);
+    usedBytes += Jute.sizeOf(path);
+    List<Acl> resolved = new ArrayList<>();
+    for (Acl entry : new LinkedHashSet<>(sent)) {
+      List<Acl> entries = resolve(entry);
+      usedBytes += Acl.sizeBytes(entries);
+      Refusal.unless(!entries.isEmpty() && usedBytes <= MAX_BYTES, ErrorCode.INVALID_ACL);
+      resolved.addAll(entries);
+    }
+    return resolved;
+  }
+
+  /** Empty if the entry is invalid. */
+  private List<Acl> resolve(Acl entry) {
+    if (entry.identity().scheme().equals(Identity.AUTH)) {
+      return caller.identities().stream()
+          .filter(own -> !own.scheme().equals(Identity.IP)).map(own -> new Acl(entry.permissions(), own)).toList();
+    }
+    return isValid(entry.identity()) ? List.of(entry) : List.of();
+  }
+
+  private static boolean isValid(Identity identity) {
+    return switch (identity.scheme()) {
+      case Identity.WORLD  -> identity.equals(Identity.ANYONE);
+      case Identity.IP     -> AddressRange.parse(identity.id()).isPresent();
+      case Identity.DIGEST -> DIGEST.matcher(identity.id()).matches();
+      case Identity.SASL   -> SASL.matcher(identity.id()).matches();
+      case Identity.X509   -> isDistinguishedName(identity.id());
+      default              -> false;
+    };
+  }
+
+  private static boolean isDistinguishedName(String id) {
+    try {
+      var _ = new X500Principal(id);
+      return true;
+    } catch (IllegalArgumentException _) {
+      return false;
+    }
+  }
+}

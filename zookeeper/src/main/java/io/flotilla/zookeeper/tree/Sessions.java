@@ -1,0 +1,59 @@
+package io.flotilla.zookeeper.tree;
+
+import io.flotilla.raft.machine.CopyOnWriteTree;
+import java.nio.ByteBuffer;
+import java.util.Comparator;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** The sessions by id and by deadline. */
+final class Sessions {
+  private final CopyOnWriteTree<Session> byId = new CopyOnWriteTree<>();
+  private final NavigableSet<Session> byDeadline =
+      new TreeSet<>(Comparator.comparingLong(Session::deadlineMillis).thenComparingLong(Session::id));
+  private long sizeBytes;
+
+  Optional<Session> get(long id) {
+    return Optional.ofNullable(byId.get(keyOf(id)));
+  }
+
+  /** The session, if it still belongs to this connection. */
+  Optional<Session> attachedAs(Attachment attachment) {
+    return get(attachment.sessionId()).filter(session -> session.attachment().epoch() == attachment.epoch());
+  }
+
+  /** Why {@link #attachedAs} is empty. */
+  TreeReply whyNotAttached(Attachment attachment) {
+    return get(attachment.sessionId()).isPresent() ? new TreeReply.Superseded() : new TreeReply.Expired();
+  }
+
+  /** Stores or removes a session, and returns the previous one. */
+  Optional<Session> set(long id, Optional<Session> next) {
+    Optional<Session> previous = Optional.ofNullable(next.isPresent() ? byId.put(keyOf(id), next.get()) : byId.remove(keyOf(id)));
+    previous.ifPresent(byDeadline::remove);
+    next.ifPresent(byDeadline::add);
+    sizeBytes += next.map(Session::sizeBytes).orElse(0L) - previous.map(Session::sizeBytes).orElse(0L);
+    return previous;
+  }
+
+  Optional<Session> firstDue() {
+    return byDeadline.isEmpty() ? Optional.empty() : Optional.of(byDeadline.getFirst());
+  }
+
+  CopyOnWriteTree.View<Session> view() {
+    return byId.view();
+  }
+
+  long count() {
+    return byId.count();
+  }
+
+  long sizeBytes() {
+    return sizeBytes;
+  }
+
+  private static byte[] keyOf(long id) {
+    return ByteBuffer.allocate(Long.BYTES).putLong(id).array();
+  }
+}

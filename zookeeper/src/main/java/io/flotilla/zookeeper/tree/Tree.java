@@ -1,0 +1,152 @@
+package io.flotilla.zookeeper.tree;
+
+import io.flotilla.zookeeper.wire.Acl;
+import io.flotilla.zookeeper.wire.ErrorCode;
+import io.flotilla.zookeeper.wire.EventType;
+import io.flotilla.zookeeper.wire.Identity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The whole replicated state. Each change leaves a step in an undo list. So a failed {@code multi} can be taken back, and so can a
+ * command that has thrown an exception.
+ */
+final class Tree {
+  final Znodes znodes;
+  final Sessions sessions;
+
+  private final List<Runnable> undo = new ArrayList<>();
+  private final List<Change> changes = new ArrayList<>();
+  private Counters counters;
+
+  /**
+   * The numbers of a tree.
+   *
+   * @param zxid counts the successful writes
+   * @param timeMillis the group's time at the latest command
+   */
+  record Counters(long zxid, long timeMillis, long expiredSessions) {}
+
+  Tree(Znodes znodes, Sessions sessions, Counters counters) {
+    this.znodes = znodes;
+    this.sessions = sessions;
+    this.counters = counters;
+  }
+
+  /** A tree with the four znodes of a new ZooKeeper, and with their odd versions. */
+  static Tree initial() {
+    Znode empty = Znode.of(Optional.of(new byte[0]), Acl.OPEN, Lifetime.PERSISTENT, new Znode.Stamp(0, 0), 0);
+    Znodes znodes = new Znodes();
+    znodes.set(Paths.ROOT, Optional.of(empty.withChildren(new Znode.Children(1, 0, 0), 0)));
+    znodes.set(Paths.RESERVED, Optional.of(empty.withChildren(new Znode.Children(2, 0, 0), 0)));
+    znodes.set(Paths.QUOTA, Optional.of(empty));
+    znodes.set(Paths.CONFIG, Optional.of(empty.withAcl(List.of(new Acl(Acl.READ, Identity.ANYONE)), -1)));
+    return new Tree(znodes, new Sessions(), new Counters(0, 0, 0));
+  }
+
+  Counters counters() {
+    return counters;
+  }
+
+  long zxid() {
+    return counters.zxid();
+  }
+
+  long timeMillis() {
+    return counters.timeMillis();
+  }
+
+  Znode existing(String path) throws Refusal {
+    return znodes.get(path).orElseThrow(() -> new Refusal(ErrorCode.NO_NODE));
+  }
+
+  void setTime(long timeMillis) {
+    setCounters(new Counters(zxid(), timeMillis, counters.expiredSessions()));
+  }
+
+  /** The following changes have the next zxid. */
+  void beginWrite() {
+    setCounters(new Counters(zxid() + 1, timeMillis(), counters.expiredSessions()));
+  }
+
+  void countExpiry() {
+    setCounters(new Counters(zxid(), timeMillis(), counters.expiredSessions() + 1));
+  }
+
+  private void setCounters(Counters next) {
+    Counters previous = counters;
+    counters = next;
+    undo.add(() -> counters = previous);
+  }
+
+  /** The parent must exist. */
+  void create(String path, Znode znode) {
+    String parentPath = Paths.parentOf(path);
+    Znode parent = znodes.get(parentPath).orElseThrow();
+    put(path, znode);
+    put(parentPath, parent.withChildCreated(zxid()));
+    announce(EventType.CREATED, path, znode);
+    announce(EventType.CHILDREN_CHANGED, parentPath, parent);
+  }
+
+  /** The znode must exist, and have no children. */
+  void delete(String path) {
+    String parentPath = Paths.parentOf(path);
+    Znode parent = znodes.get(parentPath).orElseThrow();
+    Znode znode = setZnode(path, Optional.empty()).orElseThrow();
+    put(parentPath, parent.withChildDeleted(zxid(), timeMillis()));
+    announce(EventType.DELETED, path, znode);
+    announce(EventType.CHILDREN_CHANGED, parentPath, parent);
+  }
+
+  void put(String path, Znode znode) {
+    setZnode(path, Optional.of(znode));
+  }
+
+  private Optional<Znode> setZnode(String path, Optional<Znode> next) {
+    Optional<Znode> previous = znodes.set(path, next);
+    undo.add(() -> znodes.set(path, previous));
+    return previous;
+  }
+
+  void announce(EventType type, String path, Znode znode) {
+    changes.add(new Change(zxid(), type, path, znode.acl()));
+    undo.add(changes::removeLast);
+  }
+
+  void put(Session session) {
+    setSession(session.id(), Optional.of(session));
+  }
+
+  /** Ends a session and its ephemeral znodes with one zxid. */
+  void end(Session session) {
+    beginWrite();
+    List.copyOf(znodes.ephemeralsOf(session.id())).forEach(this::delete);
+    setSession(session.id(), Optional.empty());
+  }
+
+  private void setSession(long id, Optional<Session> next) {
+    Optional<Session> previous = sessions.set(id, next);
+    undo.add(() -> sessions.set(id, previous));
+  }
+
+  /** A point to which {@link #rollBack} can return, until the next {@link #commit}. */
+  int savepoint() {
+    return undo.size();
+  }
+
+  void rollBack(int savepoint) {
+    while (undo.size() > savepoint) {
+      undo.removeLast().run();
+    }
+  }
+
+  /** Makes the changes final, and returns them. */
+  List<Change> commit() {
+    List<Change> committed = List.copyOf(changes);
+    changes.clear();
+    undo.clear();
+    return committed;
+  }
+}

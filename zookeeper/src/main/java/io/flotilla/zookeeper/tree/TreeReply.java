@@ -1,0 +1,53 @@
+package io.flotilla.zookeeper.tree;
+
+import io.flotilla.codec.RecordCodec;
+import java.util.List;
+
+/** The replies of the tree's group. */
+public sealed interface TreeReply {
+  RecordCodec<TreeReply> CODEC = RecordCodec.of(TreeReply.class);
+
+  /** The connection has the session now. {@code zxid} is that of the tree. */
+  record Attached(Attachment attachment, long zxid) implements TreeReply {}
+
+  /** The session does not exist, its password is wrong, or its client has seen other data. */
+  record Expired() implements TreeReply {}
+
+  /** Another connection has the session, or the connection has sent a later run. */
+  record Superseded() implements TreeReply {}
+
+  record TooManySessions() implements TreeReply {}
+
+  /** {@code lost} have ended or moved. The others are renewed. */
+  record Renewed(List<Attachment> lost) implements TreeReply {
+    public Renewed {
+      lost = List.copyOf(lost);
+    }
+  }
+
+  /** The answers to the first requests of a run, in their order. */
+  record Answers(List<Answer> answers) implements TreeReply {
+    public Answers {
+      answers = List.copyOf(answers);
+    }
+  }
+
+  /** The changes up to {@code next}. There may be none, because not every write has an event. */
+  record Page(List<Change> changes, Position next) implements TreeReply {
+    public Page {
+      changes = List.copyOf(changes);
+    }
+  }
+
+  /** The replica no longer has the changes that were asked for. {@code zxid} is that of the tree. */
+  record Forgotten(long zxid) implements TreeReply {}
+
+  /** {@code expiredSessions} counts all since the tree was created. */
+  record Summary(long zxid, long znodes, long ephemerals, long sessions, long expiredSessions, long sizeBytes) implements TreeReply {}
+
+  /** The command needs no answer. */
+  record Done() implements TreeReply {}
+
+  /** The command or query cannot be decoded. */
+  record Malformed(String reason) implements TreeReply {}
+}

@@ -1,0 +1,119 @@
+package io.flotilla.zookeeper.tree;
+
+import io.flotilla.codec.Level;
+import io.flotilla.codec.MalformedException;
+import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.raft.machine.CodecCheck;
+import io.flotilla.raft.machine.CommandCheck;
+import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.UnknownEntryException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+
+/** The state machine of the tree's group. */
+public final class TreeStateMachine implements StateMachine {
+  /** How much of the latest changes a replica remembers. */
+  public static final long HISTORY_BYTES = 16 << 20;
+
+  /** Only entries save the group's time, so a restart of all nodes loses the time since the last one. */
+  private static final long SAVE_TIME_MILLIS = 10_000;
+  private static final byte[] SWEEP = TreeCommand.CODEC.encode(new TreeCommand.Sweep());
+
+  private final long historyBytes;
+  private Tree tree = Tree.initial();
+  private ChangeLog changes;
+  private int level = Level.FIRST;
+
+  public TreeStateMachine(long historyBytes) {
+    this.historyBytes = historyBytes;
+    changes = new ChangeLog(historyBytes, tree.zxid());
+  }
+
+  @Override
+  public byte[] apply(long index, long timeMillis, byte[] bytes) {
+    try {
+      TreeCommand command = TreeCommand.CODEC.decode(bytes, level);
+      tree.setTime(timeMillis);
+      byte[] reply = TreeReply.CODEC.encode(apply(index, command));
+      changes.addAll(tree.commit());
+      return reply;
+    } catch (MalformedException malformed) {
+      UnknownEntryException.throwUnlessUnchecked(index, level, malformed.getMessage());
+      return refusalOf(malformed);
+    } finally {
+      // After a commit there is nothing to take back. After an exception, the command must have no effect.
+      tree.rollBack(0);
+    }
+  }
+
+  private TreeReply apply(long index, TreeCommand command) {
+    return switch (command) {
+      case TreeCommand.Open open     -> new Lifecycle(tree).open(index, open);
+      case TreeCommand.Attach attach -> new Lifecycle(tree).attach(index, attach);
+      case TreeCommand.Renew renew   -> new Lifecycle(tree).renew(renew);
+      case TreeCommand.Close close   -> new Lifecycle(tree).close(close);
+      case TreeCommand.Sweep _       -> new Lifecycle(tree).sweep();
+      case TreeCommand.Write write   -> Writes.apply(tree, write);
+    };
+  }
+
+  @Override
+  public Optional<byte[]> query(byte[] bytes) {
+    try {
+      return answer(TreeQuery.CODEC.decode(bytes)).map(TreeReply.CODEC::encode);
+    } catch (MalformedException malformed) {
+      return Optional.of(refusalOf(malformed));
+    }
+  }
+
+  private Optional<TreeReply> answer(TreeQuery query) {
+    return switch (query) {
+      case TreeQuery.Read(var run)              -> Optional.of(Reads.answer(tree, run));
+      case TreeQuery.ChangesAfter(var position) -> changes.after(position, tree.zxid());
+      case TreeQuery.Summarize _                -> Optional.of(summary());
+    };
+  }
+
+  private TreeReply summary() {
+    return new TreeReply.Summary(tree.zxid(), tree.znodes.count(), tree.znodes.ephemeralCount(), tree.sessions.count(),
+        tree.counters().expiredSessions(), sizeBytes());
+  }
+
+  @Override
+  public Optional<Alarm> alarm() {
+    return new Lifecycle(tree).dueMillis().stream()
+        .mapToObj(dueMillis -> new Alarm(Math.min(dueMillis, tree.timeMillis() + SAVE_TIME_MILLIS), SWEEP)).findAny();
+  }
+
+  @Override
+  public SnapshotContent snapshot() {
+    return TreeSnapshot.contentOf(tree);
+  }
+
+  @Override
+  public void restore(InputStream content) throws IOException {
+    tree = Tree.initial(); // Otherwise the heap would hold two trees.
+    tree = TreeSnapshot.read(content);
+    changes = new ChangeLog(historyBytes, tree.zxid());
+  }
+
+  @Override
+  public long sizeBytes() {
+    return tree.znodes.sizeBytes() + tree.sessions.sizeBytes();
+  }
+
+  @Override
+  public void useLevel(int next) {
+    level = next;
+  }
+
+  @Override
+  public CommandCheck commandCheck() {
+    return new CodecCheck(TreeCommand.CODEC, level, TreeStateMachine::refusalOf);
+  }
+
+  private static byte[] refusalOf(MalformedException malformed) {
+    return TreeReply.CODEC.encode(new TreeReply.Malformed(malformed.getMessage()));
+  }
+}

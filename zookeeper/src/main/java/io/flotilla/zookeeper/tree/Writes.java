@@ -1,0 +1,185 @@
+package io.flotilla.zookeeper.tree;
+
+import static io.flotilla.zookeeper.wire.ErrorCode.BAD_ARGUMENTS;
+import static io.flotilla.zookeeper.wire.ErrorCode.BAD_VERSION;
+import static io.flotilla.zookeeper.wire.ErrorCode.MARSHALLING_ERROR;
+import static io.flotilla.zookeeper.wire.ErrorCode.NODE_EXISTS;
+import static io.flotilla.zookeeper.wire.ErrorCode.NOT_EMPTY;
+import static io.flotilla.zookeeper.wire.ErrorCode.NO_CHILDREN_FOR_EPHEMERALS;
+
+import io.flotilla.zookeeper.wire.Acl;
+import io.flotilla.zookeeper.wire.ErrorCode;
+import io.flotilla.zookeeper.wire.EventType;
+import io.flotilla.zookeeper.wire.Frames;
+import io.flotilla.zookeeper.wire.Jute;
+import io.flotilla.zookeeper.wire.Opcode;
+import io.flotilla.zookeeper.wire.Request;
+import io.flotilla.zookeeper.wire.RequestParser;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.apache.zookeeper.proto.Create2Response;
+import org.apache.zookeeper.proto.CreateResponse;
+import org.apache.zookeeper.proto.SetACLResponse;
+import org.apache.zookeeper.proto.SetDataResponse;
+
+/** Applies one run of writes. Each request has its own zxid, and fails alone. */
+final class Writes {
+  private static final int ANY_VERSION = -1;
+
+  private final Tree tree;
+  private final TreeCommand.Write command;
+  private final Caller caller;
+  private final Jute.Writer out = new Jute.Writer();
+
+  private Writes(Tree tree, TreeCommand.Write command) {
+    this.tree = tree;
+    this.command = command;
+    caller = command.run().caller();
+  }
+
+  static TreeReply apply(Tree tree, TreeCommand.Write command) {
+    Attachment attachment = command.run().attachment();
+    Optional<Session> found = tree.sessions.attachedAs(attachment);
+    if (found.isEmpty()) {
+      return tree.sessions.whyNotAttached(attachment);
+    }
+    Session session = found.get();
+    if (command.number() == session.lastNumber()) {
+      return new TreeReply.Answers(session.lastAnswers());
+    }
+    if (command.number() < session.lastNumber()) {
+      return new TreeReply.Superseded();
+    }
+    Writes writes = new Writes(tree, command);
+    List<Answer> answers = command.run().operations().stream().map(writes::answer).toList();
+    tree.put(session.withRun(command.number(), answers));
+    return new TreeReply.Answers(answers);
+  }
+
+  private Answer answer(Run.Operation operation) {
+    int savepoint = tree.savepoint();
+    try {
+      if (!(RequestParser.parse(operation.opcode(), operation.body()) instanceof Request.Write request)) {
+        throw new Refusal(MARSHALLING_ERROR);
+      }
+      tree.beginWrite();
+      apply(request, new NewAcls(caller), savepoint);
+      Refusal.unless(Frames.ANSWER_HEADER_BYTES + out.sizeBytes() <= command.run().maxAnswerBytes(), MARSHALLING_ERROR);
+      return Answer.of(tree.zxid(), out.take());
+    } catch (Refusal refusal) {
+      takeBack(savepoint);
+      return Answer.withoutBody(tree.zxid(), refusal.code());
+    }
+  }
+
+  private void takeBack(int savepoint) {
+    tree.rollBack(savepoint);
+    var _ = out.take();
+  }
+
+  private void apply(Request.Write request, NewAcls acls, int savepoint) throws Refusal {
+    switch (request) {
+      case Request.Create create   -> create(create, acls);
+      case Request.Delete delete   -> delete(delete);
+      case Request.SetData setData -> setData(setData);
+      case Request.SetAcl setAcl   -> setAcl(setAcl, acls);
+      case Request.Check check     -> matching(check.path(), Acl.READ, check.version());
+      case Request.Multi multi     -> multi(multi.parts(), acls, savepoint);
+    }
+  }
+
+  private void create(Request.Create create, NewAcls acls) throws Refusal {
+    CreateMode mode = CreateMode.of(create, command);
+    Refusal.unless(!Paths.isMalformed(create.path()), BAD_ARGUMENTS);
+    List<Acl> acl = acls.resolve(create.path(), create.acl());
+    Znode parent = tree.existing(Paths.parentOf(create.path()));
+    caller.require(Acl.CREATE, parent.acl());
+    String path = mode.isSequential() ? create.path() + String.format(Locale.ROOT, "%010d", parent.children().creates()) : create.path();
+    Refusal.unless(Paths.isValid(path), BAD_ARGUMENTS);
+    Refusal.unless(tree.znodes.get(path).isEmpty(), NODE_EXISTS);
+    Refusal.unless(!(parent.lifetime() instanceof Lifetime.Ephemeral), NO_CHILDREN_FOR_EPHEMERALS);
+    Znode znode = Znode.of(create.data(), acl, mode.lifetime(), stamp(), tree.timeMillis());
+    tree.create(path, znode);
+    out.write(create.wantsStat() ? new Create2Response(path, znode.stat()) : new CreateResponse(path));
+  }
+
+  private void delete(Request.Delete delete) throws Refusal {
+    String path = delete.path();
+    Refusal.unless(!Paths.isMalformed(path) && !Paths.isBuiltIn(path), BAD_ARGUMENTS);
+    caller.require(Acl.DELETE, tree.existing(Paths.parentOf(path)).acl());
+    Znode znode = tree.existing(path);
+    requireVersion(delete.version(), znode.version());
+    Refusal.unless(znode.children().count() == 0, NOT_EMPTY);
+    tree.delete(path);
+  }
+
+  private void setData(Request.SetData setData) throws Refusal {
+    Znode next = matching(setData.path(), Acl.WRITE, setData.version()).withData(setData.data(), stamp(), tree.timeMillis());
+    tree.put(setData.path(), next);
+    tree.announce(EventType.DATA_CHANGED, setData.path(), next);
+    out.write(new SetDataResponse(next.stat()));
+  }
+
+  private Znode matching(String path, int permission, int version) throws Refusal {
+    Refusal.unless(Paths.isValid(path), BAD_ARGUMENTS);
+    Znode znode = tree.existing(path);
+    caller.require(permission, znode.acl());
+    requireVersion(version, znode.version());
+    return znode;
+  }
+
+  private void setAcl(Request.SetAcl setAcl, NewAcls acls) throws Refusal {
+    Refusal.unless(Paths.isValid(setAcl.path()), BAD_ARGUMENTS);
+    List<Acl> acl = acls.resolve(setAcl.path(), setAcl.acl());
+    Znode znode = tree.existing(setAcl.path());
+    caller.require(Acl.ADMIN, znode.acl());
+    requireVersion(setAcl.version(), znode.aclVersion());
+    Znode next = znode.withAcl(acl, znode.aclVersion() + 1);
+    tree.put(setAcl.path(), next);
+    out.write(new SetACLResponse(next.stat()));
+  }
+
+  /** A failed {@code multi} is no error in the header. Its results say which part has failed. */
+  private void multi(List<Request.Write> parts, NewAcls acls, int savepoint) {
+    for (int i = 0; i < parts.size(); i++) {
+      try {
+        Multis.writeSuccess(out, resultTypeOf(parts.get(i)));
+        apply(parts.get(i), acls, savepoint);
+      } catch (Refusal refusal) {
+        takeBack(savepoint);
+        writeFailure(parts.size(), i, refusal.code());
+        break;
+      }
+    }
+    Multis.writeEnd(out);
+  }
+
+  private void writeFailure(int parts, int failed, ErrorCode code) {
+    for (int i = 0; i < failed; i++) {
+      Multis.writeError(out, ErrorCode.OK);
+    }
+    Multis.writeError(out, code);
+    for (int i = failed + 1; i < parts; i++) {
+      Multis.writeError(out, ErrorCode.RUNTIME_INCONSISTENCY);
+    }
+  }
+
+  private static Opcode resultTypeOf(Request.Write part) {
+    return switch (part) {
+      case Request.Create create -> create.wantsStat() ? Opcode.CREATE2 : Opcode.CREATE;
+      case Request.Delete _      -> Opcode.DELETE;
+      case Request.SetData _     -> Opcode.SET_DATA;
+      case Request.Check _       -> Opcode.CHECK;
+      case Request.SetAcl _, Request.Multi _ -> throw new IllegalArgumentException("not a part of a multi: " + part);
+    };
+  }
+
+  private static void requireVersion(int expected, int actual) throws Refusal {
+    Refusal.unless(expected == ANY_VERSION || expected == actual, BAD_VERSION);
+  }
+
+  private Znode.Stamp stamp() {
+    return new Znode.Stamp(tree.zxid(), command.wallMillis());
+  }
+}

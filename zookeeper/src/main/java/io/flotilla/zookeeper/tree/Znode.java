@@ -1,0 +1,94 @@
+package io.flotilla.zookeeper.tree;
+
+import io.flotilla.zookeeper.wire.Acl;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.apache.zookeeper.data.Stat;
+
+/**
+ * A node of the tree, without its path.
+ *
+ * @param data empty for null, which clients can tell from no bytes
+ * @param idleSinceMillis the group's time from which a container's delay or a TTL counts
+ */
+public record Znode(Optional<byte[]> data, List<Acl> acl, Lifetime lifetime, Stamp created, Stamp modified, int version,
+    int aclVersion, Children children, long idleSinceMillis) {
+  private static final int OVERHEAD_BYTES = 256;
+  private static final int BYTES_PER_ACL_ENTRY = 144;
+
+  public Znode {
+    // Most znodes have these two values. They then share one object.
+    acl = acl.equals(Acl.OPEN) ? Acl.OPEN : List.copyOf(acl);
+    lifetime = lifetime.equals(Lifetime.PERSISTENT) ? Lifetime.PERSISTENT : lifetime;
+  }
+
+  /** The zxid of a write, and its time on the gateway's clock. */
+  public record Stamp(long zxid, long wallMillis) {}
+
+  /**
+   * What a znode knows about its children.
+   *
+   * @param creates how many were ever created. It is the number in the next sequential name
+   * @param zxid the last create or delete
+   */
+  public record Children(int count, int creates, long zxid) {}
+
+  static Znode of(Optional<byte[]> data, List<Acl> acl, Lifetime lifetime, Stamp stamp, long timeMillis) {
+    return new Znode(data, acl, lifetime, stamp, stamp, 0, 0, new Children(0, 0, stamp.zxid()), timeMillis);
+  }
+
+  /** The gateways' clocks differ, but {@code mtime} never falls. */
+  Znode withData(Optional<byte[]> next, Stamp stamp, long timeMillis) {
+    Stamp rising = new Stamp(stamp.zxid(), Math.max(stamp.wallMillis(), modified.wallMillis()));
+    long idleSince = lifetime instanceof Lifetime.Ttl ? timeMillis : idleSinceMillis;
+    return new Znode(next, acl, lifetime, created, rising, version + 1, aclVersion, children, idleSince);
+  }
+
+  Znode withAcl(List<Acl> next, int nextVersion) {
+    return new Znode(data, next, lifetime, created, modified, version, nextVersion, children, idleSinceMillis);
+  }
+
+  Znode withChildCreated(long zxid) {
+    return withChildren(new Children(children.count() + 1, children.creates() + 1, zxid), idleSinceMillis);
+  }
+
+  Znode withChildDeleted(long zxid, long timeMillis) {
+    long idleSince = lifetime instanceof Lifetime.Container ? timeMillis : idleSinceMillis;
+    return withChildren(new Children(children.count() - 1, children.creates(), zxid), idleSince);
+  }
+
+  Znode withChildren(Children next, long idleSince) {
+    return new Znode(data, acl, lifetime, created, modified, version, aclVersion, next, idleSince);
+  }
+
+  /** The group's time at which the znode ends, unless it changes before. */
+  OptionalLong dueMillis() {
+    if (children.count() > 0) {
+      return OptionalLong.empty();
+    }
+    return switch (lifetime) {
+      case Lifetime.Persistent _, Lifetime.Ephemeral _ -> OptionalLong.empty();
+      case Lifetime.Ttl(long millis) -> OptionalLong.of(idleSinceMillis + millis);
+      case Lifetime.Container(long delayMillis) ->
+          children.creates() == 0 ? OptionalLong.empty() : OptionalLong.of(idleSinceMillis + delayMillis);
+    };
+  }
+
+  public Stat stat() {
+    long owner = lifetime instanceof Lifetime.Ephemeral(long sessionId) ? sessionId : 0;
+    int childVersion = 2 * children.creates() - children.count();
+    return new Stat(created.zxid(), modified.zxid(), created.wallMillis(), modified.wallMillis(), version, childVersion, aclVersion,
+        owner, dataBytes(), children.count(), children.zxid());
+  }
+
+  /** About the size in memory, without the path. */
+  long sizeBytes() {
+    long aclBytes = acl.equals(Acl.OPEN) ? 0 : Acl.sizeBytes(acl) + (long) BYTES_PER_ACL_ENTRY * acl.size();
+    return OVERHEAD_BYTES + dataBytes() + aclBytes;
+  }
+
+  private int dataBytes() {
+    return data.map(bytes -> bytes.length).orElse(0);
+  }
+}

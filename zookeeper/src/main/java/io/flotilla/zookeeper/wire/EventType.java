@@ -1,0 +1,16 @@
+package io.flotilla.zookeeper.wire;
+
+/** What has happened to a znode, with its number in an event. */
+public enum EventType {
+  CREATED(1), DELETED(2), DATA_CHANGED(3), CHILDREN_CHANGED(4);
+
+  private final int number;
+
+  EventType(int number) {
+    this.number = number;
+  }
+
+  public int number() {
+    return number;
+  }
+}
