@@ -83,10 +83,15 @@ start_zookeeper() { # command that starts Java with ZooKeeper's libraries
     # The data folder is relative, because ZooKeeper reads this file as Latin-1.
     printf '%s\n' tickTime=2000 initLimit=10 syncLimit=5 admin.enableServer=false "dataDir=./zookeeper$i" "clientPort=2751$i" \
       clientPortAddress=127.0.0.1 server.1=127.0.0.1:27521:27531 server.2=127.0.0.1:27522:27532 server.3=127.0.0.1:27523:27533 \
-      > "$WORK/zookeeper$i.cfg"
-    (cd "$WORK" && exec "$@" org.apache.zookeeper.server.quorum.QuorumPeerMain "./zookeeper$i.cfg") > "$WORK/zookeeper$i.log" 2>&1 &
-    PEER_PIDS="$PEER_PIDS $!"
+      maxClientCnxns=0 > "$WORK/zookeeper$i.cfg"
+    start_zookeeper_server "$i" "$@"
   done
+}
+
+start_zookeeper_server() { # its number, the same command
+  (cd "$WORK" && exec "${@:2}" org.apache.zookeeper.server.quorum.QuorumPeerMain "./zookeeper$1.cfg") > "$WORK/zookeeper$1.log" 2>&1 &
+  PEER_PIDS="$PEER_PIDS $!"
+  echo $! > "$WORK/zookeeper$1.pid"
 }
 
 # etcd keeps every version of a key. With its default quota of 2 GB, it would refuse writes during a long run on a fast machine.

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
-  <!-- Only fetches libraries for benchmarks/coordination and benchmarks/transactions, which run the sources in this folder directly. Not part of the build. -->
+  <!-- Only fetches libraries for the scripts in benchmarks/ that run the sources in this folder directly. Not part of the build. -->
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.flotilla</groupId>
   <artifactId>flotilla-benchmarks-store-peers</artifactId>

@@ -32,6 +32,7 @@ class ArchitectureTest {
       .layer("benchmarks").definedBy("io.flotilla.bench..", "io.flotilla.terminal..")
       .layer("simulation").definedBy("io.flotilla.simulation..")
       .layer("mapreduce").definedBy("io.flotilla.mapreduce..")
+      .layer("zookeeper").definedBy("io.flotilla.zookeeper..")
       .layer("kv-service").definedBy("io.flotilla.kv..")
       .layer("cluster").definedBy("io.flotilla.cluster..")
       .layer("actors").definedBy("io.flotilla.raft..")
@@ -45,10 +46,13 @@ class ArchitectureTest {
       .whereLayer("benchmarks").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("simulation").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("mapreduce").mayOnlyBeAccessedByLayers("http-api", "simulation")
+      .whereLayer("zookeeper").mayOnlyBeAccessedByLayers("cli", "convert", "http-api", "backup", "simulation")
       .whereLayer("kv-service").mayOnlyBeAccessedByLayers("cli", "convert", "http-api", "backup", "benchmarks", "simulation", "mapreduce",
           "embedded")
-      .whereLayer("cluster").mayOnlyBeAccessedByLayers("convert", "http-api", "backup", "simulation", "mapreduce", "kv-service", "embedded")
-      .whereLayer("actors").mayOnlyBeAccessedByLayers("convert", "http-api", "simulation", "mapreduce", "kv-service", "cluster", "embedded");
+      .whereLayer("cluster").mayOnlyBeAccessedByLayers("convert", "http-api", "backup", "simulation", "mapreduce", "kv-service", "embedded",
+          "zookeeper")
+      .whereLayer("actors").mayOnlyBeAccessedByLayers("convert", "http-api", "simulation", "mapreduce", "kv-service", "cluster", "embedded",
+          "zookeeper");
 
   @ArchTest
   static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.flotilla.(**)").should().beFreeOfCycles()
@@ -83,6 +87,12 @@ class ArchitectureTest {
           "java.nio..", "java.util.concurrent..", "java.util.random..", "io.flotilla.mapreduce.actor..", "io.flotilla.raft.actor..")
       .orShould().dependOnClassesThat().haveFullyQualifiedName("java.util.Random")
       .orShould().dependOnClassesThat().haveFullyQualifiedName("java.time.Clock");
+
+  @ArchTest
+  static final ArchRule ZOOKEEPERS_TREE_IS_PURE = noClasses().that()
+      .resideInAnyPackage("io.flotilla.zookeeper.tree", "io.flotilla.zookeeper.wire")
+      .should().dependOnClassesThat().resideInAnyPackage("org.apache.pekko..", "org.slf4j..", "io.netty..", "java.nio.file..",
+          "java.util.concurrent..", "java.util.random..", "io.flotilla.raft.actor..", "io.flotilla.cluster..");
 
   @ArchTest
   static final ArchRule THE_RULES_OF_THE_GROUP_CLIENT_ARE_PURE = noClasses().that().haveNameMatching(".*\\.client\\.(Delivery|LeaderBelief)")
