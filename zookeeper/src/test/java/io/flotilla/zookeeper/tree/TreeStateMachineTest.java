@@ -1,0 +1,227 @@
+package io.flotilla.zookeeper.tree;
+
+import static io.flotilla.zookeeper.tree.TreeDriver.CONTAINER_DELAY_MILLIS;
+import static io.flotilla.zookeeper.tree.TreeDriver.TIMEOUT_MILLIS;
+import static io.flotilla.zookeeper.tree.TreeDriver.createZnode;
+import static io.flotilla.zookeeper.tree.TreeDriver.delete;
+import static io.flotilla.zookeeper.tree.TreeDriver.login;
+import static io.flotilla.zookeeper.tree.TreeDriver.operation;
+import static io.flotilla.zookeeper.tree.TreeDriver.setData;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.flotilla.zookeeper.wire.Bodies;
+import io.flotilla.zookeeper.wire.Bodies.Part;
+import io.flotilla.zookeeper.wire.ErrorCode;
+import io.flotilla.zookeeper.wire.Opcode;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.apache.zookeeper.proto.CreateRequest;
+import org.apache.zookeeper.proto.DeleteRequest;
+import org.apache.zookeeper.proto.GetDataRequest;
+import org.junit.jupiter.api.Test;
+
+/** What no client can compare with a real ZooKeeper: repeated commands, the group's time, snapshots and pages. */
+class TreeStateMachineTest {
+  private static final int PERSISTENT = 0;
+  private static final int EPHEMERAL = 1;
+  private static final int SEQUENTIAL = 2;
+  private static final int CONTAINER = 4;
+  private static final int TTL = 5;
+
+  private final TreeDriver tree = new TreeDriver(TreeStateMachine.HISTORY_BYTES);
+  private final Attachment session = tree.open();
+
+  @Test
+  void aRepeatedRunGetsItsAnswersAgainAndAnOlderOneHasNoEffect() {
+    TreeCommand first = tree.nextWrite(session, createZnode("/n-", SEQUENTIAL));
+    TreeReply answers = tree.apply(first);
+
+    assertThat(tree.apply(first)).usingRecursiveComparison().isEqualTo(answers);
+    tree.write(session, createZnode("/n-", SEQUENTIAL));
+    assertThat(tree.apply(first)).isEqualTo(new TreeReply.Superseded());
+    assertThat(tree.summary().zxid()).isEqualTo(2);
+  }
+
+  @Test
+  void aLateAttachNeverRestoresAnOldEpoch() {
+    TreeReply moved = tree.apply(new TreeCommand.Attach(session.sessionId(), login(2)));
+
+    assertThat(tree.apply(new TreeCommand.Attach(session.sessionId(), login(2)))).isEqualTo(moved);
+    tree.apply(new TreeCommand.Attach(session.sessionId(), login(1)));
+    assertThat(tree.apply(tree.nextWrite(session, createZnode("/late", PERSISTENT)))).isEqualTo(new TreeReply.Superseded());
+    assertThat(tree.apply(new TreeCommand.Close(session))).isEqualTo(new TreeReply.Superseded());
+    assertThat(tree.apply(new TreeCommand.Renew(List.of(session)))).isEqualTo(new TreeReply.Renewed(List.of(session)));
+  }
+
+  @Test
+  void aWrongPasswordOrAZxidFromTheFutureMeansExpired() {
+    var wrongPassword = new TreeCommand.Login(new byte[] {2}, TIMEOUT_MILLIS, 2, 0);
+    var future = new TreeCommand.Login(new byte[] {1}, TIMEOUT_MILLIS, 2, 1);
+
+    assertThat(tree.apply(new TreeCommand.Attach(session.sessionId(), wrongPassword))).isEqualTo(new TreeReply.Expired());
+    assertThat(tree.apply(new TreeCommand.Attach(session.sessionId(), future))).isEqualTo(new TreeReply.Expired());
+    assertThat(tree.apply(new TreeCommand.Open(future, 9))).isEqualTo(new TreeReply.Expired());
+    assertThat(tree.exists(session, "/")).isTrue();
+  }
+
+  @Test
+  void aSessionEndsAtItsRenewedDeadlineWithItsZnodesInOneZxid() {
+    tree.write(session, createZnode("/a", EPHEMERAL), createZnode("/b", EPHEMERAL));
+    tree.timeMillis = 1_000;
+    tree.apply(new TreeCommand.Renew(List.of(session)));
+
+    assertThat(tree.machine.alarm().orElseThrow().timeMillis()).isEqualTo(1_000 + TIMEOUT_MILLIS);
+    tree.sweepAt(999 + TIMEOUT_MILLIS);
+    assertThat(tree.summary().ephemerals()).isEqualTo(2);
+    tree.sweepAt(1_000 + TIMEOUT_MILLIS);
+    assertThat(tree.summary()).isEqualTo(new TreeReply.Summary(3, 4, 0, 0, 1, new TreeStateMachine(0).sizeBytes()));
+    assertThat(tree.machine.alarm()).isEmpty();
+  }
+
+  @Test
+  void aContainerEndsOnlyAfterItsLastChildAndTheDelay() {
+    tree.write(session, createZnode("/unused", CONTAINER), createZnode("/used", CONTAINER), createZnode("/used/child", PERSISTENT));
+    tree.sweepAt(2_000);
+    tree.write(session, delete("/used/child"));
+
+    tree.sweepAt(1_999 + CONTAINER_DELAY_MILLIS);
+    assertThat(tree.exists(session, "/used")).isTrue();
+    tree.sweepAt(2_000 + CONTAINER_DELAY_MILLIS);
+    assertThat(tree.exists(session, "/used")).isFalse();
+    assertThat(tree.exists(session, "/unused")).isTrue();
+  }
+
+  @Test
+  void aTtlCountsFromTheLastDataAndWaitsForTheChildren() {
+    tree.write(session, createZnode("/set", TTL, 1_000), createZnode("/parent", TTL, 1_000), createZnode("/parent/child", TTL, 1_400));
+    tree.timeMillis = 500;
+    tree.write(session, setData("/set", 1));
+
+    tree.sweepAt(1_399);
+    assertThat(tree.exists(session, "/parent")).isTrue();
+    tree.sweepAt(1_499);
+    assertThat(List.of(tree.exists(session, "/set"), tree.exists(session, "/parent"))).containsExactly(true, false);
+    tree.sweepAt(1_500);
+    assertThat(tree.exists(session, "/set")).isFalse();
+  }
+
+  @Test
+  void aSweepEndsAtMostAThousandThings() {
+    tree.write(session, IntStream.range(0, 1_001).mapToObj(i -> createZnode("/" + i, TTL, 1)).toArray(Run.Operation[]::new));
+    tree.sweepAt(1);
+
+    assertThat(tree.summary().znodes()).isEqualTo(5);
+    assertThat(tree.machine.alarm().orElseThrow().timeMillis()).isEqualTo(1);
+  }
+
+  @Test
+  void aMultiThatFailsOrWhoseAnswerIsTooLargeLeavesNoTrace() {
+    Part create = new Part(Opcode.CREATE2, new CreateRequest("/e-", null, Bodies.OPEN, EPHEMERAL + SEQUENTIAL));
+    Part failing = new Part(Opcode.DELETE, new DeleteRequest("/missing", -1));
+    tree.maxAnswerBytes = 1_000;
+
+    assertThat(tree.write(session, operation(Opcode.MULTI, Bodies.multi(List.of(create, failing))),
+        operation(Opcode.MULTI, Bodies.multi(Collections.nCopies(20, create))), createZnode("/n-", SEQUENTIAL)))
+        .containsExactly(ErrorCode.OK, ErrorCode.MARSHALLING_ERROR, ErrorCode.OK);
+    assertThat(changesAfter(tree, 0)).extracting(Change::zxid, Change::path)
+        .containsExactly(tuple(1L, "/n-0000000000"), tuple(1L, "/"));
+    assertThat(tree.summary().ephemerals()).isZero();
+  }
+
+  @Test
+  void aRunOfReadsAnswersAsManyAsFitAndAtLeastOne() {
+    Run.Operation large = operation(Opcode.GET_DATA, Bodies.of(new GetDataRequest("/large", true)));
+    tree.write(session, createZnode("/large", PERSISTENT), setData("/large", 400_000));
+    assertThat(tree.read(session, large, large, large)).hasSize(2);
+
+    tree.maxAnswerBytes = 2 << 20;
+    tree.write(session, setData("/large", 1 << 20));
+    assertThat(tree.read(session, large, large)).singleElement().extracting(Answer::error).isEqualTo(ErrorCode.OK);
+
+    tree.maxAnswerBytes = 1 << 20;
+    assertThat(tree.read(session, large).getFirst()).extracting(Answer::error, Answer::watches)
+        .containsExactly(ErrorCode.MARSHALLING_ERROR, List.of());
+  }
+
+  @Test
+  void pagesThatEndInsideAZxidRepeatAndSkipNothing() {
+    List<String> paths = IntStream.range(10, 40).mapToObj(i -> "/" + i + "x".repeat(100_000)).toList();
+    paths.forEach(path -> tree.write(session, createZnode(path, EPHEMERAL)));
+    tree.apply(new TreeCommand.Close(session));
+
+    var firstPage = (TreeReply.Page) tree.ask(new TreeQuery.ChangesAfter(Position.after(30))).orElseThrow();
+    assertThat(firstPage.next()).isEqualTo(new Position(30, 20));
+    assertThat(changesAfter(tree, 30).stream().map(Change::path).filter(path -> !path.equals("/")).toList().equals(paths)).isTrue();
+    assertThat(changesAfter(tree, 0)).hasSize(120);
+  }
+
+  @Test
+  void aReplicaSaysSoIfItNoLongerHasAPosition() throws IOException {
+    TreeDriver small = new TreeDriver(200);
+    small.write(small.open(), createZnode("/a", PERSISTENT), createZnode("/b", PERSISTENT));
+
+    assertThat(small.ask(new TreeQuery.ChangesAfter(Position.after(0)))).contains(new TreeReply.Forgotten(2));
+    assertThat(changesAfter(small, 1)).hasSize(2);
+    assertThat(small.restored().ask(new TreeQuery.ChangesAfter(Position.after(1)))).contains(new TreeReply.Forgotten(2));
+  }
+
+  @Test
+  void aRestoredReplicaContinuesLikeTheOriginal() throws IOException {
+    Random random = new Random(1);
+    for (int round = 0; round < 50; round++) {
+      TreeDriver copy = tree.restored();
+      assertThat(copy.summary()).isEqualTo(tree.summary());
+      long seed = random.nextLong();
+      runRandomCommands(tree, new Random(seed));
+      runRandomCommands(copy, new Random(seed));
+      assertThat(copy.snapshot()).isEqualTo(tree.snapshot());
+      assertThat(copy.machine.alarm().orElseThrow().timeMillis()).isEqualTo(tree.machine.alarm().orElseThrow().timeMillis());
+    }
+    assertThat(tree.summary().expiredSessions()).isPositive();
+  }
+
+  @Test
+  void aDamagedOrCutSnapshotIsRefused() throws IOException {
+    tree.write(session, createZnode("/a", EPHEMERAL));
+    byte[] snapshot = tree.snapshot();
+    for (int i = 0; i < snapshot.length; i++) {
+      byte[] damaged = snapshot.clone();
+      damaged[i] ^= 4;
+      for (byte[] bytes : List.of(damaged, Arrays.copyOf(snapshot, i))) {
+        assertThatThrownBy(() -> tree.machine.restore(new ByteArrayInputStream(bytes))).isInstanceOf(IOException.class);
+      }
+    }
+  }
+
+  private static void runRandomCommands(TreeDriver tree, Random random) {
+    Attachment session = tree.open();
+    for (int i = 0; i < 40; i++) {
+      String path = "/" + random.nextInt(4) + (random.nextBoolean() ? "" : "/" + random.nextInt(3));
+      int flags = random.nextInt(7);
+      tree.write(session, switch (random.nextInt(3)) {
+        case 0 -> createZnode(path, flags, flags >= TTL ? 1 + random.nextInt(5_000) : -1);
+        case 1 -> delete(path);
+        default -> setData(path, random.nextInt(10));
+      });
+      tree.sweepAt(tree.timeMillis + random.nextInt(100));
+    }
+  }
+
+  private static List<Change> changesAfter(TreeDriver tree, long zxid) {
+    List<Change> changes = new ArrayList<>();
+    Position position = Position.after(zxid);
+    while (tree.ask(new TreeQuery.ChangesAfter(position)).orElse(null) instanceof TreeReply.Page page) {
+      changes.addAll(page.changes());
+      position = page.next();
+    }
+    return changes;
+  }
+}
