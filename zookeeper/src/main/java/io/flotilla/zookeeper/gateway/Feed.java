@@ -1,7 +1,7 @@
 package io.flotilla.zookeeper.gateway;
 
-import io.flotilla.zookeeper.tree.Change;
 import io.flotilla.zookeeper.tree.Position;
+import io.flotilla.zookeeper.tree.TreeChange;
 import io.flotilla.zookeeper.tree.TreeQuery;
 import io.flotilla.zookeeper.tree.TreeReply;
 import java.time.Duration;
@@ -63,7 +63,7 @@ final class Feed {
     Set<Runs> concerned = new LinkedHashSet<>(waiting);
     waiting.clear();
     if (reply instanceof TreeReply.Page(var changes, var next)) {
-      for (Change change : changes) {
+      for (TreeChange change : changes) {
         concerned.addAll(subscriptions.publish(change));
       }
       position = Optional.of(next);

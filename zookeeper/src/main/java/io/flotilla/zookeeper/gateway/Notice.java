@@ -1,6 +1,6 @@
 package io.flotilla.zookeeper.gateway;
 
-import io.flotilla.zookeeper.tree.Change;
+import io.flotilla.zookeeper.tree.TreeChange;
 import io.flotilla.zookeeper.wire.Watch;
 import java.util.List;
 
@@ -10,4 +10,4 @@ import java.util.List;
  * @param watches those that the change fires, as far as any connection has subscribed to them
  * @param frame its event
  */
-record Notice(Change change, List<Watch> watches, byte[] frame) {}
+record Notice(TreeChange change, List<Watch> watches, byte[] frame) {}

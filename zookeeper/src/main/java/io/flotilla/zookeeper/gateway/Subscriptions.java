@@ -1,6 +1,6 @@
 package io.flotilla.zookeeper.gateway;
 
-import io.flotilla.zookeeper.tree.Change;
+import io.flotilla.zookeeper.tree.TreeChange;
 import io.flotilla.zookeeper.wire.Frames;
 import io.flotilla.zookeeper.wire.Watch;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class Subscriptions {
   }
 
   /** Passes a change to each connection that it concerns, once. Returns these connections. */
-  Set<Runs> publish(Change change) {
+  Set<Runs> publish(TreeChange change) {
     List<Watch> fired = new ArrayList<>();
     Set<Runs> concerned = new LinkedHashSet<>();
     for (Watch watch : Watch.firedBy(change.type(), change.path())) {

@@ -14,7 +14,7 @@ final class ChangeLog {
   private static final int PAGE_BYTES = 1 << 20;
 
   private final long capacityBytes;
-  private final NavigableMap<Long, List<Change>> byZxid = new TreeMap<>();
+  private final NavigableMap<Long, List<TreeChange>> byZxid = new TreeMap<>();
   private long sizeBytes;
   /** All changes after this zxid are here. */
   private long forgottenUpTo;
@@ -24,15 +24,15 @@ final class ChangeLog {
     forgottenUpTo = zxid;
   }
 
-  void addAll(List<Change> changes) {
-    for (Change change : changes) {
+  void addAll(List<TreeChange> changes) {
+    for (TreeChange change : changes) {
       byZxid.computeIfAbsent(change.zxid(), _ -> new ArrayList<>(2)).add(change);
       sizeBytes += change.sizeBytes();
     }
     while (sizeBytes > capacityBytes) {
       var oldest = byZxid.pollFirstEntry();
       forgottenUpTo = oldest.getKey();
-      sizeBytes -= oldest.getValue().stream().mapToLong(Change::sizeBytes).sum();
+      sizeBytes -= oldest.getValue().stream().mapToLong(TreeChange::sizeBytes).sum();
     }
   }
 
@@ -45,12 +45,12 @@ final class ChangeLog {
   }
 
   private TreeReply page(Position position, long treeZxid) {
-    List<Change> page = new ArrayList<>();
+    List<TreeChange> page = new ArrayList<>();
     long pageBytes = 0;
     int first = position.more();
-    for (List<Change> changes : byZxid.tailMap(position.zxid(), false).values()) {
+    for (List<TreeChange> changes : byZxid.tailMap(position.zxid(), false).values()) {
       for (int i = first; i < changes.size(); i++) {
-        Change change = changes.get(i);
+        TreeChange change = changes.get(i);
         pageBytes += change.sizeBytes();
         if (pageBytes > PAGE_BYTES && !page.isEmpty()) {
           return new TreeReply.Page(page, new Position(change.zxid() - 1, i));

@@ -4,19 +4,19 @@ import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Request;
 
 /** The meaning of the flags of a create. */
-record CreateMode(Lifetime lifetime, boolean isSequential) {
+record CreateMode(ZnodeKind kind, boolean isSequential) {
   private static final long MAX_TTL_MILLIS = (1L << 40) - 1;
 
   static CreateMode of(Request.Create create, TreeCommand.Write command) throws Refusal {
     long ttlMillis = create.ttlMillis();
     CreateMode mode = switch (create.flags()) {
-      case 0, 2 -> new CreateMode(Lifetime.PERSISTENT, create.flags() == 2);
-      case 1, 3 -> new CreateMode(new Lifetime.Ephemeral(command.run().attachment().sessionId()), create.flags() == 3);
-      case 4    -> new CreateMode(new Lifetime.Container(command.containerDelayMillis()), false);
-      case 5, 6 -> new CreateMode(new Lifetime.Ttl(ttlMillis), create.flags() == 6);
+      case 0, 2 -> new CreateMode(ZnodeKind.PERSISTENT, create.flags() == 2);
+      case 1, 3 -> new CreateMode(new ZnodeKind.Ephemeral(command.run().attachment().sessionId()), create.flags() == 3);
+      case 4    -> new CreateMode(new ZnodeKind.Container(command.containerDelayMillis()), false);
+      case 5, 6 -> new CreateMode(new ZnodeKind.Ttl(ttlMillis), create.flags() == 6);
       default   -> throw new Refusal(ErrorCode.BAD_ARGUMENTS);
     };
-    boolean fitsTtl = mode.lifetime instanceof Lifetime.Ttl ? ttlMillis >= 1 && ttlMillis <= MAX_TTL_MILLIS : ttlMillis < 0;
+    boolean fitsTtl = mode.kind instanceof ZnodeKind.Ttl ? ttlMillis >= 1 && ttlMillis <= MAX_TTL_MILLIS : ttlMillis < 0;
     Refusal.unless(fitsTtl, ErrorCode.BAD_ARGUMENTS);
     return mode;
   }

@@ -17,7 +17,7 @@ final class Tree {
   final Sessions sessions;
 
   private final List<Runnable> undo = new ArrayList<>();
-  private final List<Change> changes = new ArrayList<>();
+  private final List<TreeChange> changes = new ArrayList<>();
   private Counters counters;
 
   /**
@@ -36,7 +36,7 @@ final class Tree {
 
   /** A tree with the four znodes of a new ZooKeeper, and with their odd versions. */
   static Tree initial() {
-    Znode empty = Znode.of(Optional.of(new byte[0]), Acl.OPEN, Lifetime.PERSISTENT, new Znode.Stamp(0, 0), 0);
+    Znode empty = Znode.of(Optional.of(new byte[0]), Acl.OPEN, ZnodeKind.PERSISTENT, new Znode.Stamp(0, 0), 0);
     Znodes znodes = new Znodes();
     znodes.set(Paths.ROOT, Optional.of(empty.withChildren(new Znode.Children(1, 0, 0), 0)));
     znodes.set(Paths.RESERVED, Optional.of(empty.withChildren(new Znode.Children(2, 0, 0), 0)));
@@ -111,7 +111,7 @@ final class Tree {
   }
 
   void announce(EventType type, String path, Znode znode) {
-    changes.add(new Change(zxid(), type, path, znode.acl()));
+    changes.add(new TreeChange(zxid(), type, path, znode.acl()));
     undo.add(changes::removeLast);
   }
 
@@ -143,8 +143,8 @@ final class Tree {
   }
 
   /** Makes the changes final, and returns them. */
-  List<Change> commit() {
-    List<Change> committed = List.copyOf(changes);
+  List<TreeChange> commit() {
+    List<TreeChange> committed = List.copyOf(changes);
     changes.clear();
     undo.clear();
     return committed;

@@ -33,7 +33,7 @@ public sealed interface TreeReply {
   }
 
   /** The changes up to {@code next}. There may be none, because not every write has an event. */
-  record Page(List<Change> changes, Position next) implements TreeReply {
+  record Page(List<TreeChange> changes, Position next) implements TreeReply {
     public Page {
       changes = List.copyOf(changes);
     }

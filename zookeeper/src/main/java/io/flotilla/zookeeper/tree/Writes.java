@@ -98,8 +98,8 @@ final class Writes {
     String path = mode.isSequential() ? create.path() + String.format(Locale.ROOT, "%010d", parent.children().creates()) : create.path();
     Refusal.unless(Paths.isValid(path), BAD_ARGUMENTS);
     Refusal.unless(tree.znodes.get(path).isEmpty(), NODE_EXISTS);
-    Refusal.unless(!(parent.lifetime() instanceof Lifetime.Ephemeral), NO_CHILDREN_FOR_EPHEMERALS);
-    Znode znode = Znode.of(create.data(), acl, mode.lifetime(), stamp(), tree.timeMillis());
+    Refusal.unless(!(parent.kind() instanceof ZnodeKind.Ephemeral), NO_CHILDREN_FOR_EPHEMERALS);
+    Znode znode = Znode.of(create.data(), acl, mode.kind(), stamp(), tree.timeMillis());
     tree.create(path, znode);
     out.write(create.wantsStat() ? new Create2Response(path, znode.stat()) : new CreateResponse(path));
   }

@@ -12,7 +12,7 @@ import org.apache.zookeeper.data.Stat;
  * @param data empty for null, which clients can tell from no bytes
  * @param idleSinceMillis the group's time from which a container's delay or a TTL counts
  */
-public record Znode(Optional<byte[]> data, List<Acl> acl, Lifetime lifetime, Stamp created, Stamp modified, int version,
+public record Znode(Optional<byte[]> data, List<Acl> acl, ZnodeKind kind, Stamp created, Stamp modified, int version,
     int aclVersion, Children children, long idleSinceMillis) {
   private static final int OVERHEAD_BYTES = 256;
   private static final int BYTES_PER_ACL_ENTRY = 144;
@@ -20,7 +20,7 @@ public record Znode(Optional<byte[]> data, List<Acl> acl, Lifetime lifetime, Sta
   public Znode {
     // Most znodes have these two values. They then share one object.
     acl = acl.equals(Acl.OPEN) ? Acl.OPEN : List.copyOf(acl);
-    lifetime = lifetime.equals(Lifetime.PERSISTENT) ? Lifetime.PERSISTENT : lifetime;
+    kind = kind.equals(ZnodeKind.PERSISTENT) ? ZnodeKind.PERSISTENT : kind;
   }
 
   /** The zxid of a write, and its time on the gateway's clock. */
@@ -34,19 +34,19 @@ public record Znode(Optional<byte[]> data, List<Acl> acl, Lifetime lifetime, Sta
    */
   public record Children(int count, int creates, long zxid) {}
 
-  static Znode of(Optional<byte[]> data, List<Acl> acl, Lifetime lifetime, Stamp stamp, long timeMillis) {
-    return new Znode(data, acl, lifetime, stamp, stamp, 0, 0, new Children(0, 0, stamp.zxid()), timeMillis);
+  static Znode of(Optional<byte[]> data, List<Acl> acl, ZnodeKind kind, Stamp stamp, long timeMillis) {
+    return new Znode(data, acl, kind, stamp, stamp, 0, 0, new Children(0, 0, stamp.zxid()), timeMillis);
   }
 
   /** The gateways' clocks differ, but {@code mtime} never falls. */
   Znode withData(Optional<byte[]> next, Stamp stamp, long timeMillis) {
     Stamp rising = new Stamp(stamp.zxid(), Math.max(stamp.wallMillis(), modified.wallMillis()));
-    long idleSince = lifetime instanceof Lifetime.Ttl ? timeMillis : idleSinceMillis;
-    return new Znode(next, acl, lifetime, created, rising, version + 1, aclVersion, children, idleSince);
+    long idleSince = kind instanceof ZnodeKind.Ttl ? timeMillis : idleSinceMillis;
+    return new Znode(next, acl, kind, created, rising, version + 1, aclVersion, children, idleSince);
   }
 
   Znode withAcl(List<Acl> next, int nextVersion) {
-    return new Znode(data, next, lifetime, created, modified, version, nextVersion, children, idleSinceMillis);
+    return new Znode(data, next, kind, created, modified, version, nextVersion, children, idleSinceMillis);
   }
 
   Znode withChildCreated(long zxid) {
@@ -54,12 +54,12 @@ public record Znode(Optional<byte[]> data, List<Acl> acl, Lifetime lifetime, Sta
   }
 
   Znode withChildDeleted(long zxid, long timeMillis) {
-    long idleSince = lifetime instanceof Lifetime.Container ? timeMillis : idleSinceMillis;
+    long idleSince = kind instanceof ZnodeKind.Container ? timeMillis : idleSinceMillis;
     return withChildren(new Children(children.count() - 1, children.creates(), zxid), idleSince);
   }
 
   Znode withChildren(Children next, long idleSince) {
-    return new Znode(data, acl, lifetime, created, modified, version, aclVersion, next, idleSince);
+    return new Znode(data, acl, kind, created, modified, version, aclVersion, next, idleSince);
   }
 
   /** The group's time at which the znode ends, unless it changes before. */
@@ -67,16 +67,16 @@ public record Znode(Optional<byte[]> data, List<Acl> acl, Lifetime lifetime, Sta
     if (children.count() > 0) {
       return OptionalLong.empty();
     }
-    return switch (lifetime) {
-      case Lifetime.Persistent _, Lifetime.Ephemeral _ -> OptionalLong.empty();
-      case Lifetime.Ttl(long millis) -> OptionalLong.of(idleSinceMillis + millis);
-      case Lifetime.Container(long delayMillis) ->
+    return switch (kind) {
+      case ZnodeKind.Persistent _, ZnodeKind.Ephemeral _ -> OptionalLong.empty();
+      case ZnodeKind.Ttl(long millis) -> OptionalLong.of(idleSinceMillis + millis);
+      case ZnodeKind.Container(long delayMillis) ->
           children.creates() == 0 ? OptionalLong.empty() : OptionalLong.of(idleSinceMillis + delayMillis);
     };
   }
 
   public Stat stat() {
-    long owner = lifetime instanceof Lifetime.Ephemeral(long sessionId) ? sessionId : 0;
+    long owner = kind instanceof ZnodeKind.Ephemeral(long sessionId) ? sessionId : 0;
     int childVersion = 2 * children.creates() - children.count();
     return new Stat(created.zxid(), modified.zxid(), created.wallMillis(), modified.wallMillis(), version, childVersion, aclVersion,
         owner, dataBytes(), children.count(), children.zxid());

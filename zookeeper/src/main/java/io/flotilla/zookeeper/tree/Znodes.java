@@ -41,7 +41,7 @@ final class Znodes {
   private void index(String path, byte[] key, Znode znode) {
     sizeBytes += sizeOf(key, znode);
     znode.dueMillis().ifPresent(timeMillis -> due.add(new Due(timeMillis, path)));
-    if (znode.lifetime() instanceof Lifetime.Ephemeral(long sessionId)) {
+    if (znode.kind() instanceof ZnodeKind.Ephemeral(long sessionId)) {
       ephemerals.computeIfAbsent(sessionId, _ -> new TreeSet<>()).add(path);
       ephemeralCount++;
     }
@@ -50,7 +50,7 @@ final class Znodes {
   private void unindex(String path, byte[] key, Znode znode) {
     sizeBytes -= sizeOf(key, znode);
     znode.dueMillis().ifPresent(timeMillis -> due.remove(new Due(timeMillis, path)));
-    if (znode.lifetime() instanceof Lifetime.Ephemeral(long sessionId)) {
+    if (znode.kind() instanceof ZnodeKind.Ephemeral(long sessionId)) {
       ephemerals.get(sessionId).remove(path);
       ephemerals.remove(sessionId, Collections.emptySet());
       ephemeralCount--;
@@ -58,7 +58,7 @@ final class Znodes {
   }
 
   private static long sizeOf(byte[] key, Znode znode) {
-    long indexBytes = znode.lifetime() instanceof Lifetime.Persistent ? 0 : BYTES_PER_INDEX_ENTRY + key.length;
+    long indexBytes = znode.kind() instanceof ZnodeKind.Persistent ? 0 : BYTES_PER_INDEX_ENTRY + key.length;
     return key.length + znode.sizeBytes() + indexBytes;
   }
 

@@ -131,7 +131,7 @@ class TreeStateMachineTest {
     assertThat(tree.write(session, operation(Opcode.MULTI, Bodies.multi(List.of(create, failing))),
         operation(Opcode.MULTI, Bodies.multi(Collections.nCopies(20, create))), createZnode("/n-", SEQUENTIAL)))
         .containsExactly(ErrorCode.OK, ErrorCode.MARSHALLING_ERROR, ErrorCode.OK);
-    assertThat(changesAfter(tree, 0)).extracting(Change::zxid, Change::path)
+    assertThat(changesAfter(tree, 0)).extracting(TreeChange::zxid, TreeChange::path)
         .containsExactly(tuple(1L, "/n-0000000000"), tuple(1L, "/"));
     assertThat(tree.summary().ephemerals()).isZero();
   }
@@ -159,7 +159,7 @@ class TreeStateMachineTest {
 
     var firstPage = (TreeReply.Page) tree.ask(new TreeQuery.ChangesAfter(Position.after(30))).orElseThrow();
     assertThat(firstPage.next()).isEqualTo(new Position(30, 20));
-    assertThat(changesAfter(tree, 30).stream().map(Change::path).filter(path -> !path.equals("/")).toList().equals(paths)).isTrue();
+    assertThat(changesAfter(tree, 30).stream().map(TreeChange::path).filter(path -> !path.equals("/")).toList().equals(paths)).isTrue();
     assertThat(changesAfter(tree, 0)).hasSize(120);
   }
 
@@ -215,8 +215,8 @@ class TreeStateMachineTest {
     }
   }
 
-  private static List<Change> changesAfter(TreeDriver tree, long zxid) {
-    List<Change> changes = new ArrayList<>();
+  private static List<TreeChange> changesAfter(TreeDriver tree, long zxid) {
+    List<TreeChange> changes = new ArrayList<>();
     Position position = Position.after(zxid);
     while (tree.ask(new TreeQuery.ChangesAfter(position)).orElse(null) instanceof TreeReply.Page page) {
       changes.addAll(page.changes());

@@ -10,10 +10,10 @@ import java.util.List;
  *
  * @param acl that of the znode at that time. A client needs READ in it to get the event
  */
-public record Change(long zxid, EventType type, String path, List<Acl> acl) {
+public record TreeChange(long zxid, EventType type, String path, List<Acl> acl) {
   private static final int OVERHEAD_BYTES = 64;
 
-  public Change {
+  public TreeChange {
     acl = List.copyOf(acl);
   }
 
