@@ -34,7 +34,12 @@ public record TlsSettings(String certificate, String key, String authorities, bo
   }
 
   public static Optional<TlsSettings> ofHttp(Config root) {
-    return read(root, "flotilla.http.tls", "client-ca", false);
+    return ofServer(root, "flotilla.http.tls");
+  }
+
+  /** Reads the block of a port for clients. */
+  public static Optional<TlsSettings> ofServer(Config root, String block) {
+    return read(root, block, "client-ca", false);
   }
 
   private static Optional<TlsSettings> read(Config root, String path, String authorities, boolean betweenNodes) {

@@ -4,7 +4,9 @@ import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.flotilla.zookeeper.ZooKeeperSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -36,6 +38,13 @@ public final class NodesFile {
     /** A file has no {@code ports} if there are none. */
     public Entry {
       ports = ports == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(ports));
+    }
+
+    /** Host and port for ZooKeeper's clients. Empty if the node does not serve them. */
+    @JsonProperty
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public String zookeeper() {
+      return ports.containsKey(ZooKeeperSettings.PORT) ? NodeConfig.HOST + ":" + ports.get(ZooKeeperSettings.PORT) : "";
     }
   }
 

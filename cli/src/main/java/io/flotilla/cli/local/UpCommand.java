@@ -14,6 +14,7 @@ import io.flotilla.node.NodeSettings;
 import io.flotilla.node.Variables;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.terminal.Interruption;
+import io.flotilla.zookeeper.ZooKeeperSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -48,6 +49,7 @@ import picocli.CommandLine.Spec;
       "keys are only for 'flotilla node'; use -D here."})
 public final class UpCommand implements Callable<Integer> {
   static final int MAX_NODES = 9;
+  private static final int DEFAULT_ZOOKEEPER_PORT = 2181;
   private static final long MIN_HEAP_MIB = 64;
   private static final Duration LONG = Duration.ofDays(1);
 
@@ -65,6 +67,14 @@ public final class UpCommand implements Callable<Integer> {
       description = "port of the first node; the others use the next ports (default: as before in DIR, otherwise "
           + ClusterPlanner.DEFAULT_HTTP_PORT + ")")
   private Integer httpPort;
+
+  @Option(names = "--zookeeper", description = "also serve ZooKeeper's clients, now and at each later start")
+  private boolean zookeeper;
+
+  @Option(names = "--zookeeper-port", paramLabel = "PORT",
+      description = "like --zookeeper, with this port for the first node and the next ports for the others; 0: off "
+          + "(default: as before in DIR, otherwise " + DEFAULT_ZOOKEEPER_PORT + ")")
+  private Integer zookeeperPort;
 
   @Option(names = "--groups", paramLabel = "N", defaultValue = "1",
       description = "number of Raft groups g1 to gN of a new cluster, in addition to meta; see 'flotilla shards' (default: 1)")
@@ -120,6 +130,8 @@ public final class UpCommand implements Callable<Integer> {
     require(groups >= 1 && groups <= NodeSettings.MAX_GROUPS, "--groups = %d: must be from 1 to %d", groups, NodeSettings.MAX_GROUPS);
     require(httpPort == null || (httpPort >= 1 && httpPort <= SettingsReader.MAX_PORT - MAX_NODES), "--http-port = %d: must be from 1 to %d",
         httpPort, SettingsReader.MAX_PORT - MAX_NODES);
+    require(zookeeperPort == null || (zookeeperPort >= 0 && zookeeperPort <= SettingsReader.MAX_PORT - MAX_NODES),
+        "--zookeeper-port = %d: must be from 0 to %d", zookeeperPort, SettingsReader.MAX_PORT - MAX_NODES);
     for (String key : settings.keySet()) {
       NodeMain.requireKey(spec.commandLine(), key);
       require(!NodeConfig.isPlanned(key), "-D%s: 'up' sets this key itself, from its other options", key);
@@ -155,6 +167,7 @@ public final class UpCommand implements Callable<Integer> {
     if (before.isEmpty()) {
       cluster.refuseForeignFiles();
     }
+    addZooKeeperPort(before);
     List<LocalNode> running = cluster.running();
     running.forEach(node -> say("%s is already running (pid %d, %s)".formatted(node.id(), node.entry().pid(), node.entry().http())));
     SortedSet<String> removed = RemovedNodes.read(cluster.folder());
@@ -177,6 +190,16 @@ public final class UpCommand implements Callable<Integer> {
     plan.whenFormed().write(cluster.folder());
     requireAccessControl(cluster.folder(), plan, all);
     return all;
+  }
+
+  /** The plan remembers the port like any other setting. */
+  private void addZooKeeperPort(Optional<ClusterPlan> before) {
+    boolean hasPort = before.map(plan -> plan.settings().get(ZooKeeperSettings.PORT)).filter(port -> !port.equals("0")).isPresent();
+    if (zookeeperPort != null) {
+      settings.put(ZooKeeperSettings.PORT, zookeeperPort.toString());
+    } else if (zookeeper && !hasPort) {
+      settings.putIfAbsent(ZooKeeperSettings.PORT, Integer.toString(DEFAULT_ZOOKEEPER_PORT));
+    }
   }
 
   /** The running nodes would stay open, and the others could not talk to them. */
@@ -217,6 +240,12 @@ public final class UpCommand implements Callable<Integer> {
     all.stream().sorted(Comparator.comparing(LocalNode::id))
         .forEach(node -> table.row(node.id(), node.entry().pid(), node.entry().http()));
     table.print(out);
+    List<String> addresses = all.stream().sorted(Comparator.comparing(LocalNode::id))
+        .map(node -> node.entry().zookeeper()).filter(address -> !address.isEmpty()).toList();
+    if (!addresses.isEmpty()) {
+      out.println("ZooKeeper's clients connect to " + String.join(",", addresses));
+      out.flush();
+    }
     say("Open %s in a browser to see the cluster. Each node serves this console.".formatted(all.getFirst().entry().http()));
   }
 

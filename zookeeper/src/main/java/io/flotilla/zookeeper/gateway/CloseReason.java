@@ -20,6 +20,8 @@ public enum CloseReason {
   NOT_AUTHENTICATED,
   /** The client does not read its events. */
   SLOW_READER,
+  /** The client has stalled inside a large frame, while other frames waited for its memory. */
+  SLOW_WRITER,
   TOO_MANY_CONNECTIONS,
   TOO_MANY_SESSIONS,
   TOO_MANY_WATCHES,

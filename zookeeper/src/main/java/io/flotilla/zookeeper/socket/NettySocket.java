@@ -1,0 +1,247 @@
+package io.flotilla.zookeeper.socket;
+
+import io.flotilla.zookeeper.gateway.ClientSocket;
+import io.flotilla.zookeeper.gateway.CloseReason;
+import io.flotilla.zookeeper.gateway.Gateway;
+import io.flotilla.zookeeper.wire.Identity;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.codec.DecoderException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One connection of the port. The methods of {@link ClientSocket} run on the gateway's thread, all others on the port's. */
+final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements ClientSocket {
+  private static final Logger LOG = LoggerFactory.getLogger(NettySocket.class);
+  private static final Duration HANDSHAKE_LIMIT = Duration.ofSeconds(10);
+  /** How long a client has to read its last frames. */
+  private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
+  private static final int MIN_BYTES_PER_SECOND = 64 * 1024;
+
+  private final SocketChannel channel;
+  private final Sockets sockets;
+  private final Gateway gateway;
+  private final Inbox inbox;
+  private final AtomicLong unsentBytes = new AtomicLong();
+  private volatile boolean isPaused;
+  /** Empty until the gateway knows this connection. */
+  private volatile List<Identity> identities = List.of();
+  private Optional<Future<?>> deadline = Optional.empty();
+  private Optional<CloseReason> closeReason = Optional.empty();
+  /** Both since the last {@link #closeIfStalled}. */
+  private long movedBytes;
+  private boolean hasWaitedForClient;
+
+  NettySocket(SocketChannel channel, PortSettings settings, Sockets sockets, Gateway gateway) {
+    super(ByteBuf.class);
+    this.channel = channel;
+    this.sockets = sockets;
+    this.gateway = gateway;
+    inbox = new Inbox(sockets.room(), settings.maxFrameBytes(), () -> onPortThread(this::resume));
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext context) {
+    if (sockets.maybeAdd(this)) {
+      abortAfter(HANDSHAKE_LIMIT);
+    } else {
+      abort(CloseReason.TOO_MANY_CONNECTIONS);
+    }
+  }
+
+  @Override
+  protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
+    movedBytes += bytes.readableBytes();
+    onFrames(inbox.add(bytes.nioBuffer()));
+  }
+
+  private void resume() {
+    if (isPaused) {
+      onFrames(inbox.resume());
+    }
+  }
+
+  private void onFrames(List<byte[]> frames) {
+    if (closeReason.isPresent()) {
+      return;
+    }
+    setPaused(inbox.isPaused());
+    if (!frames.isEmpty()) {
+      if (identities.isEmpty()) {
+        onHandshake();
+      }
+      sockets.onReceived(frames.size());
+      gateway.received(this, frames);
+    }
+    if (inbox.refusedLength().isPresent()) {
+      closeAfterWrites(CloseReason.BAD_FRAME);
+    }
+  }
+
+  private void onHandshake() {
+    cancelDeadline();
+    identities = Peers.identitiesOf(channel);
+    gateway.accepted(this);
+  }
+
+  private void setPaused(boolean pauses) {
+    if (pauses != isPaused) {
+      isPaused = pauses;
+      channel.config().setAutoRead(!pauses);
+    }
+  }
+
+  @Override
+  public List<Identity> identities() {
+    return identities;
+  }
+
+  @Override
+  public SaslStep sasl(byte[] token) {
+    return new SaslStep.Failed();
+  }
+
+  @Override
+  public void send(List<byte[]> frames, int answeredFrames, long answeredBytes) {
+    int bytes = sizeOf(frames);
+    unsentBytes.addAndGet(bytes);
+    onPortThread(() -> {
+      if (closeReason.isEmpty()) {
+        write(frames, bytes);
+        inbox.onAnswered(answeredFrames, answeredBytes);
+        resume();
+      }
+    });
+  }
+
+  private static int sizeOf(List<byte[]> frames) {
+    int bytes = 0;
+    for (byte[] frame : frames) {
+      bytes += Integer.BYTES + frame.length;
+    }
+    return bytes;
+  }
+
+  private void write(List<byte[]> frames, int bytes) {
+    ByteBuf buffer = channel.alloc().directBuffer(bytes, bytes);
+    frames.forEach(frame -> buffer.writeInt(frame.length).writeBytes(frame));
+    sockets.onWriting(frames.size(), bytes);
+    ChannelFuture written = channel.writeAndFlush(buffer).addListener(_ -> onWritten(bytes));
+    if (!written.isDone()) {
+      sockets.onBlocked(this);
+    }
+  }
+
+  /** Also after a write that has failed. Netty then closes the channel. */
+  private void onWritten(int bytes) {
+    movedBytes += bytes;
+    long left = unsentBytes.addAndGet(-bytes);
+    sockets.onWritten(this, bytes, left > 0 && channel.isActive());
+    if (left <= BUSY_BYTES && left + bytes > BUSY_BYTES) {
+      gateway.drained(this);
+    }
+  }
+
+  @Override
+  public long unsentBytes() {
+    return unsentBytes.get();
+  }
+
+  @Override
+  public boolean isPaused() {
+    return isPaused;
+  }
+
+  /** Closes the connection if it has held room for a second, and its client has hardly sent or read anything meanwhile. */
+  void closeIfStalled() {
+    boolean isNotRead = inbox.holdsRoom() && unsentBytes.get() > BUSY_BYTES;
+    boolean waitsForClient = isNotRead || inbox.isInsideLargeFrame();
+    if (hasWaitedForClient && waitsForClient && movedBytes < MIN_BYTES_PER_SECOND) {
+      abort(isNotRead ? CloseReason.SLOW_READER : CloseReason.SLOW_WRITER);
+    }
+    hasWaitedForClient = waitsForClient;
+    movedBytes = 0;
+  }
+
+  @Override
+  public void close(CloseReason reason) {
+    onPortThread(() -> closeAfterWrites(reason));
+  }
+
+  /** Reads on until the client closes. If a socket is closed with unread bytes, TCP resets it, and the client may lose its last answer. */
+  private void closeAfterWrites(CloseReason reason) {
+    if (closeReason.isEmpty()) {
+      end(reason);
+      abortAfter(CLOSE_LIMIT);
+      var _ = channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> {
+        Peers.shutDownOutput(channel);
+        setPaused(false);
+      });
+    }
+  }
+
+  /** Closes the socket at once, and drops what it has not sent. */
+  void abort(CloseReason reason) {
+    end(reason);
+    Peers.closeNow(channel);
+  }
+
+  private void end(CloseReason reason) {
+    if (closeReason.isEmpty()) {
+      closeReason = Optional.of(reason);
+      inbox.close();
+      if (!identities.isEmpty()) {
+        gateway.closed(this);
+      }
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    end(CloseReason.DISCONNECTED);
+    cancelDeadline();
+    sockets.onClosed(this, closeReason.orElseThrow());
+    LOG.debug("The connection from {} is closed: {}", channel.remoteAddress(), closeReason.orElseThrow());
+  }
+
+  /** Only TLS has a decoder. */
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+    if (failure instanceof DecoderException || failure instanceof IOException) {
+      LOG.debug("The connection from {} has failed: {}", channel.remoteAddress(), failure.toString());
+    } else {
+      LOG.error("The connection from {} has failed", channel.remoteAddress(), failure);
+    }
+    abort(failure instanceof DecoderException ? CloseReason.NOT_AUTHENTICATED : CloseReason.DISCONNECTED);
+  }
+
+  private void abortAfter(Duration limit) {
+    cancelDeadline();
+    deadline = Optional.of(channel.eventLoop().schedule(() -> abort(CloseReason.SILENT), limit.toMillis(), TimeUnit.MILLISECONDS));
+  }
+
+  private void cancelDeadline() {
+    deadline.ifPresent(timer -> timer.cancel(false));
+    deadline = Optional.empty();
+  }
+
+  private void onPortThread(Runnable task) {
+    try {
+      channel.eventLoop().execute(task);
+    } catch (RejectedExecutionException _) {
+      // The port has stopped, and has closed this socket.
+    }
+  }
+}

@@ -1,0 +1,13 @@
+package io.flotilla.zookeeper.socket;
+
+import io.flotilla.tls.TlsSettings;
+import java.util.Optional;
+
+/**
+ * The port's part of {@code flotilla.zookeeper}. {@code application.conf} explains each value.
+ *
+ * @param port 0: any free port
+ * @param maxBytesInFlight for the requests of all connections, and as much again for their unsent answers
+ */
+public record PortSettings(String host, int port, int maxConnections, int maxFrameBytes, long maxBytesInFlight,
+    Optional<TlsSettings> tls) {}

@@ -1,0 +1,24 @@
+package io.flotilla.zookeeper.socket;
+
+import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
+
+/** How much one read takes from a socket. A connection that pauses keeps the rest of its last read, so a full node reads little. */
+final class ReadSizes extends DefaultMaxMessagesRecvByteBufAllocator {
+  private static final int LARGE_READ_BYTES = 32 * 1024;
+
+  private final NodeRoom room;
+
+  ReadSizes(NodeRoom room) {
+    this.room = room;
+  }
+
+  @Override
+  public ExtendedHandle newHandle() {
+    return new MaxMessageHandle() {
+      @Override
+      public int guess() {
+        return room.allowsLargeReads() ? LARGE_READ_BYTES : Inbox.SMALL_FRAME_BYTES;
+      }
+    };
+  }
+}

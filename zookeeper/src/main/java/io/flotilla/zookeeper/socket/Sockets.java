@@ -1,0 +1,81 @@
+package io.flotilla.zookeeper.socket;
+
+import io.flotilla.zookeeper.gateway.CloseReason;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.Set;
+
+/** The open connections of the port, and the limits that they share. */
+final class Sockets {
+  private final PortSettings settings;
+  private final NodeRoom room;
+  private final Set<NettySocket> open = new HashSet<>();
+  /** The connections with unsent bytes. The first one has waited longest for its client. */
+  private final SequencedSet<NettySocket> sending = new LinkedHashSet<>();
+  private final Map<CloseReason, Long> closed = new EnumMap<>(CloseReason.class);
+  private long unsentBytes;
+  private long receivedFrames;
+  private long sentFrames;
+
+  Sockets(PortSettings settings) {
+    this.settings = settings;
+    room = new NodeRoom(settings.maxBytesInFlight());
+  }
+
+  NodeRoom room() {
+    return room;
+  }
+
+  /** False if the port has too many connections. */
+  boolean maybeAdd(NettySocket socket) {
+    return open.size() < settings.maxConnections() && open.add(socket);
+  }
+
+  void onClosed(NettySocket socket, CloseReason reason) {
+    open.remove(socket);
+    closed.merge(reason, 1L, Long::sum);
+  }
+
+  void onReceived(int frames) {
+    receivedFrames += frames;
+  }
+
+  void onWriting(int frames, long bytes) {
+    sentFrames += frames;
+    unsentBytes += bytes;
+  }
+
+  /** The operating system has not taken all that the connection has written. A small request can have a large answer. */
+  void onBlocked(NettySocket socket) {
+    sending.add(socket);
+    while (unsentBytes > settings.maxBytesInFlight() && !sending.isEmpty()) {
+      sending.removeFirst().abort(CloseReason.SLOW_READER);
+    }
+  }
+
+  void onWritten(NettySocket socket, long bytes, boolean hasMore) {
+    unsentBytes -= bytes;
+    if (sending.remove(socket) && hasMore) {
+      sending.add(socket);
+    }
+  }
+
+  /** Called once a second. A slow client may keep its room as long as no other needs it. */
+  void closeStalled() {
+    if (room.hasWaiters()) {
+      List.copyOf(open).forEach(NettySocket::closeIfStalled);
+    }
+  }
+
+  void closeAll(CloseReason reason) {
+    List.copyOf(open).forEach(socket -> socket.abort(reason));
+  }
+
+  PortStatus status() {
+    return new PortStatus(open.size(), room.usedBytes(), unsentBytes, receivedFrames, sentFrames, closed);
+  }
+}
