@@ -25,5 +25,7 @@ public enum CloseReason {
   TOO_MANY_CONNECTIONS,
   TOO_MANY_SESSIONS,
   TOO_MANY_WATCHES,
+  /** An import or a restore has closed the tree. */
+  IMPORTING,
   NODE_STOPPING
 }

@@ -162,6 +162,7 @@ final class Connection {
     close(switch (outcome) {
       case TreeOutcome.Replied(TreeReply.Expired _), TreeOutcome.Replied(TreeReply.Superseded _) -> CloseReason.SESSION_LOST;
       case TreeOutcome.Replied(TreeReply.TooManySessions _) -> CloseReason.TOO_MANY_SESSIONS;
+      case TreeOutcome.Replied(TreeReply.Importing _) -> CloseReason.IMPORTING;
       case TreeOutcome.Replied _, TreeOutcome.Full _, TreeOutcome.Unknown _ -> CloseReason.NO_ANSWER;
     });
   }

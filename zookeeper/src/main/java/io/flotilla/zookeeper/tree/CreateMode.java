@@ -5,7 +5,7 @@ import io.flotilla.zookeeper.wire.Request;
 
 /** The meaning of the flags of a create. */
 record CreateMode(ZnodeKind kind, boolean isSequential) {
-  private static final long MAX_TTL_MILLIS = (1L << 40) - 1;
+  static final long MAX_TTL_MILLIS = (1L << 40) - 1;
 
   static CreateMode of(Request.Create create, TreeCommand.Write command) throws Refusal {
     long ttlMillis = create.ttlMillis();

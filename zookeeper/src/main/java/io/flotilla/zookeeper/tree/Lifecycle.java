@@ -21,6 +21,9 @@ final class Lifecycle {
   }
 
   TreeReply open(long index, TreeCommand.Open open) {
+    if (tree.attempt.isLoading()) {
+      return new TreeReply.Importing();
+    }
     if (open.login().lastZxidSeen() > tree.zxid()) {
       return new TreeReply.Expired();
     }
@@ -33,6 +36,9 @@ final class Lifecycle {
 
   /** A late copy can cost the client a reconnect. But its epoch is new, so it never lets an old write through. */
   TreeReply attach(long index, TreeCommand.Attach attach) {
+    if (tree.attempt.isLoading()) {
+      return new TreeReply.Importing();
+    }
     Login login = attach.login();
     Optional<Session> found = tree.sessions.get(attach.sessionId())
         .filter(session -> MessageDigest.isEqual(session.login().passwordHash(), login.passwordHash()));

@@ -10,8 +10,7 @@ public final class Paths {
   static final String RESERVED = "/zookeeper";
   static final String QUOTA = "/zookeeper/quota";
   static final String CONFIG = "/zookeeper/config";
-
-  private static final Set<String> BUILT_IN = Set.of(ROOT, RESERVED, QUOTA, CONFIG);
+  static final Set<String> BUILT_IN = Set.of(ROOT, RESERVED, QUOTA, CONFIG);
 
   private Paths() {}
 

@@ -13,8 +13,11 @@ import java.util.Optional;
  * command that has thrown an exception.
  */
 final class Tree {
-  final Znodes znodes;
+  Znodes znodes;
   final Sessions sessions;
+  /** Only {@link Imports} changes these two. It needs no undo list. */
+  ImportAttempt attempt = ImportAttempt.NONE;
+  Znodes imported = new Znodes();
 
   private final List<Runnable> undo = new ArrayList<>();
   private final List<TreeChange> changes = new ArrayList<>();
@@ -68,6 +71,14 @@ final class Tree {
   /** The following changes have the next zxid. */
   void beginWrite() {
     setCounters(new Counters(zxid() + 1, timeMillis(), counters.expiredSessions()));
+  }
+
+  /** Ends an import. It announces no changes, because there is no session that could have a watch. */
+  void replaceZnodes(Znodes next, long zxid) {
+    Znodes previous = znodes;
+    znodes = next;
+    undo.add(() -> znodes = previous);
+    setCounters(new Counters(zxid, timeMillis(), counters.expiredSessions()));
   }
 
   void countExpiry() {

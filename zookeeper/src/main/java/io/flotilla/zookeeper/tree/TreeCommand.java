@@ -45,4 +45,40 @@ public sealed interface TreeCommand {
 
   /** Ends the sessions, containers and TTL znodes whose time has come. */
   record Sweep() implements TreeCommand {}
+
+  /**
+   * A step of an import. The reply is {@link TreeReply.ImportState}, {@link TreeReply.ImportRefused}, or
+   * {@link TreeReply.Malformed} for a znode that the tree cannot have. A refused step changes nothing.
+   */
+  sealed interface Import extends TreeCommand {
+    long attempt();
+  }
+
+  /**
+   * Closes an unused tree for sessions, and drops the pages of earlier attempts. The sender has read the tree's
+   * {@link TreeReply.ImportState} before. So a late copy cannot close a tree that clients have used since.
+   *
+   * @param attempt the number of the latest attempt, plus one
+   * @param treeZxid the zxid in that state
+   * @param token random. It tells a copy from another sender's attempt with the same number
+   */
+  record BeginImport(long attempt, long treeZxid, long token) implements Import {}
+
+  /** The znodes that follow the first {@code after} ones. A parent must come before its children. */
+  record ImportPage(long attempt, long after, List<SavedZnode> znodes) implements Import {
+    public ImportPage {
+      znodes = List.copyOf(znodes);
+    }
+  }
+
+  /** Opens the tree with the loaded znodes, if they are those that were sent. Its zxid is then at least this one. */
+  record FinishImport(long attempt, Tally sent, long zxid) implements Import {}
+
+  /** Drops the pages, and opens the tree as it was before. */
+  record GiveUpImport(long attempt) implements Import {}
+
+  /** Lets each replica keep the present znodes for {@link TreeQuery.ReadView}, instead of any earlier view. */
+  record KeepView(long token) implements TreeCommand {}
+
+  record ReleaseView(long token) implements TreeCommand {}
 }

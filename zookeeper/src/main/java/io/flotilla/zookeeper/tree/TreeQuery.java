@@ -1,6 +1,7 @@
 package io.flotilla.zookeeper.tree;
 
 import io.flotilla.codec.RecordCodec;
+import java.util.Optional;
 
 /** The queries of the tree's group. */
 public sealed interface TreeQuery {
@@ -14,4 +15,10 @@ public sealed interface TreeQuery {
 
   /** The reply is {@link TreeReply.Summary}. */
   record Summarize() implements TreeQuery {}
+
+  /** The reply is {@link TreeReply.ImportState}. */
+  record DescribeImport() implements TreeQuery {}
+
+  /** The next znodes of a view, after this path. The reply is {@link TreeReply.ViewPage} or {@link TreeReply.NoView}. */
+  record ReadView(long token, Optional<String> after) implements TreeQuery {}
 }

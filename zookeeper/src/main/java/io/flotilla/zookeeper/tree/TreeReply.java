@@ -2,6 +2,7 @@ package io.flotilla.zookeeper.tree;
 
 import io.flotilla.codec.RecordCodec;
 import java.util.List;
+import java.util.Optional;
 
 /** The replies of the tree's group. */
 public sealed interface TreeReply {
@@ -45,9 +46,30 @@ public sealed interface TreeReply {
   /** {@code expiredSessions} counts all since the tree was created. */
   record Summary(long zxid, long znodes, long ephemerals, long sessions, long expiredSessions, long sizeBytes) implements TreeReply {}
 
+  /** An import has closed the tree. This says nothing about the session, so the gateway only closes the socket. */
+  record Importing() implements TreeReply {}
+
+  /** {@code zxid} is that of the tree. {@code whyUsed} is empty if an import can begin. */
+  record ImportState(ImportAttempt attempt, long zxid, Optional<String> whyUsed) implements TreeReply {}
+
+  record ImportRefused(String reason) implements TreeReply {}
+
+  /**
+   * Znodes of a view, without the ephemeral ones. The list is empty after the last.
+   *
+   * @param zxid the moment of the view. A late copy of {@link TreeCommand.KeepView} can give a replica a later one
+   */
+  record ViewPage(long zxid, List<SavedZnode> znodes) implements TreeReply {
+    public ViewPage {
+      znodes = List.copyOf(znodes);
+    }
+  }
+
+  record NoView(String reason) implements TreeReply {}
+
   /** The command needs no answer. */
   record Done() implements TreeReply {}
 
-  /** The command or query cannot be decoded. */
+  /** The command or query cannot be decoded, or a znode does not fit into an import or a backup. */
   record Malformed(String reason) implements TreeReply {}
 }

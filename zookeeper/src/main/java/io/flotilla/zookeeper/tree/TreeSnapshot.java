@@ -34,17 +34,21 @@ final class TreeSnapshot {
 
   record SessionPart(Session session) implements Part {}
 
-  record End(Tree.Counters counters) implements Part {}
+  record ImportedPart(String path, Znode znode) implements Part {}
+
+  record End(Tree.Counters counters, ImportAttempt attempt) implements Part {}
 
   static SnapshotContent contentOf(Tree tree) {
     CopyOnWriteTree.View<Znode> znodes = tree.znodes.view();
     CopyOnWriteTree.View<Session> sessions = tree.sessions.view();
-    End end = new End(tree.counters());
+    CopyOnWriteTree.View<Znode> imported = tree.imported.view();
+    End end = new End(tree.counters(), tree.attempt);
     return target -> {
       CRC32C checksum = new CRC32C();
       DataOutputStream out = new DataOutputStream(new CheckedOutputStream(new BufferedOutputStream(target, BUFFER_BYTES), checksum));
       writeAll(out, znodes, (key, znode) -> new ZnodePart(Paths.pathOf(key), znode));
       writeAll(out, sessions, (_, session) -> new SessionPart(session));
+      writeAll(out, imported, (key, znode) -> new ImportedPart(Paths.pathOf(key), znode));
       write(out, end);
       out.writeInt((int) checksum.getValue());
       out.flush();
@@ -78,15 +82,20 @@ final class TreeSnapshot {
     DataInputStream in = new DataInputStream(new CheckedInputStream(new BufferedInputStream(content, BUFFER_BYTES), checksum));
     Znodes znodes = new Znodes();
     Sessions sessions = new Sessions();
+    Znodes imported = new Znodes();
     while (true) {
       switch (Part.CODEC.decode(in.readNBytes(Math.max(0, in.readInt())))) {
         case ZnodePart(var path, var znode) -> znodes.set(path, Optional.of(znode));
         case SessionPart(var session) -> sessions.set(session.id(), Optional.of(session));
-        case End(var counters) -> {
+        case ImportedPart(var path, var znode) -> imported.set(path, Optional.of(znode));
+        case End(var counters, var attempt) -> {
           if ((int) checksum.getValue() != in.readInt()) {
             throw new MalformedException("the snapshot of ZooKeeper's tree has a wrong checksum");
           }
-          return new Tree(znodes, sessions, counters);
+          Tree tree = new Tree(znodes, sessions, counters);
+          tree.attempt = attempt;
+          tree.imported = imported;
+          return tree;
         }
       }
     }

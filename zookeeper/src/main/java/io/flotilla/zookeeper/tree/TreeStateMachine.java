@@ -18,15 +18,23 @@ public final class TreeStateMachine implements StateMachine {
 
   /** Only entries save the group's time, so a restart of all nodes loses the time since the last one. */
   private static final long SAVE_TIME_MILLIS = 10_000;
+  private static final int VIEW_HEAP_SHARE = 10;
   private static final byte[] SWEEP = TreeCommand.CODEC.encode(new TreeCommand.Sweep());
 
   private final long historyBytes;
+  private final BackupView view;
   private Tree tree = Tree.initial();
   private ChangeLog changes;
   private int level = Level.FIRST;
 
   public TreeStateMachine(long historyBytes) {
+    this(historyBytes, Runtime.getRuntime().maxMemory() / VIEW_HEAP_SHARE);
+  }
+
+  /** {@code viewBytes} limits the old znodes that only a backup still needs. */
+  TreeStateMachine(long historyBytes, long viewBytes) {
     this.historyBytes = historyBytes;
+    view = new BackupView(viewBytes);
     changes = new ChangeLog(historyBytes, tree.zxid());
   }
 
@@ -55,6 +63,9 @@ public final class TreeStateMachine implements StateMachine {
       case TreeCommand.Close close   -> new Lifecycle(tree).close(close);
       case TreeCommand.Sweep _       -> new Lifecycle(tree).sweep();
       case TreeCommand.Write write   -> Writes.apply(tree, write);
+      case TreeCommand.Import step   -> new Imports(tree).apply(step);
+      case TreeCommand.KeepView(long token)    -> view.keep(tree, token);
+      case TreeCommand.ReleaseView(long token) -> view.release(token);
     };
   }
 
@@ -72,6 +83,8 @@ public final class TreeStateMachine implements StateMachine {
       case TreeQuery.Read(var run)              -> Optional.of(Reads.answer(tree, run));
       case TreeQuery.ChangesAfter(var position) -> changes.after(position, tree.zxid());
       case TreeQuery.Summarize _                -> Optional.of(summary());
+      case TreeQuery.DescribeImport _           -> Optional.of(new Imports(tree).state());
+      case TreeQuery.ReadView read              -> Optional.of(view.read(read));
     };
   }
 
@@ -93,6 +106,7 @@ public final class TreeStateMachine implements StateMachine {
 
   @Override
   public void restore(InputStream content) throws IOException {
+    view.clear();
     tree = Tree.initial(); // Otherwise the heap would hold two trees.
     tree = TreeSnapshot.read(content);
     changes = new ChangeLog(historyBytes, tree.zxid());
@@ -100,7 +114,7 @@ public final class TreeStateMachine implements StateMachine {
 
   @Override
   public long sizeBytes() {
-    return tree.znodes.sizeBytes() + tree.sessions.sizeBytes();
+    return tree.znodes.sizeBytes() + tree.imported.sizeBytes() + tree.sessions.sizeBytes();
   }
 
   @Override

@@ -53,6 +53,10 @@ public record Znode(Optional<byte[]> data, List<Acl> acl, ZnodeKind kind, Stamp 
     return withChildren(new Children(children.count() + 1, children.creates() + 1, zxid), idleSinceMillis);
   }
 
+  Znode withChildLoaded() {
+    return withChildren(new Children(children.count() + 1, children.creates(), children.zxid()), idleSinceMillis);
+  }
+
   Znode withChildDeleted(long zxid, long timeMillis) {
     long idleSince = kind instanceof ZnodeKind.Container ? timeMillis : idleSinceMillis;
     return withChildren(new Children(children.count() - 1, children.creates(), zxid), idleSince);

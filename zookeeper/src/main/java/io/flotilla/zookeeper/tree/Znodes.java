@@ -21,8 +21,20 @@ final class Znodes {
   private final NavigableSet<Due> due = new TreeSet<>(Comparator.comparingLong(Due::timeMillis).thenComparing(Due::path));
   private long ephemeralCount;
   private long sizeBytes;
+  private Observer observer = Observer.NONE;
 
   record Due(long timeMillis, String path) {}
+
+  /** Sees each change, also one that takes another back. */
+  interface Observer {
+    Observer NONE = (_, _, _) -> {};
+
+    void onChange(byte[] key, Optional<Znode> previous, Optional<Znode> next);
+  }
+
+  void observe(Observer next) {
+    observer = next;
+  }
 
   /** Any text may be looked up. One with a zero character must not be mistaken for a key. */
   Optional<Znode> get(String path) {
@@ -35,6 +47,7 @@ final class Znodes {
     Optional<Znode> previous = Optional.ofNullable(next.isPresent() ? byKey.put(key, next.get()) : byKey.remove(key));
     previous.ifPresent(znode -> unindex(path, key, znode));
     next.ifPresent(znode -> index(path, key, znode));
+    observer.onChange(key, previous, next);
     return previous;
   }
 

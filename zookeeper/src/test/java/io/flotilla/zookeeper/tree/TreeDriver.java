@@ -27,7 +27,11 @@ final class TreeDriver {
   private long number;
 
   TreeDriver(long historyBytes) {
-    machine = new TreeStateMachine(historyBytes);
+    this(new TreeStateMachine(historyBytes));
+  }
+
+  TreeDriver(TreeStateMachine machine) {
+    this.machine = machine;
     machine.useLevel(2);
   }
 

@@ -1,0 +1,44 @@
+package io.flotilla.zookeeper.transfer;
+
+import io.flotilla.zookeeper.gateway.TreeClient;
+import io.flotilla.zookeeper.gateway.TreeOutcome;
+import io.flotilla.zookeeper.tree.SavedZnode;
+import io.flotilla.zookeeper.tree.Tally;
+import io.flotilla.zookeeper.tree.TreeCommand;
+import io.flotilla.zookeeper.tree.TreeQuery;
+import io.flotilla.zookeeper.tree.TreeReply;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The steps of an import. Each may be repeated, on any node. {@link TreeCommand.Import} lists the replies. Thread-safe.
+ *
+ * @param limit for each call to the tree
+ */
+public record TreeImports(TreeClient tree, Duration limit) {
+  public CompletionStage<TreeOutcome> state() {
+    return tree.ask(new TreeQuery.DescribeImport(), limit);
+  }
+
+  /** Begins a new attempt, whose number is in the reply. The token must be random. */
+  public CompletionStage<TreeOutcome> begin(long token) {
+    return state().thenCompose(outcome -> outcome instanceof TreeOutcome.Replied(TreeReply.ImportState state)
+        ? tree.send(new TreeCommand.BeginImport(state.attempt().number() + 1, state.zxid(), token), true, limit)
+        : CompletableFuture.completedFuture(outcome));
+  }
+
+  /** Loads the znodes that follow the first {@code after} ones. They must fit into one command. */
+  public CompletionStage<TreeOutcome> load(long attempt, long after, List<SavedZnode> znodes) {
+    return tree.send(new TreeCommand.ImportPage(attempt, after, znodes), false, limit);
+  }
+
+  public CompletionStage<TreeOutcome> finish(long attempt, Tally sent, long zxid) {
+    return tree.send(new TreeCommand.FinishImport(attempt, sent, zxid), true, limit);
+  }
+
+  public CompletionStage<TreeOutcome> giveUp(long attempt) {
+    return tree.send(new TreeCommand.GiveUpImport(attempt), true, limit);
+  }
+}

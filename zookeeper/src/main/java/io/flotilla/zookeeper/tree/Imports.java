@@ -1,0 +1,162 @@
+package io.flotilla.zookeeper.tree;
+
+import io.flotilla.zookeeper.tree.ImportAttempt.ImportPhase;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Loads a tree in pages. The pages go into znodes of their own, which replace those of the tree at the end. So no
+ * query and no sweep sees half a tree. Each command is checked completely before it changes anything.
+ */
+final class Imports {
+  private final Tree tree;
+
+  Imports(Tree tree) {
+    this.tree = tree;
+  }
+
+  TreeReply apply(TreeCommand.Import command) {
+    if (!(command instanceof TreeCommand.BeginImport) && command.attempt() != tree.attempt.number()) {
+      return new TreeReply.ImportRefused("the import %s is not the latest one, which is %s"
+          .formatted(command.attempt(), tree.attempt.number()));
+    }
+    return switch (command) {
+      case TreeCommand.BeginImport begin   -> begin(begin);
+      case TreeCommand.ImportPage page     -> load(page);
+      case TreeCommand.FinishImport finish -> finish(finish);
+      case TreeCommand.GiveUpImport _      -> giveUp();
+    };
+  }
+
+  TreeReply.ImportState state() {
+    return new TreeReply.ImportState(tree.attempt, tree.zxid(), whyUsed());
+  }
+
+  /** A client that has only looked at the tree, or has deleted all of its znodes, leaves it unused. */
+  private Optional<String> whyUsed() {
+    Znodes initial = Tree.initial().znodes;
+    if (tree.znodes.count() > initial.count()) {
+      return Optional.of("it has znodes besides / and those of /zookeeper (%s)"
+          .formatted(tree.znodes.count() - initial.count()));
+    }
+    if (tree.sessions.count() > 0) {
+      return Optional.of("it has open sessions (%s)".formatted(tree.sessions.count()));
+    }
+    return Paths.BUILT_IN.stream().sorted().filter(path -> {
+      Znode znode = tree.znodes.get(path).orElseThrow();
+      return znode.stat().getDataLength() > 0 || !znode.acl().equals(initial.get(path).orElseThrow().acl());
+    }).findFirst().map("%s has data or another ACL"::formatted);
+  }
+
+  private TreeReply begin(TreeCommand.BeginImport begin) {
+    if (begin.attempt() == tree.attempt.number() && begin.token() == tree.attempt.token()) {
+      return state();
+    }
+    Optional<String> whyUsed = whyUsed();
+    if (whyUsed.isPresent()) {
+      return new TreeReply.ImportRefused("the tree is in use: " + whyUsed.get());
+    }
+    if (begin.attempt() != tree.attempt.number() + 1 || begin.treeZxid() != tree.zxid()) {
+      return new TreeReply.ImportRefused("a client or another import has used the tree meanwhile");
+    }
+    tree.attempt = new ImportAttempt(begin.attempt(), begin.token(), ImportPhase.LOADING, Tally.EMPTY, 0);
+    tree.imported = Tree.initial().znodes;
+    return state();
+  }
+
+  private TreeReply load(TreeCommand.ImportPage page) {
+    if (!tree.attempt.isLoading()) {
+      return hasEnded();
+    }
+    long loaded = tree.attempt.loaded().znodes();
+    if (page.after() >= 0 && page.after() <= loaded - page.znodes().size()) {
+      return state(); // A copy of an earlier page. If its content differs, the checksum will show that.
+    }
+    if (page.after() != loaded) {
+      return new TreeReply.ImportRefused("the page comes after %s znodes, but %s are loaded".formatted(page.after(), loaded));
+    }
+    Optional<String> problem = problemOf(page.znodes());
+    if (problem.isPresent()) {
+      return new TreeReply.Malformed(problem.get());
+    }
+    page.znodes().forEach(this::add);
+    return state();
+  }
+
+  private Optional<String> problemOf(List<SavedZnode> page) {
+    Set<String> earlier = new HashSet<>();
+    for (SavedZnode znode : page) {
+      Optional<String> problem = znode.problem().or(() -> problemOfPlace(znode.path(), earlier));
+      if (problem.isPresent()) {
+        return problem.map(znode::describe);
+      }
+      earlier.add(znode.path());
+    }
+    return Optional.empty();
+  }
+
+  /** Every tree has the built-in znodes, so a page replaces them. */
+  private Optional<String> problemOfPlace(String path, Set<String> earlier) {
+    if (Paths.isBuiltIn(path)) {
+      return Optional.empty();
+    }
+    if (earlier.contains(path) || tree.imported.get(path).isPresent()) {
+      return Optional.of("it comes twice");
+    }
+    String parent = Paths.parentOf(path);
+    boolean hasParent = earlier.contains(parent) || tree.imported.get(parent).isPresent();
+    return hasParent ? Optional.empty() : Optional.of("its parent must come before it");
+  }
+
+  private void add(SavedZnode saved) {
+    Znodes znodes = tree.imported;
+    Optional<Znode> builtIn = znodes.get(saved.path());
+    int children = builtIn.map(znode -> znode.children().count()).orElse(0);
+    znodes.set(saved.path(), Optional.of(saved.toZnode(children, tree.timeMillis())));
+    if (builtIn.isEmpty()) {
+      String parentPath = Paths.parentOf(saved.path());
+      znodes.set(parentPath, znodes.get(parentPath).map(Znode::withChildLoaded));
+    }
+    tree.attempt = tree.attempt.plus(saved);
+  }
+
+  /** The zxid always rises. Otherwise a feed could be beyond the tree, and two states could have the same zxid. */
+  private TreeReply finish(TreeCommand.FinishImport finish) {
+    ImportAttempt attempt = tree.attempt;
+    if (attempt.phase() == ImportPhase.GIVEN_UP) {
+      return hasEnded();
+    }
+    if (!finish.sent().equals(attempt.loaded())) {
+      return new TreeReply.ImportRefused("the count or the checksum differs: %s znodes with %s are loaded"
+          .formatted(attempt.loaded().znodes(), attempt.loaded().checksum()));
+    }
+    if (finish.zxid() < 0 || finish.zxid() > SavedZnode.MAX_ZXID) {
+      return new TreeReply.Malformed("zxid = %s: must be from 0 to %s".formatted(finish.zxid(), SavedZnode.MAX_ZXID));
+    }
+    if (attempt.isLoading()) {
+      tree.replaceZnodes(tree.imported, Math.max(tree.zxid() + 1, Math.max(finish.zxid(), attempt.highestZxid())));
+      end(ImportPhase.FINISHED);
+    }
+    return state();
+  }
+
+  private TreeReply giveUp() {
+    if (tree.attempt.phase() == ImportPhase.FINISHED) {
+      return hasEnded();
+    }
+    end(ImportPhase.GIVEN_UP);
+    return state();
+  }
+
+  private void end(ImportPhase phase) {
+    tree.attempt = tree.attempt.withPhase(phase);
+    tree.imported = new Znodes();
+  }
+
+  private TreeReply hasEnded() {
+    return new TreeReply.ImportRefused("the import %s %s".formatted(tree.attempt.number(),
+        tree.attempt.phase() == ImportPhase.FINISHED ? "has finished" : "was given up"));
+  }
+}
