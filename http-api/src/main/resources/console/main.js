@@ -12,10 +12,11 @@ import { keys } from './keys.js';
 import { locks } from './locks.js';
 import { login } from './login.js';
 import { overview } from './overview.js';
-import { mayOperate, mayReadKeys, mayRunJobs } from './rights.js';
+import { isAdmin, mayOperate, mayReadKeys, mayRunJobs } from './rights.js';
 import { shards } from './shards.js';
 import { theatre } from './theatre.js';
 import { empty, notice, problem } from './widgets.js';
+import { zookeeper } from './zookeeper.js';
 
 const POLL_MILLIS = 2000;
 const LATE_MILLIS = 4000;
@@ -25,6 +26,7 @@ const SCREENS = [
   { name: 'shards', title: 'Shards', open: shards, isFor: mayOperate },
   { name: 'jobs', title: 'Jobs', open: jobs, isFor: mayRunJobs },
   { name: 'locks', title: 'Locks', open: locks, isFor: session => mayReadKeys(session) || mayOperate(session) },
+  { name: 'zookeeper', title: 'ZooKeeper', open: zookeeper, isFor: isAdmin },
   { name: 'theatre', title: 'Theatre', open: theatre, isFor: () => true },
 ];
 const [header, alert, main] = ['#top', '#problem', 'main'].map(selector => document.querySelector(selector));

@@ -19,6 +19,7 @@ export const mayWrite = (session, key) => session.admin || session.write.some(pr
 export const mayReadKeys = session => readablePrefixes(session).length > 0;
 export const mayOperate = session => session.admin || session.operate;
 export const mayRunJobs = session => session.admin || session.jobs;
+export const isAdmin = session => session.admin;
 
 /**
  * Links to the prefixes of a name that may not read everything.

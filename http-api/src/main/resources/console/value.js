@@ -60,12 +60,12 @@ const writeButtons = (key, seen, view) => [
     ? button('Edit', () => edit(key, seen, view === 'Hex')) : note('Too large to edit here.'),
   button('Set TTL', () => setTtl(key, seen)), button('Delete', () => remove(key, seen))];
 
-function viewsOf({ text }) {
+export function viewsOf({ text }) {
   if (text === null) return ['Hex'];
   return /^\s*(\{\s*"|\[\s*["{\d])/.test(text) ? ['JSON', 'Text', 'Hex'] : ['Text', 'Hex'];
 }
 
-function preview({ value, text }, view) {
+export function preview({ value, text }, view) {
   const whole = view === 'Hex' ? value : text;
   const format = { Hex: hexOf, JSON: indented, Text: String }[view];
   return [html.pre({ class: view === 'Hex' && 'hex', tabindex: 0 }, format(whole.slice(0, SHOWN_LENGTH))),

@@ -199,6 +199,14 @@ class ConsoleTest {
   }
 
   @Test
+  @Order(4)
+  void theScreenOfZooKeeperSaysHowToTurnItOn() throws IOException {
+    open("zookeeper");
+    browser.awaitText("flotilla.zookeeper.port = 2181");
+    browser.check("zookeeper-off");
+  }
+
+  @Test
   @Order(5)
   void aWatchEndsWithItsToken() throws Exception {
     cluster.expect(200, "PUT", "/v1/access/bob", "{'read':['w']}");
@@ -227,7 +235,8 @@ class ConsoleTest {
       assertThat(browser.textOf("main button")).doesNotContain("Edit", "Delete");
       browser.check("few-rights");
       Map.of("overview", "Nodes by zone", "locks", "No lock is held", "keys?prefix=", "You may not read all keys",
-          "jobs", "Jobs The name shop has no permission", "shards", "Shards The name shop has no permission").forEach((screen, text) -> {
+          "jobs", "Jobs The name shop has no permission", "shards", "Shards The name shop has no permission",
+          "zookeeper", "ZooKeeper The name shop has no permission").forEach((screen, text) -> {
             open(screen);
             browser.awaitText(text);
             assertThat(browser.text()).doesNotContain("lacks the permission", "Not permitted", "Drain", "transactions");

@@ -44,6 +44,11 @@ final class AdvertisedAddresses {
         http.tls().isPresent() ? "https" : "http", isEverywhere ? self.host() : Hosts.inUri(http.host()), http.port()));
   }
 
+  /** {@code host:port} for a service's clients. A port that listens on all addresses gets the host of the actor system. */
+  static String ofPort(String host, int port, Contact self) {
+    return Hosts.inUri(Hosts.isWildcard(host) ? self.host() : host) + ":" + port;
+  }
+
   private static boolean listensByWildcard(Config config, String block) {
     String host = hostOf(config, block);
     if (Hosts.isWildcard(host) && !SettingsReader.ofBlock(config, block).anyText("bind-host").isEmpty()) {

@@ -32,6 +32,7 @@ import io.flotilla.http.openapi.OpenApiRoutes;
 import io.flotilla.http.server.HttpServer;
 import io.flotilla.http.store.CacheRoutes;
 import io.flotilla.http.store.StoreRoutes;
+import io.flotilla.http.zookeeper.BrowseRoutes;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.backup.Backups;
 import io.flotilla.kv.backup.Restores;
@@ -45,6 +46,7 @@ import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.machine.SectionedStateMachine;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.settings.SettingsReader;
+import io.flotilla.zookeeper.gateway.TreeClient;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -84,6 +86,7 @@ final class TestServer implements AutoCloseable {
   final FakeStore store = new FakeStore();
   final FakeCluster cluster = new FakeCluster();
   final FakeJobs jobs = new FakeJobs();
+  final LocalTree tree = new LocalTree();
   final List<Route> routes;
   final HttpServer.Binding binding;
   private final ActorTestKit testKit;
@@ -94,16 +97,17 @@ final class TestServer implements AutoCloseable {
     Config root = ConfigFactory.parseString(config)
         .withFallback(ConfigFactory.parseString(TEST_CONFIG)).withFallback(ConfigFactory.load());
     testKit = ActorTestKit.create("http", root);
-    HttpServer.Setup setup = setup(testKit.system(), store, cluster, jobs);
+    HttpServer.Setup setup = setup(testKit.system(), store, cluster, jobs, tree);
     routes = setup.routes();
     binding = HttpServer.start(testKit.system(), setup).toCompletableFuture().join();
   }
 
   static HttpServer.Binding start(ActorSystem<?> system, KvClient store, FakeCluster cluster, FakeJobs jobs) {
-    return HttpServer.start(system, setup(system, store, cluster, jobs)).toCompletableFuture().join();
+    return HttpServer.start(system, setup(system, store, cluster, jobs, new LocalTree())).toCompletableFuture().join();
   }
 
-  private static HttpServer.Setup setup(ActorSystem<?> system, KvClient store, FakeCluster cluster, FakeJobs jobs) {
+  private static HttpServer.Setup setup(ActorSystem<?> system, KvClient store, FakeCluster cluster, FakeJobs jobs,
+      LocalTree tree) {
     Config config = system.settings().config();
     HttpSettings settings = HttpSettings.from(config);
     HttpContext http = HttpContext.of(system, settings, new LoadMeter(Path.of(".")));
@@ -125,6 +129,7 @@ final class TestServer implements AutoCloseable {
         new RestoreRoutes(new Restores(NO_GROUPS, NO_PLANNER, new ClientTime(system, clock), settings.maxValueBytes()),
             access, http, Runnable::run).routes(),
         new JobRoutes(jobs, SettingsReader.of(config).absolutePaths("flotilla.mapreduce.folders"), http.bodies()).routes(),
+        new BrowseRoutes(new TreeClient(tree, new ClientTime(system, clock)), tree.directory, tree::ports, http.reads()).routes(),
         new AccessRoutes(access, settings, http.bodies()).routes(),
         logins.routes(),
         new ClusterRoutes(cluster, () -> cluster.standing, http.bodies()).routes(),

@@ -56,6 +56,12 @@ class AddressesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"0.0.0.0, 10.0.0.1:2181", "::, 10.0.0.1:2181", "127.0.0.1, 127.0.0.1:2181", "fd00::2, [fd00::2]:2181"})
+  void aServicesPortIsAdvertisedWithAnAddressThatClientsCanUse(String host, String advertised) {
+    assertThat(AdvertisedAddresses.ofPort(host, 2181, read("insecure = on, remoting.host = 10.0.0.1").self())).isEqualTo(advertised);
+  }
+
+  @ParameterizedTest
   @CsvSource({"https://10.0.0.1, https://10.0.0.1, true", "http://127.0.0.1:9000/, http://127.0.0.1:9000, false",
       "http://[::1]:1, http://[::1]:1, false"})
   void anAdvertisedUrlBeyondLoopbackTurnsAccessControlOn(String given, String advertised, boolean controlsAccess) {

@@ -15,7 +15,8 @@ import java.util.List;
 /** Joins the YAML files that describe the REST API into one OpenAPI document. */
 public final class OpenApiDocument {
   private static final List<String> FILES =
-      List.of("common", "keys", "coordination", "cache", "jobs", "cluster", "shards", "access", "backup", "operations");
+      List.of("common", "keys", "coordination", "cache", "jobs", "cluster", "shards", "access", "backup", "operations",
+          "zookeeper");
 
   private OpenApiDocument() {}
 

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** The sessions by id and by deadline. */
 final class Sessions {
@@ -35,6 +36,11 @@ final class Sessions {
     next.ifPresent(byDeadline::add);
     sizeBytes += next.map(Session::sizeBytes).orElse(0L) - previous.map(Session::sizeBytes).orElse(0L);
     return previous;
+  }
+
+  /** Passes the sessions to the visitor in the order of their ids, from {@code start} on, until it returns false. */
+  void visitFrom(long start, Predicate<Session> visitor) {
+    byId.scan(keyOf(start), (_, session) -> visitor.test(session));
   }
 
   Optional<Session> firstDue() {

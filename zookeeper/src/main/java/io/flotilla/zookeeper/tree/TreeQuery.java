@@ -21,4 +21,21 @@ public sealed interface TreeQuery {
 
   /** The next znodes of a view, after this path. The reply is {@link TreeReply.ViewPage} or {@link TreeReply.NoView}. */
   record ReadView(long token, Optional<String> after) implements TreeQuery {}
+
+  // For administrators. A list begins at start, or at the first item after it. A missing znode or session gives NotFound.
+
+  /** The reply is {@link TreeReply.Described}. */
+  record Describe(String path) implements TreeQuery {}
+
+  /** The reply is {@link TreeReply.Data}. */
+  record GetData(String path) implements TreeQuery {}
+
+  /** The reply is {@link TreeReply.ChildPage}. */
+  record ListChildren(String path, String start, int limit) implements TreeQuery {}
+
+  /** The reply is {@link TreeReply.SessionPage}. */
+  record ListSessions(long start, int limit) implements TreeQuery {}
+
+  /** The reply is {@link TreeReply.EphemeralPage}. */
+  record ListEphemerals(long sessionId, String start, int limit) implements TreeQuery {}
 }

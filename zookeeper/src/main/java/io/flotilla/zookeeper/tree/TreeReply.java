@@ -67,6 +67,42 @@ public sealed interface TreeReply {
 
   record NoView(String reason) implements TreeReply {}
 
+  /**
+   * A znode for an administrator.
+   *
+   * @param outline the znode without the bytes of its data, and with only the first entries of its ACL
+   */
+  record Described(Znode outline, int dataBytes, int aclEntries) implements TreeReply {}
+
+  /** Null data has no bytes here. */
+  record Data(byte[] bytes) implements TreeReply {}
+
+  /** In this page and the following ones, {@code next} is the start of the next page, if there is one. */
+  record ChildPage(List<Child> children, Optional<String> next) implements TreeReply {
+    public ChildPage {
+      children = List.copyOf(children);
+    }
+  }
+
+  record Child(String name, ZnodeKind kind, int dataBytes, int children) {}
+
+  record SessionPage(List<SessionInfo> sessions, Optional<Long> next) implements TreeReply {
+    public SessionPage {
+      sessions = List.copyOf(sessions);
+    }
+  }
+
+  record SessionInfo(long id, int timeoutMillis, int ephemerals, Optional<String> firstEphemeral) {}
+
+  /** A session. {@code ephemerals} counts all its ephemeral znodes. */
+  record EphemeralPage(int timeoutMillis, int ephemerals, List<String> paths, Optional<String> next) implements TreeReply {
+    public EphemeralPage {
+      paths = List.copyOf(paths);
+    }
+  }
+
+  record NotFound() implements TreeReply {}
+
   /** The command needs no answer. */
   record Done() implements TreeReply {}
 

@@ -85,6 +85,11 @@ public final class TreeStateMachine implements StateMachine {
       case TreeQuery.Summarize _                -> Optional.of(summary());
       case TreeQuery.DescribeImport _           -> Optional.of(new Imports(tree).state());
       case TreeQuery.ReadView read              -> Optional.of(view.read(read));
+      case TreeQuery.Describe(var path)         -> Optional.of(new Browsing(tree).describe(path));
+      case TreeQuery.GetData(var path)          -> Optional.of(new Browsing(tree).data(path));
+      case TreeQuery.ListChildren list          -> Optional.of(new Browsing(tree).children(list));
+      case TreeQuery.ListSessions list          -> Optional.of(new Browsing(tree).sessions(list));
+      case TreeQuery.ListEphemerals list        -> Optional.of(new Browsing(tree).ephemerals(list));
     };
   }
 

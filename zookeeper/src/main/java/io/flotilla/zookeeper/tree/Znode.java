@@ -49,6 +49,11 @@ public record Znode(Optional<byte[]> data, List<Acl> acl, ZnodeKind kind, Stamp 
     return new Znode(data, next, kind, created, modified, version, nextVersion, children, idleSinceMillis);
   }
 
+  /** Null data stays null, and other data becomes empty. */
+  Znode withoutBytes() {
+    return new Znode(data.map(_ -> new byte[0]), acl, kind, created, modified, version, aclVersion, children, idleSinceMillis);
+  }
+
   Znode withChildCreated(long zxid) {
     return withChildren(new Children(children.count() + 1, children.creates() + 1, zxid), idleSinceMillis);
   }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /** The znodes by path, with two indexes: the ephemeral ones by session, and those that end on their own by time. */
@@ -77,9 +78,15 @@ final class Znodes {
 
   /** Passes the names of a znode's children to the visitor, in the order of their bytes, until it returns false. */
   void visitChildren(String path, Predicate<String> visitor) {
+    visitChildrenFrom(path, "", (name, _) -> visitor.test(name));
+  }
+
+  /** The same with their znodes, for the names that are not before {@code start}. */
+  void visitChildrenFrom(String path, String start, BiPredicate<String, Znode> visitor) {
     byte[] prefix = Paths.childPrefixOf(path);
-    byKey.scan(prefix, (key, _) -> startsWith(key, prefix)
-        && visitor.test(new String(key, prefix.length, key.length - prefix.length, StandardCharsets.UTF_8)));
+    byte[] from = (new String(prefix, StandardCharsets.UTF_8) + start).getBytes(StandardCharsets.UTF_8);
+    byKey.scan(from, (key, znode) -> startsWith(key, prefix)
+        && visitor.test(new String(key, prefix.length, key.length - prefix.length, StandardCharsets.UTF_8), znode));
   }
 
   int countDescendants(String path, Znode znode) {

@@ -1,0 +1,153 @@
+package io.flotilla.http.zookeeper;
+
+import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.ClusterView;
+import io.flotilla.http.Answers;
+import io.flotilla.http.Call;
+import io.flotilla.http.Need;
+import io.flotilla.http.Problem;
+import io.flotilla.http.QueryParameters;
+import io.flotilla.http.ReadAnswers;
+import io.flotilla.http.Route;
+import io.flotilla.zookeeper.PortDirectory;
+import io.flotilla.zookeeper.gateway.TreeClient;
+import io.flotilla.zookeeper.gateway.TreeOutcome;
+import io.flotilla.zookeeper.tree.Paths;
+import io.flotilla.zookeeper.tree.TreeQuery;
+import io.flotilla.zookeeper.tree.TreeReply;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+
+/** Shows the nodes' ports, the tree and the sessions. Every node answers, even if its own port is off. */
+public final class BrowseRoutes {
+  private static final Duration LIMIT = Duration.ofSeconds(5);
+  private static final int DEFAULT_ITEMS = 100;
+  private static final int MAX_ITEMS = 1_000;
+  private static final Pattern SESSION_ID = Pattern.compile("0x\\p{XDigit}{1,16}");
+
+  private final TreeClient tree;
+  private final ClusterDirectory directory;
+  private final Supplier<CompletionStage<List<PortDirectory.OfNode>>> ports;
+  private final ReadAnswers reads;
+
+  public BrowseRoutes(TreeClient tree, ClusterDirectory directory,
+      Supplier<CompletionStage<List<PortDirectory.OfNode>>> ports, ReadAnswers reads) {
+    this.tree = tree;
+    this.directory = directory;
+    this.ports = ports;
+    this.reads = reads;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.get("/v1/zookeeper/ports", Need.ADMIN, this::ports),
+        Route.get("/v1/zookeeper/summary", Need.ADMIN, this::summary),
+        Route.get("/v1/zookeeper/znode", Need.ADMIN, this::znode),
+        Route.get("/v1/zookeeper/data", Need.ADMIN, this::data),
+        Route.get("/v1/zookeeper/children", Need.ADMIN, this::children),
+        Route.get("/v1/zookeeper/sessions", Need.ADMIN, this::sessions),
+        Route.get("/v1/zookeeper/sessions/{session}", Need.ADMIN, this::session));
+  }
+
+  private CompletionStage<HttpResponse> ports(Call call) {
+    call.query();
+    requireView();
+    return ports.get().thenApply(nodes -> Answers.json(BrowseJson.ports(nodes)));
+  }
+
+  private CompletionStage<HttpResponse> summary(Call call) {
+    call.query();
+    return ask(new TreeQuery.Summarize(), "the tree", TreeReply.Summary.class, found -> Answers.json(BrowseJson.summary(found)));
+  }
+
+  private CompletionStage<HttpResponse> znode(Call call) {
+    String path = pathIn(call.query("path"));
+    return ask(new TreeQuery.Describe(path), znodeAt(path), TreeReply.Described.class,
+        found -> Answers.json(BrowseJson.znode(path, found)));
+  }
+
+  /** Without the header, a browser could run a stored page or script with the administrator's rights. */
+  private CompletionStage<HttpResponse> data(Call call) {
+    String path = pathIn(call.query("path"));
+    return ask(new TreeQuery.GetData(path), znodeAt(path), TreeReply.Data.class, found -> HttpResponse.create()
+        .addHeader(RawHeader.create("X-Content-Type-Options", "nosniff"))
+        .withEntity(ContentTypes.APPLICATION_OCTET_STREAM, found.bytes()));
+  }
+
+  private CompletionStage<HttpResponse> children(Call call) {
+    QueryParameters query = call.query("path", "start", "limit");
+    String path = pathIn(query);
+    return ask(new TreeQuery.ListChildren(path, query.string("start").orElse(""), limitIn(query)), znodeAt(path),
+        TreeReply.ChildPage.class, page -> Answers.json(BrowseJson.children(page)));
+  }
+
+  private CompletionStage<HttpResponse> sessions(Call call) {
+    QueryParameters query = call.query("start", "limit");
+    long start = query.string("start").map(text -> sessionId("query parameter start", text)).orElse(0L);
+    return ask(new TreeQuery.ListSessions(start, limitIn(query)), "the tree", TreeReply.SessionPage.class,
+        page -> Answers.json(BrowseJson.sessions(page)));
+  }
+
+  private CompletionStage<HttpResponse> session(Call call) {
+    QueryParameters query = call.query("start", "limit");
+    long id = sessionId("session", call.text("session"));
+    return ask(new TreeQuery.ListEphemerals(id, query.string("start").orElse(""), limitIn(query)),
+        "session " + BrowseJson.hex(id), TreeReply.EphemeralPage.class, page -> Answers.json(BrowseJson.session(id, page)));
+  }
+
+  /** {@code subject} names what may not exist. */
+  private <R extends TreeReply> CompletionStage<HttpResponse> ask(TreeQuery query, String subject, Class<R> expected,
+      Function<R, HttpResponse> answer) {
+    if (!requireView().members().containsKey(TreeClient.GROUP)) {
+      throw Problem.of(Problem.Kind.NOT_FOUND,
+          "the cluster has no ZooKeeper tree; a node creates it if flotilla.zookeeper.port is set").refused();
+    }
+    return tree.ask(query, LIMIT).thenApply(outcome -> switch (outcome) {
+      case TreeOutcome.Replied(TreeReply.NotFound _) ->
+          Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, subject + " does not exist"));
+      case TreeOutcome.Replied(var reply) -> reads.counted(answer.apply(expected.cast(reply)));
+      case TreeOutcome.Full _, TreeOutcome.Unknown _ ->
+          Answers.problem(Problem.unavailable("the group %s has not answered in time".formatted(TreeClient.GROUP), 1));
+    });
+  }
+
+  /** Otherwise a node that has just started would report that there is no tree. */
+  private ClusterView requireView() {
+    ClusterView view = directory.latest();
+    if (view.members().isEmpty()) {
+      throw Problem.unavailable("this node has not received the list of groups yet", 1).refused();
+    }
+    return view;
+  }
+
+  private static String pathIn(QueryParameters query) {
+    String path = query.string("path").orElse(Paths.ROOT);
+    if (!Paths.isValid(path)) {
+      throw Problem.badRequest("query parameter path: must be a valid path of ZooKeeper, such as / or /a/b, not '%s'"
+          .formatted(path)).refused();
+    }
+    return path;
+  }
+
+  private static String znodeAt(String path) {
+    return "znode '%s'".formatted(path);
+  }
+
+  private static int limitIn(QueryParameters query) {
+    return (int) query.number("limit", 1, MAX_ITEMS).orElse(DEFAULT_ITEMS);
+  }
+
+  private static long sessionId(String place, String text) {
+    if (!SESSION_ID.matcher(text).matches()) {
+      throw Problem.badRequest("%s: must be 0x and at most 16 hexadecimal digits, not '%s'".formatted(place, text)).refused();
+    }
+    return Long.parseUnsignedLong(text.substring(2), 16);
+  }
+}
