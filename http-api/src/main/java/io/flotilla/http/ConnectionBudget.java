@@ -25,12 +25,13 @@ public record ConnectionBudget(int served, int watchers, int spare) {
   private static final int SPARE_PART = 5;
 
   /** Reads the wanted numbers, and lowers them if there are too few files. */
-  static ConnectionBudget from(SettingsReader reader, boolean hasTls, long heapBytes, OpenFiles files) {
+  static ConnectionBudget from(SettingsReader reader, boolean hasTls, long heapBytes, OpenFiles files, boolean hasZooKeeper) {
+    int share = hasZooKeeper ? files.forHttpBesideZooKeeper() : files.forHttp();
     int byHeap = Math.clamp(heapBytes / HEAP_BYTES_PER_CONNECTION / (hasTls ? TLS_FACTOR : 1), 2, MAX / 2);
     int served = reader.isAuto(MAX_CONNECTIONS) ? byHeap : reader.integer(MAX_CONNECTIONS, 1, MAX);
     int watchers = reader.isAuto(MAX_WATCHERS) ? 2 * byHeap : reader.integer(MAX_WATCHERS, 1, MAX);
-    int spare = Math.min(Math.min(byHeap / 2, MAX_SPARE), files.forHttp() / SPARE_PART);
-    int room = files.forHttp() - spare;
+    int spare = Math.min(Math.min(byHeap / 2, MAX_SPARE), share / SPARE_PART);
+    int room = share - spare;
     if (served + watchers <= room) {
       return new ConnectionBudget(served, watchers, spare);
     }

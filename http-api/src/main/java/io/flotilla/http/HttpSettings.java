@@ -5,6 +5,7 @@ import io.flotilla.net.Hosts;
 import io.flotilla.os.OpenFiles;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.tls.TlsSettings;
+import io.flotilla.zookeeper.ZooKeeperSettings;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -57,7 +58,8 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, i
     long maxBatchBytes = reader.size("flotilla.http.max-batch-size", 1, MAX_BODY_BYTES);
     long largestBody = Math.max(maxValueBytes, maxBatchBytes);
     Optional<TlsSettings> tls = TlsSettings.ofHttp(root);
-    ConnectionBudget connections = ConnectionBudget.from(reader, tls.isPresent(), Runtime.getRuntime().maxMemory(), OpenFiles.ofProcess());
+    ConnectionBudget connections = ConnectionBudget.from(reader, tls.isPresent(), Runtime.getRuntime().maxMemory(), OpenFiles.ofProcess(),
+        ZooKeeperSettings.isOn(root));
     return new HttpSettings(
         reader.text("flotilla.http.host"),
         reader.integer("flotilla.http.port", 0, SettingsReader.MAX_PORT),
@@ -73,7 +75,13 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, i
         reader.duration("flotilla.http.body-timeout", Duration.ofMillis(1), Duration.ofHours(1)),
         tls,
         reader.prefixes("flotilla.http.cached-prefixes"),
-        reader.isAuto("flotilla.access") ? !reader.isOn("flotilla.insecure") && !isLocal(reader) : reader.isOn("flotilla.access"));
+        controlsAccess(root));
+  }
+
+  /** What {@code flotilla.access} comes to. It holds for ZooKeeper's port too. */
+  public static boolean controlsAccess(Config root) {
+    SettingsReader reader = SettingsReader.of(root);
+    return reader.isAuto("flotilla.access") ? !reader.isOn("flotilla.insecure") && !isLocal(root) : reader.isOn("flotilla.access");
   }
 
   /** The value of {@link #BIND_HOST}, if it is set. */
@@ -103,8 +111,10 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, i
    * Remoting counts too. Otherwise a node with HTTP on loopback would give its machine's users tokens for the other nodes.
    * So do the advertised addresses, because a proxy or a tunnel forwards from them.
    */
-  private static boolean isLocal(SettingsReader reader) {
-    Stream<String> hosts = Stream.of("flotilla.http.host", "flotilla.remoting.host").map(reader::text);
+  private static boolean isLocal(Config root) {
+    SettingsReader reader = SettingsReader.of(root);
+    Stream<String> zooKeeper = ZooKeeperSettings.isOn(root) ? Stream.of(ZooKeeperSettings.HOST) : Stream.empty();
+    Stream<String> hosts = Stream.concat(Stream.of("flotilla.http.host", "flotilla.remoting.host"), zooKeeper).map(reader::text);
     Stream<String> others =
         Stream.concat(remotingBindHost(reader).stream(), advertisedUrl(reader).map(URI::getHost).stream());
     return Stream.concat(hosts, others).allMatch(host -> hasAddress(host, InetAddress::isLoopbackAddress));

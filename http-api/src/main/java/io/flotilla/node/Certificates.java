@@ -2,6 +2,7 @@ package io.flotilla.node;
 
 import io.flotilla.tls.CertificateExpiry;
 import io.flotilla.tls.TlsSettings;
+import io.flotilla.zookeeper.ZooKeeperSettings;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -18,6 +19,9 @@ final class Certificates {
   static void watch(ActorSystem<?> system, NodeSettings settings, MeterRegistry metrics) {
     TlsSettings.ofRemoting(settings.config()).ifPresent(tls -> watch(system, "remoting", tls, metrics));
     settings.http().tls().ifPresent(tls -> watch(system, "http", tls, metrics));
+    if (ZooKeeperSettings.isOn(settings.config())) {
+      TlsSettings.ofServer(settings.config(), ZooKeeperSettings.TLS).ifPresent(tls -> watch(system, "zookeeper", tls, metrics));
+    }
   }
 
   private static void watch(ActorSystem<?> system, String port, TlsSettings tls, MeterRegistry metrics) {

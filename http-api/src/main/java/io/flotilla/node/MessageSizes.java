@@ -6,6 +6,7 @@ import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.client.KvSettings;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.settings.SettingsReader;
+import io.flotilla.zookeeper.gateway.GatewaySettings;
 
 /**
  * Checks at start that the largest values and commands fit into the messages that carry them. Otherwise remoting would drop such a message,
@@ -17,6 +18,12 @@ final class MessageSizes {
   private static final String CATCH_UP = "flotilla.raft.catch-up-message-size";
   private static final String FRAME = "pekko.remote.artery.advanced.maximum-frame-size";
   private static final String LARGE_FRAME = "pekko.remote.artery.advanced.maximum-large-frame-size";
+  private static final String ZOOKEEPER_FRAME = "flotilla.zookeeper.max-frame-size";
+
+  /** However small requests are, the answers to a run of reads and a page of changes may be this large. */
+  private static final long ZOOKEEPER_PAGE_BYTES = 1 << 20;
+  /** The caller's identities and session, or the {@code Stat} in an answer. */
+  private static final long AROUND_RUN_BYTES = 16 * 1024;
 
   /** The key, the type of the operation and its session. */
   private static final long AROUND_VALUE_BYTES = KvLimits.MAX_KEY_BYTES + 1024;
@@ -37,6 +44,13 @@ final class MessageSizes {
     require(COMMAND, raft.maxCommandBytes(), AROUND_MESSAGE_BYTES, LARGE_FRAME, largeFrame);
     require(CATCH_UP, raft.catchUpMessageBytes(), AROUND_MESSAGE_BYTES, LARGE_FRAME, largeFrame);
     require(VALUE, value, AROUND_VALUE_BYTES + AROUND_MESSAGE_BYTES, FRAME, frame); // the reply to a read
+  }
+
+  /** The same for ZooKeeper's largest request and its answer. */
+  static void check(SettingsReader reader, GatewaySettings gateway, RaftGroupSettings raft) {
+    long frame = reader.size(FRAME, ZOOKEEPER_PAGE_BYTES + AROUND_RUN_BYTES + AROUND_MESSAGE_BYTES, Integer.MAX_VALUE);
+    require(ZOOKEEPER_FRAME, gateway.maxFrameBytes(), AROUND_RUN_BYTES, COMMAND, raft.maxCommandBytes());
+    require(ZOOKEEPER_FRAME, gateway.maxFrameBytes(), AROUND_RUN_BYTES + AROUND_MESSAGE_BYTES, FRAME, frame);
   }
 
   private static void require(String key, long bytes, long aroundBytes, String holderKey, long holderBytes) {

@@ -2,42 +2,76 @@ package io.flotilla.node;
 
 import com.typesafe.config.Config;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.http.BuildInfo;
 import io.flotilla.http.HttpContext;
+import io.flotilla.http.HttpSettings;
 import io.flotilla.http.Route;
 import io.flotilla.http.zookeeper.BrowseRoutes;
+import io.flotilla.metrics.GaugeRefresh;
+import io.flotilla.metrics.TreeGauges;
+import io.flotilla.metrics.ZooKeeperMetrics;
+import io.flotilla.raft.actor.RaftGroupSettings;
+import io.flotilla.settings.SettingsReader;
 import io.flotilla.zookeeper.PortDirectory;
 import io.flotilla.zookeeper.ZooKeeperService;
 import io.flotilla.zookeeper.ZooKeeperSettings;
-import io.flotilla.zookeeper.gateway.GatewayEvents;
+import io.flotilla.zookeeper.gateway.Gateway;
 import io.flotilla.zookeeper.gateway.TreeClient;
+import io.flotilla.zookeeper.socket.AnswerLatencies;
+import io.flotilla.zookeeper.socket.FourLetterWords;
+import io.flotilla.zookeeper.socket.PortSettings;
+import io.flotilla.zookeeper.socket.ServerStates;
 import io.flotilla.zookeeper.socket.ZooKeeperPort;
 import io.flotilla.zookeeper.tree.TreeStateMachine;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** ZooKeeper's protocol on a real node. A node without the port still has the routes, because other nodes may have the port. */
 final class ZooKeeperParts implements ServiceParts {
+  private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperParts.class);
+
   private final Optional<ZooKeeperSettings> settings;
 
   ZooKeeperParts(Config config) {
-    settings = ZooKeeperSettings.from(config);
+    settings = ZooKeeperSettings.isOn(config) ? Optional.of(checked(config)) : Optional.empty();
+  }
+
+  private static ZooKeeperSettings checked(Config config) {
+    SettingsReader reader = SettingsReader.of(config);
+    ZooKeeperSettings read = ZooKeeperSettings.from(config, HttpSettings.controlsAccess(config));
+    MessageSizes.check(reader, read.gateway(), RaftGroupSettings.from(config));
+    refuseIfOpen(reader, read.port());
+    return read;
+  }
+
+  /** TLS alone is not enough, because the port has no tokens. */
+  private static void refuseIfOpen(SettingsReader reader, PortSettings port) {
+    boolean isProtected = port.tls().isPresent() && port.canAuthenticate();
+    if (!isProtected && !reader.isOn("flotilla.insecure") && !HttpSettings.hasAddress(port.host(), InetAddress::isLoopbackAddress)) {
+      throw new IllegalArgumentException(("%s = %s: must be a loopback address such as 127.0.0.1, unless its block has tls.certificate "
+          + "and either tls.client-ca or sasl-users, or flotilla.insecure = on").formatted(ZooKeeperSettings.HOST, port.host()));
+    }
   }
 
   @Override
   public List<Port> ports() {
     return settings.map(ZooKeeperSettings::port).stream().map(port -> new Port("ZooKeeper's clients", ZooKeeperSettings.BLOCK,
-        port.host(), port.port(), Optional.of(ZooKeeperSettings.BLOCK + ".tls"))).toList();
+        port.host(), port.port(), Optional.of(ZooKeeperSettings.TLS))).toList();
   }
 
   @Override
   public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
     List<Route> routes = new ArrayList<>();
     routes.addAll(browseRoutes(node, http));
-    return settings.map(on -> startWithPort(on, node, routes))
-        .orElseGet(() -> new Started(List.of(ZooKeeperService.withoutGateway()), routes));
+    TreeGauges gauges = new TreeGauges(metrics, node.groups());
+    return settings.map(on -> startWithPort(on, node, metrics, routes, gauges))
+        .orElseGet(() -> new Started(List.of(ZooKeeperService.withoutGateway()), routes, gauges));
   }
 
   private List<Route> browseRoutes(NodeContext node, HttpContext http) {
@@ -46,9 +80,22 @@ final class ZooKeeperParts implements ServiceParts {
     return new BrowseRoutes(new TreeClient(node.groups(), node.time()), node.directory(), ports::askAll, http.reads()).routes();
   }
 
-  private static Started startWithPort(ZooKeeperSettings settings, NodeContext node, List<Route> routes) {
+  private static Started startWithPort(ZooKeeperSettings settings, NodeContext node, MeterRegistry registry, List<Route> routes,
+      TreeGauges treeGauges) {
+    if (settings.gateway().requiresAuthentication() && !settings.port().canAuthenticate()) {
+      LOG.warn("Access control is on, so ZooKeeper's port refuses every client until {}.sasl-users or {}.client-ca is set",
+          ZooKeeperSettings.BLOCK, ZooKeeperSettings.TLS);
+    }
+    ZooKeeperMetrics metrics = new ZooKeeperMetrics(registry);
+    AnswerLatencies latencies = new AnswerLatencies(metrics);
     ZooKeeperService service =
-        ZooKeeperService.start(node, settings.gateway(), InstantSource.system(), GatewayEvents.NONE, TreeStateMachine.HISTORY_BYTES);
-    return new Started(List.of(service, new ZooKeeperPort(settings.port(), service.gateway().orElseThrow())), routes);
+        ZooKeeperService.start(node, settings.gateway(), InstantSource.system(), latencies, TreeStateMachine.HISTORY_BYTES);
+    Gateway gateway = service.gateway().orElseThrow();
+    ServerStates states = new ServerStates(node, gateway, latencies);
+    ZooKeeperPort port = new ZooKeeperPort(settings.port(), gateway,
+        new FourLetterWords(settings.port(), settings.gateway(), BuildInfo.version(), states::ask));
+    GaugeRefresh portGauges = metrics.show(port, gateway);
+    return new Started(List.of(service, port), routes,
+        groupIds -> treeGauges.refresh(groupIds).thenAcceptBoth(portGauges.refresh(groupIds), (_, _) -> {}));
   }
 }

@@ -15,6 +15,18 @@ class ConnectionBudgetTest {
   void theConnectionsFitTheHeapAndTheOpenFiles(String wanted, boolean hasTls, long files, int served, int watchers, int spare) {
     SettingsReader reader = SettingsReader.of(ConfigFactory.parseString("flotilla.http { max-watchers = auto, max-connections = %s }".formatted(wanted)));
 
-    assertThat(ConnectionBudget.from(reader, hasTls, 512 << 20, new OpenFiles(files))).isEqualTo(new ConnectionBudget(served, watchers, spare));
+    assertThat(ConnectionBudget.from(reader, hasTls, 512 << 20, new OpenFiles(files), false)).isEqualTo(new ConnectionBudget(served, watchers, spare));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1024, 122", "65536, 7168"})
+  void zooKeepersPortTakesItsFilesFromTheShareOfHttp(long limit, int connections) {
+    SettingsReader reader = SettingsReader.of(ConfigFactory.parseString("flotilla.http { max-watchers = auto, max-connections = auto }"));
+    OpenFiles files = new OpenFiles(limit);
+
+    ConnectionBudget budget = ConnectionBudget.from(reader, false, 512 << 20, files, true);
+
+    assertThat(budget.served() + budget.watchers() + budget.spare()).isEqualTo(connections);
+    assertThat(connections + files.forZooKeeper()).isLessThanOrEqualTo(files.forHttp());
   }
 }

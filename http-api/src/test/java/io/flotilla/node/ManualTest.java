@@ -123,7 +123,7 @@ class ManualTest {
   private NodeSettings settings() throws IOException, InterruptedException {
     Authority authority = Authority.create(folder);
     TlsSettings tls = authority.issue("node", "flotilla");
-    try (ServerSocket one = freePort(); ServerSocket other = freePort()) {
+    try (ServerSocket one = freePort(); ServerSocket other = freePort(); ServerSocket third = freePort()) {
       return NodeSettings.from(ConfigFactory.parseString("""
           flotilla {
             node.id = n1
@@ -131,9 +131,10 @@ class ManualTest {
             http.port = %d
             remoting { port = %3$d, tls { certificate = "%4$s", key = "%5$s", ca = "%6$s" } }
             cluster { initial-nodes = [{ id = n1, host = 127.0.0.1, port = %3$d }], groups = 2, balance = off }
+            zookeeper.port = %7$d
           }
           """.formatted(folder.resolve("data"), one.getLocalPort(), other.getLocalPort(), tls.certificate(), tls.key(),
-          authority.certificate())));
+          authority.certificate(), third.getLocalPort())));
     }
   }
 

@@ -27,6 +27,15 @@ public record OpenFiles(long limit) {
     return share(44);
   }
 
+  /** A node with ZooKeeper's port takes this from the share of HTTP. */
+  public int forZooKeeper() {
+    return share(28);
+  }
+
+  public int forHttpBesideZooKeeper() {
+    return share(16);
+  }
+
   /** For connections from other nodes and Java clients. As many again remain for the connections to them. */
   public int forRemoting() {
     return share(14);

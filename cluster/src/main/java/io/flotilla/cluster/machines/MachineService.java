@@ -17,6 +17,8 @@ import java.util.random.RandomGenerator;
 public final class MachineService implements Service {
   /** Later services of Flotilla take their kinds from here, so that they clash with no application. */
   private static final String RESERVED = "flotilla";
+  /** The kind of ZooKeeper's tree, which every node has. */
+  private static final String TREE = "zk";
 
   private final NodeContext node;
   private final UUID sessionId;
@@ -33,9 +35,9 @@ public final class MachineService implements Service {
 
   /** Returns the name, or throws an {@link IllegalArgumentException} with the rule. */
   public static String checked(String name) {
-    if (!GroupKinds.isOfService(GroupKinds.firstGroupOf(name)) || name.startsWith(RESERVED)) {
+    if (!GroupKinds.isOfService(GroupKinds.firstGroupOf(name)) || name.startsWith(RESERVED) || name.equals(TREE)) {
       throw new IllegalArgumentException(("machine '%s': a name must be 1 to 27 lower-case letters, digits and hyphens, a letter "
-          + "first. It must not be kv or meta, or begin with %s").formatted(name, RESERVED));
+          + "first. It must not be kv, meta or zk, or begin with %s").formatted(name, RESERVED));
     }
     return name;
   }

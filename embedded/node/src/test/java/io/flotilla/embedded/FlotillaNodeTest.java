@@ -154,7 +154,7 @@ class FlotillaNodeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "kv", "meta", "flotilla-queue", "Orders", "a_1", "1st", "a/b", "twenty-eight-letters-is-long", "taken"})
+  @ValueSource(strings = {"", "kv", "meta", "zk", "flotilla-queue", "Orders", "a_1", "1st", "a/b", "twenty-eight-letters-is-long", "taken"})
   void aBadNameIsRefused(String name) {
     FlotillaNode.Builder builder = FlotillaNode.builder(ConfigFactory.empty()).machine("taken", Counter::new);
     assertThatIllegalArgumentException().isThrownBy(() -> builder.machine(name, Counter::new)).withMessageContaining("'" + name + "'");

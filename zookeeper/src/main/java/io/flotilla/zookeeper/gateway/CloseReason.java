@@ -5,6 +5,8 @@ public enum CloseReason {
   /** The client has closed the socket, or the network has. */
   DISCONNECTED,
   SESSION_CLOSED,
+  /** The connection has only asked for the server's state. */
+  FOUR_LETTER_WORD,
   /** The session has expired, or another connection has it. */
   SESSION_LOST,
   /** No frame for the session's timeout, or no handshake in time. */

@@ -166,6 +166,7 @@ final class Inbox implements NodeRoom.Waiter {
     room.forget(this);
     room.release(takenBytes);
     takenBytes = 0;
+    unansweredFrames = 0;
   }
 
   boolean isPaused() {
@@ -180,6 +181,10 @@ final class Inbox implements NodeRoom.Waiter {
   /** Whether it holds room for a frame that has not arrived completely. */
   boolean isInsideLargeFrame() {
     return state == State.BODY && isLarge();
+  }
+
+  int unansweredFrames() {
+    return unansweredFrames;
   }
 
   boolean holdsRoom() {

@@ -1,5 +1,6 @@
 package io.flotilla.zookeeper.socket;
 
+import io.flotilla.cluster.Background;
 import io.flotilla.zookeeper.gateway.ClientSocket;
 import io.flotilla.zookeeper.gateway.CloseReason;
 import io.flotilla.zookeeper.gateway.Gateway;
@@ -12,9 +13,11 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.DecoderException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -31,9 +34,11 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   private static final int MIN_BYTES_PER_SECOND = 64 * 1024;
 
   private final SocketChannel channel;
-  private final Sockets sockets;
+  private final OpenSockets sockets;
   private final Gateway gateway;
+  private final FourLetterWords words;
   private final Inbox inbox;
+  private final SaslExchange sasl;
   private final AtomicLong unsentBytes = new AtomicLong();
   private volatile boolean isPaused;
   /** Empty until the gateway knows this connection. */
@@ -44,11 +49,13 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   private long movedBytes;
   private boolean hasWaitedForClient;
 
-  NettySocket(SocketChannel channel, PortSettings settings, Sockets sockets, Gateway gateway) {
+  NettySocket(SocketChannel channel, PortSettings settings, OpenSockets sockets, Gateway gateway, FourLetterWords words) {
     super(ByteBuf.class);
     this.channel = channel;
     this.sockets = sockets;
     this.gateway = gateway;
+    this.words = words;
+    sasl = new SaslExchange(settings.saslUsers());
     inbox = new Inbox(sockets.room(), settings.maxFrameBytes(), () -> onPortThread(this::resume));
   }
 
@@ -85,9 +92,19 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
       sockets.onReceived(frames.size());
       gateway.received(this, frames);
     }
-    if (inbox.refusedLength().isPresent()) {
+    inbox.refusedLength().ifPresent(this::onRefusedLength);
+  }
+
+  private void onRefusedLength(int length) {
+    Optional<CompletionStage<String>> answer = identities.isEmpty() ? words.answer(length, sockets::status) : Optional.empty();
+    if (answer.isEmpty()) {
       closeAfterWrites(CloseReason.BAD_FRAME);
+      return;
     }
+    end(CloseReason.FOUR_LETTER_WORD);
+    setPaused(true); // A tool such as nc ends its output after the word. Netty would close the socket when it reads that.
+    Background.watch("The answer to a four-letter word",
+        answer.get().thenAccept(text -> onPortThread(() -> sendLast(Unpooled.copiedBuffer(text, StandardCharsets.UTF_8)))));
   }
 
   private void onHandshake() {
@@ -110,7 +127,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
 
   @Override
   public SaslStep sasl(byte[] token) {
-    return new SaslStep.Failed();
+    return sasl.next(token);
   }
 
   @Override
@@ -164,6 +181,10 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     return isPaused;
   }
 
+  int unansweredFrames() {
+    return inbox.unansweredFrames();
+  }
+
   /** Closes the connection if it has held room for a second, and its client has hardly sent or read anything meanwhile. */
   void closeIfStalled() {
     boolean isNotRead = inbox.holdsRoom() && unsentBytes.get() > BUSY_BYTES;
@@ -180,16 +201,20 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     onPortThread(() -> closeAfterWrites(reason));
   }
 
-  /** Reads on until the client closes. If a socket is closed with unread bytes, TCP resets it, and the client may lose its last answer. */
   private void closeAfterWrites(CloseReason reason) {
     if (closeReason.isEmpty()) {
       end(reason);
-      abortAfter(CLOSE_LIMIT);
-      var _ = channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> {
-        Peers.shutDownOutput(channel);
-        setPaused(false);
-      });
+      sendLast(Unpooled.EMPTY_BUFFER);
     }
+  }
+
+  /** Reads on until the client closes. If a socket is closed with unread bytes, TCP resets it, and the client may lose its last answer. */
+  private void sendLast(ByteBuf bytes) {
+    abortAfter(CLOSE_LIMIT);
+    var _ = channel.writeAndFlush(bytes).addListener(_ -> {
+      Peers.shutDownOutput(channel);
+      setPaused(false);
+    });
   }
 
   /** Closes the socket at once, and drops what it has not sent. */

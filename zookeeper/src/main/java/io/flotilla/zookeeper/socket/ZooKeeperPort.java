@@ -5,7 +5,6 @@ import io.flotilla.tls.TlsFiles;
 import io.flotilla.zookeeper.gateway.CloseReason;
 import io.flotilla.zookeeper.gateway.Gateway;
 import io.netty.bootstrap.ServerBootstrap;
-import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
@@ -17,10 +16,10 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import org.slf4j.Logger;
@@ -35,21 +34,23 @@ public final class ZooKeeperPort implements Service {
 
   private final PortSettings settings;
   private final Gateway gateway;
+  private final FourLetterWords words;
   private final Optional<TlsFiles> tls;
-  private final Sockets sockets;
+  private final OpenSockets sockets;
   private final EventLoopGroup thread;
   private final Channel listener;
 
   /** Throws an {@link IllegalArgumentException} if the port or a file of TLS cannot be used. */
-  public ZooKeeperPort(PortSettings settings, Gateway gateway) {
+  public ZooKeeperPort(PortSettings settings, Gateway gateway, FourLetterWords words) {
     this.settings = settings;
     this.gateway = gateway;
+    this.words = words;
     tls = settings.tls().map(TlsFiles::new);
-    sockets = new Sockets(settings);
+    sockets = new OpenSockets(settings);
     thread = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("flotilla-zookeeper-port", true), NioIoHandler.newFactory());
     listener = listen();
     var _ = thread.scheduleWithFixedDelay(sockets::closeStalled, 1, 1, TimeUnit.SECONDS);
-    LOG.info("Serving ZooKeeper's clients at {}:{}{}", settings.host(), number(), tls.isPresent() ? " with TLS" : "");
+    LOG.info("Serving ZooKeeper's clients at {}:{}{}", settings.host(), settings.port(), tls.isPresent() ? " with TLS" : "");
   }
 
   private Channel listen() {
@@ -57,13 +58,13 @@ public final class ZooKeeperPort implements Service {
         .option(ChannelOption.SO_BACKLOG, BACKLOG)
         .option(ChannelOption.SO_REUSEADDR, true)
         .childOption(ChannelOption.TCP_NODELAY, true)
-        .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
+        .childOption(ChannelOption.ALLOCATOR, sockets.buffers())
         .childOption(ChannelOption.RECVBUF_ALLOCATOR, new ReadSizes(sockets.room()))
         .childHandler(new ChannelInitializer<SocketChannel>() {
           @Override
           protected void initChannel(SocketChannel channel) {
             tls.ifPresent(files -> channel.pipeline().addLast(tlsHandler(files)));
-            channel.pipeline().addLast(new NettySocket(channel, settings, sockets, gateway));
+            channel.pipeline().addLast(new NettySocket(channel, settings, sockets, gateway, words));
           }
         })
         .bind(settings.host(), settings.port()).awaitUninterruptibly();
@@ -79,18 +80,19 @@ public final class ZooKeeperPort implements Service {
   private SslHandler tlsHandler(TlsFiles files) {
     SSLEngine engine = files.context().createSSLEngine();
     engine.setUseClientMode(false);
-    engine.setWantClientAuth(!settings.tls().orElseThrow().authorities().isEmpty());
+    engine.setWantClientAuth(settings.acceptsCertificates());
     SslHandler handler = new SslHandler(engine);
     handler.setHandshakeTimeoutMillis(0);
     return handler;
   }
 
-  public int number() {
-    return ((InetSocketAddress) listener.localAddress()).getPort();
-  }
-
+  /** Never completes once the port has stopped. */
   public CompletionStage<PortStatus> status() {
-    return CompletableFuture.supplyAsync(sockets::status, thread);
+    try {
+      return CompletableFuture.supplyAsync(sockets::status, thread);
+    } catch (RejectedExecutionException _) {
+      return new CompletableFuture<>();
+    }
   }
 
   /** Closes all connections. Their sessions go on at other nodes. */

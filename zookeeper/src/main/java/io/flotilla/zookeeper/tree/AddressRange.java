@@ -7,10 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The id of the scheme {@code ip}: an address, or a range such as {@code 10.0.0.0/8}. Host names are never resolved. */
-record AddressRange(byte[] address, int prefixBits) {
+public record AddressRange(byte[] address, int prefixBits) {
   private static final Pattern FORM = Pattern.compile("(\\d{1,3}(?:\\.\\d{1,3}){3}|[0-9a-fA-F]{0,4}:[0-9a-fA-F:.]{1,44})(?:/(\\d{1,3}))?");
 
-  static Optional<AddressRange> parse(String id) {
+  public static Optional<AddressRange> parse(String id) {
     Matcher form = FORM.matcher(id);
     if (!form.matches()) {
       return Optional.empty();

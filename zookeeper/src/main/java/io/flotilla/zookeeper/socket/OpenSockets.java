@@ -1,6 +1,8 @@
 package io.flotilla.zookeeper.socket;
 
 import io.flotilla.zookeeper.gateway.CloseReason;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.PooledByteBufAllocator;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -10,8 +12,15 @@ import java.util.SequencedSet;
 import java.util.Set;
 
 /** The open connections of the port, and the limits that they share. */
-final class Sockets {
+final class OpenSockets {
+  /** Netty's objects for one write. They are larger than the answer to a ping. */
+  private static final int AROUND_WRITE_BYTES = 512;
+
   private final PortSettings settings;
+  /** Not the JVM's shared pool, so that its use can be measured. One arena of each kind is enough for one thread. */
+  private final PooledByteBufAllocator buffers =
+      new PooledByteBufAllocator(true, 1, 1, PooledByteBufAllocator.defaultPageSize(), PooledByteBufAllocator.defaultMaxOrder(),
+          PooledByteBufAllocator.defaultSmallCacheSize(), PooledByteBufAllocator.defaultNormalCacheSize(), false);
   private final NodeRoom room;
   private final Set<NettySocket> open = new HashSet<>();
   /** The connections with unsent bytes. The first one has waited longest for its client. */
@@ -21,9 +30,13 @@ final class Sockets {
   private long receivedFrames;
   private long sentFrames;
 
-  Sockets(PortSettings settings) {
+  OpenSockets(PortSettings settings) {
     this.settings = settings;
     room = new NodeRoom(settings.maxBytesInFlight());
+  }
+
+  ByteBufAllocator buffers() {
+    return buffers;
   }
 
   NodeRoom room() {
@@ -46,7 +59,7 @@ final class Sockets {
 
   void onWriting(int frames, long bytes) {
     sentFrames += frames;
-    unsentBytes += bytes;
+    unsentBytes += AROUND_WRITE_BYTES + bytes;
   }
 
   /** The operating system has not taken all that the connection has written. A small request can have a large answer. */
@@ -58,7 +71,7 @@ final class Sockets {
   }
 
   void onWritten(NettySocket socket, long bytes, boolean hasMore) {
-    unsentBytes -= bytes;
+    unsentBytes -= AROUND_WRITE_BYTES + bytes;
     if (sending.remove(socket) && hasMore) {
       sending.add(socket);
     }
@@ -76,6 +89,8 @@ final class Sockets {
   }
 
   PortStatus status() {
-    return new PortStatus(open.size(), room.usedBytes(), unsentBytes, receivedFrames, sentFrames, closed);
+    long unansweredFrames = open.stream().mapToLong(NettySocket::unansweredFrames).sum();
+    long bufferBytes = buffers.pinnedHeapMemory() + buffers.pinnedDirectMemory();
+    return new PortStatus(open.size(), unansweredFrames, room.usedBytes(), bufferBytes, receivedFrames, sentFrames, closed);
   }
 }

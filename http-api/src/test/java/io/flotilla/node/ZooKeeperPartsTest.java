@@ -1,0 +1,50 @@
+package io.flotilla.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The rules that join ZooKeeper's block with the rest of a node's settings. Nothing is opened. */
+class ZooKeeperPartsTest {
+  @TempDir
+  private Path folder;
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {
+      "zookeeper.host = 0.0.0.0|must be a loopback address",
+      "zookeeper { host = 0.0.0.0, sasl-users = USERS }|must be a loopback address",
+      "zookeeper { host = 0.0.0.0, tls { certificate = a, key = b } }|either tls.client-ca or sasl-users",
+      "zookeeper.max-frame-size = 2 MiB|must fit into flotilla.raft.max-command-size",
+      "zookeeper.max-frame-size = 2 MiB, raft.max-command-size = 3 MiB|must fit into pekko.remote.artery.advanced.maximum-frame-size",
+      "zookeeper.prot = 1|Did you mean flotilla.zookeeper."})
+  void aNodeRefusesAnOpenDoorAndWrongSizes(String block, String message) {
+    assertThatThrownBy(() -> read(block)).hasMessageContaining("flotilla.zookeeper.").hasMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {
+      "''|false",
+      "zookeeper { port = 0, host = 0.0.0.0 }|false",
+      "insecure = on, zookeeper.host = 0.0.0.0|false",
+      "zookeeper { host = 0.0.0.0, tls { certificate = a, key = b, client-ca = c } }|true",
+      "zookeeper { host = 0.0.0.0, sasl-users = USERS, tls { certificate = a, key = b } }|true"})
+  void aPortBeyondLoopbackTurnsAccessControlOn(String block, boolean controlsAccess) throws IOException {
+    assertThat(read(block).http().controlsAccess()).isEqualTo(controlsAccess);
+  }
+
+  private NodeSettings read(String block) throws IOException {
+    Path users = Files.writeString(folder.resolve("users"), "alice:secret\n");
+    return NodeSettings.from(ConfigFactory.parseString("""
+        flotilla { node.id = n1, persistence.directory = /data/n1, zookeeper.port = 2181 }
+        flotilla.cluster.initial-nodes = [{ id = n1, host = 127.0.0.1, port = 7355 }]
+        flotilla { %s }
+        """.formatted(block.replace("USERS", '"' + users.toString() + '"'))));
+  }
+}
