@@ -15,11 +15,13 @@ const PERMISSIONS = { c: 'create', d: 'delete', r: 'read', w: 'write', a: 'admin
 export const znodeLink = (path, text = keyText(path)) => html.a({ href: link('zookeeper', { path }) }, text);
 export const sessionHref = session => link('zookeeper', { view: 'sessions', session });
 
+const namesIn = path => path.split('/').filter(Boolean);
 const pathOf = (parent, name) => `${parent === '/' ? '' : parent}/${name}`;
 
 /** With the parameter `child`, the list stays at the parent, so that the user can go from one leaf to the next. */
 export function znodes({ parameters, refresh }) {
-  const [path, start, child] = [parameters.get('path') || '/', parameters.get('start'), parameters.get('child')];
+  const path = `/${namesIn(parameters.get('path') ?? '').join('/')}`;
+  const [start, child] = [parameters.get('start'), parameters.get('child')];
   const panel = znodePanel(child ? pathOf(path, child) : path, refresh);
   return async () => {
     const [list, details] = await Promise.all([orProblem(childList({ path, start, child })), orProblem(panel())]);
@@ -33,7 +35,7 @@ const pathSearch = path => form('row search', values => location.hash = link('zo
   field('Path', 'path', { value: path, spellcheck: 'false' }), html.button('Open'));
 
 function ancestors(path, child) {
-  const names = path.split('/').filter(Boolean);
+  const names = namesIn(path);
   const step = depth => {
     const text = depth === 0 ? 'Root' : keyText(names[depth - 1]);
     return html.li(depth === names.length && !child ? text : znodeLink(`/${names.slice(0, depth).join('/')}`, text));

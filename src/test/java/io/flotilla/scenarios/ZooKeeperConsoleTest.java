@@ -23,8 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
 
-/** The console's screen for ZooKeeper, in a real browser. {@link ConsoleTest} has the screen without the port, and without permission. */
+/** The screen for ZooKeeper in a real browser. {@link ConsoleTest} has it without the port, and without permission. */
 @Timeout(600)
 @Tag("slow")
 class ZooKeeperConsoleTest {
@@ -91,8 +93,7 @@ class ZooKeeperConsoleTest {
   }
 
   private void turnsPages() throws IOException {
-    browser.press("shop");
-    browser.press("queue");
+    browser.driver.findElement(By.name("path")).sendKeys(Keys.chord(Keys.CONTROL, "a"), "shop/queue/", Keys.ENTER);
     browser.awaitText("/shop/queue container");
     browser.press("Next page");
     Await.until("the last page has one child", () -> browser.textOf(".labelled").equals("item-0000000100"));

@@ -58,7 +58,9 @@ class AddressesTest {
   @ParameterizedTest
   @CsvSource({"0.0.0.0, 10.0.0.1:2181", "::, 10.0.0.1:2181", "127.0.0.1, 127.0.0.1:2181", "fd00::2, [fd00::2]:2181"})
   void aServicesPortIsAdvertisedWithAnAddressThatClientsCanUse(String host, String advertised) {
-    assertThat(AdvertisedAddresses.ofPort(host, 2181, read("insecure = on, remoting.host = 10.0.0.1").self())).isEqualTo(advertised);
+    NodeSettings node = read("insecure = on, remoting.host = 10.0.0.1");
+
+    assertThat(AdvertisedAddresses.ofPort(host, 2181, node.self())).isEqualTo(advertised);
   }
 
   @ParameterizedTest

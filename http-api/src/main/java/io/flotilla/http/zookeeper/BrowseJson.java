@@ -41,7 +41,8 @@ final class BrowseJson {
   private BrowseJson() {}
 
   static Object ports(List<PortDirectory.OfNode> nodes) {
-    return new Ports(nodes.stream().flatMap(node -> node.address().stream()).distinct().collect(Collectors.joining(",")), nodes);
+    List<String> addresses = nodes.stream().flatMap(node -> node.address().stream()).distinct().toList();
+    return new Ports(String.join(",", addresses), nodes);
   }
 
   static Object summary(TreeReply.Summary tree) {

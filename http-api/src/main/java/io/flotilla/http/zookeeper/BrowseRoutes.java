@@ -64,7 +64,8 @@ public final class BrowseRoutes {
 
   private CompletionStage<HttpResponse> summary(Call call) {
     call.query();
-    return ask(new TreeQuery.Summarize(), "the tree", TreeReply.Summary.class, found -> Answers.json(BrowseJson.summary(found)));
+    return ask(new TreeQuery.Summarize(), "the tree", TreeReply.Summary.class,
+        found -> Answers.json(BrowseJson.summary(found)));
   }
 
   private CompletionStage<HttpResponse> znode(Call call) {
