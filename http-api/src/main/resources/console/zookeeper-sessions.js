@@ -26,7 +26,8 @@ export function sessions({ parameters }) {
 async function sessionList(from, chosen, linkWith) {
   const page = await get(`zookeeper/sessions?${query({ start: from, limit: PAGE_ITEMS })}`);
   const row = ({ id, timeoutMillis, ephemerals, firstEphemeral }) => [
-    html.a({ href: linkWith({ session: id }), 'aria-current': id === chosen && 'true' }, id),
+    html.a({ href: linkWith({ session: id }), 'aria-current': id === chosen && 'true' },
+      html.span({ class: 'key', style: 'white-space: nowrap' }, id)),
     ephemerals === 0 ? marked('quiet', 'none')
       : [znodeLink(firstEphemeral), ephemerals > 1 && ` and ${count(ephemerals - 1)} more`],
     duration(timeoutMillis)];
