@@ -102,7 +102,7 @@ final class Reads {
       case Request.SetWatches again      -> setWatches(again);
     }
     if (watches.isEmpty()) {
-      decideWatches(request, WatchOutcome.SET);
+      watches.addAll(Collections.nCopies(request.watches().size(), WatchOutcome.SET));
     }
     return error;
   }
@@ -176,11 +176,9 @@ final class Reads {
         Record result = dataOrChildren(part);
         Multis.writeSuccess(out, part instanceof Request.GetData ? Opcode.GET_DATA : Opcode.GET_CHILDREN);
         out.write(result);
-        decideWatches(part, WatchOutcome.SET);
       } catch (Refusal refusal) {
         Refusal.unless(refusal.code() != MARSHALLING_ERROR, MARSHALLING_ERROR);
         Multis.writeError(out, refusal.code());
-        decideWatches(part, WatchOutcome.NOT_SET);
       }
       requireRoom(0);
     }
@@ -212,10 +210,6 @@ final class Reads {
   /** Without READ, a one-time watch ends silently. */
   private WatchOutcome ifReadable(Znode znode, WatchOutcome missed) {
     return run.caller().may(Acl.READ, znode.acl()) ? missed : WatchOutcome.NOT_SET;
-  }
-
-  private void decideWatches(Request.Read request, WatchOutcome outcome) {
-    watches.addAll(Collections.nCopies(request.watches().size(), outcome));
   }
 
   private Znode readable(String path) throws Refusal {

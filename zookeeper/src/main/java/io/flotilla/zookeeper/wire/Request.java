@@ -71,13 +71,8 @@ public sealed interface Request {
 
   record WhoAmI() implements Read {}
 
-  /** Its parts are {@link GetData} and {@link GetChildren}. */
-  record MultiRead(List<Read> parts) implements Read {
-    @Override
-    public List<Watch> watches() {
-      return parts.stream().flatMap(part -> part.watches().stream()).toList();
-    }
-  }
+  /** Its parts are {@link GetData} and {@link GetChildren}. As in ZooKeeper, they set no watch, even if they ask for one. */
+  record MultiRead(List<Read> parts) implements Read {}
 
   record AddWatch(Watch watch) implements Read {
     @Override

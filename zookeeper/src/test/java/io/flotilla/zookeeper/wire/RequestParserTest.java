@@ -87,6 +87,13 @@ class RequestParserTest {
   }
 
   @Test
+  void aMultiReadAsksForNoWatch() {
+    Request request = RequestParser.parse(Opcode.MULTI_READ.number(), Bodies.multi(List.of(GET_DATA)));
+
+    assertThat(((Request.Read) request).watches()).isEmpty();
+  }
+
+  @Test
   void aMultiHasAtMostTenThousandParts() {
     assertThat(RequestParser.parse(Opcode.MULTI.number(), Bodies.multi(Collections.nCopies(10_000, CHECK)))).isInstanceOf(Request.Multi.class);
     assertThat(RequestParser.parse(Opcode.MULTI.number(), Bodies.multi(Collections.nCopies(10_001, CHECK))))
