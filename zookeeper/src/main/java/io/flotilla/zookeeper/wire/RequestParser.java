@@ -21,6 +21,7 @@ import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.GetEphemeralsRequest;
 import org.apache.zookeeper.proto.GetSASLRequest;
 import org.apache.zookeeper.proto.MultiHeader;
+import org.apache.zookeeper.proto.ReconfigRequest;
 import org.apache.zookeeper.proto.SetACLRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
 import org.apache.zookeeper.proto.SetWatches;
@@ -35,6 +36,7 @@ public final class RequestParser {
   private static final Set<Opcode> MULTI_PARTS = EnumSet.of(
       Opcode.CREATE, Opcode.CREATE2, Opcode.CREATE_CONTAINER, Opcode.CREATE_TTL, Opcode.DELETE, Opcode.SET_DATA, Opcode.CHECK);
   private static final Set<Opcode> MULTI_READ_PARTS = EnumSet.of(Opcode.GET_DATA, Opcode.GET_CHILDREN);
+  private static final Set<Integer> FLAGS_WITHOUT_TTL = Set.of(0, 1, 2, 3, 4);
   private static final int NO_TTL = -1;
 
   private final Jute.Reader in;
@@ -79,7 +81,7 @@ public final class RequestParser {
       case AUTH                      -> auth(in.read(new AuthPacket()));
       case SASL                      -> new Request.Sasl(orEmpty(in.read(new GetSASLRequest()).getToken()));
       case CLOSE_SESSION             -> new Request.CloseSession();
-      case RECONFIG                  -> new Refused(ErrorCode.RECONFIG_DISABLED);
+      case RECONFIG                  -> reconfig();
     };
   }
 
@@ -91,9 +93,18 @@ public final class RequestParser {
         return Optional.empty();
       }
       Opcode opcode = Opcode.of(header.getType()).filter(allowed::contains).orElseThrow(() -> new IOException("not a part"));
-      parts.add(type.cast(read(opcode)));
+      parts.add(type.cast(part(opcode)));
     }
     return Optional.of(parts);
+  }
+
+  /** ZooKeeper checks these flags while it decodes, so the whole {@code multi} fails, and not only the part. */
+  private Request part(Opcode opcode) throws IOException {
+    Request part = read(opcode);
+    if (part instanceof Request.Create create && opcode != Opcode.CREATE_TTL && !FLAGS_WITHOUT_TTL.contains(create.flags())) {
+      throw new IOException("not the flags of a create without a TTL");
+    }
+    return part;
   }
 
   private static Request tooManyParts() {
@@ -188,6 +199,11 @@ public final class RequestParser {
     return Objects.requireNonNullElse(sent, List.<ACL>of()).stream()
         .map(entry -> new Acl(entry.getPerms(), new Identity(orEmpty(entry.getId().getScheme()), orEmpty(entry.getId().getId()))))
         .toList();
+  }
+
+  private Request reconfig() throws IOException {
+    in.read(new ReconfigRequest());
+    return new Refused(ErrorCode.RECONFIG_DISABLED);
   }
 
   private String onlyPath() throws IOException {

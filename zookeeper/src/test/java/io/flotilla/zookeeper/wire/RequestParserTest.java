@@ -20,6 +20,7 @@ import org.apache.zookeeper.proto.ConnectRequest;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.CreateTTLRequest;
 import org.apache.zookeeper.proto.GetDataRequest;
+import org.apache.zookeeper.proto.ReconfigRequest;
 import org.apache.zookeeper.proto.RemoveWatchesRequest;
 import org.apache.zookeeper.proto.SetACLRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
@@ -27,6 +28,7 @@ import org.apache.zookeeper.proto.SetWatches2;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestParserTest {
   private static final Refused MALFORMED = new Refused(ErrorCode.MARSHALLING_ERROR);
@@ -77,13 +79,26 @@ class RequestParserTest {
   @ParameterizedTest
   @CsvSource({"13, UNIMPLEMENTED", "10, UNIMPLEMENTED", "20, UNIMPLEMENTED", "-10, UNIMPLEMENTED", "16, RECONFIG_DISABLED"})
   void otherOpcodesAreNotServed(int opcode, ErrorCode code) {
-    assertThat(RequestParser.parse(opcode, Bodies.of(CHECK.request()))).isEqualTo(new Refused(code));
+    assertThat(RequestParser.parse(opcode, Bodies.of(new ReconfigRequest(null, "1", null, -1)))).isEqualTo(new Refused(code));
+  }
+
+  @Test
+  void aCutReconfigIsMalformed() {
+    assertThat(RequestParser.parse(Opcode.RECONFIG.number(), new byte[3])).isEqualTo(MALFORMED);
   }
 
   @Test
   void aMultiHasOnlyItsOwnKindsOfParts() {
     assertThat(RequestParser.parse(Opcode.MULTI.number(), Bodies.multi(List.of(CHECK, GET_DATA)))).isEqualTo(MALFORMED);
     assertThat(RequestParser.parse(Opcode.MULTI_READ.number(), Bodies.multi(List.of(GET_DATA, CHECK)))).isEqualTo(MALFORMED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-1, 5, 6, 7})
+  void aMultiWithOtherFlagsThanItsOpcodeAllowsIsMalformed(int flags) {
+    Part create = new Part(Opcode.CREATE, new CreateRequest("/a", null, Bodies.OPEN, flags));
+
+    assertThat(RequestParser.parse(Opcode.MULTI.number(), Bodies.multi(List.of(CHECK, create)))).isEqualTo(MALFORMED);
   }
 
   @Test
