@@ -11,13 +11,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AddressRangeTest {
   @ParameterizedTest
   @CsvSource({"10.1.2.3, 10.1.2.3, true", "10.1.2.3, 10.1.2.4, false", "0.0.0.0/0, 255.0.0.1, true", "0.0.0.0/0, ::1, false",
-      "::1, 0:0:0:0:0:0:0:1, true", "fd00::/8, fd12:0:0:0:0:0:0:1, true", "fd00::/8, fe80:0:0:0:0:0:0:1, false"})
+      "::1, 0:0:0:0:0:0:0:1, true", "fd00::/8, fd12:0:0:0:0:0:0:1, true", "fd00::/8, fe80:0:0:0:0:0:0:1, false",
+      "::ffff:7f00:1, 127.0.0.1, false", "::ffff:7f00:0/104, ::ffff:7f00:1, true"})
   void aRangeContainsTheAddressesWithItsPrefix(String range, String address, boolean contains) {
     assertThat(AddressRange.contains(range, address)).isEqualTo(contains);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "localhost", "10.1.2", "10.1.2.256", "10.1.2.3/", "10.1.2.3/33", "10.1.2.3/-1", "::1/129", ":::", "::1%lo"})
+  @ValueSource(strings = {"", "localhost", "10.1.2", "10.1.2.256", "10.1.2.3/", "10.1.2.3/33", "10.1.2.3/-1", "::1/129", ":::", "::1%lo",
+      "::ffff:127.0.0.1", "::00001"})
   void malformedIdsAreRefused(String id) {
     assertThat(AddressRange.parse(id)).isEmpty();
   }
