@@ -8,6 +8,7 @@ import io.flotilla.zookeeper.tree.TreeReply;
 import io.flotilla.zookeeper.wire.Acl;
 import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Frames;
+import io.flotilla.zookeeper.wire.Jute;
 import io.flotilla.zookeeper.wire.Request;
 import io.flotilla.zookeeper.wire.Watch;
 import java.util.ArrayDeque;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zookeeper.proto.SetSASLResponse;
 
 /**
  * Serves the requests of a connection that has its session. The router repeats and reorders calls, so only one run is in progress.
@@ -30,6 +32,8 @@ import java.util.Optional;
 final class Runs {
   private static final long MAX_UNSENT_BYTES = 8 << 20;
   private static final byte[] NO_BODY = new byte[0];
+  /** The only error with a body. The Java client reads a token from each answer to SASL; without one, it would reconnect forever. */
+  private static final byte[] NO_SASL_TOKEN = new Jute.Writer().write(new SetSASLResponse(null)).take();
 
   private final Shared shared;
   private final Connection connection;
@@ -83,7 +87,7 @@ final class Runs {
   private void startNext() {
     Request first = requests.first().request();
     if (!credentials.isAdmitted() && !(first instanceof Request.Auth || first instanceof Request.Sasl)) {
-      answerAndClose(requests.removeFirst(), ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH, CloseReason.NOT_AUTHENTICATED);
+      answerAndClose(requests.removeFirst(), ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH, NO_BODY, CloseReason.NOT_AUTHENTICATED);
     } else if (first instanceof Request.Local local) {
       serveLocally(requests.removeFirst(), local);
     } else {
@@ -93,25 +97,26 @@ final class Runs {
 
   private void serveLocally(Waiting request, Request.Local local) {
     switch (local) {
-      case Request.Auth auth -> answerAuthentication(request, credentials.onAuth(auth));
-      case Request.Sasl sasl -> answerAuthentication(request, credentials.onSasl(sasl));
-      case Request.Refused(var code) when code == ErrorCode.UNIMPLEMENTED -> answerAndClose(request, code, CloseReason.UNKNOWN_OPCODE);
+      case Request.Auth auth -> answerAuthentication(request, credentials.onAuth(auth), NO_BODY);
+      case Request.Sasl sasl -> answerAuthentication(request, credentials.onSasl(sasl), NO_SASL_TOKEN);
+      case Request.Refused(var code) when code == ErrorCode.UNIMPLEMENTED ->
+          answerAndClose(request, code, NO_BODY, CloseReason.UNKNOWN_OPCODE);
       case Request.Refused(var code) -> answerLocally(request, code, NO_BODY);
       case Request.Ping _ -> throw new IllegalStateException("a ping is never queued");
     }
   }
 
-  private void answerAuthentication(Waiting request, Optional<byte[]> body) {
+  private void answerAuthentication(Waiting request, Optional<byte[]> body, byte[] bodyOfFailure) {
     body.ifPresentOrElse(bytes -> answerLocally(request, ErrorCode.OK, bytes),
-        () -> answerAndClose(request, ErrorCode.AUTH_FAILED, CloseReason.NOT_AUTHENTICATED));
+        () -> answerAndClose(request, ErrorCode.AUTH_FAILED, bodyOfFailure, CloseReason.NOT_AUTHENTICATED));
   }
 
   private void answerLocally(Waiting request, ErrorCode code, byte[] body) {
     outbox.addAnswer(Frames.answer(request.xid(), lastZxid, code, body), request);
   }
 
-  private void answerAndClose(Waiting request, ErrorCode code, CloseReason reason) {
-    answerLocally(request, code, NO_BODY);
+  private void answerAndClose(Waiting request, ErrorCode code, byte[] body, CloseReason reason) {
+    answerLocally(request, code, body);
     outbox.flush();
     close(reason);
   }
