@@ -33,6 +33,7 @@ final class Connection {
   private Attachment attachment = new Attachment(0, 0);
   private Duration timeout = Duration.ZERO;
   private long heardNanos;
+  private boolean hasFailedRenewal;
 
   Connection(Shared shared, ClientSocket socket) {
     this.shared = shared;
@@ -127,7 +128,13 @@ final class Connection {
     shared.renewals.mark(this);
   }
 
+  void onRenewalFailed() {
+    hasFailedRenewal = true;
+    shared.renewals.mark(this);
+  }
+
   void onRenewed(long sentNanos) {
+    hasFailedRenewal = false;
     serving().ifPresent(serving -> {
       serving.outbox().onRenewed(sentNanos);
       serving.runs().proceed();
@@ -150,11 +157,16 @@ final class Connection {
     long nowNanos = shared.nanos();
     if (nowNanos - heardNanos > timeout.toNanos()) {
       close(CloseReason.SILENT);
-    } else if (serving.runs().isOverdue(nowNanos)) {
+    } else if (serving.runs().isOverdue(nowNanos) || isSessionInDanger(serving)) {
       close(CloseReason.NO_ANSWER);
     } else if (nowNanos - serving.attachedNanos() > AUTHENTICATION_NANOS && !credentials.isAdmitted()) {
       close(CloseReason.NOT_AUTHENTICATED);
     }
+  }
+
+  /** An idle client would give up only when its session is about to expire. It needs time to reach another node. */
+  private boolean isSessionInDanger(Serving serving) {
+    return hasFailedRenewal && serving.outbox().nanosSinceRenewal() > timeout.toNanos() / 4 * 3;
   }
 
   /** Ends the connection because a call has not given the expected reply. The client gets no error, since a write may still happen. */

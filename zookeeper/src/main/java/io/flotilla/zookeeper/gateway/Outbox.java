@@ -48,8 +48,13 @@ final class Outbox {
     renewalSentNanos = sentNanos;
   }
 
+  /** Since the last confirmed renewal was sent. */
+  long nanosSinceRenewal() {
+    return shared.nanos() - renewalSentNanos;
+  }
+
   boolean isSessionSurelyAlive() {
-    return shared.nanos() - renewalSentNanos < thirdOfTimeoutNanos;
+    return nanosSinceRenewal() < thirdOfTimeoutNanos;
   }
 
   void maybeFlush() {
