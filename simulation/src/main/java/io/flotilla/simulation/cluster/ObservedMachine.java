@@ -8,10 +8,10 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /** A state machine that lets laws see its commands and queries. A subclass overrides the methods that it observes. */
-abstract class ObservedMachine implements StateMachine {
+public abstract class ObservedMachine implements StateMachine {
   private final StateMachine machine;
 
-  ObservedMachine(StateMachine machine) {
+  protected ObservedMachine(StateMachine machine) {
     this.machine = machine;
   }
 

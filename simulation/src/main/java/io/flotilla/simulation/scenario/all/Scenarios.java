@@ -45,6 +45,7 @@ import io.flotilla.simulation.scenario.transaction.QueueScenarios;
 import io.flotilla.simulation.scenario.transaction.SalvageScenario;
 import io.flotilla.simulation.scenario.transaction.TransactionFailures;
 import io.flotilla.simulation.scenario.transaction.TransactionScenarios;
+import io.flotilla.simulation.scenario.zookeeper.ZooKeeperScenarios;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -64,7 +65,7 @@ public final class Scenarios {
       MapReduceScenarios.all(),
       BackupScenarios.all(), RestoreScenarios.all(),
       List.of(AccessScenario.scenario(), Playground.scenario(), SalvageScenario.scenario()), AddScenarios.all(),
-      CacheScenarios.all())
+      CacheScenarios.all(), ZooKeeperScenarios.all())
       .flatMap(List::stream).toList();
 
   private Scenarios() {}

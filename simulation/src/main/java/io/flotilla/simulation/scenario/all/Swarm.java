@@ -13,6 +13,7 @@ import io.flotilla.simulation.scenario.cluster.ShardSwarm;
 import io.flotilla.simulation.scenario.coordination.CoordinationScenarios;
 import io.flotilla.simulation.scenario.transaction.AddSwarm;
 import io.flotilla.simulation.scenario.transaction.TransactionSwarm;
+import io.flotilla.simulation.scenario.zookeeper.ZooKeeperScenarios;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +33,7 @@ public final class Swarm {
 
   public static List<Scenario> all() {
     return List.of(raft(), store(), shards(), PlacementSwarm.scenario(), CoordinationScenarios.swarm(), TransactionSwarm.scenario(),
-        BackupSwarm.backups(), BackupSwarm.restores(), AddSwarm.scenario(), CacheSwarm.scenario());
+        BackupSwarm.backups(), BackupSwarm.restores(), AddSwarm.scenario(), CacheSwarm.scenario(), ZooKeeperScenarios.swarm());
   }
 
   /** A Raft group with clients that propose and read. */

@@ -61,7 +61,7 @@ public final class ShardSwarm {
   }
 
   /** Stops a node for a while, in one of three ways. */
-  static void fail(Node node, RandomGenerator random) {
+  public static void fail(Node node, RandomGenerator random) {
     World world = node.world();
     Duration pause = Duration.ofMillis(10 + random.nextInt(random.nextInt(4) > 0 ? 500 : (int) LONGEST_FAULT.toMillis()));
     switch (random.nextInt(3)) {

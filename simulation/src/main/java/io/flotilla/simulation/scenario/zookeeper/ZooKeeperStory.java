@@ -1,0 +1,217 @@
+package io.flotilla.simulation.scenario.zookeeper;
+
+import static io.flotilla.simulation.law.LawBroken.require;
+
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.Service;
+import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.simulation.cluster.ClusterSimulation;
+import io.flotilla.simulation.world.Delay;
+import io.flotilla.simulation.world.LinkConditions;
+import io.flotilla.simulation.world.Node;
+import io.flotilla.simulation.world.World;
+import io.flotilla.zookeeper.ZooKeeperService;
+import io.flotilla.zookeeper.gateway.CloseReason;
+import io.flotilla.zookeeper.gateway.Gateway;
+import io.flotilla.zookeeper.gateway.GatewayEvents;
+import io.flotilla.zookeeper.gateway.GatewaySettings;
+import io.flotilla.zookeeper.gateway.TreeClient;
+import io.flotilla.zookeeper.gateway.TreeOutcome;
+import io.flotilla.zookeeper.tree.TreeCommand;
+import io.flotilla.zookeeper.tree.TreeStateMachine;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** A cluster whose nodes all have a gateway, with its clients and its laws. The nodes n1 to n3 found it. */
+final class ZooKeeperStory {
+  static final String PROGRESS = "Progress";
+  static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final int VOTERS = 3;
+  private static final int MAX_FRAME_BYTES = 1_048_575;
+  private static final GatewaySettings SETTINGS = new GatewaySettings(SessionLaws.TIMEOUT, SessionLaws.TIMEOUT,
+      ModelTree.CONTAINER_DELAY, MAX_FRAME_BYTES, 1_000, 10_000, List.of(), false);
+
+  /** {@code config} has lines of {@code application.conf}. */
+  record Setup(int nodes, long historyBytes, String config) {
+    static final Setup USUAL = new Setup(VOTERS, TreeStateMachine.HISTORY_BYTES, "");
+
+    Setup withNodes(int count) {
+      return new Setup(count, historyBytes, config);
+    }
+
+    Setup withHistoryBytes(long bytes) {
+      return new Setup(nodes, bytes, config);
+    }
+
+    Setup withConfig(String lines) {
+      return new Setup(nodes, historyBytes, lines);
+    }
+  }
+
+  final World world;
+  final ClusterSimulation cluster;
+  final TreeLaws laws;
+  private final ObservedTree.Replicas replicas = new ObservedTree.Replicas();
+  private final Map<String, Gateway> gateways = new HashMap<>();
+  private final List<SimulatedClient> clients = new ArrayList<>();
+  private int lastValue;
+
+  ZooKeeperStory(World world) {
+    this(world, Setup.USUAL);
+  }
+
+  ZooKeeperStory(World world, Setup setup) {
+    this.world = world;
+    laws = new TreeLaws(world);
+    cluster = ClusterSimulation.of(world, VOTERS, setup.nodes() - VOTERS).config(setup.config())
+        .with(node -> startService(node, setup.historyBytes()));
+    world.nodes().forEach(Node::start);
+    expect(() -> cluster.leader(TreeClient.GROUP).isPresent() && group().settled() && group().replicas().size() == VOTERS,
+        "the tree gets no group");
+  }
+
+  private Service startService(NodeContext context, long historyBytes) {
+    Node node = world.node(context.self().id());
+    ZooKeeperService service =
+        ZooKeeperService.start(context, SETTINGS, () -> Instant.ofEpochMilli(node.clock().millis()), GatewayEvents.NONE, historyBytes);
+    gateways.put(node.id(), service.gateway().orElseThrow());
+    return new Service() {
+      @Override
+      public Map<String, MachineFactory> kinds() {
+        Map<String, MachineFactory> kinds = new TreeMap<>(service.kinds());
+        kinds.replaceAll((_, real) -> (group, generation) -> new ObservedTree(real.create(group, generation), world, laws, replicas));
+        return kinds;
+      }
+
+      @Override
+      public SortedSet<String> wantedGroups() {
+        return service.wantedGroups();
+      }
+    };
+  }
+
+  // Nodes
+
+  GroupEntry group() {
+    return cluster.registry().groups().get(TreeClient.GROUP);
+  }
+
+  Node leader() {
+    expect(() -> cluster.leader(TreeClient.GROUP).isPresent(), "the tree has no leader");
+    return world.node(cluster.leader(TreeClient.GROUP).orElseThrow());
+  }
+
+  /** The first or the second follower. */
+  Node follower(int index) {
+    Node leader = leader();
+    return group().replicas().keySet().stream().map(world::node).filter(node -> node != leader).toList().get(index);
+  }
+
+  /** Delays each message between nodes by a random time, so that messages overtake each other. */
+  void reorderMessages() {
+    world.network().setConditions(new LinkConditions(Delay.micros(50, 10_000), Delay.micros(50, 10_000), 0, 0, 0, 0));
+  }
+
+  TreeClient tree(Node node) {
+    return new TreeClient(cluster.groups(node.id()), node.time());
+  }
+
+  /** Sends a late copy of a command that has been applied, as a router may. */
+  CompletionStage<TreeOutcome> repeat(Node from, TreeCommand command) {
+    return tree(from).send(command, true, LIMIT);
+  }
+
+  /** Repeats all commands of a type so far, and waits until they are applied. */
+  void repeatAll(Class<? extends TreeCommand> type) {
+    List<TreeCommand> old = laws.commands().stream().filter(type::isInstance).toList();
+    require(!old.isEmpty(), PROGRESS, "there was no %s", type.getSimpleName());
+    old.forEach(command -> world.kernel().await(repeat(leader(), command)));
+  }
+
+  // Clients
+
+  /** A client that uses these nodes in turn. It is not connected yet. */
+  SimulatedClient newClient(List<Node> nodes) {
+    RandomGenerator random = world.newRandom();
+    SimulatedClient client = new SimulatedClient(world, laws,
+        (node, listener) -> new SimulatedSocket(world.node(node), gateways.get(node), laws.sessions, random, listener),
+        nodes.stream().map(Node::id).toList());
+    clients.add(client);
+    return client;
+  }
+
+  SimulatedClient connect(Node... nodes) {
+    SimulatedClient client = newClient(List.of(nodes));
+    awaitIdle(client);
+    return client;
+  }
+
+  /** Writes a new value, whatever the version. */
+  Op.SetData set(String path) {
+    return new Op.SetData(path, "v" + ++lastValue, Wire.ANY_VERSION);
+  }
+
+  void create(SimulatedClient client, Op.Mode mode, String... paths) {
+    call(client, Stream.of(paths).map(path -> new Op.Create(path, mode)).toArray(Op[]::new));
+  }
+
+  /** Sends the requests at once. All must succeed. */
+  void call(SimulatedClient client, Op... ops) {
+    Stream.of(ops).map(client::send).toList().forEach(call -> expectAnswer(call, Wire.OK));
+  }
+
+  void expectAnswer(Call call, int error) {
+    require(world.kernel().until(call::isDone, LIMIT), PROGRESS, "%s does not end", call);
+    require(call.hasAnswer(error), PROGRESS, "%s ends with %s instead of %d", call, call.error, error);
+  }
+
+  void awaitIdle(SimulatedClient client) {
+    expect(() -> client.isIdle() || client.hasEnded(), "a client lacks a connection, an answer or an event");
+    require(!client.hasEnded(), PROGRESS, "session %d has ended", client.sessionId());
+  }
+
+  void silenceAll() {
+    clients.forEach(SimulatedClient::fallSilent);
+  }
+
+  void expectLosses(SimulatedClient client, CloseReason... reasons) {
+    require(client.losses().equals(List.of(reasons)), PROGRESS, "the connections have ended with %s instead of %s", client.losses(),
+        List.of(reasons));
+  }
+
+  // Time
+
+  void advance(int millis) {
+    world.advance(Duration.ofMillis(millis));
+  }
+
+  void expect(BooleanSupplier condition, String otherwise) {
+    require(world.kernel().until(condition, LIMIT), PROGRESS, "%s", otherwise);
+  }
+
+  /** The group must have a leader during this time. */
+  void expectExpiry(Set<Long> sessionIds) {
+    boolean haveEnded = world.kernel().until(() -> Collections.disjoint(laws.sessions.alive(), sessionIds), SessionLaws.TIMEOUT.plusSeconds(1));
+    require(haveEnded, SessionLaws.SILENT_ONES_END, "of %s, %s are alive", sessionIds, laws.sessions.alive());
+  }
+
+  /** Each client must get its remaining answers and events without a further request. Then a new client reads the whole tree. */
+  void end() {
+    expect(() -> clients.stream().allMatch(client -> client.hasEnded() || client.isIdle()), "a client lacks an answer or an event");
+    SimulatedClient reader = connect(leader());
+    laws.history.latest().paths().forEach(path -> reader.send(new Op.GetData(path, false)));
+    awaitIdle(reader);
+  }
+}
