@@ -7,7 +7,7 @@ paths:
     get:
       operationId: createBackup
       tags: [backup]
-      summary: Download all keys of one moment, and the names
+      summary: Download all keys of one moment, the names and ZooKeeper's tree
       security: [token: [admin]]
       parameters:
         - name: id
@@ -17,6 +17,10 @@ paths:
         - name: keys-only
           in: query
           description: Must be true if the cluster has groups of an application's state machines, because the file lacks them.
+          schema: {type: boolean, default: false}
+        - name: without-tree
+          in: query
+          description: Leaves out ZooKeeper's tree.
           schema: {type: boolean, default: false}
       responses:
         '200':

@@ -21,6 +21,7 @@ import io.flotilla.cli.store.KvCommand;
 import io.flotilla.cli.store.LeaseCommand;
 import io.flotilla.cli.store.LockCommand;
 import io.flotilla.cli.store.WatchCommand;
+import io.flotilla.cli.zookeeper.ZkCommand;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.node.NodeMain;
 import io.flotilla.os.StandardStreams;
@@ -40,7 +41,7 @@ import picocli.CommandLine.ScopeType;
     description = "A strongly consistent, replicated data platform.",
     subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class, UpgradeCommand.class, KvCommand.class, WatchCommand.class,
       LeaseCommand.class, LockCommand.class, GroupsCommand.class, NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class,
-      TransactionsCommand.class, AccessCommand.class, BackupCommand.class, RestoredCommand.class,
+      TransactionsCommand.class, AccessCommand.class, BackupCommand.class, RestoredCommand.class, ZkCommand.class,
       MapReduceCommand.class, BenchCommand.class, SimulateCommand.class, CompletionCommand.class},
     footer = {"", "Exit status: 0 success, 1 failed, 2 wrong usage."})
 final class FlotillaCommand {

@@ -9,6 +9,7 @@ import io.flotilla.kv.salvage.Source;
 import io.flotilla.kv.salvage.Survivor;
 import io.flotilla.kv.salvage.Verdicts;
 import io.flotilla.text.Printable;
+import io.flotilla.zookeeper.gateway.TreeClient;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -61,8 +62,9 @@ final class Report {
     lines.add(ofMeta(base));
     salvage.groups().forEach(group -> lines.add(ofGroup(group, fromReplicas)));
     salvage.lostGroups().forEach(group -> lines.add(group + ": no replica is left."));
-    salvage.otherGroups().forEach(group ->
-        lines.add("%s: left out, because a backup has no groups of the kind %s.".formatted(group, GroupKinds.of(group))));
+    salvage.otherGroups().forEach(group -> lines.add(group.equals(TreeClient.GROUP)
+        ? group + ": left out. To get ZooKeeper's tree from an earlier backup, run: flotilla backup restore --only-tree FILE"
+        : "%s: left out, because a backup has no groups of the kind %s.".formatted(group, GroupKinds.of(group))));
     for (Source source : salvage.sources()) {
       if (fromBase.containsKey(source)) {
         lines.add(ofBase(source, fromBase.get(source), base.orElseThrow()));

@@ -3,6 +3,8 @@ package io.flotilla.backup;
 import io.flotilla.cluster.access.AccessList;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.SavedKey;
+import io.flotilla.zookeeper.tree.SavedZnode;
+import io.flotilla.zookeeper.tree.Tally;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +27,8 @@ public final class BackupReader implements Closeable {
   private Optional<BackupSummary> summary = Optional.empty();
   private long keys;
   private long bytes;
+  private Tally znodes = Tally.EMPTY;
+  private long znodeBytes;
 
   /** Reads the header, the names and the tokens. Closes the stream if that fails. */
   public static BackupReader open(InputStream in) throws IOException {
@@ -69,10 +73,25 @@ public final class BackupReader implements Closeable {
     return AccessLines.write(withTokens ? access : new AccessList(0, access.names(), new TreeMap<>()));
   }
 
-  /** The next key. Empty once the last line and the end of the input are verified. */
+  /** The next znode of ZooKeeper's tree. Empty after the last one. They come before the keys. */
+  public Optional<SavedZnode> nextZnode() throws IOException {
+    if (keys > 0 || header.treeZxid().isEmpty() || !ZnodeLines.isOne(line)) {
+      return Optional.empty();
+    }
+    SavedZnode znode = ZnodeLines.read(line);
+    znodes = znodes.plus(znode);
+    znodeBytes += znode.dataBytes();
+    advance();
+    return Optional.of(znode);
+  }
+
+  /** The next key, after any unread znodes. Empty once the last line and the end of the input are verified. */
   public Optional<SavedKey> next() throws IOException {
     if (summary.isPresent()) {
       return Optional.empty();
+    }
+    while (nextZnode().isPresent()) {
+      // They are verified and counted.
     }
     if (keys > 0) {
       advance();
@@ -146,6 +165,6 @@ public final class BackupReader implements Closeable {
     if (lines.next().isPresent()) {
       throw new BadFileException("line " + lines.number(), "nothing may follow the line with the checksum");
     }
-    summary = Optional.of(new BackupSummary(header, keys, bytes, access.names().size(), sha256));
+    summary = Optional.of(new BackupSummary(header, keys, bytes, access.names().size(), znodes, znodeBytes, sha256));
   }
 }

@@ -1,9 +1,14 @@
 package io.flotilla.backup;
 
+import io.flotilla.zookeeper.tree.Tally;
+
 /**
  * What a verified backup contains.
  *
  * @param bytes of all keys and values
+ * @param znodes those of ZooKeeper's tree. None if the header has no zxid
+ * @param znodeBytes of their data
  * @param sha256 of all lines but the last, in hexadecimal. It identifies the backup
  */
-public record BackupSummary(BackupHeader header, long keys, long bytes, int names, String sha256) {}
+public record BackupSummary(BackupHeader header, long keys, long bytes, int names, Tally znodes, long znodeBytes,
+    String sha256) {}

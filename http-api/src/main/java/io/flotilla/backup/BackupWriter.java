@@ -4,6 +4,7 @@ import io.flotilla.cluster.access.AccessList;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.SavedKey;
 import io.flotilla.text.Utf8;
+import io.flotilla.zookeeper.tree.SavedZnode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.HexFormat;
@@ -20,6 +21,15 @@ public final class BackupWriter implements AutoCloseable {
     out = new SealedGzip.Output(target);
     add(header.toLine());
     add(AccessLines.write(access));
+  }
+
+  /** Adds a znode. The header must have a zxid, and the znodes must come before the keys. */
+  public void write(SavedZnode znode) throws IOException {
+    byte[] line = ZnodeLines.write(znode);
+    if (line.length > Lines.MAX_BYTES) {
+      throw new IOException(znode.describe("its line in a backup must have at most %s MiB".formatted(Lines.MAX_BYTES >> 20)));
+    }
+    add(line);
   }
 
   /**

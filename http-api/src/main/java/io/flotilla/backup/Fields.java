@@ -204,6 +204,13 @@ public final class Fields {
     return new Fields(place, path + name + ".", required(name));
   }
 
+  List<Fields> objects(String name) throws BadFileException {
+    if (!required(name).isArray() || !required(name).valueStream().allMatch(JsonNode::isObject)) {
+      throw wrong(name, "must be an array of objects");
+    }
+    return required(name).valueStream().map(element -> new Fields(place, path + name + ".", element)).toList();
+  }
+
   /** The names of the fields, for a message. */
   String names() {
     return shown(object.propertyStream().map(Map.Entry::getKey).toList().toString());

@@ -14,9 +14,15 @@ import io.flotilla.kv.client.KvSettings;
 import io.flotilla.kv.service.KvService;
 import io.flotilla.metrics.ShardMetrics;
 import io.flotilla.metrics.StoreGauges;
+import io.flotilla.zookeeper.gateway.TreeClient;
+import io.flotilla.zookeeper.transfer.TreeBackup;
+import io.flotilla.zookeeper.transfer.ZnodeLimits;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
@@ -24,10 +30,12 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 final class KvParts implements ServiceParts {
   private final KvSettings settings;
   private final long moveBytesPerSecond;
+  private final ZnodeLimits znodeLimits;
 
   KvParts(Config config) {
     settings = KvSettings.from(config);
     moveBytesPerSecond = PlacementSettings.from(config).moveBytesPerSecond();
+    znodeLimits = ZnodeLimits.from(config);
   }
 
   @Override
@@ -37,10 +45,13 @@ final class KvParts implements ServiceParts {
     KvService store = new KvService(node, settings, moveBytesPerSecond, shardMetrics);
     AccessClient access = new AccessClient(node.groups());
     Executor blocking = node.system().dispatchers().lookup(DispatcherSelector.blocking());
+    Supplier<TreeBackup> trees =
+        () -> new TreeBackup(new TreeClient(node.groups(), node.time()), znodeLimits, ThreadLocalRandom.current().nextLong());
     List<Route> routes = Stream.of(
         StoreRoutes.of(store.client(), store.shards(), node.directory(), http, metrics),
         new CacheRoutes(store.caches(), http, metrics).routes(),
-        new BackupRoutes(store.backups(), access, () -> node.directory().latest().members().keySet(), blocking).routes(),
+        new BackupRoutes(store.backups(), access, () -> node.directory().latest().members().keySet(), Optional.of(trees),
+            blocking).routes(),
         new RestoreRoutes(store.restores(), access, http, blocking).routes()).flatMap(List::stream).toList();
     return new Started(List.of(store), routes, new StoreGauges(metrics, node.groups()));
   }

@@ -7,6 +7,7 @@ import io.flotilla.http.HttpContext;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.http.Route;
 import io.flotilla.http.zookeeper.BrowseRoutes;
+import io.flotilla.http.zookeeper.ImportRoutes;
 import io.flotilla.metrics.GaugeRefresh;
 import io.flotilla.metrics.TreeGauges;
 import io.flotilla.metrics.ZooKeeperMetrics;
@@ -22,13 +23,16 @@ import io.flotilla.zookeeper.socket.FourLetterWords;
 import io.flotilla.zookeeper.socket.PortSettings;
 import io.flotilla.zookeeper.socket.ServerStates;
 import io.flotilla.zookeeper.socket.ZooKeeperPort;
+import io.flotilla.zookeeper.transfer.ZnodeLimits;
 import io.flotilla.zookeeper.tree.TreeStateMachine;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,9 +41,13 @@ final class ZooKeeperParts implements ServiceParts {
   private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperParts.class);
 
   private final Optional<ZooKeeperSettings> settings;
+  private final ZnodeLimits znodeLimits;
+  private final Duration containerDelay;
 
   ZooKeeperParts(Config config) {
     settings = ZooKeeperSettings.isOn(config) ? Optional.of(checked(config)) : Optional.empty();
+    znodeLimits = ZnodeLimits.from(config);
+    containerDelay = SettingsReader.of(config).duration(ZooKeeperSettings.BLOCK + ".container-delay");
   }
 
   private static ZooKeeperSettings checked(Config config) {
@@ -69,6 +77,8 @@ final class ZooKeeperParts implements ServiceParts {
   public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
     List<Route> routes = new ArrayList<>();
     routes.addAll(browseRoutes(node, http));
+    routes.addAll(new ImportRoutes(new TreeClient(node.groups(), node.time()), node.directory(), znodeLimits, containerDelay,
+        http.bodies(), node.system().dispatchers().lookup(DispatcherSelector.blocking())).routes());
     TreeGauges gauges = new TreeGauges(metrics, node.groups());
     return settings.map(on -> startWithPort(on, node, metrics, routes, gauges))
         .orElseGet(() -> new Started(List.of(ZooKeeperService.withoutGateway()), routes, gauges));

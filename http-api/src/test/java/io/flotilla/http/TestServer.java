@@ -33,6 +33,7 @@ import io.flotilla.http.server.HttpServer;
 import io.flotilla.http.store.CacheRoutes;
 import io.flotilla.http.store.StoreRoutes;
 import io.flotilla.http.zookeeper.BrowseRoutes;
+import io.flotilla.http.zookeeper.ImportRoutes;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.backup.Backups;
 import io.flotilla.kv.backup.Restores;
@@ -47,6 +48,7 @@ import io.flotilla.raft.machine.SectionedStateMachine;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.zookeeper.gateway.TreeClient;
+import io.flotilla.zookeeper.transfer.ZnodeLimits;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -57,6 +59,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -128,6 +131,8 @@ final class TestServer implements AutoCloseable {
         new BackupRoutes(new Backups(NO_GROUPS, new ClientTime(system, clock), Random::new), access, Runnable::run).routes(),
         new RestoreRoutes(new Restores(NO_GROUPS, NO_PLANNER, new ClientTime(system, clock), settings.maxValueBytes()),
             access, http, Runnable::run).routes(),
+        new ImportRoutes(new TreeClient(NO_GROUPS, new ClientTime(system, clock)), directory, ZnodeLimits.from(config),
+            Duration.ofMinutes(1), http.bodies(), Runnable::run).routes(),
         new JobRoutes(jobs, SettingsReader.of(config).absolutePaths("flotilla.mapreduce.folders"), http.bodies()).routes(),
         new BrowseRoutes(new TreeClient(tree, new ClientTime(system, clock)), tree.directory, tree::ports, http.reads()).routes(),
         new AccessRoutes(access, settings, http.bodies()).routes(),

@@ -13,6 +13,7 @@ import io.flotilla.cli.common.Quantities;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /** Verifies and describes backups, for all subcommands. */
@@ -30,14 +31,29 @@ public final class BackupFiles {
 
   /** Such as "2 keys (14 B) and 1 name, from 2030-01-31T12:00:00Z". */
   public static String describe(BackupSummary summary) {
-    return "%s (%s) and %s, from %s".formatted(Quantities.count(summary.keys(), "key"), Quantities.bytes(summary.bytes()),
-        Quantities.count(summary.names(), "name"), summary.header().time().truncatedTo(ChronoUnit.SECONDS));
+    return describe(summary, summary.header().treeZxid().isPresent());
+  }
+
+  static String describe(BackupSummary summary, boolean withTree) {
+    return "%s (%s)%s and %s, from %s".formatted(Quantities.count(summary.keys(), "key"), Quantities.bytes(summary.bytes()),
+        withTree ? ", " + describeTree(summary) : "", Quantities.count(summary.names(), "name"), timeOf(summary));
+  }
+
+  static String describeTree(BackupSummary summary) {
+    return "%s (%s)".formatted(Quantities.count(summary.znodes().znodes(), "znode"), Quantities.bytes(summary.znodeBytes()));
+  }
+
+  static Instant timeOf(BackupSummary summary) {
+    return summary.header().time().truncatedTo(ChronoUnit.SECONDS);
   }
 
   public static ObjectNode jsonOf(BackupSummary summary) {
-    return JSON.createObjectNode().put("time", summary.header().time().toString()).put("version", summary.header().version())
+    ObjectNode json = JSON.createObjectNode().put("time", summary.header().time().toString()).put("version", summary.header().version())
         .put("revision", summary.header().revision()).put("keys", summary.keys()).put("bytes", summary.bytes())
         .put("names", summary.names()).put("sha256", summary.sha256());
+    summary.header().treeZxid().ifPresent(zxid -> json.putObject("tree").put("znodes", summary.znodes().znodes())
+        .put("bytes", summary.znodeBytes()).put("zxid", zxid));
+    return json;
   }
 
   static BackupSummary read(Path file, PrintWriter err) throws IOException {

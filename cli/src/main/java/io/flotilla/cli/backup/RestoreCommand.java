@@ -10,9 +10,11 @@ import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.common.Retries;
+import io.flotilla.cli.zookeeper.RemoteTree;
 import io.flotilla.kv.SavedKey;
 import io.flotilla.kv.backup.Outline;
 import io.flotilla.kv.backup.Restores;
+import io.flotilla.terminal.Interruption;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -26,10 +28,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code flotilla backup restore}. It reads the file twice: first to verify it, and then to send its keys. */
+/** {@code flotilla backup restore}. It verifies the whole file, and then reads it again to send its znodes and its keys. */
 @Command(name = "restore", description = "Restores a backup into a running, empty cluster of any size. Needs admin.",
     footer = {"", "The cluster serves no keys until the restore has ended. If it is stopped, the same command continues it."})
 final class RestoreCommand implements Callable<Integer> {
@@ -48,32 +51,72 @@ final class RestoreCommand implements Callable<Integer> {
   @Option(names = "--tokens", description = "also restore the access tokens, even those that were revoked after the backup")
   private boolean withTokens;
 
+  @Option(names = "--without-tree", description = "leave out ZooKeeper's tree")
+  private boolean withoutTree;
+
+  @Option(names = "--only-tree", description = "restore only ZooKeeper's tree; the cluster may have keys")
+  private boolean onlyTree;
+
   @Option(names = "--json", description = "print JSON")
   private boolean json;
 
+  private record Verified(BackupSummary summary, Outline outline) {}
+
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws IOException, InterruptedException {
+    if (onlyTree && (withoutTree || withTokens)) {
+      throw new ParameterException(spec.commandLine(), "--only-tree cannot be combined with --without-tree or --tokens.");
+    }
     if (InputFile.isStandardInput(file) || (Files.exists(file) && !Files.isRegularFile(file))) {
       throw new CommandFailedException(InputFile.nameOf(file) + " must be a regular file, because it is read twice");
     }
     RestoreApi cluster = new RestoreApi(new Retries(endpoints.open(ANSWER_LIMIT), Retries.USUAL_LIMIT, err()));
     try {
-      Outline outline = verify();
-      restore(cluster, outline, cluster.begin(outline));
+      Verified backup = verify();
+      if (onlyTree) {
+        restoreOnlyTree(backup.summary());
+      } else {
+        restore(cluster, backup.outline(), begin(cluster, backup));
+      }
       return 0;
     } catch (BadFileException bad) {
       throw new CommandFailedException(InputFile.nameOf(file) + ": " + bad.getMessage(), bad);
     }
   }
 
-  private Outline verify() throws IOException {
+  private Restores.Begun begin(RestoreApi cluster, Verified backup) throws IOException, InterruptedException {
+    Outline outline = backup.outline();
+    return restoresTree(backup.summary())
+        ? Interruption.reaching(() -> treeOf(backup.summary()).around(() -> cluster.begin(outline), outline.keys() > 0))
+        : cluster.begin(outline);
+  }
+
+  private void restoreOnlyTree(BackupSummary summary) throws IOException, InterruptedException {
+    if (!restoresTree(summary)) {
+      throw new BadFileException("the backup has no ZooKeeper tree");
+    }
+    Interruption.reaching(() -> treeOf(summary).around(() -> summary, false));
+    spec.commandLine().getOut().println(json ? BackupFiles.jsonOf(summary)
+        : "Restored %s, from %s.".formatted(BackupFiles.describeTree(summary), BackupFiles.timeOf(summary)));
+  }
+
+  private boolean restoresTree(BackupSummary summary) {
+    return summary.header().treeZxid().isPresent() && !withoutTree;
+  }
+
+  private TreeRestore treeOf(BackupSummary summary) throws IOException {
+    return new TreeRestore(new RemoteTree(endpoints, err()), file, summary, this::say);
+  }
+
+  private Verified verify() throws IOException {
     try (ProgressDisplay progress = ProgressDisplay.ofFile(err(), "verifying", file);
         BackupReader reader = BackupReader.open(progress.counting(InputFile.open(file)))) {
       Outline.Builder outline = new Outline.Builder();
       for (Optional<SavedKey> saved = reader.next(); saved.isPresent(); saved = reader.next()) {
         outline.add(saved.get());
       }
-      return outline.build(reader.summary().sha256(), reader.header().time(), reader.header().revision());
+      return new Verified(reader.summary(),
+          outline.build(reader.summary().sha256(), reader.header().time(), reader.header().revision()));
     }
   }
 
@@ -121,7 +164,8 @@ final class RestoreCommand implements Callable<Integer> {
 
   private void print(BackupSummary summary, long revision) {
     spec.commandLine().getOut().println(json ? BackupFiles.jsonOf(summary).put("continuesAtRevision", revision)
-        : "Restored %s. The cluster continues at revision %s.".formatted(BackupFiles.describe(summary), revision));
+        : "Restored %s. The cluster continues at revision %s."
+            .formatted(BackupFiles.describe(summary, restoresTree(summary)), revision));
   }
 
   private void say(String line) {

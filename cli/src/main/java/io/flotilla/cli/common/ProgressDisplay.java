@@ -23,7 +23,7 @@ public final class ProgressDisplay implements AutoCloseable {
   private static final long MEBIBYTE = 1 << 20;
 
   /** What a step counts. */
-  public enum Unit { BYTES, KEYS }
+  public enum Unit { BYTES, KEYS, ZNODES }
 
   private final PrintWriter err;
   private final String step;
@@ -81,15 +81,19 @@ public final class ProgressDisplay implements AutoCloseable {
     bar.ifPresent(ProgressBar::close);
   }
 
+  private String noun() {
+    return unit == Unit.ZNODES ? "znode" : "key";
+  }
+
   private void show() {
     Duration elapsed = Duration.ofNanos(System.nanoTime() - shownNanos);
     shownNanos = System.nanoTime();
     if (hasTerminal) {
       bar = Optional.of(Terminal.progressBar(step, total)
-          .setUnit(unit == Unit.BYTES ? " MiB" : " keys", unit == Unit.BYTES ? MEBIBYTE : 1)
+          .setUnit(unit == Unit.BYTES ? " MiB" : " " + noun() + "s", unit == Unit.BYTES ? MEBIBYTE : 1)
           .startsFrom(done, elapsed).build());
     } else {
-      String amount = unit == Unit.BYTES ? Quantities.bytes(done) : Quantities.count(done, "key");
+      String amount = unit == Unit.BYTES ? Quantities.bytes(done) : Quantities.count(done, noun());
       err.println(step + ": " + amount + (total > 0 ? " (%s%%)".formatted(Math.min(100, 100 * done / total)) : ""));
       err.flush();
     }

@@ -1,7 +1,9 @@
 package io.flotilla.http.backup;
 
 import io.flotilla.backup.BackupHeader;
+import io.flotilla.cluster.Background;
 import io.flotilla.cluster.access.AccessClient;
+import io.flotilla.cluster.access.AccessList;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.http.AdminAnswers;
 import io.flotilla.http.BuildInfo;
@@ -10,10 +12,16 @@ import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
 import io.flotilla.http.Route;
+import io.flotilla.kv.backup.Answer;
+import io.flotilla.kv.backup.Backup;
 import io.flotilla.kv.backup.Backups;
+import io.flotilla.zookeeper.gateway.TreeClient;
+import io.flotilla.zookeeper.transfer.TreeBackup;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -29,14 +37,16 @@ import org.apache.pekko.http.javadsl.model.MediaTypes;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
-/** {@code GET /v1/backup}: all keys of one moment, and the names, as a file. */
+/** {@code GET /v1/backup}: all keys of one moment, the names and ZooKeeper's tree, as a file. */
 public final class BackupRoutes {
   private static final ContentType.Binary GZIP =
       ContentTypes.create(MediaTypes.applicationBinary("gzip", false));
+  private static final String WITHOUT_TREE = "; to save the rest, add --without-tree, or without-tree=true in a URL";
 
   private final Backups backups;
   private final AccessClient access;
   private final Supplier<? extends Set<String>> groupIds;
+  private final Optional<Supplier<TreeBackup>> trees;
   private final Executor blocking;
 
   /** For a cluster whose groups all store keys. {@code blocking} compresses the file. */
@@ -46,7 +56,14 @@ public final class BackupRoutes {
 
   /** The same for a cluster with these groups. */
   public BackupRoutes(Backups backups, AccessClient access, Supplier<? extends Set<String>> groupIds, Executor blocking) {
+    this(backups, access, groupIds, Optional.empty(), blocking);
+  }
+
+  /** The same for a cluster that may have ZooKeeper's tree. {@code trees} creates a reader for each backup. */
+  public BackupRoutes(Backups backups, AccessClient access, Supplier<? extends Set<String>> groupIds,
+      Optional<Supplier<TreeBackup>> trees, Executor blocking) {
     this.groupIds = groupIds;
+    this.trees = trees;
     this.backups = backups;
     this.access = access;
     this.blocking = blocking;
@@ -57,9 +74,10 @@ public final class BackupRoutes {
   }
 
   private CompletionStage<HttpResponse> backup(Call call) {
-    QueryParameters query = call.query("id", "keys-only");
-    List<String> lacking = groupIds.get().stream().filter(GroupKinds::isOfService).toList();
-    if (!isKeysOnly(query) && !lacking.isEmpty()) {
+    QueryParameters query = call.query("id", "keys-only", "without-tree");
+    boolean wantsTree = !isTrue(query, "without-tree");
+    List<String> lacking = groupIds.get().stream().filter(id -> GroupKinds.isOfService(id) && !isTree(id)).toList();
+    if (!isTrue(query, "keys-only") && !lacking.isEmpty()) {
       throw Problem.of(Problem.Kind.CONFLICT, ("a backup cannot contain the state of %s; to save the keys and names without it, "
           + "add --keys-only, or keys-only=true in a URL").formatted(String.join(", ", lacking))).refused();
     }
@@ -69,16 +87,41 @@ public final class BackupRoutes {
       // The body would never be read, so the backup would block others for a minute.
       return CompletableFuture.completedFuture(fileOf(Source.empty()));
     }
-    return AdminAnswers.show(access.read(), names -> BackupAnswers.of(backups.begin(owner), backup -> {
-      BackupHeader header = new BackupHeader(Instant.now(), BuildInfo.version(), backup.revision());
-      return fileOf(new BackupStream(backup, header, names, blocking).source());
-    }));
+    return AdminAnswers.show(access.read(), names -> BackupAnswers.of(Answer.after(backups.begin(owner), keys ->
+        wantsTree && groupIds.get().stream().anyMatch(this::isTree) ? withTree(keys, names)
+            : new Answer.Done<>(streamOf(keys, Optional.empty(), names)).now()), stream -> fileOf(stream.source())));
   }
 
-  private static boolean isKeysOnly(QueryParameters query) {
-    String value = query.string("keys-only").orElse("false");
+  private boolean isTree(String groupId) {
+    return trees.isPresent() && groupId.equals(TreeClient.GROUP);
+  }
+
+  /** The tree's moment follows that of the keys. The hold on their groups also keeps other backups away from its view. */
+  private CompletionStage<Answer<BackupStream>> withTree(Backup keys, AccessList names) {
+    TreeBackup tree = trees.orElseThrow().get();
+    return tree.firstPage().thenCompose(step -> switch (step) {
+      case TreeBackup.Page first ->
+          new Answer.Done<>(streamOf(keys, Optional.of(new BackupStream.Tree(tree, first)), names)).now();
+      case TreeBackup.Refused(var reason) -> end(keys, tree, new Answer.Conflict<>(reason + WITHOUT_TREE));
+      case TreeBackup.Failed(var reason) -> end(keys, tree, new Answer.Unavailable<>(reason + WITHOUT_TREE, false));
+    });
+  }
+
+  private static CompletionStage<Answer<BackupStream>> end(Backup keys, TreeBackup tree, Answer<BackupStream> failure) {
+    Background.watch("The end of a backup of the tree", tree.end());
+    return keys.end().thenApply(_ -> failure);
+  }
+
+  private BackupStream streamOf(Backup keys, Optional<BackupStream.Tree> tree, AccessList names) {
+    OptionalLong zxid = tree.stream().mapToLong(read -> read.first().zxid()).findAny();
+    BackupHeader header = new BackupHeader(Instant.now(), BuildInfo.version(), keys.revision(), zxid);
+    return new BackupStream(keys, tree, header, names, blocking);
+  }
+
+  private static boolean isTrue(QueryParameters query, String name) {
+    String value = query.string(name).orElse("false");
     if (!value.equals("true") && !value.equals("false")) {
-      throw Problem.badRequest("query parameter keys-only: must be true or false, not '%s'".formatted(value)).refused();
+      throw Problem.badRequest("query parameter %s: must be true or false, not '%s'".formatted(name, value)).refused();
     }
     return value.equals("true");
   }

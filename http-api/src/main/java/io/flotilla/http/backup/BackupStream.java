@@ -7,11 +7,14 @@ import io.flotilla.cluster.access.AccessList;
 import io.flotilla.kv.SavedKey;
 import io.flotilla.kv.backup.Answer;
 import io.flotilla.kv.backup.Backup;
+import io.flotilla.zookeeper.transfer.TreeBackup;
+import io.flotilla.zookeeper.tree.SavedZnode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.NotUsed;
@@ -29,11 +32,19 @@ final class BackupStream {
   private final Executor blocking;
   private final ByteArrayOutputStream unsent = new ByteArrayOutputStream();
   private final BackupWriter writer;
+  private final Optional<Tree> tree;
   private long keys;
   private boolean isEnded;
 
-  BackupStream(Backup backup, BackupHeader header, AccessList names, Executor blocking) {
+  /** ZooKeeper's tree, whose first page has been read. */
+  record Tree(TreeBackup backup, TreeBackup.Page first) {}
+
+  /** What the file needs next. */
+  private enum Part { FIRST_ZNODES, ZNODES, KEYS, NOTHING }
+
+  BackupStream(Backup backup, Optional<Tree> tree, BackupHeader header, AccessList names, Executor blocking) {
     this.backup = backup;
+    this.tree = tree;
     this.blocking = blocking;
     try {
       writer = new BackupWriter(unsent, header, names);
@@ -44,8 +55,7 @@ final class BackupStream {
 
   /** After a failure the stream fails, so that the client sees a broken connection, and not the end of a file. */
   Source<ByteString, NotUsed> source() {
-    return Source.unfoldAsync(false, isWhole -> isWhole ? afterLastPage()
-        : backup.nextPage().thenApplyAsync(this::onPage, blocking))
+    return Source.unfoldAsync(tree.isPresent() ? Part.FIRST_ZNODES : Part.KEYS, this::read)
         .filter(ByteString::nonEmpty)
         .watchTermination((notUsed, end) -> {
           end.whenCompleteAsync((_, _) -> close(), blocking);
@@ -53,12 +63,48 @@ final class BackupStream {
         });
   }
 
+  private CompletionStage<Optional<Pair<Part, ByteString>>> read(Part next) {
+    return switch (next) {
+      case FIRST_ZNODES -> CompletableFuture.supplyAsync(() -> onZnodes(tree.orElseThrow().first()), blocking);
+      case ZNODES       -> tree.orElseThrow().backup().nextPage().thenApplyAsync(this::onZnodes, blocking);
+      case KEYS         -> backup.nextPage().thenApplyAsync(this::onPage, blocking);
+      case NOTHING      -> afterLastPage();
+    };
+  }
+
+  private synchronized Optional<Pair<Part, ByteString>> onZnodes(TreeBackup.Step step) {
+    try {
+      return isEnded ? Optional.empty() : Optional.of(switch (step) {
+        case TreeBackup.Page page -> writeZnodes(page.znodes());
+        case TreeBackup.Refused(var reason) -> throw new IOException(reason);
+        case TreeBackup.Failed(var reason) -> throw new IOException(reason);
+      });
+    } catch (IOException failure) {
+      throw new FailedException("The backup has failed in ZooKeeper's tree: " + failure.getMessage());
+    }
+  }
+
+  private Pair<Part, ByteString> writeZnodes(List<SavedZnode> page) throws IOException {
+    backup.maybeRenew();
+    for (SavedZnode znode : page) {
+      writer.write(znode);
+    }
+    if (page.isEmpty()) {
+      releaseTree();
+    }
+    return Pair.create(page.isEmpty() ? Part.KEYS : Part.ZNODES, takeUnsent());
+  }
+
+  private void releaseTree() {
+    tree.ifPresent(read -> Background.watch("The end of a backup of the tree", read.backup().end()));
+  }
+
   /** The response ends only when the groups are free. Otherwise a backup that follows at once would be refused. */
-  private CompletionStage<Optional<Pair<Boolean, ByteString>>> afterLastPage() {
+  private CompletionStage<Optional<Pair<Part, ByteString>>> afterLastPage() {
     return backup.end().thenApply(_ -> Optional.empty());
   }
 
-  private synchronized Optional<Pair<Boolean, ByteString>> onPage(Answer<List<SavedKey>> page) {
+  private synchronized Optional<Pair<Part, ByteString>> onPage(Answer<List<SavedKey>> page) {
     try {
       return isEnded ? Optional.empty() : Optional.of(switch (page) {
         case Answer.Done<List<SavedKey>>(var saved) -> write(saved);
@@ -70,7 +116,7 @@ final class BackupStream {
     }
   }
 
-  private Pair<Boolean, ByteString> write(List<SavedKey> page) throws IOException {
+  private Pair<Part, ByteString> write(List<SavedKey> page) throws IOException {
     for (SavedKey saved : page) {
       writer.write(saved);
     }
@@ -79,14 +125,19 @@ final class BackupStream {
       writer.finish();
       LOG.info("A backup of {} keys is complete", keys);
     }
+    return Pair.create(page.isEmpty() ? Part.NOTHING : Part.KEYS, takeUnsent());
+  }
+
+  private ByteString takeUnsent() {
     ByteString bytes = ByteString.fromArrayUnsafe(unsent.toByteArray());
     unsent.reset();
-    return Pair.create(page.isEmpty(), bytes);
+    return bytes;
   }
 
   private synchronized void close() {
     isEnded = true;
     writer.close();
+    releaseTree();
     Background.watch("The end of a backup", backup.end());
   }
 

@@ -1,7 +1,6 @@
 package io.flotilla.http.zookeeper;
 
 import io.flotilla.cluster.ClusterDirectory;
-import io.flotilla.cluster.ClusterView;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.Need;
@@ -58,7 +57,7 @@ public final class BrowseRoutes {
 
   private CompletionStage<HttpResponse> ports(Call call) {
     call.query();
-    requireView();
+    TreeGroup.requireView(directory);
     return ports.get().thenApply(nodes -> Answers.json(BrowseJson.ports(nodes)));
   }
 
@@ -106,10 +105,7 @@ public final class BrowseRoutes {
   /** {@code subject} names what may not exist. */
   private <R extends TreeReply> CompletionStage<HttpResponse> ask(TreeQuery query, String subject, Class<R> expected,
       Function<R, HttpResponse> answer) {
-    if (!requireView().members().containsKey(TreeClient.GROUP)) {
-      throw Problem.of(Problem.Kind.NOT_FOUND,
-          "the cluster has no ZooKeeper tree; a node creates it if flotilla.zookeeper.port is set").refused();
-    }
+    TreeGroup.require(directory);
     return tree.ask(query, LIMIT).thenApply(outcome -> switch (outcome) {
       case TreeOutcome.Replied(TreeReply.NotFound _) ->
           Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, subject + " does not exist"));
@@ -117,15 +113,6 @@ public final class BrowseRoutes {
       case TreeOutcome.Full _, TreeOutcome.Unknown _ ->
           Answers.problem(Problem.unavailable("the group %s has not answered in time".formatted(TreeClient.GROUP), 1));
     });
-  }
-
-  /** Otherwise a node that has just started would report that there is no tree. */
-  private ClusterView requireView() {
-    ClusterView view = directory.latest();
-    if (view.members().isEmpty()) {
-      throw Problem.unavailable("this node has not received the list of groups yet", 1).refused();
-    }
-    return view;
   }
 
   private static String pathIn(QueryParameters query) {

@@ -50,14 +50,19 @@ public final class Backup {
         BackupClient.LIMIT);
   }
 
+  /** Lets the groups keep their views while the reader is busy with other data. Each page does that too. */
+  public void maybeRenew() {
+    if (time.nanos() - renewedNanos > RENEWAL.toNanos()) {
+      Background.watch("The renewal of a backup", keepViews());
+    }
+  }
+
   /** The next keys, in order. The list is empty after the last one. */
   public CompletionStage<Answer<List<SavedKey>>> nextPage() {
     if (unread.isEmpty()) {
       return new Answer.Done<List<SavedKey>>(List.of()).now();
     }
-    if (time.nanos() - renewedNanos > RENEWAL.toNanos()) {
-      Background.watch("The renewal of a backup", keepViews());
-    }
+    maybeRenew();
     States.Served part = unread.getFirst();
     Key from = next.orElseGet(() -> Key.atLeast(part.range().start().getBytes(StandardCharsets.UTF_8)));
     return Answer.after(client.read(part.group(), new BackupQuery.ReadCut(id, part.range(), from)), page -> switch (page) {

@@ -18,6 +18,7 @@ public final class TreeBackup {
   private static final Duration LIMIT = Duration.ofSeconds(15);
 
   private final TreeClient tree;
+  private final ZnodeLimits limits;
   private final long token;
   private OptionalLong zxid = OptionalLong.empty();
   private Optional<String> lastPath = Optional.empty();
@@ -34,8 +35,9 @@ public final class TreeBackup {
   public record Failed(String reason) implements Step {}
 
   /** The token must be random. The caller must {@link #end} the backup. */
-  public TreeBackup(TreeClient tree, long token) {
+  public TreeBackup(TreeClient tree, ZnodeLimits limits, long token) {
     this.tree = tree;
+    this.limits = limits;
     this.token = token;
   }
 
@@ -46,14 +48,14 @@ public final class TreeBackup {
   }
 
   public CompletionStage<Step> nextPage() {
-    return tree.ask(new TreeQuery.ReadView(token, lastPath), LIMIT).thenApply(this::stepOf);
+    return tree.ask(new TreeQuery.ReadView(token, lastPath, limits.maxBytes()), LIMIT).thenApply(this::stepOf);
   }
 
   private Step stepOf(TreeOutcome outcome) {
     return switch (outcome) {
       case TreeOutcome.Replied(TreeReply.ViewPage page) -> onPage(page);
-      case TreeOutcome.Replied(TreeReply.NoView(var reason)) -> lacksView(reason);
-      case TreeOutcome.Replied(TreeReply.Malformed(var reason)) -> new Refused(reason);
+      case TreeOutcome.Replied(TreeReply.ViewLost(var reason)) -> lacksView(reason);
+      case TreeOutcome.Replied(TreeReply.ZnodeTooLarge(var path, long bytes)) -> new Refused(limits.tooLarge(path, bytes));
       case TreeOutcome.Replied(TreeReply.Importing _) ->
           new Refused("an import into ZooKeeper's tree is in progress; to end it, run: flotilla zk give-up");
       case TreeOutcome.Replied _, TreeOutcome.Full _, TreeOutcome.Unknown _ ->

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The steps of an import. Each may be repeated, on any node. {@link TreeCommand.Import} lists the replies. Thread-safe.
+ * The steps of an import. Each may be repeated, on any node. {@link TreeCommand.ImportStep} lists the replies. Thread-safe.
  *
  * @param limit for each call to the tree
  */

@@ -69,14 +69,14 @@ final class BackupView {
   }
 
   TreeReply read(TreeQuery.ReadView query) {
-    return withToken(query.token()).map(view -> page(view, query.after())).orElseGet(() -> new TreeReply.NoView(whyNone));
+    return withToken(query.token()).map(view -> page(view, query)).orElseGet(() -> new TreeReply.ViewLost(whyNone));
   }
 
   /** In the order of the keys, each parent comes before its children. */
-  private static TreeReply page(Kept view, Optional<String> after) {
+  private static TreeReply page(Kept view, TreeQuery.ReadView query) {
     List<SavedZnode> page = new ArrayList<>();
     long[] bytes = {0};
-    byte[] from = after.map(Paths::keyOf).map(key -> Arrays.copyOf(key, key.length + 1)).orElse(new byte[0]);
+    byte[] from = query.after().map(Paths::keyOf).map(key -> Arrays.copyOf(key, key.length + 1)).orElse(new byte[0]);
     CopyOnWriteTree.scan(view.znodes(), from, (key, znode) -> {
       if (znode.kind() instanceof ZnodeKind.Ephemeral) {
         return true;
@@ -85,8 +85,9 @@ final class BackupView {
       bytes[0] += saved.sizeBytes();
       return (page.isEmpty() || bytes[0] <= SavedZnode.PAGE_BYTES) && page.add(saved);
     });
-    return page.stream().flatMap(saved -> saved.problem().map(saved::describe).stream()).findFirst()
-        .<TreeReply>map(TreeReply.Malformed::new).orElseGet(() -> new TreeReply.ViewPage(view.zxid(), page));
+    return page.size() == 1 && page.getFirst().sizeBytes() > query.maxBytes()
+        ? new TreeReply.ZnodeTooLarge(page.getFirst().path(), page.getFirst().sizeBytes())
+        : new TreeReply.ViewPage(view.zxid(), page);
   }
 
   private Optional<Kept> withToken(long token) {

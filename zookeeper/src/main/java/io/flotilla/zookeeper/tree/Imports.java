@@ -17,7 +17,7 @@ final class Imports {
     this.tree = tree;
   }
 
-  TreeReply apply(TreeCommand.Import command) {
+  TreeReply apply(TreeCommand.ImportStep command) {
     if (!(command instanceof TreeCommand.BeginImport) && command.attempt() != tree.attempt.number()) {
       return new TreeReply.ImportRefused("the import %s is not the latest one, which is %s"
           .formatted(command.attempt(), tree.attempt.number()));

@@ -21,8 +21,6 @@ public record SavedZnode(String path, Optional<byte[]> data, List<Acl> acl, Znod
     Znode.Stamp modified, int version, int aclVersion, int creates, long childrenZxid, long ageMillis) {
   /** Leaves room to count on. */
   public static final long MAX_ZXID = 1L << 62;
-  /** The largest {@link #sizeBytes}. A znode must fit into one command, and into one reply. */
-  public static final int MAX_BYTES = (2 << 20) - (64 << 10);
   /** A page has at most this {@link #sizeBytes} in all, or a single znode. */
   public static final int PAGE_BYTES = 512 << 10;
 
@@ -63,6 +61,10 @@ public record SavedZnode(String path, Optional<byte[]> data, List<Acl> acl, Znod
 
   /** A message that names this znode, and then the problem. */
   public String describe(String problem) {
+    return describe(path, problem);
+  }
+
+  public static String describe(String path, String problem) {
     return "znode '%s': %s".formatted(Printable.line(path.substring(0, Math.min(path.length(), MAX_SHOWN_PATH))), problem);
   }
 
@@ -76,10 +78,6 @@ public record SavedZnode(String path, Optional<byte[]> data, List<Acl> acl, Znod
     }
     if ((long) Jute.sizeOf(path) + Acl.sizeBytes(acl) > NewAcls.MAX_BYTES) {
       return Optional.of("the path and the ACL must have at most %s bytes together".formatted(NewAcls.MAX_BYTES));
-    }
-    if (sizeBytes() > MAX_BYTES) {
-      return Optional.of("the path, the data and the ACL must have at most %s bytes together"
-          .formatted(MAX_BYTES - OVERHEAD_BYTES));
     }
     if (zxids().anyMatch(zxid -> zxid < 0 || zxid > MAX_ZXID)) {
       return Optional.of("each zxid must be from 0 to " + MAX_ZXID);

@@ -50,7 +50,7 @@ public sealed interface TreeCommand {
    * A step of an import. The reply is {@link TreeReply.ImportState}, {@link TreeReply.ImportRefused}, or
    * {@link TreeReply.Malformed} for a znode that the tree cannot have. A refused step changes nothing.
    */
-  sealed interface Import extends TreeCommand {
+  sealed interface ImportStep extends TreeCommand {
     long attempt();
   }
 
@@ -62,20 +62,20 @@ public sealed interface TreeCommand {
    * @param treeZxid the zxid in that state
    * @param token random. It tells a copy from another sender's attempt with the same number
    */
-  record BeginImport(long attempt, long treeZxid, long token) implements Import {}
+  record BeginImport(long attempt, long treeZxid, long token) implements ImportStep {}
 
   /** The znodes that follow the first {@code after} ones. A parent must come before its children. */
-  record ImportPage(long attempt, long after, List<SavedZnode> znodes) implements Import {
+  record ImportPage(long attempt, long after, List<SavedZnode> znodes) implements ImportStep {
     public ImportPage {
       znodes = List.copyOf(znodes);
     }
   }
 
   /** Opens the tree with the loaded znodes, if they are those that were sent. Its zxid is then at least this one. */
-  record FinishImport(long attempt, Tally sent, long zxid) implements Import {}
+  record FinishImport(long attempt, Tally sent, long zxid) implements ImportStep {}
 
   /** Drops the pages, and opens the tree as it was before. */
-  record GiveUpImport(long attempt) implements Import {}
+  record GiveUpImport(long attempt) implements ImportStep {}
 
   /** Lets each replica keep the present znodes for {@link TreeQuery.ReadView}, instead of any earlier view. */
   record KeepView(long token) implements TreeCommand {}

@@ -19,8 +19,11 @@ public sealed interface TreeQuery {
   /** The reply is {@link TreeReply.ImportState}. */
   record DescribeImport() implements TreeQuery {}
 
-  /** The next znodes of a view, after this path. The reply is {@link TreeReply.ViewPage} or {@link TreeReply.NoView}. */
-  record ReadView(long token, Optional<String> after) implements TreeQuery {}
+  /**
+   * The next znodes of a view, after this path. The reply is {@link TreeReply.ViewPage}, {@link TreeReply.ViewLost}, or
+   * {@link TreeReply.ZnodeTooLarge} if the next znode has more than {@code maxBytes}.
+   */
+  record ReadView(long token, Optional<String> after, long maxBytes) implements TreeQuery {}
 
   // For administrators. A list begins at start, or at the first item after it. A missing znode or session gives NotFound.
 

@@ -65,7 +65,9 @@ public sealed interface TreeReply {
     }
   }
 
-  record NoView(String reason) implements TreeReply {}
+  record ViewLost(String reason) implements TreeReply {}
+
+  record ZnodeTooLarge(String path, long sizeBytes) implements TreeReply {}
 
   /**
    * A znode for an administrator.
@@ -106,6 +108,6 @@ public sealed interface TreeReply {
   /** The command needs no answer. */
   record Done() implements TreeReply {}
 
-  /** The command or query cannot be decoded, or a znode does not fit into an import or a backup. */
+  /** The command or query cannot be decoded, or a znode of an import breaks a rule. */
   record Malformed(String reason) implements TreeReply {}
 }

@@ -63,7 +63,7 @@ public final class TreeStateMachine implements StateMachine {
       case TreeCommand.Close close   -> new Lifecycle(tree).close(close);
       case TreeCommand.Sweep _       -> new Lifecycle(tree).sweep();
       case TreeCommand.Write write   -> Writes.apply(tree, write);
-      case TreeCommand.Import step   -> new Imports(tree).apply(step);
+      case TreeCommand.ImportStep step   -> new Imports(tree).apply(step);
       case TreeCommand.KeepView(long token)    -> view.keep(tree, token);
       case TreeCommand.ReleaseView(long token) -> view.release(token);
     };

@@ -156,7 +156,6 @@ class ImportsTest {
     return Stream.of(arguments(znode("/a/../b"), "not valid"), arguments(znode(""), "not valid"), arguments(A, "twice"),
         arguments(znode("/x/y"), "parent"), arguments(znode("/x", 0, List.of(), ZnodeKind.PERSISTENT, 0), "must have an entry"),
         arguments(znode("/long-path", 0, large, ZnodeKind.PERSISTENT, 0), "the path and the ACL"),
-        arguments(znode("/x", SavedZnode.MAX_BYTES, Acl.OPEN, ZnodeKind.PERSISTENT, 0), "the data"),
         arguments(znode("/x", 0, Acl.OPEN, new ZnodeKind.Ephemeral(1), 0), "ephemeral"),
         arguments(znode("/", 0, Acl.OPEN, new ZnodeKind.Ttl(1), 0), "persistent"),
         arguments(znode("/x", 0, Acl.OPEN, new ZnodeKind.Ttl(Long.MAX_VALUE), 0), "TTL"),
@@ -217,6 +216,7 @@ class ImportsTest {
     assertThat(saved).extracting(SavedZnode::path).containsExactlyInAnyOrder("/", "/a", "/a/b", "/a!", "/a/b/c",
         "/zookeeper", "/zookeeper/config", "/zookeeper/quota");
     assertThat(saved.stream().mapToInt(SavedZnode::dataBytes).sum()).isEqualTo(4 * 300_000);
+    assertThat(readView(Optional.of("/"), 300_000)).isInstanceOf(TreeReply.ZnodeTooLarge.class);
     tree = new TreeDriver(TreeStateMachine.HISTORY_BYTES);
     load(saved.toArray(SavedZnode[]::new));
     assertThat(tallyOf(backUp().toArray(SavedZnode[]::new))).isEqualTo(tallyOf(saved.toArray(SavedZnode[]::new)));
@@ -228,23 +228,27 @@ class ImportsTest {
     Attachment session = tree.open();
     tree.write(session, createZnode("/a", 0), setData("/a", 10_000), createZnode("/b", 0), setData("/b", 10_000));
     tree.apply(new TreeCommand.KeepView(1));
-    TreeQuery first = new TreeQuery.ReadView(1, Optional.empty());
+    TreeQuery first = new TreeQuery.ReadView(1, Optional.empty(), Long.MAX_VALUE);
 
     tree.write(session, setData("/a", 10_000), setData("/a", 10_000));
     tree.apply(new TreeCommand.ReleaseView(2));
     assertThat(tree.ask(first)).containsInstanceOf(TreeReply.ViewPage.class);
     tree.write(session, setData("/b", 1));
-    assertThat(tree.ask(first)).containsInstanceOf(TreeReply.NoView.class);
+    assertThat(tree.ask(first)).containsInstanceOf(TreeReply.ViewLost.class);
   }
 
   private List<SavedZnode> backUp() {
     tree.apply(new TreeCommand.KeepView(1));
     List<SavedZnode> all = new ArrayList<>();
     Optional<String> after = Optional.empty();
-    while (all.addAll(((TreeReply.ViewPage) tree.ask(new TreeQuery.ReadView(1, after)).orElseThrow()).znodes())) {
+    while (all.addAll(((TreeReply.ViewPage) readView(after, Long.MAX_VALUE)).znodes())) {
       after = Optional.of(all.getLast().path());
     }
     return all;
+  }
+
+  private TreeReply readView(Optional<String> after, long maxBytes) {
+    return tree.ask(new TreeQuery.ReadView(1, after, maxBytes)).orElseThrow();
   }
 
   private void load(SavedZnode... znodes) {

@@ -1,0 +1,144 @@
+package io.flotilla.cli.zookeeper;
+
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.Quantities;
+import io.flotilla.text.Printable;
+import io.flotilla.zookeeper.tree.Paths;
+import io.flotilla.zookeeper.tree.SavedZnode;
+import io.flotilla.zookeeper.tree.Znode;
+import io.flotilla.zookeeper.tree.ZnodeKind;
+import io.flotilla.zookeeper.wire.Acl;
+import io.flotilla.zookeeper.wire.Identity;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.apache.zookeeper.Quotas;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.StatPersisted;
+import org.apache.zookeeper.server.DataNode;
+import org.apache.zookeeper.server.EphemeralType;
+
+/** The znodes of ZooKeeper's tree as the cluster loads them, and what is left out. */
+final class FolderContent {
+  private static final Set<String> KNOWN_SCHEMES =
+      Set.of(Identity.WORLD, Identity.IP, Identity.DIGEST, Identity.SASL, Identity.X509);
+
+  private final Replay.Result source;
+  private final long containerDelayMillis;
+  private final long nowMillis;
+  private final List<SavedZnode> znodes = new ArrayList<>();
+  /** Most znodes share a few lists. */
+  private final Map<List<ACL>, List<Acl>> acls = new HashMap<>();
+  private final SortedSet<String> unknownSchemes = new TreeSet<>();
+  private long ephemerals;
+
+  FolderContent(Replay.Result source, long containerDelayMillis, long nowMillis) {
+    this.source = source;
+    this.containerDelayMillis = containerDelayMillis;
+    this.nowMillis = nowMillis;
+    Deque<String> unread = new ArrayDeque<>(List.of(Paths.ROOT)); // No recursion, because a tree can be very deep.
+    while (!unread.isEmpty()) {
+      String path = unread.pop();
+      DataNode node = source.tree().getNode(path);
+      add(path, node);
+      String prefix = path.equals(Paths.ROOT) ? path : path + "/";
+      node.getChildren().stream().sorted(Comparator.reverseOrder()).forEach(name -> unread.push(prefix + name));
+    }
+  }
+
+  /** Each parent comes before its children. */
+  List<SavedZnode> znodes() {
+    return znodes;
+  }
+
+  long zxid() {
+    return source.zxid();
+  }
+
+  long sessions() {
+    return source.sessions().size();
+  }
+
+  long ephemerals() {
+    return ephemerals;
+  }
+
+  /** What behaves differently from now on, in sentences. */
+  List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    if (!unknownSchemes.isEmpty()) {
+      warnings.add("ACL entries with these schemes are kept, but apply to no client: %s."
+          .formatted(Printable.line(String.join(", ", unknownSchemes))));
+    }
+    long quotas = znodes.stream().map(SavedZnode::path)
+        .filter(path -> path.startsWith(Quotas.quotaZookeeper + "/") && path.endsWith("/" + Quotas.limitNode)).count();
+    if (quotas > 0) {
+      warnings.add("The znodes of %s are kept, but Flotilla enforces no quotas.".formatted(Quantities.count(quotas, "quota")));
+    }
+    return warnings;
+  }
+
+  /** The list of servers stays empty. Otherwise Curator would go back to the old ensemble. */
+  private void add(String path, DataNode node) {
+    StatPersisted stat = node.stat;
+    ZnodeKind kind = kindOf(stat.getEphemeralOwner());
+    if (kind instanceof ZnodeKind.Ephemeral) {
+      ephemerals++;
+      if (!node.getChildren().isEmpty()) {
+        throw new CommandFailedException(SavedZnode.describe(path, "it is ephemeral, but has children"));
+      }
+    } else if (!path.equals(ZooDefs.CONFIG_NODE)) {
+      long ageMillis = kind instanceof ZnodeKind.Ttl(long millis) ? Math.clamp(nowMillis - stat.getMtime(), 0, millis) : 0;
+      // On disk, cversion counts only the creates.
+      znodes.add(new SavedZnode(path, Optional.ofNullable(node.getData()), aclOf(path, node), kind,
+          new Znode.Stamp(stat.getCzxid(), stat.getCtime()), new Znode.Stamp(stat.getMzxid(), stat.getMtime()),
+          stat.getVersion(), stat.getAversion(), stat.getCversion(), stat.getPzxid(), ageMillis));
+    }
+  }
+
+  /**
+   * The owner is a session, or a mark with the TTL in its lower bits. The sessions of server 255 can look like that mark, so
+   * ZooKeeper's own test for it would throw an exception or mistake them.
+   */
+  private ZnodeKind kindOf(long owner) {
+    if (owner == 0) {
+      return ZnodeKind.PERSISTENT;
+    }
+    if (owner == EphemeralType.CONTAINER_EPHEMERAL_OWNER) {
+      return new ZnodeKind.Container(containerDelayMillis);
+    }
+    long ttlMillis = EphemeralType.TTL.getValue(owner);
+    boolean looksLikeTtl = ttlMillis > 0 && EphemeralType.TTL.toEphemeralOwner(ttlMillis) == owner;
+    return looksLikeTtl && !source.sessions().contains(owner) ? new ZnodeKind.Ttl(ttlMillis) : new ZnodeKind.Ephemeral(owner);
+  }
+
+  private List<Acl> aclOf(String path, DataNode node) {
+    List<ACL> entries;
+    try {
+      entries = source.tree().getACL(node);
+    } catch (RuntimeException missing) {
+      throw new CommandFailedException(SavedZnode.describe(path, "its ACL is missing in the snapshot"), missing);
+    }
+    // In ZooKeeper, an empty list allows everything.
+    return entries == null || entries.isEmpty() ? Acl.OPEN
+        : acls.computeIfAbsent(entries, _ -> List.copyOf(entries.stream().map(this::entryOf).toList()));
+  }
+
+  private Acl entryOf(ACL entry) {
+    Identity identity = new Identity(entry.getId().getScheme(), Objects.requireNonNullElse(entry.getId().getId(), ""));
+    if (!KNOWN_SCHEMES.contains(identity.scheme())) {
+      unknownSchemes.add(identity.scheme());
+    }
+    return new Acl(entry.getPerms(), identity);
+  }
+}

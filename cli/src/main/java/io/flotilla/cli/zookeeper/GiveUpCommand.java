@@ -1,0 +1,33 @@
+package io.flotilla.cli.zookeeper;
+
+import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.cli.common.Quantities;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code flotilla zk give-up}. */
+@Command(name = "give-up", description = "Ends an unfinished import or restore of the tree, so that clients can connect. Needs admin.")
+final class GiveUpCommand implements Callable<Integer> {
+  @Spec
+  private CommandSpec spec;
+
+  @Mixin
+  private EndpointOptions endpoints;
+
+  @Override
+  public Integer call() throws IOException {
+    RemoteTree tree = new RemoteTree(endpoints, spec.commandLine().getErr());
+    RemoteTree.State state = tree.state("");
+    if (state.isLoading()) {
+      tree.giveUp(state.attempt());
+    }
+    spec.commandLine().getOut().println(state.isLoading()
+        ? "Dropped %s. The tree is open, and as it was before.".formatted(Quantities.count(state.loaded().znodes(), "znode"))
+        : "No import is in progress.");
+    return 0;
+  }
+}

@@ -1,0 +1,93 @@
+package io.flotilla.cli.zookeeper;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.cli.common.Endpoints;
+import io.flotilla.cli.common.Endpoints.Request;
+import io.flotilla.cli.common.Retries;
+import io.flotilla.zookeeper.transfer.ZnodeLimits;
+import io.flotilla.zookeeper.tree.Tally;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** The routes under {@code /v1/zookeeper/import}. Each request is safe to repeat. */
+public final class RemoteTree {
+  private static final String PATH = "/v1/zookeeper/import";
+  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(50);
+  /** After a failure or Ctrl-C, the user must not wait for long. */
+  private static final Duration GIVE_UP_LIMIT = Duration.ofSeconds(5);
+
+  private final Retries nodes;
+  private final Retries nodesInHaste;
+  private final PrintWriter err;
+
+  /** The latest import, and the settings of the node that has answered. */
+  public record State(long attempt, String phase, Tally loaded, long zxid, Optional<String> whyUsed, ZnodeLimits limits,
+      long containerDelayMillis) {
+    boolean isLoading() {
+      return phase.equals("loading");
+    }
+
+    /** Whether the latest import has finished with these znodes. Clients may have changed them since. */
+    public boolean hasImported(Tally znodes) {
+      return phase.equals("finished") && loaded.equals(znodes);
+    }
+
+    /** {@code advice} ends the message. */
+    public void requireUnused(String advice) {
+      if (whyUsed.isPresent()) {
+        throw new CommandFailedException("the cluster's tree is in use: %s; %s".formatted(whyUsed.get(), advice));
+      }
+    }
+  }
+
+  public RemoteTree(EndpointOptions options, PrintWriter err) throws IOException {
+    Endpoints endpoints = options.open(ANSWER_LIMIT);
+    this.nodes = new Retries(endpoints, Retries.USUAL_LIMIT, err);
+    this.nodesInHaste = new Retries(endpoints.withTimeout(GIVE_UP_LIMIT), GIVE_UP_LIMIT, err);
+    this.err = err;
+  }
+
+  /** Fails if the cluster has no tree. {@code otherwise} then ends the message, and may be empty. */
+  public State state(String otherwise) throws IOException {
+    Endpoints.Answer answer = nodes.send(Request.get(PATH));
+    if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+      throw new CommandFailedException("the cluster has no ZooKeeper tree; start it with 'flotilla up --zookeeper' "
+          + "or with flotilla.zookeeper.port" + otherwise);
+    }
+    return stateOf(answer);
+  }
+
+  /** Closes the tree for sessions, until the result is finished or closed. */
+  public TreeUpload begin() throws IOException {
+    return new TreeUpload(this, stateOf(nodes.send(Request.of("POST", PATH))), err);
+  }
+
+  void load(long attempt, long after, byte[] lines) throws IOException {
+    String path = "%s/%s/znodes?after=%s".formatted(PATH, attempt, after);
+    Endpoints.ok(nodes.send(new Request("POST", path, Map.of("Content-Type", "application/octet-stream"), lines)));
+  }
+
+  State finish(long attempt, Tally sent, long zxid) throws IOException {
+    return stateOf(nodes.send(Request.json("POST", "%s/%s/finish".formatted(PATH, attempt),
+        Map.of("znodes", sent.znodes(), "checksum", sent.checksum(), "zxid", zxid))));
+  }
+
+  void giveUp(long attempt) throws IOException {
+    Endpoints.ok(nodesInHaste.send(Request.of("DELETE", PATH + "/" + attempt)));
+  }
+
+  private static State stateOf(Endpoints.Answer answer) throws IOException {
+    JsonNode state = Endpoints.ok(answer);
+    return new State(state.path("attempt").asLong(), state.path("phase").asText(),
+        new Tally(state.path("znodes").asLong(), state.path("checksum").asText()), state.path("zxid").asLong(),
+        Optional.ofNullable(state.path("whyUsed").textValue()),
+        new ZnodeLimits(state.path("maxDataBytes").asLong(), state.path("maxZnodeBytes").asLong()),
+        state.path("containerDelayMillis").asLong());
+  }
+}

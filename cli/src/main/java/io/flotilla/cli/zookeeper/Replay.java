@@ -1,0 +1,201 @@
+package io.flotilla.cli.zookeeper;
+
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.Quantities;
+import io.flotilla.cli.zookeeper.ZooKeeperFolder.DataFile;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
+import org.apache.zookeeper.server.persistence.SnapStream;
+import org.apache.zookeeper.server.util.ZxidUtils;
+
+/**
+ * Rebuilds ZooKeeper's tree from its latest intact snapshot and the logs after it. ZooKeeper's classes may write, so they
+ * get copies. They also skip missing transactions silently, so this class checks that there is no gap.
+ */
+final class Replay implements Closeable {
+  /** ZooKeeper's default refuses the large znodes of a server that has raised it. */
+  private static final int MAX_RECORD_BYTES = 256 << 20;
+  private static final String ADVICE = "Check --log-dir, or use the folder of another server of the ensemble.";
+
+  private final ZooKeeperFolder folder;
+  private final Consumer<String> notes;
+  private final Path scratch;
+  private final Path copies;
+
+  /** {@code zxid} is that of the last transaction. */
+  record Result(DataTree tree, Set<Long> sessions, long zxid) {}
+
+  /** {@code notes} gets sentences for the user. */
+  Replay(ZooKeeperFolder folder, Consumer<String> notes) throws IOException {
+    if (System.getProperty("jute.maxbuffer") == null) {
+      System.setProperty("jute.maxbuffer", Integer.toString(MAX_RECORD_BYTES));
+    }
+    this.folder = folder;
+    this.notes = notes;
+    scratch = Files.createTempDirectory("flotilla-zk-import-"); // has the mode 0700
+    copies = Files.createDirectory(scratch.resolve(ZooKeeperFolder.VERSION_FOLDER));
+  }
+
+  /** A crash can leave the latest snapshot incomplete. An older one with its logs then gives the same tree. */
+  Result run() throws IOException, InterruptedException {
+    for (DataFile snapshot : folder.snapshots().reversed()) {
+      Optional<Result> result = from(Optional.of(snapshot));
+      if (result.isPresent()) {
+        return result.get();
+      }
+    }
+    if (folder.logs().isEmpty() || !follows(0, folder.logs().getFirst().zxid(), 1)) {
+      throw new CommandFailedException("%s has no intact snapshot. %s".formatted(folder.snapshotFolder(),
+          "Check that it is the dataDir from zoo.cfg, or use the folder of another server of the ensemble."));
+    }
+    return from(Optional.empty()).orElseThrow(); // ZooKeeper 3.4 has no snapshot until its log is long.
+  }
+
+  /** Empty if the snapshot is damaged. */
+  private Optional<Result> from(Optional<DataFile> snapshot) throws IOException, InterruptedException {
+    long zxid = snapshot.map(DataFile::zxid).orElse(0L);
+    List<DataFile> logs = folder.logsAfter(zxid);
+    notes.accept("Reading %s and %s ...".formatted(snapshot.map(DataFile::name).orElse("no snapshot"),
+        Quantities.count(logs.size(), "log")));
+    copyOnly(Stream.concat(snapshot.stream(), logs.stream()).toList());
+    if (snapshot.isPresent() && !SnapStream.isValidSnapshot(copies.resolve(snapshot.get().name()).toFile())) {
+      return skip(snapshot.get(), "it is incomplete");
+    }
+    Run run = new Run(zxid, snapshot.isPresent());
+    // On its own thread, because ZooKeeper's classes ignore Ctrl-C.
+    FutureTask<Result> task = new FutureTask<>(run::restore);
+    Thread.ofPlatform().daemon().name("replay").start(task);
+    try {
+      return Optional.of(task.get());
+    } catch (ExecutionException failed) {
+      return switch (failed.getCause()) {
+        case CommandFailedException expected -> throw expected;
+        case OutOfMemoryError full -> throw full;
+        case LinkageError missing -> throw new CommandFailedException("a library cannot be loaded: " + missing, missing);
+        case Throwable cause when run.isInSnapshot() -> skip(snapshot.orElseThrow(), reasonOf(cause));
+        case Throwable cause -> throw new CommandFailedException("a log in %s is damaged after zxid 0x%x: %s. %s"
+            .formatted(folder.logFolder(), run.lastZxid, reasonOf(cause), ADVICE), cause);
+      };
+    }
+  }
+
+  private Optional<Result> skip(DataFile snapshot, String reason) {
+    notes.accept("%s is damaged: %s.".formatted(snapshot.name(), reason));
+    return Optional.empty();
+  }
+
+  private String reasonOf(Throwable cause) {
+    if (cause instanceof EOFException) {
+      return "it is cut off";
+    }
+    String message = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+    return message.startsWith("Not able to find valid snapshots") ? "its content or its checksum is wrong"
+        : message.replace(copies + "/", "");
+  }
+
+  /** A new leader begins its epoch at 1. {@code maxNewEpoch} is the highest epoch that may begin here. */
+  private static boolean follows(long previous, long next, long maxNewEpoch) {
+    boolean beginsEpoch = ZxidUtils.getCounterFromZxid(next) == 1 && ZxidUtils.getEpochFromZxid(next) <= maxNewEpoch;
+    return next <= previous + 1 || beginsEpoch;
+  }
+
+  /** One call of ZooKeeper's classes. */
+  private final class Run {
+    private final FileTxnSnapLog files = new FileTxnSnapLog(scratch.toFile(), scratch.toFile());
+    private final boolean hasSnapshot;
+    private long lastZxid;
+
+    Run(long snapshotZxid, boolean hasSnapshot) throws IOException {
+      this.lastZxid = snapshotZxid;
+      this.hasSnapshot = hasSnapshot;
+    }
+
+    Result restore() throws IOException {
+      DataTree tree = new DataTree();
+      Map<Long, Integer> sessions = new ConcurrentHashMap<>();
+      FileTxnSnapLog.PlayBackListener listener = (header, _, _) -> onTransaction(header.getZxid());
+      if (hasSnapshot) {
+        files.restore(tree, sessions, listener);
+      } else {
+        files.fastForwardFromEdits(tree, sessions, listener);
+      }
+      requireComplete(tree);
+      return new Result(tree, sessions.keySet(), lastZxid);
+    }
+
+    boolean isInSnapshot() {
+      return hasSnapshot && files.getLastSnapshotInfo() == null;
+    }
+
+    private void onTransaction(long zxid) {
+      if (!follows(lastZxid, zxid, Long.MAX_VALUE)) {
+        throw lacking(zxid - 1);
+      }
+      lastZxid = Math.max(lastZxid, zxid);
+    }
+
+    /** ZooKeeper goes on writing during a snapshot. Only the transactions up to its end make it a tree of one moment. */
+    private void requireComplete(DataTree tree) {
+      DataTree.ZxidDigest endOfSnapshot = tree.getDigestFromLoadedSnapshot();
+      long knownZxid = Math.max(endOfSnapshot == null ? 0 : endOfSnapshot.getZxid(),
+          folder.snapshots().isEmpty() ? 0 : folder.snapshots().getLast().zxid());
+      // The first zxid of an epoch belongs to no transaction.
+      if (knownZxid > lastZxid && ZxidUtils.getCounterFromZxid(knownZxid) != 0) {
+        throw lacking(knownZxid);
+      }
+    }
+
+    private CommandFailedException lacking(long upTo) {
+      return new CommandFailedException("the logs in %s lack the transactions after zxid 0x%x, up to 0x%x. %s"
+          .formatted(folder.logFolder(), lastZxid, upTo, ADVICE));
+    }
+  }
+
+  private void copyOnly(List<DataFile> files) throws IOException, InterruptedException {
+    deleteCopies();
+    for (DataFile file : files) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      try {
+        Files.copy(file.path(), copies.resolve(file.name()));
+      } catch (FileSystemException failure) {
+        if (!Files.isReadable(file.path())) {
+          throw failure;
+        }
+        throw new CommandFailedException(("cannot copy %s to %s: %s. JDK_JAVA_OPTIONS=-Djava.io.tmpdir=FOLDER chooses "
+            + "another place.").formatted(file.path(), scratch.getParent(), failure.getReason()), failure);
+      }
+    }
+  }
+
+  private void deleteCopies() throws IOException {
+    try (Stream<Path> files = Files.list(copies)) {
+      for (Path file : files.toList()) {
+        Files.deleteIfExists(file);
+      }
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    deleteCopies();
+    Files.delete(copies);
+    Files.delete(scratch);
+  }
+}

@@ -1,0 +1,8 @@
+package io.flotilla.cli.zookeeper;
+
+import picocli.CommandLine.Command;
+
+/** {@code flotilla zk}: lists its subcommands. */
+@Command(name = "zk", description = "Moves ZooKeeper's data into the cluster.",
+    subcommands = {ZkImportCommand.class, GiveUpCommand.class})
+public final class ZkCommand {}

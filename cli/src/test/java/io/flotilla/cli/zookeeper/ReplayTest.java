@@ -1,0 +1,207 @@
+package io.flotilla.cli.zookeeper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.zookeeper.tree.SavedZnode;
+import io.flotilla.zookeeper.tree.ZnodeKind;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.GZIPOutputStream;
+import org.apache.jute.Record;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
+import org.apache.zookeeper.txn.CreateSessionTxn;
+import org.apache.zookeeper.txn.CreateTTLTxn;
+import org.apache.zookeeper.txn.CreateTxn;
+import org.apache.zookeeper.txn.TxnHeader;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.xerial.snappy.SnappyOutputStream;
+
+/** Folders that ZooKeeper's classes have written: {@code log.1}, {@code snapshot.2}, {@code log.3}, and so on. */
+class ReplayTest {
+  private static final List<ACL> OPEN = List.of(new ACL(ZooDefs.Perms.ALL, new Id("world", "anyone")));
+  private static final long NOW_MILLIS = 5_000;
+  /** A session of the server 255, which looks like a TTL. */
+  private static final long SESSION = 0xff00_0000_0001_0000L;
+
+  @TempDir
+  private Path dataDir;
+  private Path files;
+  private final List<String> notes = new ArrayList<>();
+  private final DataTree tree = new DataTree();
+  private final ConcurrentHashMap<Long, Integer> sessions = new ConcurrentHashMap<>();
+
+  @BeforeEach
+  void write() throws Exception {
+    files = dataDir.resolve("version-2");
+    for (int zxid = 1; zxid <= 5; zxid += 2) {
+      FileTxnSnapLog log = new FileTxnSnapLog(dataDir.toFile(), dataDir.toFile());
+      create(log, zxid, "/n" + zxid, OPEN, false);
+      create(log, zxid + 1, "/n" + (zxid + 1), OPEN, false);
+      if (zxid < 5) {
+        log.save(tree, sessions, false);
+      }
+      log.close();
+    }
+    // ZooKeeper fills each log with zeros to 64 MiB, which every test would copy.
+    for (String log : List.of("log.1", "log.3", "log.5")) {
+      cut(log, 1_000);
+    }
+  }
+
+  @Test
+  void onlyTheLatestSnapshotAndTheLogAfterItAreRead() throws Exception {
+    Files.writeString(files.resolve("log.1"), "damaged");
+
+    assertWhole(read(dataDir, Optional.empty()));
+    assertThat(notes).containsExactly("Reading snapshot.4 and 1 log ...");
+    assertWhole(read(files, Optional.of(files)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"gz", "snappy"})
+  void aCompressedSnapshotIsRead(String method) throws Exception {
+    try (OutputStream file = Files.newOutputStream(files.resolve("snapshot.4." + method));
+        OutputStream out = method.equals("gz") ? new GZIPOutputStream(file) : new SnappyOutputStream(file)) {
+      Files.copy(files.resolve("snapshot.4"), out);
+    }
+    delete("snapshot.4", "snapshot.2", "log.1", "log.3");
+
+    assertWhole(read(dataDir, Optional.empty()));
+  }
+
+  @Test
+  void damagedSnapshotsAreSkippedWhileTheLogsCanReplaceThem() throws Exception {
+    cut("snapshot.4", 100);
+    flip("snapshot.2", 100);
+
+    assertWhole(read(dataDir, Optional.empty()));
+    assertThat(notes).contains("snapshot.4 is damaged: it is incomplete.", "Reading no snapshot and 3 logs ...")
+        .anyMatch(note -> note.startsWith("snapshot.2 is damaged"));
+    delete("log.1");
+    assertRefused(dataDir, "has no intact snapshot");
+  }
+
+  @Test
+  void aMissingLogIsRefused() throws Exception {
+    cut("snapshot.4", 100);
+    delete("log.3");
+    assertRefused(dataDir, "lack the transactions after zxid 0x2, up to 0x4");
+    delete("log.5");
+    assertRefused(dataDir, "lack the transactions after zxid 0x2, up to 0x4");
+  }
+
+  @Test
+  void aDamagedLogIsRefused() throws Exception {
+    flip("log.5", 50);
+
+    assertRefused(dataDir, "is damaged after zxid 0x4: CRC check failed");
+  }
+
+  @Test
+  void aSnapshotWithoutLogsIsReadOnlyOnRequest() throws Exception {
+    delete("log.1", "log.3", "log.5");
+
+    assertRefused(dataDir, "--log-dir");
+    assertThat(read(dataDir, Optional.of(dataDir)).zxid()).isEqualTo(4);
+  }
+
+  @Test
+  void aWrongFolderIsRefused() throws Exception {
+    assertRefused(dataDir.resolve("none"), "does not exist");
+    assertRefused(files.resolve("log.1"), "is not a folder");
+    assertRefused(Files.createDirectory(dataDir.resolve("empty")), "must be the dataDir");
+  }
+
+  @Test
+  void anEmptyLastLogIsNotDeletedFromTheUsersFolderAndAChangeIsNoticed() throws Exception {
+    ZooKeeperFolder before = ZooKeeperFolder.open(dataDir, Optional.empty());
+    Files.createFile(files.resolve("log.7"));
+
+    assertWhole(read(dataDir, Optional.empty()));
+    assertThat(files.resolve("log.7")).exists();
+    assertThatThrownBy(before::requireUnchanged).hasMessageContaining("still running");
+  }
+
+  @Test
+  void aNewEpochIsNoGapAndEachKindOfZnodeIsRecognized() throws Exception {
+    long epoch = 3L << 32;
+    FileTxnSnapLog log = new FileTxnSnapLog(dataDir.toFile(), dataDir.toFile());
+    append(log, epoch + 1, ZooDefs.OpCode.createSession, new CreateSessionTxn(4_000));
+    create(log, epoch + 2, "/ephemeral", OPEN, true);
+    append(log, epoch + 3, ZooDefs.OpCode.createTTL, new CreateTTLTxn("/ttl", null, OPEN, -1, 60_000));
+    create(log, epoch + 4, "/custom", List.of(new ACL(ZooDefs.Perms.READ, new Id("ldap", "ann"))), false);
+    log.close();
+    cut("log.300000001", 1_000);
+
+    FolderContent content = read(dataDir, Optional.empty());
+
+    assertThat(List.of(content.zxid(), content.sessions(), content.ephemerals())).containsExactly(epoch + 4, 1L, 1L);
+    assertThat(content.znodes()).filteredOn(znode -> !znode.kind().equals(ZnodeKind.PERSISTENT)).singleElement()
+        .extracting(SavedZnode::path, SavedZnode::kind, SavedZnode::ageMillis, SavedZnode::data)
+        .containsExactly("/ttl", new ZnodeKind.Ttl(60_000), NOW_MILLIS - 1_000, Optional.empty());
+    assertThat(content.warnings()).singleElement().asString().contains("ldap");
+  }
+
+  private FolderContent read(Path folder, Optional<Path> logDir) throws IOException, InterruptedException {
+    try (Replay replay = new Replay(ZooKeeperFolder.open(folder, logDir), notes::add)) {
+      return new FolderContent(replay.run(), 1, NOW_MILLIS);
+    }
+  }
+
+  private static void assertWhole(FolderContent content) {
+    assertThat(content.zxid()).isEqualTo(6);
+    assertThat(content.znodes()).extracting(SavedZnode::path)
+        .containsExactly("/", "/n1", "/n2", "/n3", "/n4", "/n5", "/n6", "/zookeeper", "/zookeeper/quota");
+  }
+
+  private void assertRefused(Path folder, String reason) {
+    assertThatThrownBy(() -> read(folder, Optional.empty())).isInstanceOf(CommandFailedException.class).hasMessageContaining(reason);
+  }
+
+  private void create(FileTxnSnapLog log, long zxid, String path, List<ACL> acl, boolean isEphemeral) throws Exception {
+    append(log, zxid, ZooDefs.OpCode.create, new CreateTxn(path, new byte[10], acl, isEphemeral, -1));
+  }
+
+  private void append(FileTxnSnapLog log, long zxid, int type, Record transaction) throws Exception {
+    TxnHeader header = new TxnHeader(SESSION, 0, zxid, 1_000, type);
+    log.append(new Request(SESSION, 0, type, header, transaction, zxid));
+    log.commit();
+    log.processTransaction(header, tree, sessions, transaction);
+  }
+
+  private void cut(String name, int length) throws IOException {
+    try (var in = Files.newInputStream(files.resolve(name))) {
+      Files.write(files.resolve(name), Arrays.copyOf(in.readNBytes(length), length));
+    }
+  }
+
+  private void flip(String name, int index) throws IOException {
+    byte[] bytes = Files.readAllBytes(files.resolve(name));
+    bytes[index] ^= 1;
+    Files.write(files.resolve(name), bytes);
+  }
+
+  private void delete(String... names) throws IOException {
+    for (String name : names) {
+      Files.delete(files.resolve(name));
+    }
+  }
+}
