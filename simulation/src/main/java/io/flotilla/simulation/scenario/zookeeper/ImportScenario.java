@@ -51,7 +51,7 @@ final class ImportScenario {
     load(begin(story.follower(0)), source, late);
     story.awaitIdle(client);
     story.call(client, story.set("/a"), new Op.Create("/a/", Op.Mode.SEQUENTIAL));
-    story.repeatAll(TreeCommand.Import.class);
+    story.repeatAll(TreeCommand.ImportStep.class);
     story.end();
   }
 
