@@ -41,7 +41,8 @@ final class ModelTree {
   /** The last change of a znode's data or of its children, and the number of such changes. */
   private record Revision(int version, long zxid, long wallMillis, long timeMillis) {}
 
-  private record Znode(Op.Mode mode, long owner, Revision created, String data, Revision ofData, Revision ofChildren, int creates) {
+  private record Znode(Op.Mode mode, long owner, Revision created, String data, Revision ofData, Revision ofChildren,
+      int creates) {
     byte[] bytes() {
       return data.getBytes(StandardCharsets.UTF_8);
     }
@@ -70,7 +71,8 @@ final class ModelTree {
 
   static ModelTree empty() {
     Revision first = new Revision(0, 0, 0, 0);
-    return new ModelTree(0, new TreeMap<>(Map.of("/", new Znode(Op.Mode.PERSISTENT, 0, first, "", first, first, 0))), Moment.NONE);
+    return new ModelTree(0, new TreeMap<>(Map.of("/", new Znode(Op.Mode.PERSISTENT, 0, first, "", first, first, 0))),
+        Moment.NONE);
   }
 
   long zxid() {
@@ -156,7 +158,7 @@ final class ModelTree {
     for (int i = 0; i < parts.size(); i++) {
       Op.Write part = parts.get(i);
       try {
-        body.add(new MultiHeader(part instanceof Op.Create ? new Op.Create("", Op.Mode.PERSISTENT).opcode() : part.opcode(), false, 0));
+        body.add(new MultiHeader(part instanceof Op.Create ? Wire.CREATE : part.opcode(), false, 0));
         body.addAll(write(part));
       } catch (Refused refused) {
         return failedMulti(parts.size(), i, refused.error);
@@ -218,7 +220,8 @@ final class ModelTree {
 
   private void changeChildren(String path, int creates) {
     Znode old = znodes.get(path);
-    znodes.put(path, new Znode(old.mode, old.owner, old.created, old.data, old.ofData, after(old.ofChildren), old.creates + creates));
+    znodes.put(path, new Znode(old.mode, old.owner, old.created, old.data, old.ofData,
+        after(old.ofChildren), old.creates + creates));
     changes.add(new Event(zxid, Event.Type.CHILDREN_CHANGED, path));
   }
 

@@ -48,7 +48,7 @@ sealed interface Op {
     @Override
     public int opcode() {
       return switch (mode) {
-        case PERSISTENT, EPHEMERAL, SEQUENTIAL, EPHEMERAL_SEQUENTIAL -> 15;
+        case PERSISTENT, EPHEMERAL, SEQUENTIAL, EPHEMERAL_SEQUENTIAL -> Wire.CREATE;
         case CONTAINER -> 19;
         case TTL -> 21;
       };

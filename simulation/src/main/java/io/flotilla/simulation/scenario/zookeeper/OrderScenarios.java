@@ -111,7 +111,8 @@ final class OrderScenarios {
    * still connect, read and delete, and keeps its session.
    */
   static void fullGroup(World world) {
-    ZooKeeperStory story = new ZooKeeperStory(world, ZooKeeperStory.Setup.USUAL.withConfig("flotilla.raft.max-state-size = 16 KiB"));
+    ZooKeeperStory story = new ZooKeeperStory(world,
+        ZooKeeperStory.Setup.USUAL.withConfig("flotilla.raft.max-state-size = 16 KiB"));
     Node gateway = story.follower(0);
     SimulatedClient client = story.connect(gateway, story.leader());
     story.create(client, Op.Mode.PERSISTENT, PATH);
@@ -119,7 +120,8 @@ final class OrderScenarios {
     boolean hasFullDisks = world.random().nextBoolean();
     List<String> ballast = IntStream.range(0, hasFullDisks ? 1 : 70).mapToObj(number -> "/" + number).toList();
     world.network().cut(story.leader(), gateway);
-    Call filling = client.send(new Op.Multi(ballast.stream().<Op.Write>map(path -> new Op.Create(path, Op.Mode.PERSISTENT)).toList()));
+    Call filling =
+        client.send(new Op.Multi(ballast.stream().<Op.Write>map(path -> new Op.Create(path, Op.Mode.PERSISTENT)).toList()));
     story.expect(() -> filling.effect.isPresent(), "the write is not applied");
     if (hasFullDisks) {
       world.nodes().forEach(node -> node.disk().become(DiskConditions.FAST.with(DiskConditions.Space.LITTLE)));

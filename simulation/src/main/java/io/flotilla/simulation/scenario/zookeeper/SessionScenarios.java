@@ -101,7 +101,8 @@ final class SessionScenarios {
 
   /** All nodes are down for longer than the timeout, and start from snapshots. */
   static void allNodesRestart(World world) {
-    ZooKeeperStory story = new ZooKeeperStory(world, ZooKeeperStory.Setup.USUAL.withConfig("flotilla.raft.snapshot-after-entries = 4"));
+    ZooKeeperStory story = new ZooKeeperStory(world,
+        ZooKeeperStory.Setup.USUAL.withConfig("flotilla.raft.snapshot-after-entries = 4"));
     SimulatedClient client = story.connect(world.nodes().toArray(Node[]::new));
     story.create(client, Op.Mode.EPHEMERAL, LOCK);
     story.call(client, new Op.AddWatch(LOCK, false));

@@ -258,7 +258,8 @@ final class SimulatedClient implements SimulatedSocket.Listener {
 
   private void onAnswer(ReplyHeader header, byte[] body) {
     Call call = pending.pollFirst();
-    require(call != null && TreeLaws.xidOf(call) == header.getXid(), TreeLaws.IN_ORDER, "xid %d answers %s", header.getXid(), call);
+    require(call != null && TreeLaws.xidOf(call) == header.getXid(), TreeLaws.IN_ORDER, "xid %d answers %s",
+        header.getXid(), call);
     world.line("answer with zxid %d and error %d to %s", header.getZxid(), header.getErr(), call);
     call.error = OptionalInt.of(header.getErr());
     check(call, header, body);
@@ -288,6 +289,7 @@ final class SimulatedClient implements SimulatedSocket.Listener {
   }
 
   private void requireRepeated(ReplyHeader header) {
-    require(header.getZxid() == lastZxid, WatchLaw.RISING, "the gateway's own answer has zxid %d after %d", header.getZxid(), lastZxid);
+    require(header.getZxid() == lastZxid, WatchLaw.RISING, "the gateway's own answer has zxid %d after %d",
+        header.getZxid(), lastZxid);
   }
 }

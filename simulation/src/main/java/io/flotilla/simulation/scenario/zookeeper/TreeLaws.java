@@ -87,7 +87,8 @@ final class TreeLaws {
       require(call.op instanceof Op.Write && call.effect.isEmpty(), LINEARIZABLE, "%s is refused by a full group", call);
       return;
     }
-    require(zxid >= call.sentAtZxid, LINEARIZABLE, "%s was sent at zxid %d, and has an answer of %d", call, call.sentAtZxid, zxid);
+    require(zxid >= call.sentAtZxid, LINEARIZABLE, "%s was sent at zxid %d, and has an answer of %d", call,
+        call.sentAtZxid, zxid);
     require(zxid >= lastZxid + (call.effect.isPresent() ? 1 : 0), IN_ORDER, "%s has zxid %d after %d", call, zxid, lastZxid);
     ModelTree.Outcome expected = call.effect.orElseGet(() -> history.at(zxid).answer(call.op, ModelTree.Moment.NONE));
     long expectedZxid = expected.next().map(ModelTree::zxid).orElse(zxid);
@@ -149,7 +150,8 @@ final class TreeLaws {
     while (history.zxid() < upToZxid) {
       ModelTree model = history.latest();
       TreeReply.Page page = (TreeReply.Page) tree.apply(new TreeQuery.ChangesAfter(Position.after(model.zxid())));
-      Optional<String> deleted = page.changes().stream().filter(change -> change.zxid() == model.zxid() + 1).map(TreeChange::path).findFirst();
+      Optional<String> deleted = page.changes().stream().filter(change -> change.zxid() == model.zxid() + 1)
+          .map(TreeChange::path).findFirst();
       long owner = deleted.map(model::ownerOf).orElse(0L);
       if (deleted.isEmpty()) {
         history.add(model.without(List.of(), timeMillis));

@@ -38,7 +38,8 @@ final class WatchLaw {
     rise(event.zxid());
     passWhile(change -> change.zxid() <= event.zxid() && !change.equals(event));
     boolean isNext = next < history.changes().size() && history.changes().get(next++).equals(event);
-    require(isNext && watches.keySet().stream().anyMatch(watch -> watch.isFiredBy(event)), EXACT, "no watch waits for %.200s", event);
+    require(isNext && watches.keySet().stream().anyMatch(watch -> watch.isFiredBy(event)), EXACT,
+        "no watch waits for %.200s", event);
     watches.keySet().removeIf(watch -> watch.isEndedBy(event));
   }
 
@@ -68,7 +69,8 @@ final class WatchLaw {
   }
 
   private static List<Event> missedIn(ModelTree tree, Op.SetWatches piece) {
-    return piece.watches().entrySet().stream().flatMap(entry -> entry.getKey().missedIn(tree, entry.getValue()).stream()).toList();
+    return piece.watches().entrySet().stream()
+        .flatMap(entry -> entry.getKey().missedIn(tree, entry.getValue()).stream()).toList();
   }
 
   /** Whether the client has the events of all changes so far. */

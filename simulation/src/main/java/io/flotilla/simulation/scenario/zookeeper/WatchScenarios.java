@@ -68,7 +68,9 @@ final class WatchScenarios {
 
   /** The gateway has no replica. It still reaches the old leader, which never sees the write. */
   void feedAtDeposedLeader() {
-    Node gateway = world.nodes().stream().filter(node -> !story.group().replicas().containsKey(node.id())).findFirst().orElseThrow();
+    story.cluster.expectDone(ZooKeeperStory.LIMIT, () -> story.cluster.placement("n1").setBalancing(false));
+    Node gateway = world.node("n4");
+    gateway.start();
     SimulatedClient watcher = story.connect(gateway);
     story.call(watcher, new Op.GetData(PATH, true));
     Node old = story.leader();
@@ -76,7 +78,8 @@ final class WatchScenarios {
       world.network().cut(old, follower);
       world.network().cut(follower, old);
     }
-    story.expect(() -> story.cluster.leader(TreeClient.GROUP).filter(node -> !node.equals(old.id())).isPresent(), "no new leader");
+    story.expect(() -> story.cluster.leader(TreeClient.GROUP).filter(node -> !node.equals(old.id())).isPresent(),
+        "no new leader");
     story.call(story.connect(story.leader()), story.set(PATH));
     boolean hasEvent = world.kernel().until(() -> !watcher.events().isEmpty(), Duration.ofSeconds(2));
     require(hasEvent, ZooKeeperStory.PROGRESS, "the feed hangs");
@@ -109,7 +112,8 @@ final class WatchScenarios {
         new Op.GetData("/d", true), new Op.GetChildren("/e", true));
     story.expectAnswer(watcher.send(new Op.Exists("/e/f", true)), Wire.NO_NODE);
     watcher.cutSocket();
-    story.call(writer, story.set(PATH), story.set("/b"), story.set("/c"), new Op.Delete("/d", 0), new Op.Create("/e/f", Op.Mode.PERSISTENT));
+    story.call(writer, story.set(PATH), story.set("/b"), story.set("/c"), new Op.Delete("/d", 0),
+        new Op.Create("/e/f", Op.Mode.PERSISTENT));
     watcher.hangUpAfterNextPiece();
     watcher.hangUp();
     story.awaitIdle(watcher);

@@ -26,6 +26,8 @@ final class Wire {
   static final int PING_XID = -2;
   static final int SET_WATCHES_XID = -8;
   static final int PING = 11;
+  /** The create that answers with a {@code Stat}. */
+  static final int CREATE = 15;
   static final int ANY_VERSION = -1;
   static final Record END_OF_MULTI = new MultiHeader(-1, true, -1);
 

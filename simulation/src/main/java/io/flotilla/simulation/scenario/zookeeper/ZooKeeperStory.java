@@ -34,7 +34,7 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** A cluster whose nodes all have a gateway, with its clients and its laws. The nodes n1 to n3 found it. */
+/** A cluster whose nodes all have a gateway, with its clients and its laws. The nodes n1 to n3 found it. Others are not started. */
 final class ZooKeeperStory {
   static final String PROGRESS = "Progress";
   static final Duration LIMIT = Duration.ofSeconds(30);
@@ -77,7 +77,7 @@ final class ZooKeeperStory {
     laws = new TreeLaws(world);
     cluster = ClusterSimulation.of(world, VOTERS, setup.nodes() - VOTERS).config(setup.config())
         .with(node -> startService(node, setup.historyBytes()));
-    world.nodes().forEach(Node::start);
+    world.nodes().stream().limit(VOTERS).forEach(Node::start);
     expect(() -> cluster.leader(TreeClient.GROUP).isPresent() && group().settled() && group().replicas().size() == VOTERS,
         "the tree gets no group");
   }
@@ -85,13 +85,15 @@ final class ZooKeeperStory {
   private Service startService(NodeContext context, long historyBytes) {
     Node node = world.node(context.self().id());
     ZooKeeperService service =
-        ZooKeeperService.start(context, SETTINGS, () -> Instant.ofEpochMilli(node.clock().millis()), GatewayEvents.NONE, historyBytes);
+        ZooKeeperService.start(context, SETTINGS, () -> Instant.ofEpochMilli(node.clock().millis()), GatewayEvents.NONE,
+        historyBytes);
     gateways.put(node.id(), service.gateway().orElseThrow());
     return new Service() {
       @Override
       public Map<String, MachineFactory> kinds() {
         Map<String, MachineFactory> kinds = new TreeMap<>(service.kinds());
-        kinds.replaceAll((_, real) -> (group, generation) -> new ObservedTree(real.create(group, generation), world, laws, replicas));
+        kinds.replaceAll((_, real) -> (group, generation) ->
+            new ObservedTree(real.create(group, generation), world, laws, replicas));
         return kinds;
       }
 
@@ -187,7 +189,8 @@ final class ZooKeeperStory {
   }
 
   void expectLosses(SimulatedClient client, CloseReason... reasons) {
-    require(client.losses().equals(List.of(reasons)), PROGRESS, "the connections have ended with %s instead of %s", client.losses(),
+    require(client.losses().equals(List.of(reasons)), PROGRESS, "the connections have ended with %s instead of %s",
+        client.losses(),
         List.of(reasons));
   }
 
@@ -203,13 +206,15 @@ final class ZooKeeperStory {
 
   /** The group must have a leader during this time. */
   void expectExpiry(Set<Long> sessionIds) {
-    boolean haveEnded = world.kernel().until(() -> Collections.disjoint(laws.sessions.alive(), sessionIds), SessionLaws.TIMEOUT.plusSeconds(1));
+    boolean haveEnded = world.kernel().until(() -> Collections.disjoint(laws.sessions.alive(), sessionIds),
+        SessionLaws.TIMEOUT.plusSeconds(1));
     require(haveEnded, SessionLaws.SILENT_ONES_END, "of %s, %s are alive", sessionIds, laws.sessions.alive());
   }
 
   /** Each client must get its remaining answers and events without a further request. Then a new client reads the whole tree. */
   void end() {
-    expect(() -> clients.stream().allMatch(client -> client.hasEnded() || client.isIdle()), "a client lacks an answer or an event");
+    expect(() -> clients.stream().allMatch(client -> client.hasEnded() || client.isIdle()),
+        "a client lacks an answer or an event");
     SimulatedClient reader = connect(leader());
     laws.history.latest().paths().forEach(path -> reader.send(new Op.GetData(path, false)));
     awaitIdle(reader);

@@ -103,7 +103,9 @@ final class ZooKeeperSwarm {
   }
 
   private Op anyWrite() {
-    return random.nextInt(6) == 0 ? new Op.Multi(Stream.generate(this::anyPart).limit(2 + random.nextInt(2)).toList()) : anyPart();
+    return random.nextInt(6) == 0
+        ? new Op.Multi(Stream.generate(this::anyPart).limit(2 + random.nextInt(2)).toList())
+        : anyPart();
   }
 
   private Op.Write anyPart() {
