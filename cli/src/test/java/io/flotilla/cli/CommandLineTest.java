@@ -179,6 +179,15 @@ class CommandLineTest {
   }
 
   @Test
+  void aUsedPortForZooKeepersClientsIsNamedAndNotStored() throws IOException {
+    String used = Integer.toString(node.getAddress().getPort());
+    assertThat(flotilla.run("up", "--nodes", "1", "--data", folder.toString(), "--http-port", Integer.toString(freePort()),
+        "--zookeeper-port", used)).isEqualTo(1);
+    assertThat(flotilla.err()).contains("port " + used, "n1", "--zookeeper-port");
+    assertThat(folder.resolve("cluster.json")).doesNotExist();
+  }
+
+  @Test
   void anInvalidSettingIsReportedBeforeANodeStartsAndIsNotStored() throws IOException {
     assertThat(flotilla.run("up", "--nodes", "1", "--data", folder.toString(), "--http-port", Integer.toString(freePort()),
         "-Dflotilla.kv.max-value-size=-5")).isEqualTo(1);

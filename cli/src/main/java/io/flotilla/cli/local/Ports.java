@@ -2,10 +2,13 @@ package io.flotilla.cli.local;
 
 import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.LocalNode;
 import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.node.ListeningPorts;
 import io.flotilla.settings.SettingsReader;
+import io.flotilla.zookeeper.ZooKeeperSettings;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,6 +37,18 @@ final class Ports {
           .forEach(port -> ports.put(port.numberKey(), port.number() + plan.nodes().indexOf(node)));
     }
     return ports;
+  }
+
+  /** A real ZooKeeper often has the usual port. The plan must not remember that port, or each later start would fail too. */
+  static void requireFreeForZooKeeper(Path folder, ClusterPlan plan, List<ClusterPlan.Node> nodes, List<LocalNode> running) {
+    List<Integer> own = running.stream().flatMap(node -> node.entry().ports().values().stream()).toList();
+    for (ClusterPlan.Node node : nodes) {
+      Integer port = ofServices(folder, plan, node).get(ZooKeeperSettings.PORT);
+      if (port != null && !own.contains(port) && !isFree(port)) {
+        throw new CommandFailedException(("port %d, for ZooKeeper's clients on %s, is in use by another program; "
+            + "choose other ports with --zookeeper-port").formatted(port, node.id()));
+      }
+    }
   }
 
   /** Finds a free port that is not in {@code taken}, for the actor system of the node with this HTTP port. */

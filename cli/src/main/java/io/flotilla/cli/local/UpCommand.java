@@ -174,6 +174,9 @@ public final class UpCommand implements Callable<Integer> {
     ClusterPlan plan = planner().plan(cluster.folder(), running, removed).with(Optional.ofNullable(heap), zones, settings);
     checkSettings(cluster.folder(), plan);
     refuseTlsForSome(before, plan, running);
+    if (settings.containsKey(ZooKeeperSettings.PORT)) {
+      Ports.requireFreeForZooKeeper(cluster.folder(), plan, plan.nodesWithout(removed), running);
+    }
     plan.write(cluster.folder());
     RemovedNodes.write(cluster.folder(), removed);
     if (!running.isEmpty() && (heap != null || httpPort != null || !zones.isEmpty() || !settings.isEmpty())) {

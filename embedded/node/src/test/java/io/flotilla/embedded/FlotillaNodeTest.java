@@ -12,8 +12,11 @@ import io.flotilla.embedded.MachineException.Outcome;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.coordination.Lease;
+import io.flotilla.node.ListeningPorts;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
@@ -64,6 +67,19 @@ class FlotillaNodeTest {
       assertThat(Counter.countIn(node.group("counter").propose(Counter.INCREMENT, stamp).join())).isEqualTo(1);
       assertThat(Nodes.count(node)).isEqualTo(20);
     }
+  }
+
+  @Test
+  void zooKeepersPortOpensAndClosesWithTheNode() throws IOException {
+    int clientPort = Nodes.freePort();
+    FlotillaNode node = Nodes.withCounter(config("zookeeper.port = " + clientPort));
+    try (node; Socket socket = new Socket(InetAddress.getLoopbackAddress(), clientPort)) {
+      socket.getOutputStream().write("ruok".getBytes(UTF_8));
+      assertThat(socket.getInputStream().readAllBytes()).asString(UTF_8).isEqualTo("imok");
+    }
+    assertThat(ListeningPorts.isFree("127.0.0.1", clientPort)).isTrue();
+    assertThat(Thread.getAllStackTraces().keySet()).filteredOn(thread -> thread.getName().startsWith("flotilla-zookeeper"))
+        .allSatisfy(thread -> assertThat(thread.join(Nodes.LIMIT)).isTrue());
   }
 
   @Test
