@@ -1,0 +1,115 @@
+package io.flotilla.scenarios.zookeeper.port;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.scenarios.cluster.Await;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.proto.DeleteRequest;
+import org.apache.zookeeper.proto.GetDataRequest;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node at its limits of connections, sessions, watches and state. */
+@Tag("slow")
+class FullNodeTest {
+  private static OneNode node;
+
+  private final List<RawClient> sessions = new ArrayList<>();
+
+  @BeforeAll
+  static void start(@TempDir Path folder) {
+    node = new OneNode(folder, "flotilla.zookeeper.max-connections=5", "flotilla.zookeeper.max-sessions=3",
+        "flotilla.zookeeper.max-watches=10", "flotilla.raft.max-state-size=4 MiB",
+        "flotilla.zookeeper.min-session-timeout=1 h", "flotilla.zookeeper.max-session-timeout=1 h");
+  }
+
+  @AfterEach
+  void endSessions() throws IOException {
+    for (RawClient client : sessions) {
+      assertThat(client.call(OpCode.closeSession)).isZero();
+    }
+    node.disconnect();
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  private RawClient session() throws IOException {
+    sessions.add(node.session());
+    return sessions.getLast();
+  }
+
+  @Test
+  void aFurtherConnectionIsClosed() throws Exception {
+    RawClient served = session();
+
+    node.expectClose("too_many_connections", () -> {
+      for (int number = 0; number < 5; number++) {
+        node.socket();
+      }
+    });
+
+    assertThat(node.metric("connections")).isLessThanOrEqualTo(5);
+    assertThat(served.exists("/")).isZero();
+  }
+
+  /** The client must not hear "expired", because it may try again. */
+  @Test
+  void aFurtherSessionGetsNoAnswer() throws Exception {
+    RawClient first = session();
+    while (node.metric("sessions") < 3) {
+      session();
+    }
+
+    node.expectClose("too_many_sessions", () -> assertThat(node.socket().openSession()).isFalse());
+
+    assertThat(first.call(OpCode.closeSession)).isZero();
+    sessions.remove(first);
+    assertThat(session().exists("/")).isZero();
+  }
+
+  @Test
+  void aFurtherWatchClosesOnlyItsConnection() throws Exception {
+    RawClient served = session();
+    for (int number = 0; number < 10; number++) {
+      assertThat(served.call(OpCode.exists, new GetDataRequest("/watched" + number, true))).isEqualTo(-101);
+    }
+    RawClient further = node.session();
+
+    node.expectClose("too_many_watches", () -> {
+      further.send(OpCode.exists, new GetDataRequest("/further", true));
+      assertThat(further.next()).isEmpty();
+    });
+
+    node.awaitMetric("watches", 10);
+    assertThat(served.call(OpCode.exists, new GetDataRequest("/watched0", true))).isEqualTo(-101);
+  }
+
+  @Test
+  void aFullGroupRefusesWritesButLetsClientsConnectAndDelete() throws IOException {
+    RawClient writer = session();
+    int created = 0;
+    int error = writer.create("/full0", 200_000);
+    while (error == 0 && created < 100) {
+      error = writer.create("/full" + ++created, 200_000);
+    }
+    assertThat(error).isEqualTo(-125);
+
+    RawClient cleaner = session();
+    assertThat(cleaner.exists("/full" + created)).isEqualTo(-101);
+    for (int number = 0; number < created; number++) {
+      assertThat(cleaner.call(OpCode.delete, new DeleteRequest("/full" + number, -1))).isZero();
+    }
+    Await.until("there is room again", () -> writer.create("/after", 200_000) == 0);
+  }
+}
