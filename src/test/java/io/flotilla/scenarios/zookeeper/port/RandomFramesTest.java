@@ -49,7 +49,9 @@ class RandomFramesTest {
 
   @Test
   void randomFramesHurtNoOtherClientAndLeakNothing() throws Exception {
-    try (OneNode node = new OneNode(folder); ExecutorService threads = Executors.newFixedThreadPool(AT_A_TIME)) {
+    // The raw clients send no pings. On a busy machine, their answers may take longer than a usual session lasts.
+    try (OneNode node = new OneNode(folder, "flotilla.zookeeper.min-session-timeout=1 h", "flotilla.zookeeper.max-session-timeout=1 h");
+        ExecutorService threads = Executors.newFixedThreadPool(AT_A_TIME)) {
       ZooKeeper other = prepare(node);
       assertThat(objectsOfConnections(node)).as("what a leak would show").contains("NettySocket", "Watch", "NioSocketChannel");
 
