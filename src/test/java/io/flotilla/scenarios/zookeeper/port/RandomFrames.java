@@ -20,6 +20,7 @@ import org.apache.zookeeper.proto.DeleteRequest;
 import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.GetSASLRequest;
 import org.apache.zookeeper.proto.MultiHeader;
+import org.apache.zookeeper.proto.ReconfigRequest;
 import org.apache.zookeeper.proto.RemoveWatchesRequest;
 import org.apache.zookeeper.proto.SetACLRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
@@ -88,6 +89,7 @@ final class RandomFrames {
       case OpCode.checkWatches, OpCode.removeWatches -> bytesOf(new RemoveWatchesRequest(path(), 1 + random.nextInt(5)));
       case OpCode.setWatches, OpCode.setWatches2 ->
           bytesOf(new SetWatches2(random.nextInt(1_000), List.of(path()), List.of(path()), List.of(path()), List.of(), List.of(path())));
+      case OpCode.reconfig  -> bytesOf(new ReconfigRequest("", "", "", -1));
       case OpCode.auth      -> bytesOf(new AuthPacket(0, "digest", "user:password".getBytes(UTF_8)));
       case OpCode.sasl      -> bytesOf(new GetSASLRequest(noise()));
       default               -> bytesOf(new SyncRequest(path()));
