@@ -36,6 +36,7 @@
     <dropwizard-metrics.version>4.2.30</dropwizard-metrics.version>
     <snappy.version>1.1.10.7</snappy.version>
     <curator.version>5.9.0</curator.version>
+    <commons-cli.version>1.10.0</commons-cli.version>
     <logback.version>1.5.18</logback.version>
     <junit.version>5.14.1</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -129,6 +130,7 @@
           <exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <dependency><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>${commons-cli.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency>
         <groupId>org.junit</groupId><artifactId>junit-bom</artifactId>

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs ESLint and ShellCheck. Without one of these programs its test is skipped, unless {@code FLOTILLA_REQUIRE_LINTERS} names it.
+ * Runs ESLint, Pyflakes and ShellCheck. Without one of these programs its test is skipped, unless {@code FLOTILLA_REQUIRE_LINTERS} names it.
  * {@code .ci/eslint.config.mjs} has the rules for JavaScript. The files in {@code .ci/not-linted} are older than the checks.
  */
 @Tag("slow")
@@ -30,6 +30,11 @@ class LintTest {
   @Test
   void javaScriptPassesEslint() throws Exception {
     lint(List.of("eslint", "--max-warnings", "0", "--config", ".ci/eslint.config.mjs"), file -> file.toString().matches(".*\\.m?js"));
+  }
+
+  @Test
+  void pythonPassesPyflakes() throws Exception {
+    lint(List.of("pyflakes3"), file -> file.toString().endsWith(".py"));
   }
 
   @Test
