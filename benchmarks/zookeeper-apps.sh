@@ -1,0 +1,67 @@
+# shellcheck shell=bash
+# Functions for the scripts that run an application of ZooKeeper on Flotilla. They source lib.sh first.
+
+ZOOKEEPER_PORT=$((FLOTILLA_PORT + 10))
+ENSEMBLE=127.0.0.1:$ZOOKEEPER_PORT,127.0.0.1:$((ZOOKEEPER_PORT + 1)),127.0.0.1:$((ZOOKEEPER_PORT + 2))
+# The application's ports begin here.
+APP_PORT=$((FLOTILLA_PORT + 20))
+
+# Sets FOLDER from the script's only argument.
+take_folder() {
+  FOLDER=${1:-${TMPDIR:-/tmp}}
+  case $FOLDER in
+    -h | --help) script_head; exit 0 ;;
+  esac
+  if [ $# -gt 1 ] || [[ $FOLDER = -* ]]; then
+    say "$*: the only argument must be a folder"
+    script_head >&2
+    exit 2
+  fi
+}
+
+# Shows the ends of the application's logs, because the work folder is deleted.
+fail() {
+  tail -n 20 "$WORK"/*.log >&2 2> /dev/null || true
+  say "FAILED: $*"
+  exit 1
+}
+
+await() { # what is expected, a command that succeeds when it is so
+  local deadline=$((SECONDS + 180))
+  until "${@:2}" > /dev/null 2> "$WORK/last-attempt.log"; do
+    [ "$SECONDS" -lt "$deadline" ] || fail "not within 180 s: $1"
+    sleep 0.5
+  done
+}
+
+# Otherwise the script could send its requests to a server that is not its own.
+require_free_ports() { # how many, from APP_PORT upward
+  local port
+  for port in $(seq "$APP_PORT" $((APP_PORT + $1 - 1))); do
+    ! grep -qE "^ *[0-9]+: [0-9A-F]+:$(printf %04X "$port") [0-9A-F:]+ 0A " /proc/net/tcp* ||
+      fail "port $port is in use: choose other ports with FLOTILLA_PORT"
+  done
+}
+
+start_ensemble() {
+  flotilla up --detach --nodes 3 --data "$DATA" --http-port "$FLOTILLA_PORT" --zookeeper --zookeeper-port "$ZOOKEEPER_PORT" > /dev/null
+  echo "Flotilla serves ZooKeeper's clients at $ENSEMBLE."
+}
+
+kill_and_wait() { # a process that the script has started, further processes
+  { kill -9 "$@"; wait "$1" || true; } 2> /dev/null
+}
+
+tree_leader() { ask "$DATA" /v1/groups/zk_1 | grep -o '"leader":"[^"]*"' | json_field leader; }
+
+# Begins with the leader of the tree. Each node is restarted before the next one is killed.
+kill_each_node() { # a command that runs while a node is dead, and gets its id
+  local first id
+  await "the tree has a leader" tree_leader
+  first=$(tree_leader)
+  for id in "$first" $(node_ids "$DATA" | grep -vx "$first"); do
+    kill -9 "$(node_field "$DATA" "$id" pid)"
+    "$1" "$id"
+    flotilla up --detach --data "$DATA" > /dev/null 2> "$WORK/up.log" || fail "$id does not start again"
+  done
+}
