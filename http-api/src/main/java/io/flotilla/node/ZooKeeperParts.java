@@ -50,18 +50,22 @@ final class ZooKeeperParts implements ServiceParts {
     containerDelay = SettingsReader.of(config).duration(ZooKeeperSettings.BLOCK + ".container-delay");
   }
 
-  private static ZooKeeperSettings checked(Config config) {
+  static ZooKeeperSettings checked(Config config) {
     SettingsReader reader = SettingsReader.of(config);
-    ZooKeeperSettings read = ZooKeeperSettings.from(config, HttpSettings.controlsAccess(config));
+    // With access = off, TLS would only ask a client for its certificate, and also admit one without any.
+    boolean needsProtection = !reader.isOn("flotilla.insecure")
+        && !HttpSettings.hasAddress(reader.text(ZooKeeperSettings.HOST), InetAddress::isLoopbackAddress);
+    ZooKeeperSettings read = ZooKeeperSettings.from(config, needsProtection || HttpSettings.controlsAccess(config));
     MessageSizes.check(reader, read.gateway(), RaftGroupSettings.from(config));
-    refuseIfOpen(reader, read.port());
+    if (needsProtection) {
+      refuseIfOpen(read.port());
+    }
     return read;
   }
 
   /** TLS alone is not enough, because the port has no tokens. */
-  private static void refuseIfOpen(SettingsReader reader, PortSettings port) {
-    boolean isProtected = port.tls().isPresent() && port.canAuthenticate();
-    if (!isProtected && !reader.isOn("flotilla.insecure") && !HttpSettings.hasAddress(port.host(), InetAddress::isLoopbackAddress)) {
+  private static void refuseIfOpen(PortSettings port) {
+    if (port.tls().isEmpty() || !port.canAuthenticate()) {
       throw new IllegalArgumentException(("%s = %s: must be a loopback address such as 127.0.0.1, unless its block has tls.certificate "
           + "and either tls.client-ca or sasl-users, or flotilla.insecure = on").formatted(ZooKeeperSettings.HOST, port.host()));
     }

@@ -39,6 +39,17 @@ class ZooKeeperPartsTest {
     assertThat(read(block).http().controlsAccess()).isEqualTo(controlsAccess);
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {"0.0.0.0|off|true", "0.0.0.0|on|false", "127.0.0.1|off|false"})
+  void aPortBeyondLoopbackNeedsAuthenticationEvenWithoutAccessControl(String host, String insecure, boolean isRequired) {
+    var config = ConfigFactory.parseString("""
+        flotilla { access = off, insecure = %s }
+        flotilla.zookeeper { port = 2181, host = %s, tls { certificate = a, key = b, client-ca = c } }
+        """.formatted(insecure, host)).withFallback(ConfigFactory.load());
+
+    assertThat(ZooKeeperParts.checked(config).gateway().requiresAuthentication()).isEqualTo(isRequired);
+  }
+
   private NodeSettings read(String block) throws IOException {
     Path users = Files.writeString(folder.resolve("users"), "alice:secret\n");
     return NodeSettings.from(ConfigFactory.parseString("""

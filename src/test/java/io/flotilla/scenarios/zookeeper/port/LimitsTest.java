@@ -145,7 +145,8 @@ class LimitsTest {
 
     assertThat(client.call(OpCode.auth, digestOf("a".repeat(7_000)))).isZero();
     assertThat(client.call(OpCode.create, new CreateRequest("/acl", null, acl, 0))).isEqualTo(-114);
-    assertThat(client.call(OpCode.create, new CreateRequest("/acl", null, acl.subList(0, 100), 0))).isZero();
+    assertThat(client.call(OpCode.create, new CreateRequest("/acl", null, acl.subList(0, 3), 0))).isEqualTo(-114);
+    assertThat(client.call(OpCode.create, new CreateRequest("/acl", null, acl.subList(0, 2), 0))).isZero();
     assertThat(client.call(OpCode.auth, digestOf("b".repeat(2_000)))).isEqualTo(-115);
     assertThat(client.next()).isEmpty();
   }

@@ -199,6 +199,10 @@ final class Connection {
     return attachment;
   }
 
+  Duration timeout() {
+    return timeout;
+  }
+
   /** How long a client waits for an answer. */
   Duration patience() {
     return timeout.multipliedBy(2).dividedBy(3);

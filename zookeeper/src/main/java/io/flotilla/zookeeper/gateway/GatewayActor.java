@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PreRestart;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -52,8 +54,20 @@ final class GatewayActor implements TreeCalls {
 
   static Behavior<Command> create(NodeContext node, GatewaySettings settings, InstantSource wallClock, GatewayEvents events,
       Consumer<Gateway.Status> status) {
-    return Behaviors.setup(context -> Behaviors.withTimers(timers ->
-        Behaviors.receiveMessage(new GatewayActor(context, timers, node, settings, wallClock, events, status)::onCommand)));
+    Behavior<Command> gateway = Behaviors.setup(context -> Behaviors.withTimers(timers ->
+        new GatewayActor(context, timers, node, settings, wallClock, events, status).running()));
+    return Behaviors.supervise(gateway).onFailure(SupervisorStrategy.restart());
+  }
+
+  private Behavior<Command> running() {
+    return Behaviors.receive((_, command) -> onCommand(command), (_, signal) -> signal instanceof PreRestart ? onBug() : Behaviors.same());
+  }
+
+  /** The clients reconnect, and keep their sessions. Without a restart, the port would accept connections and never answer. */
+  private Behavior<Command> onBug() {
+    connections.keySet().forEach(socket -> socket.close(CloseReason.NO_ANSWER));
+    connections.values().forEach(Connection::onClosed);
+    return Behaviors.same();
   }
 
   private Behavior<Command> onCommand(Command command) {
@@ -78,7 +92,7 @@ final class GatewayActor implements TreeCalls {
   private void onTick() {
     connections.values().forEach(Connection::onTick);
     shared.renewals.onTick();
-    if (connections.isEmpty()) {
+    if (connections.isEmpty() && !shared.renewals.hasMarks()) {
       shared.feed.stop();
       timers.cancel(Tick.INSTANCE);
     } else {

@@ -15,8 +15,6 @@ import java.util.stream.Stream;
 /** Renews the sessions whose clients have sent something, many with one command. */
 final class Renewals {
   private static final int MAX_PER_COMMAND = 20_000;
-  /** A renewal counts from when it was sent. So a new one is better than a long wait. */
-  private static final Duration LIMIT = Duration.ofSeconds(1);
 
   private final TreeCalls tree;
   private final LongSupplier clock;
@@ -33,6 +31,10 @@ final class Renewals {
     marked.add(connection);
   }
 
+  boolean hasMarks() {
+    return !marked.isEmpty();
+  }
+
   void onTick() {
     if (isInProgress || marked.isEmpty()) {
       return;
@@ -41,7 +43,9 @@ final class Renewals {
     long sentNanos = clock.getAsLong();
     isInProgress = true;
     TreeCommand renew = new TreeCommand.Renew(batch.stream().map(Connection::attachment).toList());
-    tree.send(renew, true, LIMIT, outcome -> onOutcome(batch, sentNanos, outcome));
+    // A renewal counts for a third of the timeout from when it was sent. After that, a new one is better than a longer wait.
+    Duration limit = batch.stream().map(Connection::timeout).min(Duration::compareTo).orElseThrow().dividedBy(3);
+    tree.send(renew, true, limit, outcome -> onOutcome(batch, sentNanos, outcome));
   }
 
   private void onOutcome(List<Connection> batch, long sentNanos, TreeOutcome outcome) {

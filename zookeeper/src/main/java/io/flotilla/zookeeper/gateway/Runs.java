@@ -12,6 +12,7 @@ import io.flotilla.zookeeper.wire.Jute;
 import io.flotilla.zookeeper.wire.Request;
 import io.flotilla.zookeeper.wire.Watch;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
@@ -62,7 +63,7 @@ final class Runs {
 
   /** A ping does not wait for runs. */
   void add(Waiting request) {
-    if (request.request() instanceof Request.Ping) {
+    if (request.kind() == Waiting.Kind.PING) {
       answerLocally(request, ErrorCode.OK, NO_BODY);
     } else {
       requests.add(request);
@@ -85,14 +86,18 @@ final class Runs {
   }
 
   private void startNext() {
-    Request first = requests.first().request();
-    if (!credentials.isAdmitted() && !(first instanceof Request.Auth || first instanceof Request.Sasl)) {
+    Waiting first = requests.first();
+    if (!credentials.isAdmitted() && !authenticates(first.decode())) {
       answerAndClose(requests.removeFirst(), ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH, NO_BODY, CloseReason.NOT_AUTHENTICATED);
-    } else if (first instanceof Request.Local local) {
-      serveLocally(requests.removeFirst(), local);
+    } else if (first.kind() == Waiting.Kind.LOCAL) {
+      serveLocally(requests.removeFirst(), (Request.Local) first.decode());
     } else {
       send(requests.nextRun());
     }
+  }
+
+  private static boolean authenticates(Request request) {
+    return request instanceof Request.Auth || request instanceof Request.Sasl;
   }
 
   private void serveLocally(Waiting request, Request.Local local) {
@@ -123,7 +128,7 @@ final class Runs {
 
   private void send(List<Waiting> next) {
     Waiting.Kind kind = next.getFirst().kind();
-    if (kind == Waiting.Kind.READ && !watches.want(next.stream().flatMap(request -> watchesOf(request).stream()).toList())) {
+    if (kind == Waiting.Kind.READ && !watches.want(watchesOf(next))) {
       close(CloseReason.TOO_MANY_WATCHES);
       return;
     }
@@ -183,8 +188,15 @@ final class Runs {
   }
 
   private void deliver(Waiting request, Answer answer) {
-    List<Watch> asked = answer.watches().isEmpty() ? List.of() : watchesOf(request);
-    for (int i = 0; i < asked.size(); i++) {
+    lastZxid = answer.zxid();
+    ErrorCode error = request.aboutWatches().map(read -> updateWatches(read, answer)).orElse(answer.error());
+    outbox.addAnswer(Frames.answer(request.xid(), lastZxid, error, answer.body()), request);
+  }
+
+  /** Returns the error for the client. */
+  private ErrorCode updateWatches(Request.Read read, Answer answer) {
+    List<Watch> asked = read.watches();
+    for (int i = 0; i < answer.watches().size(); i++) {
       Watch watch = asked.get(i);
       Answer.WatchOutcome outcome = answer.watches().get(i);
       outcome.missedEvent().ifPresent(type -> outbox.addEvent(Frames.event(Frames.NO_ZXID, type, watch.path())));
@@ -192,10 +204,9 @@ final class Runs {
         watches.set(watch);
       }
     }
-    boolean lacksWatch = request.request() instanceof Request.FindWatches find && !watches.find(find);
     // Clients send their watches in pieces. With the tree's zxid here, a second reconnect would skip changes for the later pieces.
-    lastZxid = request.request() instanceof Request.SetWatches again ? again.relativeZxid() : answer.zxid();
-    outbox.addAnswer(Frames.answer(request.xid(), lastZxid, lacksWatch ? ErrorCode.NO_WATCHER : answer.error(), answer.body()), request);
+    lastZxid = read instanceof Request.SetWatches again ? again.relativeZxid() : answer.zxid();
+    return read instanceof Request.FindWatches find && !watches.find(find) ? ErrorCode.NO_WATCHER : answer.error();
   }
 
   void onNotice(Notice notice) {
@@ -220,13 +231,15 @@ final class Runs {
 
   /** Without READ, a one-time watch ends silently. */
   private void fire(Notice notice) {
-    if (watches.fire(notice) && credentials.caller().may(Acl.READ, notice.change().acl())) {
+    if (watches.fire(notice) && (credentials.caller().permissionsIn(notice.change().acl()) & Acl.READ) != 0) {
       outbox.addEvent(notice.frame());
     }
   }
 
-  private static List<Watch> watchesOf(Waiting request) {
-    return request.request() instanceof Request.Read read ? read.watches() : List.of();
+  private static List<Watch> watchesOf(List<Waiting> reads) {
+    List<Watch> asked = new ArrayList<>();
+    reads.forEach(request -> request.aboutWatches().ifPresent(read -> asked.addAll(read.watches())));
+    return asked;
   }
 
   boolean isClosingSession() {

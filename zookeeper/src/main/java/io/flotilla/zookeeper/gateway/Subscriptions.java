@@ -4,6 +4,7 @@ import io.flotilla.zookeeper.tree.TreeChange;
 import io.flotilla.zookeeper.wire.Frames;
 import io.flotilla.zookeeper.wire.Watch;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,6 +18,8 @@ final class Subscriptions {
 
   private final int maxWatches;
   private final Map<Watch, Set<Runs>> subscribers = new LinkedHashMap<>();
+  /** How many subscriptions are recursive, by the length of their paths. */
+  private final Map<Integer, Integer> recursiveByLength = new HashMap<>();
   private int count;
   private long weight;
 
@@ -26,17 +29,25 @@ final class Subscriptions {
 
   void add(Watch watch, Runs subscriber) {
     if (subscribers.computeIfAbsent(watch, _ -> LinkedHashSet.newLinkedHashSet(1)).add(subscriber)) {
-      count++;
-      weight += weightOf(watch);
+      tally(watch, 1);
     }
   }
 
   void remove(Watch watch, Runs subscriber) {
     Set<Runs> present = subscribers.get(watch);
     if (present != null && present.remove(subscriber)) {
-      count--;
-      weight -= weightOf(watch);
+      tally(watch, -1);
       subscribers.remove(watch, Set.of());
+    }
+  }
+
+  private void tally(Watch watch, int change) {
+    int length = watch.path().length();
+    count += change;
+    weight += change * (1L + length / CHARS_PER_WATCH);
+    if (watch.kind() == Watch.Kind.RECURSIVE) {
+      recursiveByLength.merge(length, change, Integer::sum);
+      recursiveByLength.remove(length, 0);
     }
   }
 
@@ -44,7 +55,7 @@ final class Subscriptions {
   Set<Runs> publish(TreeChange change) {
     List<Watch> fired = new ArrayList<>();
     Set<Runs> concerned = new LinkedHashSet<>();
-    for (Watch watch : Watch.firedBy(change.type(), change.path())) {
+    for (Watch watch : Watch.firedBy(change.type(), change.path(), recursiveByLength::containsKey)) {
       Set<Runs> found = subscribers.get(watch);
       if (found != null) {
         fired.add(watch);
@@ -74,9 +85,5 @@ final class Subscriptions {
 
   int count() {
     return count;
-  }
-
-  private static int weightOf(Watch watch) {
-    return 1 + watch.path().length() / CHARS_PER_WATCH;
   }
 }

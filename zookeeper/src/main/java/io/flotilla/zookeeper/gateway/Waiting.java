@@ -6,9 +6,10 @@ import io.flotilla.zookeeper.wire.Request;
 import io.flotilla.zookeeper.wire.RequestParser;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 
-/** A request without an answer yet. */
-record Waiting(int xid, Run.Operation operation, Request request, long receivedNanos) {
+/** A request without an answer yet. It keeps only the client's bytes, because a decoded request can take ten times their memory. */
+record Waiting(int xid, Run.Operation operation, Kind kind, boolean concernsWatches, long receivedNanos) {
   /** Only requests of one kind share a run. */
   enum Kind {
     READ,
@@ -17,7 +18,8 @@ record Waiting(int xid, Run.Operation operation, Request request, long receivedN
     DELETE,
     CLOSE,
     /** The gateway answers it between two runs. */
-    LOCAL
+    LOCAL,
+    PING
   }
 
   /** The frame must have a whole header. */
@@ -26,14 +28,30 @@ record Waiting(int xid, Run.Operation operation, Request request, long receivedN
     int xid = header.getInt();
     int opcode = header.getInt();
     byte[] body = Arrays.copyOfRange(frame, Frames.REQUEST_HEADER_BYTES, frame.length);
-    return new Waiting(xid, new Run.Operation(opcode, body), RequestParser.parse(opcode, body), receivedNanos);
+    Request request = RequestParser.parse(opcode, body);
+    return new Waiting(xid, new Run.Operation(opcode, body), kindOf(request), concernsWatches(request), receivedNanos);
   }
 
-  Kind kind() {
+  Request decode() {
+    return RequestParser.parse(operation.opcode(), operation.body());
+  }
+
+  /** The request, if the gateway must look at the connection's watches for it. */
+  Optional<Request.Read> aboutWatches() {
+    return concernsWatches ? Optional.of((Request.Read) decode()) : Optional.empty();
+  }
+
+  private static boolean concernsWatches(Request request) {
+    return request instanceof Request.FindWatches || request instanceof Request.SetWatches
+        || (request instanceof Request.Read read && !read.watches().isEmpty());
+  }
+
+  private static Kind kindOf(Request request) {
     return switch (request) {
       case Request.Read _         -> Kind.READ;
       case Request.Write write    -> onlyDeletes(write) ? Kind.DELETE : Kind.WRITE;
       case Request.CloseSession _ -> Kind.CLOSE;
+      case Request.Ping _         -> Kind.PING;
       case Request.Local _        -> Kind.LOCAL;
     };
   }

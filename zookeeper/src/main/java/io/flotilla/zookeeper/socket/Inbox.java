@@ -81,7 +81,7 @@ final class Inbox implements NodeRoom.Waiter {
       }
       length = length << Byte.SIZE | Byte.toUnsignedInt(bytes.get());
     }
-    // A handshake has 45 bytes. So a connection without a session cannot take room.
+    // A handshake has 45 bytes. So the bytes of another protocol take no room.
     boolean isValid = length >= 0 && length <= (isFirst ? SMALL_FRAME_BYTES : maxFrameBytes);
     state = isValid ? State.HELD_BACK : State.REFUSED;
     return true;

@@ -1,7 +1,6 @@
 package io.flotilla.zookeeper.tree;
 
 import io.flotilla.zookeeper.wire.Acl;
-import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Identity;
 import java.util.List;
 
@@ -15,14 +14,13 @@ public record Caller(List<Identity> identities, boolean isSuperUser) {
     identities = List.copyOf(identities);
   }
 
-  /** Whether the list grants at least one of the permissions. */
-  public boolean may(int permissions, List<Acl> acl) {
+  /** The sum of what the list grants. */
+  public int permissionsIn(List<Acl> acl) {
+    int permissions = isSuperUser ? Acl.ALL : 0;
     for (Acl entry : acl) {
-      if ((entry.permissions() & permissions) != 0 && is(entry.identity())) {
-        return true;
-      }
+      permissions |= is(entry.identity()) ? entry.permissions() : 0;
     }
-    return isSuperUser;
+    return permissions;
   }
 
   /** Whether an entry for this identity applies to the caller. */
@@ -31,9 +29,5 @@ public record Caller(List<Identity> identities, boolean isSuperUser) {
       return identities.stream().anyMatch(own -> own.scheme().equals(Identity.IP) && AddressRange.contains(named.id(), own.id()));
     }
     return named.equals(Identity.ANYONE) || identities.contains(named);
-  }
-
-  void require(int permissions, List<Acl> acl) throws Refusal {
-    Refusal.unless(may(permissions, acl), ErrorCode.NO_AUTH);
   }
 }

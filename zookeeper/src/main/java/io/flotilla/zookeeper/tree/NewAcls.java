@@ -15,6 +15,9 @@ final class NewAcls {
   /** Each {@code auth} can grow to all identities of the caller. Paths count too, because a change has both and must fit a message. */
   static final int MAX_BYTES = 1 << 20;
 
+  /** Each change of a znode carries its ACL to all gateways. */
+  private static final int MAX_BYTES_OF_ONE = 16 * 1024;
+
   private static final Pattern DIGEST = Pattern.compile("[^:]*+:[^:]++:*+");
   /** A Kerberos name has at most one slash, before its realm. Any name without a realm is accepted. */
   private static final Pattern SASL = Pattern.compile("[^@]*+|[^/@]*+(/[^/@]*+)?@[^/@]*+");
@@ -29,11 +32,12 @@ final class NewAcls {
   List<Acl> resolve(String path, List<Acl> sent) throws Refusal {
     Refusal.unless(!sent.isEmpty(), ErrorCode.INVALID_ACL);
     usedBytes += Jute.sizeOf(path);
+    long limitBytes = Math.min(MAX_BYTES, usedBytes + MAX_BYTES_OF_ONE);
     List<Acl> resolved = new ArrayList<>();
     for (Acl entry : new LinkedHashSet<>(sent)) {
       List<Acl> entries = resolve(entry);
       usedBytes += Acl.sizeBytes(entries);
-      Refusal.unless(!entries.isEmpty() && usedBytes <= MAX_BYTES, ErrorCode.INVALID_ACL);
+      Refusal.unless(!entries.isEmpty() && usedBytes <= limitBytes, ErrorCode.INVALID_ACL);
       resolved.addAll(entries);
     }
     return resolved;

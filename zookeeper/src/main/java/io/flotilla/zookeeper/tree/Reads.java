@@ -39,6 +39,7 @@ final class Reads {
 
   private final Tree tree;
   private final Run run;
+  private final Permissions permissions;
   private final Jute.Writer out = new Jute.Writer();
   private final List<WatchOutcome> watches = new ArrayList<>();
   /** The answers so far, and the znodes that were visited for them. This bounds how long a run blocks the group's commands. */
@@ -47,6 +48,7 @@ final class Reads {
   private Reads(Tree tree, Run run) {
     this.tree = tree;
     this.run = run;
+    permissions = new Permissions(run.caller());
   }
 
   static TreeReply answer(Tree tree, Run run) {
@@ -142,8 +144,8 @@ final class Reads {
   /** Without ADMIN, the caller does not see the hashes of passwords. */
   private Record acl(String path) throws Refusal {
     Znode znode = tree.existing(path);
-    run.caller().require(Acl.READ | Acl.ADMIN, znode.acl());
-    boolean seesDigests = run.caller().may(Acl.ADMIN, znode.acl());
+    permissions.require(Acl.READ | Acl.ADMIN, znode.acl());
+    boolean seesDigests = permissions.allow(Acl.ADMIN, znode.acl());
     List<ACL> entries = new ArrayList<>();
     for (Acl entry : znode.acl()) {
       Identity identity = entry.identity();
@@ -159,10 +161,13 @@ final class Reads {
     return new GetAllChildrenNumberResponse(count);
   }
 
-  private Record ephemerals(String sentPrefix) {
+  private Record ephemerals(String sentPrefix) throws Refusal {
     String prefix = sentPrefix.trim().isEmpty() || sentPrefix.trim().equals(Paths.ROOT) ? "" : sentPrefix;
-    return new GetEphemeralsResponse(tree.znodes.ephemeralsOf(run.attachment().sessionId()).tailSet(prefix).stream()
-        .takeWhile(path -> path.startsWith(prefix)).toList());
+    List<String> paths = tree.znodes.ephemeralsOf(run.attachment().sessionId()).tailSet(prefix).stream()
+        .takeWhile(path -> path.startsWith(prefix)).toList();
+    effortBytes += paths.size();
+    requireRoom(paths.stream().mapToLong(path -> Integer.BYTES + path.length()).sum());
+    return new GetEphemeralsResponse(paths);
   }
 
   private Record whoAmI() {
@@ -209,12 +214,12 @@ final class Reads {
 
   /** Without READ, a one-time watch ends silently. */
   private WatchOutcome ifReadable(Znode znode, WatchOutcome missed) {
-    return run.caller().may(Acl.READ, znode.acl()) ? missed : WatchOutcome.NOT_SET;
+    return permissions.allow(Acl.READ, znode.acl()) ? missed : WatchOutcome.NOT_SET;
   }
 
   private Znode readable(String path) throws Refusal {
     Znode znode = tree.existing(path);
-    run.caller().require(Acl.READ, znode.acl());
+    permissions.require(Acl.READ, znode.acl());
     return znode;
   }
 

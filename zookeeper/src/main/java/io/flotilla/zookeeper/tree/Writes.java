@@ -29,13 +29,13 @@ final class Writes {
 
   private final Tree tree;
   private final TreeCommand.Write command;
-  private final Caller caller;
+  private final Permissions permissions;
   private final Jute.Writer out = new Jute.Writer();
 
   private Writes(Tree tree, TreeCommand.Write command) {
     this.tree = tree;
     this.command = command;
-    caller = command.run().caller();
+    permissions = new Permissions(command.run().caller());
   }
 
   static TreeReply apply(Tree tree, TreeCommand.Write command) {
@@ -64,7 +64,7 @@ final class Writes {
         throw new Refusal(MARSHALLING_ERROR);
       }
       tree.beginWrite();
-      apply(request, new NewAcls(caller), savepoint);
+      apply(request, new NewAcls(command.run().caller()), savepoint);
       Refusal.unless(Frames.ANSWER_HEADER_BYTES + out.sizeBytes() <= command.run().maxAnswerBytes(), MARSHALLING_ERROR);
       return Answer.of(tree.zxid(), out.take());
     } catch (Refusal refusal) {
@@ -94,7 +94,7 @@ final class Writes {
     Refusal.unless(!Paths.isMalformed(create.path()), BAD_ARGUMENTS);
     List<Acl> acl = acls.resolve(create.path(), create.acl());
     Znode parent = tree.existing(Paths.parentOf(create.path()));
-    caller.require(Acl.CREATE, parent.acl());
+    permissions.require(Acl.CREATE, parent.acl());
     String path = mode.isSequential() ? create.path() + String.format(Locale.ROOT, "%010d", parent.children().creates()) : create.path();
     Refusal.unless(Paths.isValid(path), BAD_ARGUMENTS);
     Refusal.unless(tree.znodes.get(path).isEmpty(), NODE_EXISTS);
@@ -107,7 +107,7 @@ final class Writes {
   private void delete(Request.Delete delete) throws Refusal {
     String path = delete.path();
     Refusal.unless(!Paths.isMalformed(path) && !Paths.isBuiltIn(path), BAD_ARGUMENTS);
-    caller.require(Acl.DELETE, tree.existing(Paths.parentOf(path)).acl());
+    permissions.require(Acl.DELETE, tree.existing(Paths.parentOf(path)).acl());
     Znode znode = tree.existing(path);
     requireVersion(delete.version(), znode.version());
     Refusal.unless(znode.children().count() == 0, NOT_EMPTY);
@@ -124,7 +124,7 @@ final class Writes {
   private Znode matching(String path, int permission, int version) throws Refusal {
     Refusal.unless(Paths.isValid(path), BAD_ARGUMENTS);
     Znode znode = tree.existing(path);
-    caller.require(permission, znode.acl());
+    permissions.require(permission, znode.acl());
     requireVersion(version, znode.version());
     return znode;
   }
@@ -133,7 +133,7 @@ final class Writes {
     Refusal.unless(Paths.isValid(setAcl.path()), BAD_ARGUMENTS);
     List<Acl> acl = acls.resolve(setAcl.path(), setAcl.acl());
     Znode znode = tree.existing(setAcl.path());
-    caller.require(Acl.ADMIN, znode.acl());
+    permissions.require(Acl.ADMIN, znode.acl());
     requireVersion(setAcl.version(), znode.aclVersion());
     Znode next = znode.withAcl(acl, znode.aclVersion() + 1);
     tree.put(setAcl.path(), next);

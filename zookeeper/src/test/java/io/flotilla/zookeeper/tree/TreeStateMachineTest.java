@@ -11,9 +11,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.flotilla.zookeeper.wire.Acl;
 import io.flotilla.zookeeper.wire.Bodies;
 import io.flotilla.zookeeper.wire.Bodies.Part;
 import io.flotilla.zookeeper.wire.ErrorCode;
+import io.flotilla.zookeeper.wire.Identity;
 import io.flotilla.zookeeper.wire.Opcode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -23,6 +25,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.DeleteRequest;
 import org.apache.zookeeper.proto.GetDataRequest;
@@ -134,6 +138,17 @@ class TreeStateMachineTest {
     assertThat(changesAfter(tree, 0)).extracting(TreeChange::zxid, TreeChange::path)
         .containsExactly(tuple(1L, "/n-0000000000"), tuple(1L, "/"));
     assertThat(tree.summary().ephemerals()).isZero();
+  }
+
+  @Test
+  void theAclsOfOneRequestAreLimitedOnceAuthIsReplaced() {
+    tree.caller = new Caller(List.of(new Identity(Identity.SASL, "u".repeat(8_000))), false);
+    Part create = new Part(Opcode.CREATE, new CreateRequest("/n-", null, List.of(new ACL(Acl.ALL, new Id("auth", ""))), SEQUENTIAL));
+
+    tree.write(session, operation(Opcode.MULTI, Bodies.multi(Collections.nCopies(131, create))));
+    assertThat(tree.summary().znodes()).isEqualTo(4);
+    tree.write(session, operation(Opcode.MULTI, Bodies.multi(Collections.nCopies(130, create))));
+    assertThat(tree.summary().znodes()).isEqualTo(134);
   }
 
   @Test
