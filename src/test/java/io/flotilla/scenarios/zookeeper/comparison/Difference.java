@@ -37,6 +37,8 @@ enum Difference {
   ODD_NUMBER_IN_ADDRESS,
   /** A bug of ZooKeeper: for the empty path, {@code getAllChildrenNumber} also counts the root. */
   COUNT_OF_EMPTY_PATH,
+  /** A bug of ZooKeeper: if a {@code multiRead} has only writes or a null path, its -5 is followed by the results so far. */
+  ERRORS_HAVE_NO_BODY,
   /** Clients can send ZooKeeper the opcodes that it uses for itself, -10 and 20. */
   INTERNAL_OPCODES,
   /** ZooKeeper closes the connection if it cannot decode {@code auth} or {@code sasl}. */

@@ -30,6 +30,8 @@ final class DifferenceExamples {
       new Example(Difference.NULL_FIELDS, "code -8", "code -5", send(Call.setData(null))),
       new Example(Difference.ODD_NUMBER_IN_ADDRESS, "code 0", "code -114",
           send(create("/sign", Perms.ALL, "ip", "+1.2.3.4"))),
+      new Example(Difference.ERRORS_HAVE_NO_BODY, "code -5 rest", "code -5",
+          send(Call.multi(OpCode.multiRead, List.of(Call.delete("/missing"))))),
       new Example(Difference.INTERNAL_OPCODES, "code -5", "code -6", send(Call.of(OpCode.deleteContainer))),
       new Example(Difference.CUT_AUTHENTICATION, "closed", "code -5", send(Call.of(OpCode.auth))),
       new Example(Difference.WRONG_PASSWORD_HARMS_NO_CONNECTION, "closed", "code -101", driver -> {

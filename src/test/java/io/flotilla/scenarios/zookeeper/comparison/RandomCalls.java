@@ -1,5 +1,6 @@
 package io.flotilla.scenarios.zookeeper.comparison;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -53,7 +54,7 @@ final class RandomCalls {
       case 6, 7 -> setData();
       case 8 -> setAcl();
       case 9, 10 -> multi(OpCode.multi, this::writePart, this::readPart);
-      case 11 -> multi(OpCode.multiRead, this::readPart, this::writePart);
+      case 11 -> multiRead();
       case 12, 13, 14 -> watchingRead(values.percent(40) ? values.pathToWatch() : values.pathToRead(), values.percent(60));
       case 15, 16 -> otherRead();
       case 17 -> addWatch(values.pathToWatch());
@@ -105,6 +106,16 @@ final class RandomCalls {
   private Call multi(int opcode, Supplier<Call> part, Supplier<Call> foreignPart) {
     int count = values.odd(3) ? 0 : values.oneOf(List.of(1, 1, 2, 2, 3, 4));
     return Call.multi(opcode, Stream.generate(() -> values.odd(1) ? foreignPart.get() : part.get()).limit(count).toList());
+  }
+
+  /** See {@link Difference#ERRORS_HAVE_NO_BODY}: one that has only writes gets a read too. */
+  private Call multiRead() {
+    List<Call> parts = new ArrayList<>(multi(OpCode.multiRead, this::readPart, this::writePart).parts());
+    boolean hasRead = parts.stream().anyMatch(part -> part.opcode() == OpCode.getData || part.opcode() == OpCode.getChildren);
+    if (!parts.isEmpty() && !hasRead) {
+      parts.add(Call.of(OpCode.getData, new GetDataRequest("/zookeeper", false)));
+    }
+    return Call.multi(OpCode.multiRead, parts);
   }
 
   private Call writePart() {
