@@ -40,6 +40,7 @@ final class HandWrittenFormats {
     formats.addAll(sections());
     formats.addAll(ofLog("keys", () -> new KvStateMachine("g1", 0), SampleLogs.ofKeys()));
     formats.addAll(ofLog("meta", HandWrittenFormats::meta, SampleLogs.ofMeta()));
+    formats.addAll(ofLog("tree", TreeSampleLog::machine, TreeSampleLog.entries()));
     return formats;
   }
 

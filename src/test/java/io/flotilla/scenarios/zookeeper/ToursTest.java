@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * zkCli, kazoo and the C client, each in a process of its own. Their tours are in {@code src/test/resources/zookeeper}, and
- * ZooKeeper 3.9.5 passes them too. A tour is skipped without its client, unless {@code FLOTILLA_REQUIRE_ZOOKEEPER_CLIENTS} is set.
+ * zkCli, kazoo and the C client, each in a process of its own. Their tours are in {@code src/test/resources/zookeeper}.
+ * A tour is skipped without its client, unless {@code FLOTILLA_REQUIRE_ZOOKEEPER_CLIENTS} is set.
  */
 @Tag("slow")
 class ToursTest {

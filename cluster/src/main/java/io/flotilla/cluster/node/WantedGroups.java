@@ -71,7 +71,8 @@ final class WantedGroups implements Service {
 
   private CompletionStage<AdminReply> create(String groupId) {
     return RegistryChanges.with(levels.read(Registry.META), level -> level < GroupKinds.SERVICE_LEVEL
-        ? new AdminReply.Conflict("the cluster is at level %d; run: flotilla upgrade finish".formatted(level)).now()
+        ? new AdminReply.Conflict("the cluster is at level %d; unless it is just being founded, run: flotilla upgrade finish"
+            .formatted(level)).now()
         : RegistryChanges.with(node.planner().overview(), overview -> place(groupId, overview.survey())));
   }
 

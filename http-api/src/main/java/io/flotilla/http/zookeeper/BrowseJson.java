@@ -1,8 +1,8 @@
 package io.flotilla.http.zookeeper;
 
 import io.flotilla.zookeeper.PortDirectory;
-import io.flotilla.zookeeper.tree.ZnodeKind;
 import io.flotilla.zookeeper.tree.TreeReply;
+import io.flotilla.zookeeper.tree.ZnodeKind;
 import io.flotilla.zookeeper.wire.Acl;
 import java.util.List;
 import java.util.Map;

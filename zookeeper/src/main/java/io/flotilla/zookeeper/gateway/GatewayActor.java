@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -55,22 +54,24 @@ final class GatewayActor implements TreeCalls {
   static Behavior<Command> create(NodeContext node, GatewaySettings settings, InstantSource wallClock, GatewayEvents events,
       Consumer<Gateway.Status> status) {
     Behavior<Command> gateway = Behaviors.setup(context -> Behaviors.withTimers(timers ->
-        new GatewayActor(context, timers, node, settings, wallClock, events, status).running()));
+        Behaviors.receiveMessage(new GatewayActor(context, timers, node, settings, wallClock, events, status)::onCommand)));
     return Behaviors.supervise(gateway).onFailure(SupervisorStrategy.restart());
   }
 
-  private Behavior<Command> running() {
-    return Behaviors.receive((_, command) -> onCommand(command), (_, signal) -> signal instanceof PreRestart ? onBug() : Behaviors.same());
-  }
-
-  /** The clients reconnect, and keep their sessions. Without a restart, the port would accept connections and never answer. */
-  private Behavior<Command> onBug() {
-    connections.keySet().forEach(socket -> socket.close(CloseReason.NO_ANSWER));
-    connections.values().forEach(Connection::onClosed);
-    return Behaviors.same();
-  }
-
+  /** After a bug, the clients reconnect and keep their sessions. Without a restart, the port would accept them and never answer. */
   private Behavior<Command> onCommand(Command command) {
+    try {
+      handle(command);
+      return Behaviors.same();
+    } catch (RuntimeException bug) {
+      shared.events.failed(bug);
+      connections.keySet().forEach(socket -> socket.close(CloseReason.NO_ANSWER));
+      connections.values().forEach(Connection::onClosed);
+      throw bug;
+    }
+  }
+
+  private void handle(Command command) {
     switch (command) {
       case Accepted(var socket)                   -> onAccepted(socket);
       case Received(var socket, var frames)       -> find(socket).ifPresent(connection -> connection.onFrames(frames));
@@ -79,7 +80,6 @@ final class GatewayActor implements TreeCalls {
       case TreeAnswered(var outcome, var handler) -> handler.accept(outcome);
       case Tick _                                 -> onTick();
     }
-    return Behaviors.same();
   }
 
   private void onAccepted(ClientSocket socket) {

@@ -19,6 +19,7 @@ import io.flotilla.zookeeper.gateway.TreeClient;
 import io.flotilla.zookeeper.gateway.TreeOutcome;
 import io.flotilla.zookeeper.tree.TreeCommand;
 import io.flotilla.zookeeper.tree.TreeStateMachine;
+import io.flotilla.zookeeper.wire.Opcode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -82,11 +83,21 @@ final class ZooKeeperStory {
         "the tree gets no group");
   }
 
+  /** A restart of the gateway must not hide a bug. */
+  private record BugWatch(World world) implements GatewayEvents {
+    @Override
+    public void answered(Opcode opcode, long latencyNanos) {}
+
+    @Override
+    public void failed(RuntimeException bug) {
+      world.fail(bug);
+    }
+  }
+
   private Service startService(NodeContext context, long historyBytes) {
     Node node = world.node(context.self().id());
     ZooKeeperService service =
-        ZooKeeperService.start(context, SETTINGS, () -> Instant.ofEpochMilli(node.clock().millis()), GatewayEvents.NONE,
-        historyBytes);
+        ZooKeeperService.start(context, SETTINGS, () -> Instant.ofEpochMilli(node.clock().millis()), new BugWatch(world), historyBytes);
     gateways.put(node.id(), service.gateway().orElseThrow());
     return new Service() {
       @Override
