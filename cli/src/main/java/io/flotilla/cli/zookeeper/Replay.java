@@ -76,6 +76,9 @@ final class Replay implements Closeable {
     if (snapshot.isPresent() && !SnapStream.isValidSnapshot(copies.resolve(snapshot.get().name()).toFile())) {
       return skip(snapshot.get(), "it is incomplete");
     }
+    for (DataFile log : logs) {
+      requireUndamaged(log);
+    }
     Run run = new Run(zxid, snapshot.isPresent());
     // On its own thread, because ZooKeeper's classes ignore Ctrl-C.
     FutureTask<Result> task = new FutureTask<>(run::restore);
@@ -92,6 +95,13 @@ final class Replay implements Closeable {
             .formatted(folder.logFolder(), run.lastZxid, reasonOf(cause), ADVICE), cause);
       };
     }
+  }
+
+  private void requireUndamaged(DataFile log) throws IOException {
+    LogRecords.findDamage(copies.resolve(log.name())).ifPresent(position -> {
+      throw new CommandFailedException("%s is damaged at byte %s: data follows a record that cannot be read. %s"
+          .formatted(log.path(), position, ADVICE));
+    });
   }
 
   private Optional<Result> skip(DataFile snapshot, String reason) {
@@ -117,6 +127,7 @@ final class Replay implements Closeable {
   /** One call of ZooKeeper's classes. */
   private final class Run {
     private final FileTxnSnapLog files = new FileTxnSnapLog(scratch.toFile(), scratch.toFile());
+    private final DataTree tree = new DataTree();
     private final boolean hasSnapshot;
     private long lastZxid;
 
@@ -126,7 +137,6 @@ final class Replay implements Closeable {
     }
 
     Result restore() throws IOException {
-      DataTree tree = new DataTree();
       Map<Long, Integer> sessions = new ConcurrentHashMap<>();
       FileTxnSnapLog.PlayBackListener listener = (header, _, _) -> onTransaction(header.getZxid());
       if (hasSnapshot) {
@@ -134,7 +144,7 @@ final class Replay implements Closeable {
       } else {
         files.fastForwardFromEdits(tree, sessions, listener);
       }
-      requireComplete(tree);
+      requireNoGapBefore(Long.MAX_VALUE);
       return new Result(tree, sessions.keySet(), lastZxid);
     }
 
@@ -146,17 +156,23 @@ final class Replay implements Closeable {
       if (!follows(lastZxid, zxid, Long.MAX_VALUE)) {
         throw lacking(zxid - 1);
       }
+      if (zxid > lastZxid + 1) {
+        requireNoGapBefore(zxid);
+      }
       lastZxid = Math.max(lastZxid, zxid);
     }
 
-    /** ZooKeeper goes on writing during a snapshot. Only the transactions up to its end make it a tree of one moment. */
-    private void requireComplete(DataTree tree) {
-      DataTree.ZxidDigest endOfSnapshot = tree.getDigestFromLoadedSnapshot();
-      long knownZxid = Math.max(endOfSnapshot == null ? 0 : endOfSnapshot.getZxid(),
-          folder.snapshots().isEmpty() ? 0 : folder.snapshots().getLast().zxid());
-      // The first zxid of an epoch belongs to no transaction.
-      if (knownZxid > lastZxid && ZxidUtils.getCounterFromZxid(knownZxid) != 0) {
-        throw lacking(knownZxid);
+    /**
+     * The logs do not show where an epoch ends. But the name of each snapshot proves a transaction, and so does the end
+     * of the loaded one, because ZooKeeper goes on writing during a snapshot.
+     */
+    private void requireNoGapBefore(long nextZxid) {
+      Stream<Long> endOfSnapshot = Stream.ofNullable(tree.getDigestFromLoadedSnapshot()).map(DataTree.ZxidDigest::getZxid);
+      Optional<Long> missing = Stream.concat(endOfSnapshot, folder.snapshots().stream().map(DataFile::zxid))
+          .filter(zxid -> ZxidUtils.getCounterFromZxid(zxid) != 0) // The first zxid of an epoch is no transaction.
+          .filter(zxid -> lastZxid < zxid && zxid < nextZxid).max(Long::compare);
+      if (missing.isPresent()) {
+        throw lacking(missing.get());
       }
     }
 

@@ -8,6 +8,7 @@ import io.flotilla.zookeeper.tree.SavedZnode;
 import io.flotilla.zookeeper.tree.ZnodeKind;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ import org.xerial.snappy.SnappyOutputStream;
 /** Folders that ZooKeeper's classes have written: {@code log.1}, {@code snapshot.2}, {@code log.3}, and so on. */
 class ReplayTest {
   private static final List<ACL> OPEN = List.of(new ACL(ZooDefs.Perms.ALL, new Id("world", "anyone")));
+  private static final int FIRST_RECORD = 16;
   private static final long NOW_MILLIS = 5_000;
   /** A session of the server 255, which looks like a TTL. */
   private static final long SESSION = 0xff00_0000_0001_0000L;
@@ -115,6 +117,49 @@ class ReplayTest {
     assertRefused(dataDir, "is damaged after zxid 0x4: CRC check failed");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 20, 500, 100_000})
+  void aWrongLengthInTheMiddleOfTheLastLogIsRefused(int length) throws Exception {
+    byte[] log = Files.readAllBytes(files.resolve("log.5"));
+    Files.write(files.resolve("log.5"), ByteBuffer.wrap(log).putInt(FIRST_RECORD + Long.BYTES, length).array());
+
+    assertRefused(dataDir, "log.5 is damaged at byte 16");
+  }
+
+  @Test
+  void aWrongEndByteIsRefused() throws Exception {
+    int second = afterRecord("log.5", FIRST_RECORD);
+    flip("log.5", afterRecord("log.5", second) - 1);
+    assertRefused(dataDir, "log.5 is damaged at byte " + second);
+    flip("log.5", second - 1);
+    assertRefused(dataDir, "log.5 is damaged at byte 16");
+  }
+
+  @Test
+  void aLastRecordThatACrashHasTornIsLeftOut() throws Exception {
+    int second = afterRecord("log.5", FIRST_RECORD);
+    int end = afterRecord("log.5", second);
+    for (int length : List.of(end - 1, second + 30, second + 10, second + 6)) {
+      cut("log.5", length);
+      assertThat(read(dataDir, Optional.empty()).zxid()).isEqualTo(5);
+      cut("log.5", 1_000);
+      assertThat(read(dataDir, Optional.empty()).zxid()).isEqualTo(5);
+    }
+  }
+
+  @Test
+  void aGapBeforeANewEpochIsRefusedIfASnapshotProvesIt() throws Exception {
+    FileTxnSnapLog log = new FileTxnSnapLog(dataDir.toFile(), dataDir.toFile());
+    create(log, (2L << 32) + 1, "/later", OPEN, false);
+    log.close();
+    cut("log.200000001", 1_000);
+    Files.writeString(files.resolve("snapshot.200000000"), "damaged");
+    assertThat(read(dataDir, Optional.empty()).zxid()).isEqualTo((2L << 32) + 1);
+
+    Files.writeString(files.resolve("snapshot.9"), "damaged");
+    assertRefused(dataDir, "lack the transactions after zxid 0x6, up to 0x9");
+  }
+
   @Test
   void aSnapshotWithoutLogsIsReadOnlyOnRequest() throws Exception {
     delete("log.1", "log.3", "log.5");
@@ -191,6 +236,11 @@ class ReplayTest {
     try (var in = Files.newInputStream(files.resolve(name))) {
       Files.write(files.resolve(name), Arrays.copyOf(in.readNBytes(length), length));
     }
+  }
+
+  private int afterRecord(String log, int start) throws IOException {
+    int length = ByteBuffer.wrap(Files.readAllBytes(files.resolve(log))).getInt(start + Long.BYTES);
+    return start + Long.BYTES + Integer.BYTES + length + 1;
   }
 
   private void flip(String name, int index) throws IOException {
