@@ -37,6 +37,11 @@ paths:
       tags: [backup]
       summary: Close an empty cluster for a restore, or continue a restore
       security: [token: [admin]]
+      parameters:
+        - name: continue-only
+          in: query
+          description: Refuses to begin a new restore.
+          schema: {type: boolean, default: false}
       requestBody:
         required: true
         content:

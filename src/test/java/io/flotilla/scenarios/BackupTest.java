@@ -169,7 +169,10 @@ class BackupTest {
     String fromTheFuture = begin.apply(1, 1L).replace(file.path("time").asText(), "2999-01-01T00:00:00Z");
     assertThat(cluster.expect(409, "POST", "/v1/restore", fromTheFuture).toString()).contains("clock");
 
+    String continueOnly = "/v1/restore?continue-only=true";
+    assertThat(cluster.expect(409, "POST", continueOnly, begin.apply(1, 1L)).toString()).contains("no restore is in progress");
     long id = cluster.expect(200, "POST", "/v1/restore", begin.apply(1, 1L)).path("id").asLong();
+    assertThat(cluster.expect(200, "POST", continueOnly, begin.apply(1, 1L)).path("id").asLong()).isEqualTo(id);
     cluster.expect(200, "POST", "/v1/restore/" + id + "/keys", new String(KeyLines.write(keys.getFirst()), StandardCharsets.UTF_8));
     cluster.kill("n1");
     cluster.restart("n1");

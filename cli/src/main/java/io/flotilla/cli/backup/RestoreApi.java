@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Sends the steps of a restore. Each of them is safe to repeat. */
 final class RestoreApi {
@@ -23,10 +24,22 @@ final class RestoreApi {
   }
 
   Restores.Begun begin(Outline backup) throws IOException {
-    Map<String, Object> outline = Map.of("sha256", backup.sha256(), "time", backup.time().toString(),
+    return begunOf(send(Request.json("POST", "/v1/restore", jsonOf(backup))));
+  }
+
+  /** Empty unless the cluster is still closed for this backup. */
+  Optional<Restores.Begun> resume(Outline backup) throws IOException {
+    Endpoints.Answer answer = nodes.send(Request.json("POST", "/v1/restore?continue-only=true", jsonOf(backup)));
+    return answer.status() == HttpURLConnection.HTTP_CONFLICT ? Optional.empty() : Optional.of(begunOf(Endpoints.ok(answer)));
+  }
+
+  private static Map<String, Object> jsonOf(Outline backup) {
+    return Map.of("sha256", backup.sha256(), "time", backup.time().toString(),
         "revision", backup.revision(), "keys", backup.keys(), "largestValueBytes", backup.largestValueBytes(),
         "parts", backup.parts());
-    JsonNode begun = send(Request.json("POST", "/v1/restore", outline));
+  }
+
+  private static Restores.Begun begunOf(JsonNode begun) {
     return new Restores.Begun(begun.path("id").asLong(), begun.path("loadedKeys").asLong());
   }
 

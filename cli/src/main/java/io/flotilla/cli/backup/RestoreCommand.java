@@ -1,5 +1,6 @@
 package io.flotilla.cli.backup;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.BackupSummary;
 import io.flotilla.backup.BadFileException;
@@ -86,17 +87,27 @@ final class RestoreCommand implements Callable<Integer> {
 
   private Restores.Begun begin(RestoreApi cluster, Verified backup) throws IOException, InterruptedException {
     Outline outline = backup.outline();
+    TreeRestore.Step<Restores.Begun> begin = () -> announce(cluster.begin(outline));
+    // A cluster is still empty after a restore without keys, so it would begin that restore again.
+    TreeRestore.Step<Optional<Restores.Begun>> continuation =
+        () -> outline.keys() > 0 ? Optional.of(begin.run()) : cluster.resume(outline).map(this::announce);
     return restoresTree(backup.summary())
-        ? Interruption.reaching(() -> treeOf(backup.summary()).around(() -> cluster.begin(outline), outline.keys() > 0))
-        : cluster.begin(outline);
+        ? Interruption.reaching(() -> treeOf(backup.summary()).around(begin, continuation))
+        : begin.run();
+  }
+
+  private Restores.Begun announce(Restores.Begun begun) {
+    say(begun.loadedKeys() > 0 ? "Continuing after %s.".formatted(Quantities.count(begun.loadedKeys(), "key"))
+        : "The cluster is closed until the restore ends. If it is stopped, repeat this command.");
+    return begun;
   }
 
   private void restoreOnlyTree(BackupSummary summary) throws IOException, InterruptedException {
     if (!restoresTree(summary)) {
       throw new BadFileException("the backup has no ZooKeeper tree");
     }
-    Interruption.reaching(() -> treeOf(summary).around(() -> summary, false));
-    spec.commandLine().getOut().println(json ? BackupFiles.jsonOf(summary)
+    Interruption.reaching(() -> treeOf(summary).around(() -> summary, Optional::empty));
+    spec.commandLine().getOut().println(json ? BackupFiles.jsonOf(summary).retain("time", "version", "sha256", "tree")
         : "Restored %s, from %s.".formatted(BackupFiles.describeTree(summary), BackupFiles.timeOf(summary)));
   }
 
@@ -121,8 +132,6 @@ final class RestoreCommand implements Callable<Integer> {
   }
 
   private void restore(RestoreApi cluster, Outline outline, Restores.Begun begun) throws IOException {
-    say(begun.loadedKeys() > 0 ? "Continuing after %s.".formatted(Quantities.count(begun.loadedKeys(), "key"))
-        : "The cluster is closed until the restore ends. If it is stopped, repeat this command.");
     try (BackupReader reader = BackupReader.open(InputFile.open(file))) {
       load(cluster, reader, begun, outline.keys());
       if (!reader.summary().sha256().equals(outline.sha256())) {
@@ -163,7 +172,11 @@ final class RestoreCommand implements Callable<Integer> {
   }
 
   private void print(BackupSummary summary, long revision) {
-    spec.commandLine().getOut().println(json ? BackupFiles.jsonOf(summary).put("continuesAtRevision", revision)
+    ObjectNode restored = BackupFiles.jsonOf(summary).put("continuesAtRevision", revision);
+    if (withoutTree) {
+      restored.remove("tree");
+    }
+    spec.commandLine().getOut().println(json ? restored
         : "Restored %s. The cluster continues at revision %s."
             .formatted(BackupFiles.describe(summary, restoresTree(summary)), revision));
   }

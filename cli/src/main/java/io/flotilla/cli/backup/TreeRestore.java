@@ -11,6 +11,7 @@ import io.flotilla.zookeeper.tree.Tally;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Restores ZooKeeper's tree from a verified backup that has one. */
@@ -23,18 +24,19 @@ record TreeRestore(RemoteTree tree, Path file, BackupSummary backup, Consumer<St
   /**
    * Loads the znodes, runs the step, and only then opens the tree. So if the cluster refuses either, nothing has changed.
    *
-   * @param mayContinue whether the step refuses a cluster in which the restore has ended. Then a tree that an earlier run
-   *     has restored stays as it is
+   * @param continuation replaces the step if an earlier run has restored the tree, which then stays as it is. Its result
+   *     is empty if there is nothing to continue
    */
-  <T> T around(Step<T> step, boolean mayContinue) throws IOException {
+  <T> T around(Step<T> step, Step<Optional<T>> continuation) throws IOException {
     Tally znodes = backup.znodes();
     RemoteTree.State state = tree.state(", or leave out the backup's tree with --without-tree");
-    if (mayContinue && state.hasImported(znodes) && state.whyUsed().isPresent()) {
-      T result = step.run();
+    Optional<T> continued = state.hasImported(znodes) && state.whyUsed().isPresent() ? continuation.run() : Optional.empty();
+    if (continued.isPresent()) {
       notes.accept("The tree has already been restored from this backup, and stays as it is.");
-      return result;
+      return continued.get();
     }
-    state.requireUnused("restore into a new cluster, or leave out the backup's tree with --without-tree");
+    state.requireUnused("stop its clients and delete their znodes, restore into a new cluster, "
+        + "or leave out the backup's tree with --without-tree");
     try (BackupReader reader = BackupReader.open(InputFile.open(file)); TreeUpload upload = tree.begin()) {
       if (!upload.send(reader::nextZnode, znodes.znodes()).equals(znodes)) {
         throw new BadFileException("it has changed since it was verified");

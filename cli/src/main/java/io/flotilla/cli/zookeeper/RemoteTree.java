@@ -57,8 +57,8 @@ public final class RemoteTree {
   public State state(String otherwise) throws IOException {
     Endpoints.Answer answer = nodes.send(Request.get(PATH));
     if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-      throw new CommandFailedException("the cluster has no ZooKeeper tree; start it with 'flotilla up --zookeeper' "
-          + "or with flotilla.zookeeper.port" + otherwise);
+      throw new CommandFailedException("the cluster has no ZooKeeper tree; "
+          + "run 'flotilla down' and 'flotilla up --zookeeper', or restart the nodes with flotilla.zookeeper.port" + otherwise);
     }
     return stateOf(answer);
   }

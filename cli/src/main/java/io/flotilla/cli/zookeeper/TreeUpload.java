@@ -76,7 +76,7 @@ public final class TreeUpload implements AutoCloseable {
     boolean wasInterrupted = Thread.interrupted(); // Otherwise the request would not be sent.
     try {
       tree.giveUp(attempt);
-      err.println("Gave up loading the tree. It is open, and as it was before.");
+      err.println("Gave up loading the znodes. The tree is open, and as it was before.");
     } catch (IOException | CommandFailedException failure) {
       err.println(("Could not give up loading the tree (%s). If it stays closed for clients, repeat this command, "
           + "or run: flotilla zk give-up").formatted(failure.getMessage()));

@@ -118,7 +118,7 @@ public final class BackupRoutes {
     return new BackupStream(keys, tree, header, names, blocking);
   }
 
-  private static boolean isTrue(QueryParameters query, String name) {
+  static boolean isTrue(QueryParameters query, String name) {
     String value = query.string(name).orElse("false");
     if (!value.equals("true") && !value.equals("false")) {
       throw Problem.badRequest("query parameter %s: must be true or false, not '%s'".formatted(name, value)).refused();

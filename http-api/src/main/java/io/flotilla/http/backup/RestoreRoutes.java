@@ -62,10 +62,13 @@ public final class RestoreRoutes {
   }
 
   private CompletionStage<HttpResponse> begin(Call call) {
-    call.query();
+    boolean onlyContinues = BackupRoutes.isTrue(call.query("continue-only"), "continue-only");
     call.checkJson();
-    return bodies.read(call.request(), "body", MAX_BODY_BYTES, body -> BackupAnswers.json(
-        restores.begin(outlineOf(JsonFields.of("", Json.parse(body))), Instant.now()), begun -> begun));
+    return bodies.read(call.request(), "body", MAX_BODY_BYTES, body -> {
+      Outline backup = outlineOf(JsonFields.of("", Json.parse(body)));
+      Instant now = Instant.now();
+      return BackupAnswers.json(onlyContinues ? restores.resume(backup, now) : restores.begin(backup, now), begun -> begun);
+    });
   }
 
   private static Outline outlineOf(JsonFields body) {

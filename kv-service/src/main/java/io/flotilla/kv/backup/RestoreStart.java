@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** Checks that a backup fits the cluster, spreads the shards, and closes the groups. Or finds a restore that has begun. */
 final class RestoreStart {
@@ -40,11 +41,19 @@ final class RestoreStart {
     this.now = now;
   }
 
-  /** If two restores have closed groups, the earlier one is looked at first, because it must give way. */
   CompletionStage<Answer<Restores.Begun>> run() {
+    return resumeOr(this::start);
+  }
+
+  CompletionStage<Answer<Restores.Begun>> resumeOnly() {
+    return resumeOr(_ -> conflict("no restore is in progress"));
+  }
+
+  /** If two restores have closed groups, the earlier one is looked at first, because it must give way. */
+  private CompletionStage<Answer<Restores.Begun>> resumeOr(Function<States, CompletionStage<Answer<Restores.Begun>>> otherwise) {
     return Answer.changeAfter(client.survey(), found -> found.states().where(BackupState::isClosed).byGroup().values().stream()
         .flatMap(state -> state.restore().stream()).min(Comparator.comparingLong(Restore::revision))
-        .map(restore -> resume(restore, found.states())).orElseGet(() -> start(found.states())));
+        .map(restore -> resume(restore, found.states())).orElseGet(() -> otherwise.apply(found.states())));
   }
 
   private CompletionStage<Answer<Restores.Begun>> start(States states) {

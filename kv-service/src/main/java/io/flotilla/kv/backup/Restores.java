@@ -51,6 +51,11 @@ public final class Restores {
     return new RestoreStart(client, changes, planner, backup, now).run();
   }
 
+  /** Like {@link #begin}, but refuses unless groups are still closed for this backup. */
+  public CompletionStage<Answer<Begun>> resume(Outline backup, Instant now) {
+    return new RestoreStart(client, changes, planner, backup, now).resumeOnly();
+  }
+
   /** Stores the next keys of the backup, and returns their number. */
   public CompletionStage<Answer<Integer>> load(long id, List<SavedKey> keys) {
     return Answer.changeAfter(client.registry(), registry -> load(id, registry.shards(), keys, 0));
