@@ -10,7 +10,7 @@ final class ZooKeeperLoads {
   private static final int ZNODES = 1_000;
   private static final int SERVERS = 3;
   private static final Duration ROUND = Duration.ofSeconds(4);
-  private static final Duration PRIME = Duration.ofSeconds(Long.getLong("prime", 40));
+  private static final Duration PRIME = Duration.ofSeconds(100);
 
   private interface Call {
     void start(ZooKeeper session, String path, IntConsumer onCode);

@@ -31,6 +31,8 @@ final class GatewayActor implements TreeCalls {
 
   private record TreeAnswered(TreeOutcome outcome, Consumer<TreeOutcome> handler) implements Command {}
 
+  private record Deferred(Runnable task) implements Command {}
+
   private enum Tick implements Command { INSTANCE }
 
   private static final Duration TICK = Duration.ofMillis(100);
@@ -48,7 +50,8 @@ final class GatewayActor implements TreeCalls {
     this.timers = timers;
     this.status = status;
     tree = new TreeClient(node.groups(), node.time());
-    shared = new Shared(settings, this, node.clock()::nanos, wallClock, node.newRandom(), events);
+    shared = new Shared(settings, this, node.clock()::nanos, wallClock, node.newRandom(), events,
+        task -> context.getSelf().tell(new Deferred(task)));
   }
 
   static Behavior<Command> create(NodeContext node, GatewaySettings settings, InstantSource wallClock, GatewayEvents events,
@@ -78,6 +81,7 @@ final class GatewayActor implements TreeCalls {
       case Drained(var socket)                    -> find(socket).ifPresent(Connection::onDrained);
       case Closed(var socket)                     -> Optional.ofNullable(connections.remove(socket)).ifPresent(Connection::onClosed);
       case TreeAnswered(var outcome, var handler) -> handler.accept(outcome);
+      case Deferred(var task)                     -> task.run();
       case Tick _                                 -> onTick();
     }
   }
@@ -92,6 +96,7 @@ final class GatewayActor implements TreeCalls {
   private void onTick() {
     connections.values().forEach(Connection::onTick);
     shared.renewals.onTick();
+    shared.waves.release();
     if (connections.isEmpty() && !shared.renewals.hasMarks()) {
       shared.feed.stop();
       timers.cancel(Tick.INSTANCE);

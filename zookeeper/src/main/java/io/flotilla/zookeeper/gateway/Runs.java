@@ -79,10 +79,16 @@ final class Runs {
       deliver(run.get());
     }
     outbox.maybeFlush();
-    while (connection.isOpen() && run.isEmpty() && !requests.isEmpty() && outbox.unsentBytes() <= ClientSocket.BUSY_BYTES) {
+    while (connection.isOpen() && run.isEmpty() && !requests.isEmpty() && mayStart(requests.first().kind())) {
       startNext();
       outbox.maybeFlush();
     }
+  }
+
+  /** The end of a session waits for no wave, because some clients close their socket right after it. */
+  private boolean mayStart(Waiting.Kind kind) {
+    boolean isWrite = kind == Waiting.Kind.WRITE || kind == Waiting.Kind.DELETE;
+    return outbox.unsentBytes() <= ClientSocket.BUSY_BYTES && (!isWrite || shared.waves.admits(this));
   }
 
   private void startNext() {
@@ -137,9 +143,13 @@ final class Runs {
         next.stream().map(Waiting::operation).toList());
     if (kind == Waiting.Kind.READ) {
       shared.tree.ask(new TreeQuery.Read(sent), connection.patience(), outcome -> onOutcome(next.size(), outcome));
-    } else {
-      shared.tree.send(commandOf(kind, sent), kind != Waiting.Kind.WRITE, connection.patience(), outcome -> onOutcome(next.size(), outcome));
+      return;
     }
+    long wave = shared.waves.join();
+    shared.tree.send(commandOf(kind, sent), kind != Waiting.Kind.WRITE, connection.patience(), outcome -> {
+      shared.waves.onReply(wave);
+      onOutcome(next.size(), outcome);
+    });
   }
 
   private TreeCommand commandOf(Waiting.Kind kind, Run sent) {

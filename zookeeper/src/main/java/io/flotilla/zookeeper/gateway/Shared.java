@@ -1,6 +1,7 @@
 package io.flotilla.zookeeper.gateway;
 
 import java.time.InstantSource;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -14,11 +15,12 @@ final class Shared {
   final Subscriptions subscriptions;
   final Feed feed;
   final Renewals renewals;
+  final Waves waves;
 
   private final LongSupplier clock;
 
   Shared(GatewaySettings settings, TreeCalls tree, LongSupplier clock, InstantSource wallClock, RandomGenerator random,
-      GatewayEvents events) {
+      GatewayEvents events, Executor soon) {
     this.settings = settings;
     this.tree = tree;
     this.clock = clock;
@@ -28,6 +30,7 @@ final class Shared {
     subscriptions = new Subscriptions(settings.maxWatches());
     feed = new Feed(tree, subscriptions);
     renewals = new Renewals(tree, clock);
+    waves = new Waves(soon);
   }
 
   long nanos() {

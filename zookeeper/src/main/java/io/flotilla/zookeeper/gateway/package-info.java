@@ -4,6 +4,6 @@
  * <p>Begin with {@code Connection}, which makes the handshake and watches the time limits. {@code Runs} then sends the client's
  * requests to the tree, one run at a time, and puts answers and events in the order of their zxids. {@code Feed} brings the changes,
  * and {@code Subscriptions} says which connections they concern. {@code Outbox} holds frames back until {@code Renewals} has proved
- * that the session is alive.
+ * that the session is alive. {@code Waves} lets the writes of all connections leave together.
  */
 package io.flotilla.zookeeper.gateway;
