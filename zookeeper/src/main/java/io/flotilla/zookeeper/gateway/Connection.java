@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** One client's connection: its handshake, its session's renewals, and its time limits. {@link Runs} serves its requests. */
 final class Connection {
@@ -33,7 +34,8 @@ final class Connection {
   private Attachment attachment = new Attachment(0, 0);
   private Duration timeout = Duration.ZERO;
   private long heardNanos;
-  private boolean hasFailedRenewal;
+  /** Since when a frame of the client waits for a confirmed renewal. */
+  private OptionalLong unconfirmedSinceNanos = OptionalLong.empty();
 
   Connection(Shared shared, ClientSocket socket) {
     this.shared = shared;
@@ -125,16 +127,12 @@ final class Connection {
 
   private void noteActivity() {
     heardNanos = shared.nanos();
-    shared.renewals.mark(this);
-  }
-
-  void onRenewalFailed() {
-    hasFailedRenewal = true;
+    unconfirmedSinceNanos = OptionalLong.of(unconfirmedSinceNanos.orElse(heardNanos));
     shared.renewals.mark(this);
   }
 
   void onRenewed(long sentNanos) {
-    hasFailedRenewal = false;
+    unconfirmedSinceNanos = heardNanos - sentNanos > 0 ? OptionalLong.of(heardNanos) : OptionalLong.empty();
     serving().ifPresent(serving -> {
       serving.outbox().onRenewed(sentNanos);
       serving.runs().proceed();
@@ -166,7 +164,8 @@ final class Connection {
 
   /** An idle client would give up only when its session is about to expire. It needs time to reach another node. */
   private boolean isSessionInDanger(Serving serving) {
-    return hasFailedRenewal && serving.outbox().nanosSinceRenewal() > timeout.toNanos() / 4 * 3;
+    long unconfirmedNanos = shared.nanos() - unconfirmedSinceNanos.orElse(shared.nanos());
+    return unconfirmedNanos > timeout.toNanos() / 4 && serving.outbox().nanosSinceRenewal() > timeout.toNanos() / 4 * 3;
   }
 
   /** Ends the connection because a call has not given the expected reply. The client gets no error, since a write may still happen. */

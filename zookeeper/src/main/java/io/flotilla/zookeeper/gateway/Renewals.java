@@ -51,7 +51,7 @@ final class Renewals {
   private void onOutcome(List<Connection> batch, long sentNanos, TreeOutcome outcome) {
     isInProgress = false;
     if (!(outcome instanceof TreeOutcome.Replied(TreeReply.Renewed renewed))) {
-      batch.stream().filter(Connection::isOpen).forEach(Connection::onRenewalFailed);
+      batch.stream().filter(Connection::isOpen).forEach(this::mark);
       return;
     }
     Set<Attachment> lost = new HashSet<>(renewed.lost());
