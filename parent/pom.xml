@@ -107,7 +107,10 @@
         <groupId>io.netty</groupId><artifactId>netty-bom</artifactId>
         <version>${netty.version}</version><type>pom</type><scope>import</scope>
       </dependency>
-      <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>${zookeeper.version}</version></dependency>
+      <dependency>
+        <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>${zookeeper.version}</version>
+        <exclusions><exclusion><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId></exclusion></exclusions>
+      </dependency>
       <!-- The command line reads ZooKeeper's folders with it, and the tests use its client and server. Neither needs native code for Netty. -->
       <dependency>
         <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>${zookeeper.version}</version>
@@ -115,6 +118,7 @@
           <exclusion><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId></exclusion>
           <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId></exclusion>
           <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId></exclusion>
           <exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion>
           <exclusion><groupId>commons-io</groupId><artifactId>commons-io</artifactId></exclusion>
         </exclusions>
