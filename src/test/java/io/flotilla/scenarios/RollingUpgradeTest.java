@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,7 @@ class RollingUpgradeTest {
       """;
   private static final int ROUNDS_PER_STEP = 3;
   private static final int FILLER_BYTES = 500_000;
+  private static final long UNREACHED_VERSION = 1_000_000_000;
 
   @TempDir
   private Path folder;
@@ -140,12 +142,22 @@ class RollingUpgradeTest {
     NodeProcess running = nodes.get(stopped == nodes.getFirst() ? 1 : 0);
     Map<String, Long> applied = indexes(running, "lastApplied", Math::max);
     Await.until("new snapshots", () -> {
-      for (String key : List.of("a", "z")) {
-        running.send("PUT", "/v1/kv/%s?version=7".formatted(key), "x".repeat(FILLER_BYTES));
+      for (String key : keyOfEachGroup(running)) {
+        running.send("PUT", "/v1/kv/%s?version=%d".formatted(key, UNREACHED_VERSION), "x".repeat(FILLER_BYTES));
       }
       Map<String, Long> snapshots = indexes(running, "snapshotIndex", Math::min);
       return Stream.of("g1", "g2").allMatch(group -> snapshots.get(group) > applied.getOrDefault(group, 0L));
     });
+  }
+
+  /** Encoded for a path. The keys cannot be fixed, because the planner splits and moves shards as the client adds receipts. */
+  private static Collection<String> keyOfEachGroup(NodeProcess asked) throws IOException {
+    Map<String, String> byGroup = new TreeMap<>();
+    for (JsonNode shard : asked.json("GET", "/v1/shards", "").path("shards")) {
+      String start = shard.path("start").asText("");
+      byGroup.put(shard.path("group").asText(), start.isEmpty() ? "a" : URLEncoder.encode(start, StandardCharsets.UTF_8));
+    }
+    return byGroup.values();
   }
 
   /** By group, one number from those of the replicas that answer. */
