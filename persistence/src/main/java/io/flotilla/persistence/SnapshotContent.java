@@ -2,6 +2,7 @@ package io.flotilla.persistence;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Optional;
 
 /**
  * The content of a snapshot as a stream, so that a large state need not fit into one array.
@@ -17,4 +18,12 @@ public interface SnapshotContent {
    * @throws IOException an exception of {@code out}. The snapshot is then not saved
    */
   void writeTo(OutputStream out) throws IOException;
+
+  /**
+   * The files that belong to this content, if its replica keeps records on disk. The snapshot store calls this once, before
+   * {@link #writeTo}, and takes the files over. The call may block while they are written.
+   */
+  default Optional<SnapshotFiles> files() throws IOException {
+    return Optional.empty();
+  }
 }

@@ -33,6 +33,8 @@ final class DiskReserve {
 
   private long lastFreeBytes;
   private volatile boolean hasRoom = true;
+  private volatile long roomBytes;
+  private volatile LongSupplier workingBytes = () -> 0;
 
   /**
    * Creates the reserve. {@link #look} writes and deletes its file.
@@ -68,12 +70,22 @@ final class DiskReserve {
     return hasRoom;
   }
 
+  /** How much more data fits, as of the latest {@link #look}. */
+  long roomBytes() {
+    return roomBytes;
+  }
+
+  /** From now on, the node also has no room unless this much is free for its own work. Has no effect without a reserve. */
+  void alsoKeepFree(LongSupplier bytes) {
+    workingBytes = bytes;
+  }
+
   /** Checks the free space. May write the whole file. */
   synchronized void look() {
     long free = freeBytes.getAsLong();
     boolean isFilling = lastFreeBytes - free > MIB; // another program is filling the disk, and would use the reserve as well
     lastFreeBytes = free;
-    long neededBytes = reserveBytes + refusedSnapshotBytes;
+    long neededBytes = reserveBytes + refusedSnapshotBytes + (reserveBytes == 0 ? 0 : workingBytes.getAsLong());
     if (isHeld()) {
       setHasRoom(free >= neededBytes);
       if (!hasRoom && !isFilling && (free < minFreeBytes || refusedSnapshotBytes > 0)) {
@@ -82,6 +94,7 @@ final class DiskReserve {
     } else {
       setHasRoom(free - reserveBytes >= neededBytes && write());
     }
+    roomBytes = hasRoom ? Math.max(0, free - neededBytes) : 0;
   }
 
   /**

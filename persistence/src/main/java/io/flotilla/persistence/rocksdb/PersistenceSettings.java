@@ -15,6 +15,7 @@ import java.nio.file.Path;
 public record PersistenceSettings(Path directory, boolean fsync, long memtableBytes, long diskReserveBytes) {
   private static final String AREA = "flotilla.persistence";
   private static final long MIN_MEMTABLE_BYTES = 1 << 20;
+  private static final long MIN_CACHE_BYTES = 1 << 20;
 
   private enum Fsync {
     ALWAYS, NEVER
@@ -27,11 +28,17 @@ public record PersistenceSettings(Path directory, boolean fsync, long memtableBy
    */
   public static PersistenceSettings from(Config systemConfig) {
     SettingsReader reader = SettingsReader.ofBlock(systemConfig, AREA);
+    long _ = cacheBytes(systemConfig);
     return new PersistenceSettings(
         directory(reader),
         reader.choice("fsync", Fsync.class) == Fsync.ALWAYS,
         reader.size("memtable-size", MIN_MEMTABLE_BYTES, Long.MAX_VALUE),
         reader.size("disk-reserve", 0, Long.MAX_VALUE));
+  }
+
+  /** The size of the cache for records on disk. */
+  static long cacheBytes(Config systemConfig) {
+    return SettingsReader.ofBlock(systemConfig, AREA).size("cache-size", MIN_CACHE_BYTES, Long.MAX_VALUE);
   }
 
   private static Path directory(SettingsReader reader) {

@@ -32,7 +32,7 @@ final class RocksOptions implements AutoCloseable {
   /** Small, because events are read only once, during recovery. */
   private static final long BLOCK_CACHE_BYTES = 8 << 20;
 
-  private static final int MAX_OPEN_FILES = 256;
+  static final int MAX_OPEN_FILES = 256;
   private static final long SCAN_READAHEAD_BYTES = 256 << 10;
 
   private final List<AbstractNativeReference> owned = new ArrayList<>();
@@ -109,7 +109,7 @@ final class RocksOptions implements AutoCloseable {
   }
 
   /** Writes RocksDB's log messages to this program's log. So RocksDB creates no log file in a folder that is refused. */
-  private static final class Slf4jLogger extends Logger {
+  static final class Slf4jLogger extends Logger {
     Slf4jLogger() {
       super(InfoLogLevel.WARN_LEVEL);
     }

@@ -23,12 +23,13 @@ import org.apache.pekko.serialization.SerializationExtension;
  */
 public final class RocksPersistence implements Extension {
   private static final String WRITER_DISPATCHER = "flotilla.persistence.journal-dispatcher";
-  private static final String RESERVE_DISPATCHER = "pekko.actor.default-blocking-io-dispatcher";
+  private static final String BLOCKING_DISPATCHER = "pekko.actor.default-blocking-io-dispatcher";
   private static final Duration LOOK_AT_DISK_EVERY = Duration.ofMillis(250);
 
   private final DiskReserve reserve;
   private final GroupSyncWriter writer;
   private final JournalStore journal;
+  private final RocksRecords records;
   private final SnapshotStore snapshots;
   private final DurableRecord nodeRecord;
   private final JournalArchive journalArchive;
@@ -41,10 +42,13 @@ public final class RocksPersistence implements Extension {
     system.registerOnTermination(database::close);
     String oldHistorySuffix = SettingsReader.of(system.settings().config()).anyText(Format1Collisions.SUFFIX_KEY);
     new Format1Conversion(database, reserve).run(oldHistorySuffix);
-    system.scheduler().scheduleWithFixedDelay(Duration.ZERO, LOOK_AT_DISK_EVERY, reserve::look, system.dispatchers().lookup(RESERVE_DISPATCHER));
+    system.scheduler().scheduleWithFixedDelay(Duration.ZERO, LOOK_AT_DISK_EVERY, reserve::look, system.dispatchers().lookup(BLOCKING_DISPATCHER));
     writer = new GroupSyncWriter(database, system.dispatchers().lookup(WRITER_DISPATCHER));
     journal = new JournalStore(database, writer);
-    snapshots = new SnapshotStore(database, reserve, writer);
+    records = new RocksRecords(database.directory(), PersistenceSettings.cacheBytes(system.settings().config()), reserve::hasRoom);
+    system.registerOnTermination(records::close);
+    snapshots = new SnapshotStore(database, reserve, writer,
+        new SnapshotFolders(records, system.dispatchers().lookup(BLOCKING_DISPATCHER)));
     nodeRecord = new NodeRecordStore(database, writer);
     serialization = SerializationExtension.get(system);
     journalArchive = (persistenceId, from, to) -> {
@@ -99,6 +103,14 @@ public final class RocksPersistence implements Extension {
 
   JournalStore journal() {
     return journal;
+  }
+
+  RocksRecords records() {
+    return records;
+  }
+
+  DiskReserve reserve() {
+    return reserve;
   }
 
   SnapshotStore snapshots() {

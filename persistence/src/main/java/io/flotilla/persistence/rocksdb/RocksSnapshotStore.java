@@ -6,8 +6,10 @@ import io.flotilla.persistence.rocksdb.SnapshotStore.Save;
 import io.flotilla.persistence.rocksdb.SnapshotStore.Saved;
 import io.flotilla.settings.SettingsReader;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.dispatch.Futures;
@@ -35,6 +37,8 @@ public final class RocksSnapshotStore extends SnapshotStore {
   private final ExecutionContextExecutor blocking = context().dispatcher();
   private final int keep = SettingsReader.of(system.settings().config())
       .integer("flotilla.persistence.snapshot-store.keep-snapshots", 0, Integer.MAX_VALUE);
+  /** By persistence id, completed when its saves in progress have ended. */
+  private final Map<String, CompletableFuture<Void>> saves = new ConcurrentHashMap<>();
 
   @Override
   public Future<Optional<SelectedSnapshot>> doLoadAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
@@ -59,7 +63,15 @@ public final class RocksSnapshotStore extends SnapshotStore {
   @Override
   public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object snapshot) {
     CompletableFuture<Void> start = CompletableFuture.completedFuture(null);
-    return FutureConverters.asScala(start.thenComposeAsync(_ -> save(metadata, snapshot), blocking));
+    CompletableFuture<Void> saved = start.thenComposeAsync(_ -> save(metadata, snapshot), blocking);
+    CompletableFuture<Void> ended = CompletableFuture.allOf(saved, savesOf(metadata.persistenceId())).exceptionally(_ -> null);
+    saves.put(metadata.persistenceId(), ended);
+    CompletableFuture<?> _ = ended.thenRun(() -> saves.remove(metadata.persistenceId(), ended));
+    return FutureConverters.asScala(saved);
+  }
+
+  private CompletableFuture<Void> savesOf(String persistenceId) {
+    return saves.getOrDefault(persistenceId, CompletableFuture.completedFuture(null));
   }
 
   private CompletableFuture<Void> save(SnapshotMetadata metadata, Object snapshot) {
@@ -98,10 +110,11 @@ public final class RocksSnapshotStore extends SnapshotStore {
         store.delete(metadata.persistenceId(), metadata.sequenceNr(), metadata.sequenceNr(), same));
   }
 
+  /** Waits for earlier saves. Otherwise the last snapshot of a removed replica could stay forever, with all its files. */
   @Override
   public Future<Void> doDeleteAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
-    return FutureConverters.asScala(store.delete(
-        persistenceId, criteria.minSequenceNr(), criteria.maxSequenceNr(), within(criteria)));
+    return FutureConverters.asScala(savesOf(persistenceId).thenCompose(_ ->
+        store.delete(persistenceId, criteria.minSequenceNr(), criteria.maxSequenceNr(), within(criteria))));
   }
 
   private static Predicate<SnapshotManifest> within(SnapshotSelectionCriteria criteria) {

@@ -2,6 +2,7 @@ package io.flotilla.persistence.rocksdb;
 
 import io.flotilla.persistence.SnapshotArchive;
 import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.persistence.SnapshotFiles;
 import io.flotilla.persistence.StoredContent;
 import io.flotilla.persistence.rocksdb.GroupSyncWriter.Operation;
 import java.io.IOException;
@@ -24,7 +25,7 @@ import org.rocksdb.WriteBatch;
 /**
  * The snapshots in the database. Does not depend on actors. Thread-safe.
  *
- * <p>A save writes the content first. Then it writes the manifest, which makes the snapshot visible, together with the journal's next group. A
+ * <p>A save writes the content and its files first. Then it writes the manifest, which makes the snapshot visible, together with the journal's next group. A
  * crash in between leaves content without a manifest, which is removed at the next start.
  */
 final class SnapshotStore implements SnapshotArchive {
@@ -44,14 +45,16 @@ final class SnapshotStore implements SnapshotArchive {
   private final RocksDatabase database;
   private final DiskReserve reserve;
   private final GroupSyncWriter writer;
+  private final SnapshotFolders files;
   private final Path folder;
   private final AtomicLong lastContentId;
 
   /** Creates the store, and removes the content of saves that a crash has interrupted. */
-  SnapshotStore(RocksDatabase database, DiskReserve reserve, GroupSyncWriter writer) {
+  SnapshotStore(RocksDatabase database, DiskReserve reserve, GroupSyncWriter writer, SnapshotFolders files) {
     this.database = database;
     this.reserve = reserve;
     this.writer = writer;
+    this.files = files;
     this.folder = unfinishedFolder(database);
     this.lastContentId = new AtomicLong(removeLeftovers());
   }
@@ -69,10 +72,17 @@ final class SnapshotStore implements SnapshotArchive {
   CompletableFuture<Void> save(Save save, int keep) throws IOException {
     long contentId = lastContentId.incrementAndGet();
     try (ContentWriter out = new ContentWriter(database, reserve, folder, contentId)) {
+      Optional<SnapshotFiles> beside = save.content.files();
+      if (beside.isPresent()) {
+        files.keep(beside.get(), contentId);
+      }
       save.content.writeTo(out);
       SnapshotManifest manifest = new SnapshotManifest(save.timestamp, save.header, contentId, out.finish());
       reserve.onSnapshotWritten();
       return publish(save, manifest, out, keep);
+    } catch (IOException | RuntimeException e) {
+      files.drop(contentId);
+      throw e;
     }
   }
 
@@ -151,6 +161,7 @@ final class SnapshotStore implements SnapshotArchive {
   /** Drops content. Must be called only after the manifests are deleted. */
   private void dropContents(List<Entry> entries) {
     for (Entry entry : entries) {
+      files.drop(entry.manifest.contentId());
       if (entry.manifest.isIngested()) {
         database.dropContent(entry.manifest.contentId());
       }
@@ -171,7 +182,8 @@ final class SnapshotStore implements SnapshotArchive {
 
   private Saved saved(String persistenceId, Entry entry) {
     String name = "snapshot %d of %s".formatted(entry.sequenceNr, persistenceId);
-    return new Saved(entry.sequenceNr, entry.manifest, new RocksContent(database, name, entry.manifest));
+    StoredContent content = new RocksContent(database, name, entry.manifest);
+    return new Saved(entry.sequenceNr, entry.manifest, files.addTo(content, entry.manifest.contentId()));
   }
 
   private Supplier<String> place(String persistenceId, long sequenceNr) {
@@ -200,28 +212,27 @@ final class SnapshotStore implements SnapshotArchive {
 
   /** Removes unfinished snapshots, and returns the highest content id in use. */
   private long removeLeftovers() {
-    removeUnfinishedFiles();
     Set<Long> inUse = new HashSet<>();
     database.scan(KeyLayout.firstManifest(), KeyLayout.lastManifest(), (key, value) -> {
       Supplier<String> where = () -> "%s, a snapshot's manifest".formatted(database.directory());
       inUse.add(Checksum.decode(where, key, value, SnapshotManifest.CODEC).contentId());
       return true;
     });
+    removeUnfinishedFiles(inUse);
     List<Long> onDisk = database.contentIds();
     onDisk.stream().filter(id -> !inUse.contains(id)).forEach(database::dropContent);
     return Stream.concat(inUse.stream(), onDisk.stream()).mapToLong(Long::longValue).max().orElse(0);
   }
 
-  private void removeUnfinishedFiles() {
+  private void removeUnfinishedFiles(Set<Long> contentIds) {
     try {
+      files.deleteAllExcept(contentIds);
       Files.createDirectories(folder);
-      try (Stream<Path> files = Files.list(folder)) {
-        for (Path file : files.toList()) {
-          Files.delete(file);
-        }
+      for (Path file : RecordFolders.list(folder)) {
+        Files.delete(file);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("Cannot clean the folder " + folder + ": " + e, e);
+      throw new UncheckedIOException("Cannot clean the folder " + database.directory() + ": " + e, e);
     }
   }
 }

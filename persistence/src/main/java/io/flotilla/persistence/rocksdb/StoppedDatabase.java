@@ -1,7 +1,9 @@
 package io.flotilla.persistence.rocksdb;
 
+import io.flotilla.persistence.ContentWithFiles;
 import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.persistence.SavedHistory;
+import io.flotilla.persistence.StoredContent;
 import io.flotilla.persistence.StreamedSnapshot;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,13 +23,16 @@ import org.apache.pekko.serialization.Serialization;
  */
 public final class StoppedDatabase implements AutoCloseable {
   private static final long MEMTABLE_BYTES = 16 << 20;
+  private static final long CACHE_BYTES = 16 << 20;
 
   private final RocksDatabase database;
+  private final RocksRecords records;
   private final Serialization serialization;
   private final Optional<String> damage;
 
   private StoppedDatabase(RocksDatabase database, Serialization serialization, Optional<String> damage) {
     this.database = database;
+    this.records = new RocksRecords(database.directory(), CACHE_BYTES, () -> true);
     this.serialization = serialization;
     this.damage = damage;
   }
@@ -64,7 +69,14 @@ public final class StoppedDatabase implements AutoCloseable {
 
   @Override
   public void close() {
+    records.close();
     database.close();
+  }
+
+  private StoredContent contentOf(String id, SnapshotManifest manifest) {
+    StoredContent content = new RocksContent(database, "the snapshot of " + id, manifest);
+    Path folder = records.folders().snapshot(manifest.contentId());
+    return Files.isDirectory(folder) ? new ContentWithFiles(content, new SnapshotFolder(folder, records::openReadOnly)) : content;
   }
 
   private final class History implements SavedHistory {
@@ -95,8 +107,7 @@ public final class StoppedDatabase implements AutoCloseable {
       List<SnapshotStore.Saved> found = new ArrayList<>(1);
       database.scanBackwards(KeyLayout.manifest(id, 0), KeyLayout.manifest(id, Long.MAX_VALUE), (key, record) -> {
         SnapshotManifest manifest = Checksum.decode(() -> placeOf("snapshot", key), key, record, SnapshotManifest.CODEC);
-        found.add(new SnapshotStore.Saved(
-            KeyLayout.sequenceNr(key), manifest, new RocksContent(database, "the snapshot of " + id, manifest)));
+        found.add(new SnapshotStore.Saved(KeyLayout.sequenceNr(key), manifest, contentOf(id, manifest)));
         return false;
       });
       return found.stream().findFirst();

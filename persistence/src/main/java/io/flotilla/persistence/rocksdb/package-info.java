@@ -9,6 +9,9 @@
  * {@link LogFileCheck} distinguishes it from a torn tail. {@link Format1Conversion} converts an application's database
  * of the first release, and {@link Format1Database} reads that of a node. {@link StoppedDatabase} reads a node's database for a salvage.
  *
+ * <p>A replica with more records than memory has a RocksDB of its own: {@link RocksRecordDatabase}. {@link RocksRecords} opens these, and
+ * {@link RecordFolders} says where they are. A snapshot of such a replica is its content and a {@link SnapshotFolder} of hard links.
+ *
  * <p>Rules:
  * <ul>
  * <li>Acknowledged data is durable, unless {@code fsync = never}.

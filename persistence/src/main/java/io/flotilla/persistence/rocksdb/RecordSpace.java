@@ -1,0 +1,39 @@
+package io.flotilla.persistence.rocksdb;
+
+import io.flotilla.persistence.RecordDatabases;
+
+/** What the wiring of a node needs for records on disk. Thread-safe. */
+public final class RecordSpace {
+  private final RocksRecords records;
+  private final DiskReserve reserve;
+
+  private RecordSpace(RocksRecords records, DiskReserve reserve) {
+    this.records = records;
+    this.reserve = reserve;
+  }
+
+  /**
+   * The space in the data folder of this database.
+   *
+   * @param spillBytes how much the node's replicas write at once, at most
+   */
+  public static RecordSpace of(RocksPersistence persistence, long spillBytes) {
+    RocksRecords records = persistence.records();
+    persistence.reserve().alsoKeepFree(() -> workingBytes(records.sizeBytes(), spillBytes));
+    return new RecordSpace(records, persistence.reserve());
+  }
+
+  /** A compaction writes files before it deletes others, and the latest snapshot keeps those until the next one. */
+  private static long workingBytes(long databaseBytes, long spillBytes) {
+    return databaseBytes == 0 ? 0 : databaseBytes / 10 + 2 * spillBytes;
+  }
+
+  public RecordDatabases databases() {
+    return records;
+  }
+
+  /** How much more the disk can take. Does not access the disk. */
+  public long roomBytes() {
+    return reserve.roomBytes();
+  }
+}

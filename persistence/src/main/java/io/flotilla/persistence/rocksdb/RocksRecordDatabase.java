@@ -1,0 +1,137 @@
+package io.flotilla.persistence.rocksdb;
+
+import io.flotilla.persistence.RecordDatabase;
+import io.flotilla.persistence.SnapshotFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.rocksdb.Checkpoint;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.MutableDBOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+
+/** The records of one replica, in a RocksDB of their own. */
+final class RocksRecordDatabase implements RecordDatabase {
+  private record Cleared(byte[] start, byte[] end) {}
+
+  private final RocksRecords node;
+  private final RecordOptions options;
+  private final Path folder;
+  private final GuardedRocks database;
+  private final RangeParts parts = new RangeParts();
+  /** Since the latest checkpoint. */
+  private final List<Cleared> cleared = new ArrayList<>();
+  private volatile long sizeBytes;
+
+  RocksRecordDatabase(RocksRecords node, RecordOptions options, Path folder, RocksDB rocks) {
+    this.node = node;
+    this.options = options;
+    this.folder = folder;
+    this.database = new GuardedRocks(rocks, folder);
+    this.sizeBytes = database.read(RocksRecordDatabase::sizeOf);
+  }
+
+  @Override
+  public byte[] get(byte[] key) {
+    return database.read(rocks -> rocks.get(key));
+  }
+
+  @Override
+  public Reader read(byte[] start, byte[] end) {
+    return new RocksReader(database, start, end);
+  }
+
+  @Override
+  public List<Part> parts(byte[] start, byte[] end) {
+    return database.read(rocks -> parts.of(rocks, start, end));
+  }
+
+  /** Dropping a file can uncover older values of its keys, so the range is deleted too. */
+  @Override
+  public void clear(byte[] start, byte[] end) throws IOException {
+    database.use("write", rocks -> {
+      rocks.deleteFilesInRanges(rocks.getDefaultColumnFamily(), List.of(start, end), false);
+      rocks.deleteRange(options.writes(), start, end);
+      return cleared.add(new Cleared(start, end));
+    });
+  }
+
+  @Override
+  public void write(List<Change> changes) throws IOException {
+    database.use("write", rocks -> {
+      try (WriteBatch batch = new WriteBatch()) {
+        for (Change change : changes) {
+          if (change.value().isPresent()) {
+            batch.put(change.key(), change.value().get());
+          } else {
+            batch.delete(change.key());
+          }
+        }
+        rocks.write(options.writes(), batch);
+      }
+      return null;
+    });
+  }
+
+  @Override
+  public SnapshotFiles checkpoint() throws IOException {
+    Path target = node.folders().newPath("checkpoint");
+    sizeBytes = database.use("write", rocks -> {
+      try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true); Checkpoint checkpoint = Checkpoint.create(rocks)) {
+        rocks.flush(waiting);
+        maybeCompactCleared(rocks);
+        checkpoint.createCheckpoint(target.toString());
+      }
+      return sizeOf(rocks);
+    });
+    parts.forgetFiles();
+    return node.filesIn(target);
+  }
+
+  /**
+   * Files that also have other keys, and the newest files, keep deleted records until a compaction reaches them. A node
+   * without room takes no more data, so that compaction might never come.
+   */
+  private void maybeCompactCleared(RocksDB rocks) throws RocksDBException {
+    List<Cleared> ranges = List.copyOf(cleared);
+    cleared.clear();
+    for (Cleared range : ranges) {
+      if (!node.hasRoom()) {
+        rocks.compactRange(range.start, range.end);
+      }
+    }
+  }
+
+  private static long sizeOf(RocksDB rocks) throws RocksDBException {
+    return rocks.getLongProperty("rocksdb.live-sst-files-size");
+  }
+
+  @Override
+  public long sizeBytes() {
+    return sizeBytes;
+  }
+
+  void limitOpenFiles(int limit) throws IOException {
+    database.use("configure", rocks -> {
+      rocks.setDBOptions(MutableDBOptions.builder().setMaxOpenFiles(limit).build());
+      return null;
+    });
+  }
+
+  void verifyChecksums() throws IOException {
+    database.use("verify", rocks -> {
+      rocks.verifyChecksum();
+      return null;
+    });
+  }
+
+  @Override
+  public void close() {
+    if (database.close()) {
+      node.onClosed(this, folder);
+    }
+  }
+}
