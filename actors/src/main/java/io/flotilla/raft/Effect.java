@@ -20,8 +20,8 @@ public sealed interface Effect {
   record Send(PeerId to, RaftMessage message) implements Effect {}
 
   /**
-   * Send the chunk of the saved snapshot that begins at {@code offset}, with the group's term and time. If that snapshot no longer exists, do
-   * nothing: the core will ask again.
+   * Send the chunk of the saved snapshot that begins at {@code offset}, with the group's term and time. If that snapshot no longer exists,
+   * report {@link Input.SnapshotGone}.
    */
   record SendSnapshotChunk(PeerId to, long term, long timeMillis, long lastIncludedIndex, long offset, long maxBytes) implements Effect {}
 

@@ -49,6 +49,9 @@ public sealed interface Input {
   /** A message for {@link Effect.SendStoredEntries} or {@link Effect.SendSnapshotChunk} was sent. It reaches up to {@code lastIndex}. */
   record BytesSent(PeerId to, long term, long lastIndex, long bytes) implements Input {}
 
+  /** The snapshot that {@link Effect.SendSnapshotChunk} asked for no longer exists. */
+  record SnapshotGone(PeerId to, long lastIncludedIndex) implements Input {}
+
   /** A chunk from {@link Effect.StoreSnapshotChunk} is stored. */
   record SnapshotChunkStored(long lastIncludedIndex, long nextOffset) implements Input {}
 

@@ -30,6 +30,7 @@ public final class RaftCore {
       case Input.SnapshotSaved saved -> onSnapshotSaved(state, saved);
       case Input.StoredEntriesSent sent -> Replication.onStoredEntriesSent(state, sent, nowNanos);
       case Input.BytesSent sent -> Replication.onBytesSent(state, sent, nowNanos);
+      case Input.SnapshotGone gone -> Replication.onSnapshotGone(state, gone, nowNanos);
       case Input.SnapshotChunkStored stored -> Following.onSnapshotChunkStored(state, stored);
       case Input.SnapshotInstalled installed -> Following.onSnapshotInstalled(state, installed);
       case Input.ChangeMembership change -> MembershipChanges.onChangeMembership(state, change, nowNanos);

@@ -211,12 +211,30 @@ final class Replication {
         sendTo(withFollower(state, peer, progress.probing(progress.matchIndex() + 1)), peer, nowNanos);
       case Progress.Mode.ReadingJournal _ when longSilent && heardSince ->   // large messages take longer
         sendTo(withFollower(state, peer, progress.probing(progress.matchIndex() + 1)), peer, nowNanos);
-      case Progress.Mode.Snapshotting snapshot when silent && heardSince -> snapshot.lastIncludedIndex() == state.snapshotIndex()
+      case Progress.Mode.Snapshotting snapshot when silent && heardSince -> isWorthFinishing(state, snapshot)
           ? sendChunk(state, peer, progress, snapshot.lastIncludedIndex(), snapshot.nextOffset(), nowNanos)
-          : sendChunk(state, peer, progress, state.snapshotIndex(), 0, nowNanos);   // a newer snapshot has replaced it
+          : sendChunk(state, peer, progress, state.snapshotIndex(), 0, nowNanos);
       case Progress.Mode.Probing _, Progress.Mode.Replicating _, Progress.Mode.ReadingJournal _, Progress.Mode.Snapshotting _ ->
         Step.to(state);
     };
+  }
+
+  /**
+   * A transfer that has begun keeps its snapshot, as long as the journal has the entries after it. Otherwise each lost chunk would
+   * start it again with a newer snapshot, and a long one would never end.
+   */
+  private static boolean isWorthFinishing(RaftState state, Progress.Mode.Snapshotting snapshot) {
+    return snapshot.lastIncludedIndex() == state.snapshotIndex()
+        || (snapshot.nextOffset() > 0 && snapshot.lastIncludedIndex() >= state.storedIndex());
+  }
+
+  /** Continues with the latest snapshot. If that is the missing one, the heartbeats repeat the request. */
+  static Step onSnapshotGone(RaftState state, Input.SnapshotGone gone, long nowNanos) {
+    return progress(state, gone.to())
+        .filter(progress -> gone.lastIncludedIndex() != state.snapshotIndex()
+            && progress.mode() instanceof Progress.Mode.Snapshotting(var index, _) && index == gone.lastIncludedIndex())
+        .map(progress -> sendChunk(state, gone.to(), progress, state.snapshotIndex(), 0, nowNanos))
+        .orElse(Step.to(state));
   }
 
   // Answers

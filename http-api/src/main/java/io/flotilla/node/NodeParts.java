@@ -51,7 +51,7 @@ final class NodeParts {
   /** Starts everything except the REST API. */
   NodeParts(ActorContext<?> guardian, NodeSettings settings, FolderLevel folder, ActorRef<HostCommand> host) {
     system = guardian.getSystem();
-    core = new NodeCore(new ProcessPlatform(guardian, settings.folder(), folder, host), settings.core());
+    core = new NodeCore(new ProcessPlatform(guardian, settings.folder(), folder, host, settings.raft()), settings.core());
     // Before the services start, so that the earlier ones are stopped if a later one cannot start.
     onStop(CoordinatedShutdown.PhaseServiceStop(), "stop-services", core::stop);
     NodeContext node = core.context();

@@ -14,15 +14,18 @@ import io.flotilla.net.LinkWatch;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.kryo.KryoSerializer;
+import io.flotilla.persistence.rocksdb.RecordSpace;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.raft.RaftAlgorithm;
 import io.flotilla.raft.actor.ArteryNetwork;
 import io.flotilla.raft.actor.FileSnapshotSpool;
 import io.flotilla.raft.actor.RaftClock;
+import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.ReplicaSpec;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
@@ -41,16 +44,18 @@ final class ProcessPlatform implements Platform {
   private final FolderLevel level;
   private final ActorRef<HostCommand> host;
   private final RocksPersistence persistence;
+  private final RecordSpace records;
   private final ClientTime time;
 
   /** Throws if the database cannot be opened. */
-  ProcessPlatform(ActorContext<?> guardian, Path dataFolder, FolderLevel level, ActorRef<HostCommand> host) {
+  ProcessPlatform(ActorContext<?> guardian, Path dataFolder, FolderLevel level, ActorRef<HostCommand> host, RaftGroupSettings raft) {
     this.guardian = guardian;
     this.system = guardian.getSystem();
     this.dataFolder = dataFolder;
     this.level = level;
     this.host = host;
     this.persistence = RocksPersistence.get(system);
+    this.records = RecordSpace.of(persistence, raft.maxTreeBytes());
     this.time = new ClientTime(system, RaftClock.system());
   }
 
@@ -106,12 +111,17 @@ final class ProcessPlatform implements Platform {
   }
 
   @Override
+  public OptionalLong recordRoomBytes() {
+    return OptionalLong.of(records.roomBytes());
+  }
+
+  @Override
   public ReplicaSpec specify(ReplicaParts replica) {
     ArteryNetwork network = new ArteryNetwork(system, replica.groupId(),
         peer -> replica.addresses().apply(peer.node()).map(address -> "pekko://%s@%s".formatted(NodeSettings.SYSTEM, address)));
     return new ReplicaSpec(replica.groupId(), replica.self(), replica.bootstrap(), replica.settings(), replica.machines(), network,
         persistence.journalArchive(), persistence.snapshotArchive(),
-        new FileSnapshotSpool(dataFolder.resolve("spool").resolve(replica.groupId())), persistence::hasRoom, replica.budget(),
-        Optional.of(replica.pulses()), time.clock(), new SplittableRandom(), RaftAlgorithm.CORE);
+        new FileSnapshotSpool(dataFolder.resolve("spool").resolve(replica.groupId())), Optional.of(records.databases()),
+        persistence::hasRoom, replica.budget(), Optional.of(replica.pulses()), time.clock(), new SplittableRandom(), RaftAlgorithm.CORE);
   }
 }

@@ -176,7 +176,7 @@ public final class Simulation implements AutoCloseable {
           if (node.incarnation() == incarnation) {
             world.network().send(node, nodes.get(message.to()), SERVICE, message);
           }
-        }, node.disk()::read, node.disk()::find, new MemorySnapshotSpool(), node.disk()::hasRoom, new NodeBudget(settings), Optional.empty(),
+        }, node.disk()::read, node.disk()::find, new MemorySnapshotSpool(), Optional.empty(), node.disk()::hasRoom, new NodeBudget(settings), Optional.empty(),
         node.clock(), world.newRandom(), watch.around(algorithms.apply(peer), peer, node.disk().durable(persistenceId)));
     Behavior<ReplicaSupervisor.Command> group = Behaviors.intercept(() -> new FailureWatch(peer, world),
         ReplicaSupervisor.create(replica, world.ref("failures", _ -> { })));

@@ -62,7 +62,7 @@ final class Admission {
       return Optional.of(new Reply.Overloaded(propose.requestId(), false));
     }
     if (!propose.reclaims() && !budget.hasRoomForState(WaitingProposals.costOf(propose))) {
-      return Optional.of(new Reply.Overloaded(propose.requestId(), true));
+      return Optional.of(new Reply.Overloaded(propose.requestId(), !budget.isRoomComing()));
     }
     // Until a new leader has applied an entry of its own term, its check may be that of a level that the group has left.
     return maybeRefuseMalformed(propose)

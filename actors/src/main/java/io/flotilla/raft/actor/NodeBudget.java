@@ -1,14 +1,22 @@
 package io.flotilla.raft.actor;
 
-import java.util.concurrent.atomic.AtomicInteger;
+import io.flotilla.raft.machine.Spilling;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Limits the memory that all replicas of a node use together. Otherwise a few large groups could exhaust the heap. Thread-safe. */
 public final class NodeBudget {
   private final RaftGroupSettings settings;
-  private final AtomicInteger replicas = new AtomicInteger();
+  private final List<Share> replicas = new CopyOnWriteArrayList<>();
   private final AtomicLong stateBytes = new AtomicLong();
   private final AtomicLong inFlightBytes = new AtomicLong();
+  /** The parts of the state that a spill could free, and that spills are writing. */
+  private final AtomicLong treeBytes = new AtomicLong();
+  private final AtomicLong frozenBytes = new AtomicLong();
+  /** The committed entries that wait for state machines with records on disk. */
+  private final AtomicLong unappliedBytes = new AtomicLong();
 
   /** Takes the limits from the settings, which all replicas of the node share. */
   public NodeBudget(RaftGroupSettings settings) {
@@ -20,16 +28,54 @@ public final class NodeBudget {
     return Math.max(0, settings.maxStateBytes() - stateBytes.get());
   }
 
-  /** Adds a replica that starts. */
-  Share open() {
-    replicas.incrementAndGet();
-    return new Share();
+  /** Whether the state machines cannot grow, and no spill will change that. */
+  public boolean isFull() {
+    return freeStateBytes() == 0 && !isRoomComing();
+  }
+
+  private boolean isRoomComing() {
+    return frozenBytes.get() > 0 || areTreesTooLarge();
+  }
+
+  /** Adds a replica that starts. {@code onSpillDue} is called from any thread when other replicas need its memory. */
+  Share open(Runnable onSpillDue) {
+    Share share = new Share(onSpillDue);
+    replicas.add(share);
+    return share;
+  }
+
+  /**
+   * The size of all trees from which they are spilled. It shrinks as the other state grows. Otherwise the store would
+   * be full although a spill could make room. But it has a floor, because each spill also writes that other state.
+   */
+  private long treeLimitBytes() {
+    long leftBytes = settings.maxStateBytes() - (stateBytes.get() - treeBytes.get() - frozenBytes.get());
+    return Math.clamp(leftBytes / 2, settings.maxTreeBytes() / 8, settings.maxTreeBytes());
+  }
+
+  private boolean areTreesTooLarge() {
+    return treeBytes.get() > treeLimitBytes();
+  }
+
+  /** Of trees that are too large together, at least one has this size. */
+  private long equalShareBytes() {
+    return Math.max(1, treeLimitBytes() / Math.max(1, replicas.stream().filter(share -> share.ownTreeBytes > 0).count()));
   }
 
   /** The memory use of one replica. Not thread-safe. */
   final class Share {
     private long ownStateBytes;
     private long ownInFlightBytes;
+    private long ownUnappliedBytes;
+    private Spilling.Usage records = Spilling.Usage.NONE;
+    // Other replicas use these three.
+    private volatile long ownTreeBytes;
+    private final Runnable onSpillDue;
+    private final AtomicBoolean isNotified = new AtomicBoolean();
+
+    private Share(Runnable onSpillDue) {
+      this.onSpillDue = onSpillDue;
+    }
 
     /** Sets the current size of the replica's state machine, and of its commands that are accepted but not yet applied. */
     void use(long newStateBytes, long newInFlightBytes) {
@@ -37,6 +83,55 @@ public final class NodeBudget {
       inFlightBytes.addAndGet(newInFlightBytes - ownInFlightBytes);
       ownStateBytes = newStateBytes;
       ownInFlightBytes = newInFlightBytes;
+    }
+
+    Spilling.Usage records() {
+      return records;
+    }
+
+    /** Sets where the replica's records are. Its tree counts as other state unless a snapshot could spill it now. */
+    void useRecords(Spilling.Usage latest, boolean canSpill) {
+      long newTreeBytes = canSpill ? latest.treeBytes() : 0;
+      treeBytes.addAndGet(newTreeBytes - ownTreeBytes);
+      frozenBytes.addAndGet(latest.frozenBytes() - records.frozenBytes());
+      ownTreeBytes = newTreeBytes;
+      records = latest;
+      isNotified.set(false);
+      if (areTreesTooLarge()) {
+        notifyOthers();
+      }
+    }
+
+    /** An idle replica would not notice that its tree must be spilled. */
+    private void notifyOthers() {
+      long shareBytes = equalShareBytes();
+      for (Share other : replicas) {
+        if (other != this && other.ownTreeBytes >= shareBytes && other.isNotified.compareAndSet(false, true)) {
+          other.onSpillDue.run();
+        }
+      }
+    }
+
+    boolean isSpillDue() {
+      return areTreesTooLarge() && ownTreeBytes >= equalShareBytes();
+    }
+
+    /** Whether a spill will soon make room for more state. */
+    boolean isRoomComing() {
+      return NodeBudget.this.isRoomComing();
+    }
+
+    void useUnapplied(long newBytes) {
+      if (newBytes != ownUnappliedBytes) {
+        unappliedBytes.addAndGet(newBytes - ownUnappliedBytes);
+        ownUnappliedBytes = newBytes;
+      }
+    }
+
+    /** Whether the node is over a limit, and this replica has memory that only its disk can free. */
+    boolean isBehindItsDisk() {
+      return (ownUnappliedBytes > 0 && unappliedBytes.get() > settings.maxInFlightBytes())
+          || (records.frozenBytes() > 0 && stateBytes.get() > settings.maxStateBytes());
     }
 
     /** Whether there is room for another command in flight. */
@@ -51,13 +146,15 @@ public final class NodeBudget {
 
     /** How much of its log the replica may keep in memory. All replicas of the node have equal shares. */
     long logCacheBytes() {
-      return settings.logCacheBytes() / Math.max(1, replicas.get());
+      return settings.logCacheBytes() / Math.max(1, replicas.size());
     }
 
     /** Called when the replica has stopped. */
     void close() {
       use(0, 0);
-      replicas.decrementAndGet();
+      useRecords(Spilling.Usage.NONE, false);
+      useUnapplied(0);
+      replicas.remove(this);
     }
   }
 }

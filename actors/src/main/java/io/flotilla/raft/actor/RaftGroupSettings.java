@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.flotilla.raft.RaftSettings;
 import io.flotilla.settings.SettingsReader;
 import java.time.Duration;
+import java.util.OptionalLong;
 
 /**
  * The block {@code flotilla.raft}, read once and checked. Sizes are in bytes.
@@ -16,6 +17,7 @@ import java.time.Duration;
  * @param logCacheBytes size of the applied entries to keep in memory. This limit and the next two hold for all replicas of the node together
  * @param maxInFlightBytes size of the commands that are accepted but not yet applied
  * @param maxStateBytes size of the state machines in memory
+ * @param recordsInMemoryBytes size of the records in memory above which replicas spill them to disk. Empty: they never begin to
  * @param maxCommandBytes size of one command
  * @param maxParkedQueries number of queries that wait for a change of the state
  * @param maxRestarts number of successive restarts after failures; after the next failure the replica stays stopped
@@ -23,10 +25,15 @@ import java.time.Duration;
  * @param restartBackoffMax longest pause. Once a replica has run ten times as long, its restarts are counted from 0 again
  */
 public record RaftGroupSettings(RaftSettings raft, long snapshotAfterEntries, long snapshotAfterBytes, int catchUpMessageBytes, long retainLogBytes,
-    long logCacheBytes, long maxInFlightBytes, long maxStateBytes, long maxCommandBytes, int maxParkedQueries, int maxRestarts,
-    Duration restartBackoffMin, Duration restartBackoffMax) {
+    long logCacheBytes, long maxInFlightBytes, long maxStateBytes, OptionalLong recordsInMemoryBytes, long maxCommandBytes,
+    int maxParkedQueries, int maxRestarts, Duration restartBackoffMin, Duration restartBackoffMax) {
   /** The dispatcher of the actors of all groups. */
   static final String DISPATCHER = "flotilla.raft.dispatcher";
+  /** The threads of state machines with records on disk. */
+  static final String DISK_DISPATCHER = "flotilla.raft.disk-dispatcher";
+
+  /** The key-value store has the default of this key. Without the store, no state machine can spill. */
+  private static final String RECORDS_IN_MEMORY = "flotilla.kv.records-in-memory";
 
   /** More appends need more memory. Fewer would slow down a group whose round trips take long. */
   private static final int MAX_IN_FLIGHT_APPENDS = 64;
@@ -52,11 +59,29 @@ public record RaftGroupSettings(RaftSettings raft, long snapshotAfterEntries, lo
         reader.size("log-cache-size", 0, GIB),
         reader.size("max-in-flight-size", MIB, Runtime.getRuntime().maxMemory()),
         maxStateBytes(reader),
+        config.hasPath(RECORDS_IN_MEMORY) ? recordsInMemory(SettingsReader.of(config), maxStateBytes(reader)) : OptionalLong.empty(),
         reader.size("max-command-size", 1, 64 * MIB),
         reader.integer("max-parked-queries", 1, Integer.MAX_VALUE),
         reader.integer("max-restarts", 0, 1000),
         reader.duration("restart-backoff-min"),
         reader.duration("restart-backoff-max"));
+  }
+
+  private static OptionalLong recordsInMemory(SettingsReader reader, long maxStateBytes) {
+    try {
+      return switch (reader.anyText(RECORDS_IN_MEMORY)) {
+        case "all" -> OptionalLong.empty();
+        case "auto" -> OptionalLong.of(maxStateBytes / 3);
+        default -> OptionalLong.of(reader.size(RECORDS_IN_MEMORY, KIB, Long.MAX_VALUE));
+      };
+    } catch (IllegalArgumentException refused) {
+      throw new IllegalArgumentException(refused.getMessage() + ", or auto, or all", refused);
+    }
+  }
+
+  /** How much the trees of replicas that spill may take together. As much again must fit while they are written. */
+  public long maxTreeBytes() {
+    return Math.min(recordsInMemoryBytes.orElse(maxStateBytes / 3), maxStateBytes / 2);
   }
 
   private static RaftSettings raft(SettingsReader reader) {

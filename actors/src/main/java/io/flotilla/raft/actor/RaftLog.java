@@ -2,6 +2,7 @@ package io.flotilla.raft.actor;
 
 import static io.flotilla.raft.Checks.check;
 
+import io.flotilla.persistence.ContentWithFiles;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.persistence.StoredContent;
 import io.flotilla.persistence.StreamedSnapshot;
@@ -49,6 +50,9 @@ final class RaftLog extends AbstractPersistentActor {
      * @param needed what followers still need of earlier snapshots and of the log
      */
     record SaveSnapshot(long lastIncludedIndex, SnapshotContent content, Needed needed) implements Command {}
+
+    /** Deletes a snapshot that is not the latest. */
+    record DeleteSnapshot(long sequenceNr) implements Command {}
 
     /** Reads these entries from the journal. Answered by {@link EntriesRead} if they are still there. */
     record ReadEntries(Effect.SendStoredEntries wanted) implements Command {}
@@ -102,9 +106,9 @@ final class RaftLog extends AbstractPersistentActor {
    * @param isInstalled whether a leader sent it; otherwise this replica took it
    */
   private record Saving(long lastIncludedIndex, long lastIncludedTerm, Membership membership, RaftLogEvent event, boolean isInstalled,
-      Needed needed) {
+      boolean hasFiles, Needed needed) {
     SavedSnapshot snapshot(long sequenceNr) {
-      return new SavedSnapshot(lastIncludedIndex, lastIncludedTerm, membership, sequenceNr);
+      return new SavedSnapshot(lastIncludedIndex, lastIncludedTerm, membership, sequenceNr, hasFiles);
     }
 
     Reply reply(long sequenceNr, long storedIndex) {
@@ -180,7 +184,7 @@ final class RaftLog extends AbstractPersistentActor {
         .append(header.entriesAfter());
     blank = false;
     latestSnapshot = Optional.of(new SavedSnapshot(header.lastIncludedIndex(), header.lastIncludedTerm(), header.membership(),
-        offer.metadata().sequenceNr()));
+        offer.metadata().sequenceNr(), snapshot.content() instanceof ContentWithFiles));
     recoveredContent = Optional.of((StoredContent) snapshot.content());
     savedLog = log;
   }
@@ -218,6 +222,8 @@ final class RaftLog extends AbstractPersistentActor {
         reportRecovered();
       });
     } else {
+      latestSnapshot.filter(SavedSnapshot::hasFiles) // Older ones would keep every file that a compaction has replaced.
+          .ifPresent(latest -> deleteSnapshots(SnapshotSelectionCriteria.create(latest.sequenceNr() - 1, Long.MAX_VALUE)));
       reportRecovered();
     }
   }
@@ -240,6 +246,8 @@ final class RaftLog extends AbstractPersistentActor {
       case Command.Append append -> onAppend(append);
       case Command.SaveSnapshot save -> onSaveSnapshot(save);
       case Command.InstallSnapshot install -> onInstallSnapshot(install);
+      case Command.DeleteSnapshot(var sequenceNr) ->
+          deleteSnapshots(SnapshotSelectionCriteria.create(sequenceNr, Long.MAX_VALUE, sequenceNr, 0));
       case Command.ReadEntries(var wanted) -> onReadEntries(wanted);
     }
   }
@@ -259,7 +267,7 @@ final class RaftLog extends AbstractPersistentActor {
       return;
     }
     save(new Saving(index, log.termAt(index), log.membershipAt(index), new RaftLogEvent.PrefixDropped(index),
-        false, save.needed()), log.compactTo(index), save.content());
+        false, save.content() instanceof SpilledContent, save.needed()), log.compactTo(index), save.content());
   }
 
   private void onInstallSnapshot(Command.InstallSnapshot install) {
@@ -270,7 +278,7 @@ final class RaftLog extends AbstractPersistentActor {
     save(new Saving(install.lastIncludedIndex(), install.lastIncludedTerm(), install.membership(),
         new RaftLogEvent.SnapshotInstalled(install.lastIncludedIndex(), install.lastIncludedTerm(), install.membership(),
             install.timeMillis()),
-        true, Needed.NOTHING),
+        true, install.content() instanceof ContentWithFiles, Needed.NOTHING),
         log.afterSnapshot(install.lastIncludedIndex(), install.lastIncludedTerm(), install.membership(), install.timeMillis()),
         install.content());
   }
@@ -316,7 +324,7 @@ final class RaftLog extends AbstractPersistentActor {
 
   /**
    * Deletes what the new snapshot covers, with three exceptions: a part of the log for followers that were unreachable, the previous snapshot,
-   * and snapshots that are being sent.
+   * and snapshots that are being sent. {@link SnapshotTransfers} has a previous snapshot with files deleted sooner.
    */
   private void deleteWhatIsCovered(Saving saved, long sequenceNr) {
     deleteMessages(Math.min(sequenceNr, journalIndex.forget(saved.lastIncludedIndex(), saved.needed().logAfter()) - 1));

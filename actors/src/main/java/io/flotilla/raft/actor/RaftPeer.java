@@ -89,6 +89,7 @@ public final class RaftPeer {
   private final WaitingReads reads = new WaitingReads();
   private final NodeBudget.Share budget;
   private final Admission admission;
+  private final PushBack pushBack;
   private final SnapshotTransfers snapshots;
   private final SnapshotCycle snapshotCycle;
   private final Rest rest;
@@ -116,10 +117,11 @@ public final class RaftPeer {
     context.watch(log);
     this.timers = timers;
     this.writeQueue = new WriteQueue(log, MAX_WRITE_BYTES);
-    this.budget = replica.budget().open();
+    this.budget = replica.budget().open(() -> machine.tell(StateMachineActor.ReportProgress.INSTANCE));
     this.admission = new Admission(replica, budget);
-    this.snapshots = new SnapshotTransfers(context, replica);
-    this.snapshotCycle = new SnapshotCycle(context, timers, replica, machine, writeQueue, snapshots);
+    this.pushBack = new PushBack(budget);
+    this.snapshots = new SnapshotTransfers(context, timers, replica, log);
+    this.snapshotCycle = new SnapshotCycle(context, timers, replica, machine, writeQueue, snapshots, budget);
     this.rest = new Rest(replica, context.getSelf());
     replica.pulses().ifPresent(pulses -> pulses.add(replica.groupId(), rest));
   }
@@ -171,6 +173,8 @@ public final class RaftPeer {
       case StateMachineActor.SnapshotTaken taken     -> snapshotCycle.onTaken(state, taken);
       case StateMachineActor.StateRestored _         -> onStateRestored(state);
       case SnapshotTransfers.ChunkRead read          -> onChunkRead(state, read);
+      case SnapshotTransfers.ChunkMissing missing    -> onChunkMissing(state, missing.wanted());
+      case SnapshotTransfers.Tidy _                  -> onTidy(state);
       case SnapshotTransfers.ChunkReadFailed failed  -> onChunkReadFailed(state, failed);
       case SnapshotTransfers.ChunkStored stored      ->
           advance(state, new Input.SnapshotChunkStored(stored.lastIncludedIndex(), stored.nextOffset()));
@@ -185,7 +189,7 @@ public final class RaftPeer {
       return Behaviors.same();
     }
     admission.onHeard(received.message().from(), received.hasRoom());
-    return advance(state, new Input.Received(received.message()));
+    return advance(state, new Input.Received(pushBack.filter(received.message())));
   }
 
   private Behavior<Command> advance(RaftState state, Input input) {
@@ -258,6 +262,7 @@ public final class RaftPeer {
   private void applyCommitted(List<LogEntry> entries) {
     handedOverIndex = entries.getLast().index();
     snapshotCycle.onCommitted(entries);
+    pushBack.onCommitted(entries);
     machine.tell(new StateMachineActor.Apply(entries, proposals.onCommitted(entries)));
   }
 
@@ -281,11 +286,11 @@ public final class RaftPeer {
   // Recovery
 
   private Behavior<Command> onRecovered(RaftLog.Recovered recovered) {
-    recovered.snapshot().ifPresent(snapshots::onSaved);
     snapshotCycle.onRecovered(recovered.replayedBytes());
     handedOverIndex = recovered.log().baseIndex();
     RaftState restored = RaftState.restored(replica.self(), settings.raft(), recovered.currentTerm(), recovered.votedFor(),
         recovered.log(), recovered.snapshot().map(SavedSnapshot::lastIncludedIndex).orElse(0L), recovered.storedIndex());
+    recovered.snapshot().ifPresent(snapshot -> snapshots.onSaved(restored, snapshot));
     context.getLog().info("{} t{} recovered, log ends at {}/{}, snapshot at {}, membership {}", replica,
         restored.currentTerm(), restored.log().lastTerm(), restored.log().lastIndex(), restored.snapshotIndex(),
         restored.membership());
@@ -375,8 +380,8 @@ public final class RaftPeer {
   private Behavior<Command> onGetStatus(RaftState state, ActorRef<ReplicaStatus> replyTo) {
     replyTo.tell(new ReplicaStatus(replica.groupId(), replica.self(), state.role().label(), state.leaderId(),
         state.currentTerm(), state.commitIndex(), state.lastApplied(), state.log().lastIndex(), state.snapshotIndex(),
-        state.membership(), state.hasCaughtUp(), stateSizeBytes, state.log().sizeBytes(), proposals.inFlightBytes(),
-        reads.unanswered()));
+        state.membership(), state.hasCaughtUp(), stateSizeBytes + budget.records().diskBytes(), state.log().sizeBytes(),
+        proposals.inFlightBytes(), reads.unanswered()));
     return Behaviors.same();
   }
 
@@ -408,6 +413,8 @@ public final class RaftPeer {
     RaftState next = progressed.lastApplied() > state.lastApplied()
         ? step(state, new Input.AppliedUpTo(progressed.lastApplied(), budget.logCacheBytes()))
         : state;
+    budget.useRecords(progressed.records(), snapshotCycle.canSpill(next, progressed.records()));
+    pushBack.onApplied(progressed.lastApplied());
     snapshotCycle.maybeBegin(next, stateSizeBytes);
     return running(next);
   }
@@ -425,9 +432,19 @@ public final class RaftPeer {
 
   private Behavior<Command> onChunkRead(RaftState state, SnapshotTransfers.ChunkRead read) {
     snapshots.onRead(read.to());
-    read.chunk().ifPresent(chunk -> send(read.to(), chunk, true));
-    return read.chunk().map(chunk -> advance(state, new Input.BytesSent(read.to(), chunk.term(), chunk.lastIncludedIndex(), chunk.data().length)))
-        .orElseGet(Behaviors::same);
+    RaftMessage.InstallSnapshot chunk = read.chunk();
+    send(read.to(), chunk, true);
+    return advance(state, new Input.BytesSent(read.to(), chunk.term(), chunk.lastIncludedIndex(), chunk.data().length));
+  }
+
+  private Behavior<Command> onChunkMissing(RaftState state, Effect.SendSnapshotChunk wanted) {
+    snapshots.onRead(wanted.to());
+    return advance(state, new Input.SnapshotGone(wanted.to(), wanted.lastIncludedIndex()));
+  }
+
+  private Behavior<Command> onTidy(RaftState state) {
+    snapshots.tidy(state);
+    return Behaviors.same();
   }
 
   private Behavior<Command> onChunkReadFailed(RaftState state, SnapshotTransfers.ChunkReadFailed failed) {
@@ -460,7 +477,7 @@ public final class RaftPeer {
     SavedSnapshot snapshot = installing.orElseThrow();
     installing = Optional.empty();
     snapshotCycle.onInstalled();
-    snapshots.onSaved(snapshot);
+    snapshots.onSaved(state, snapshot);
     handedOverIndex = snapshot.lastIncludedIndex();
     context.getLog().info("{} t{} installed its leader's snapshot up to {}/{}", replica, state.currentTerm(),
         snapshot.lastIncludedTerm(), snapshot.lastIncludedIndex());
@@ -473,6 +490,7 @@ public final class RaftPeer {
     return switch (signal) {
       case PostStop _ -> {
         budget.close();
+        snapshots.onStopped();
         replica.pulses().ifPresent(pulses -> pulses.remove(replica.groupId()));
         yield Behaviors.same();
       }

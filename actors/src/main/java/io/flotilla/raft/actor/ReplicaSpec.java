@@ -1,6 +1,7 @@
 package io.flotilla.raft.actor;
 
 import io.flotilla.persistence.JournalArchive;
+import io.flotilla.persistence.RecordDatabases;
 import io.flotilla.persistence.SnapshotArchive;
 import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
@@ -20,6 +21,7 @@ import java.util.random.RandomGenerator;
  * @param journalArchive reads the events that this replica wrote
  * @param snapshotArchive reads the snapshots that this replica saved
  * @param spool collects a leader's snapshot. Not shared with other replicas
+ * @param databases where a state machine may keep records on disk. Empty: they stay in memory
  * @param hasRoom whether this node's disk has room for more data. Called for each message, so it must be thread-safe and fast
  * @param budget the memory limits that all replicas of this node share
  * @param pulses replace the heartbeats while the group is idle. Empty: the group never rests
@@ -28,12 +30,13 @@ import java.util.random.RandomGenerator;
  */
 public record ReplicaSpec(String groupId, PeerId self, Membership bootstrap, RaftGroupSettings settings,
     Supplier<StateMachine> stateMachines, Network network, JournalArchive journalArchive, SnapshotArchive snapshotArchive, SnapshotSpool spool,
-    BooleanSupplier hasRoom, NodeBudget budget, Optional<Pulses> pulses, RaftClock clock, RandomGenerator random, RaftAlgorithm algorithm) {
+    Optional<RecordDatabases> databases, BooleanSupplier hasRoom, NodeBudget budget, Optional<Pulses> pulses, RaftClock clock,
+    RandomGenerator random, RaftAlgorithm algorithm) {
 
   /** A replica that runs {@link RaftAlgorithm#CORE}, with a memory budget of its own and a disk that always has room. */
   public ReplicaSpec(String groupId, PeerId self, Membership bootstrap, RaftGroupSettings settings, Supplier<StateMachine> stateMachines,
       Network network, JournalArchive journalArchive, SnapshotArchive snapshotArchive, SnapshotSpool spool, RaftClock clock, RandomGenerator random) {
-    this(groupId, self, bootstrap, settings, stateMachines, network, journalArchive, snapshotArchive, spool, () -> true,
+    this(groupId, self, bootstrap, settings, stateMachines, network, journalArchive, snapshotArchive, spool, Optional.empty(), () -> true,
         new NodeBudget(settings), Optional.empty(), clock, random, RaftAlgorithm.CORE);
   }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
  *     state; {@code stopped} while it is stopped or waits for a restart
  * @param snapshotIndex last index that its latest durable snapshot covers
  * @param hasCaughtUp whether the replica has caught up with its leader
- * @param stateSizeBytes approximate size of the state machine in memory
+ * @param stateSizeBytes approximate size of the state machine in memory and of its records on disk
  * @param logSizeBytes approximate size of the log in memory
  * @param inFlightBytes size of the commands that are accepted but not yet applied
  * @param waitingReads number of reads that are not yet answered

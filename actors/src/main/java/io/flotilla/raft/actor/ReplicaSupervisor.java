@@ -1,6 +1,8 @@
 package io.flotilla.raft.actor;
 
+import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.raft.machine.UnknownEntryException;
+import java.io.IOError;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,7 +42,7 @@ public final class ReplicaSupervisor {
   /** The replica and its children have stopped. */
   public record Stopped(String groupId) {}
 
-  /** The replica has failed too often, or at an entry that it cannot know. It stays stopped until {@link Start}. */
+  /** The replica has failed too often, at an entry that it cannot know, or at a damaged file. It stays stopped until {@link Start}. */
   public record Failed(String groupId, Throwable cause) {}
 
   private enum Restart implements Command { INSTANCE }
@@ -145,11 +147,10 @@ public final class ReplicaSupervisor {
     RaftGroupSettings settings = replica.settings();
     Duration ran = Duration.ofNanos(replica.clock().nanos() - startedNanos);
     int inARow = ran.compareTo(settings.restartBackoffMax().multipliedBy(STABLE_AFTER_BACKOFFS)) > 0 ? 0 : restarts;
-    Optional<Throwable> unknown = Stream.iterate(cause, Objects::nonNull, Throwable::getCause)
-        .filter(UnknownEntryException.class::isInstance).findFirst();
-    if (unknown.isPresent()) { // A restart would find the same entry.
-      context.getLog().error("{} stays stopped: {}", replica, unknown.get().getMessage());
-      failures.tell(new Failed(replica.groupId(), unknown.get()));
+    Optional<Throwable> lasting = causesOf(cause).filter(UnknownEntryException.class::isInstance).findFirst().or(() -> damageIn(cause));
+    if (lasting.isPresent()) { // A restart would find the same entry, or the same file.
+      context.getLog().error("{} stays stopped: {}", replica, lasting.get().getMessage());
+      failures.tell(new Failed(replica.groupId(), lasting.get()));
       return stopped();
     }
     if (inARow >= settings.maxRestarts()) {
@@ -162,6 +163,16 @@ public final class ReplicaSupervisor {
         inARow + 1, settings.maxRestarts(), cause);
     timers.startSingleTimer(Restart.INSTANCE, pause);
     return waiting(inARow + 1);
+  }
+
+  /** The cause that names a damaged file of the records on disk, if there is one. */
+  static Optional<Throwable> damageIn(Throwable failure) {
+    return causesOf(failure).filter(IOError.class::isInstance).map(Throwable::getCause)
+        .filter(CorruptedDataException.class::isInstance).findFirst();
+  }
+
+  private static Stream<Throwable> causesOf(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
   }
 
   private Duration backoff(int restarts) {

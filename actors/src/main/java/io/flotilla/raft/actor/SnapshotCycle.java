@@ -3,6 +3,7 @@ package io.flotilla.raft.actor;
 import io.flotilla.raft.Input;
 import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.RaftState;
+import io.flotilla.raft.machine.Spilling;
 import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -27,18 +28,20 @@ final class SnapshotCycle {
   private final ActorRef<StateMachineActor.Command> machine;
   private final WriteQueue writeQueue;
   private final SnapshotTransfers transfers;
+  private final NodeBudget.Share budget;
   private long bytesSinceSnapshot;
   private long bytesUnderWay;
   private boolean underWay;
 
   SnapshotCycle(ActorContext<RaftPeer.Command> context, TimerScheduler<RaftPeer.Command> scheduler, ReplicaSpec replica,
-      ActorRef<StateMachineActor.Command> machine, WriteQueue writeQueue, SnapshotTransfers transfers) {
+      ActorRef<StateMachineActor.Command> machine, WriteQueue writeQueue, SnapshotTransfers transfers, NodeBudget.Share budget) {
     this.context = context;
     this.scheduler = scheduler;
     this.replica = replica;
     this.machine = machine;
     this.writeQueue = writeQueue;
     this.transfers = transfers;
+    this.budget = budget;
   }
 
   /** Sets the size of the log that was applied after the latest snapshot, before the replica stopped. */
@@ -52,12 +55,24 @@ final class SnapshotCycle {
     }
   }
 
+  /** Whether a snapshot could spill the state machine's tree now. */
+  boolean canSpill(RaftState state, Spilling.Usage records) {
+    RaftGroupSettings settings = replica.settings();
+    boolean isAllowed = records.isOnDisk() || (records.maySpill() && settings.recordsInMemoryBytes().isPresent());
+    return isAllowed && replica.databases().isPresent() && settings.snapshotAfterEntries() > 0
+        && state.lastApplied() > state.snapshotIndex();
+  }
+
   /** Begins a snapshot if one is due and none is in progress. */
   void maybeBegin(RaftState state, long stateSizeBytes) {
-    if (!underWay && isDue(state, stateSizeBytes)) {
+    Spilling.Usage records = budget.records();
+    boolean spills = canSpill(state, records) && (records.freesDisk() || records.frozenBytes() > 0 || budget.isSpillDue());
+    // A snapshot of a machine with records on disk rewrites none of them.
+    long rewrittenBytes = stateSizeBytes - (records.isOnDisk() ? records.treeBytes() + records.frozenBytes() : 0);
+    if (!underWay && (spills || isDue(state, rewrittenBytes))) {
       underWay = true;
       bytesUnderWay = bytesSinceSnapshot;
-      machine.tell(StateMachineActor.TakeSnapshot.INSTANCE);
+      machine.tell(new StateMachineActor.TakeSnapshot(spills));
     }
   }
 
@@ -87,13 +102,22 @@ final class SnapshotCycle {
     SavedSnapshot snapshot = saved.snapshot();
     underWay = false;
     bytesSinceSnapshot -= bytesUnderWay;
-    transfers.onSaved(snapshot);
+    transfers.onSaved(state, snapshot);
+    if (snapshot.hasFiles()) { // The frozen trees are gone.
+      machine.tell(StateMachineActor.ReportProgress.INSTANCE);
+    }
     context.getLog().info("{} t{} saved a snapshot up to {}/{}", replica, state.currentTerm(), snapshot.lastIncludedTerm(),
         snapshot.lastIncludedIndex());
     return new Input.SnapshotSaved(snapshot.lastIncludedIndex(), saved.storedIndex());
   }
 
   Behavior<RaftPeer.Command> onNotSaved(RaftState state, RaftLog.SnapshotNotSaved notSaved) {
+    if (ReplicaSupervisor.damageIn(notSaved.cause()).isPresent()) {
+      throw new IllegalStateException("%s cannot spill its records".formatted(replica), notSaved.cause());
+    }
+    if (budget.records().isOnDisk()) { // The spill itself may have succeeded.
+      machine.tell(StateMachineActor.ReportProgress.INSTANCE);
+    }
     context.getLog().warn("{} t{} could not save a snapshot up to {}, and will try again", replica, state.currentTerm(),
         notSaved.lastIncludedIndex(), notSaved.cause());
     scheduler.startSingleTimer(Retry.INSTANCE, Retry.INSTANCE, RETRY_DELAY);

@@ -7,10 +7,12 @@ import io.flotilla.raft.Progress;
 import io.flotilla.raft.RaftMessage.InstallSnapshot;
 import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Role;
+import io.flotilla.raft.actor.SnapshotBundle.Chunk;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -18,8 +20,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * Reads chunks of saved snapshots, and stores chunks that arrive. Both happen on threads that may block. The peer receives the results as
@@ -28,8 +32,10 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 final class SnapshotTransfers {
   sealed interface Event extends RaftPeer.Command {}
 
-  /** {@code chunk} is empty if the snapshot was deleted or the offset is past its end. The core then requests a chunk again. */
-  record ChunkRead(PeerId to, Optional<InstallSnapshot> chunk) implements Event {}
+  record ChunkRead(PeerId to, InstallSnapshot chunk) implements Event {}
+
+  /** The snapshot was deleted, or the offset is past its end. */
+  record ChunkMissing(Effect.SendSnapshotChunk wanted) implements Event {}
 
   record ChunkReadFailed(PeerId to, Throwable cause) implements Event {}
 
@@ -40,27 +46,79 @@ final class SnapshotTransfers {
   /** The disk could not store or read the chunks of the leader's snapshot. */
   record SpoolFailed(Throwable cause) implements Event {}
 
-  private record Chunk(byte[] data, boolean done) {}
+  /** It is time to look for files that no transfer needs any longer. */
+  enum Tidy implements Event { INSTANCE }
+
+  private static final Duration TIDY_DELAY = Duration.ofSeconds(5);
+  /** A transfer with files can take hours. So a short pause of the follower must not make it begin again. */
+  private static final Duration PATIENCE_WITH_FILES = Duration.ofMinutes(1);
 
   private final ActorContext<RaftPeer.Command> context;
+  private final TimerScheduler<RaftPeer.Command> timers;
   private final ReplicaSpec replica;
+  private final ActorRef<RaftLog.Command> log;
+  private final BundleSpool spool;
   private final Executor blocking;
   private final Set<PeerId> reading = new HashSet<>();
 
-  /** By last included index: the latest, the one before it, and those that are being sent. */
+  /** By last included index: the latest, the one before it unless that has files, and those that are being sent. */
   private final TreeMap<Long, SavedSnapshot> saved = new TreeMap<>();
 
   /** Completed when the last chunk is stored. Each chunk waits for the one before it, so they are stored in order. */
   private CompletableFuture<Void> spooled = CompletableFuture.completedFuture(null);
+  private boolean hasSpooledFiles;
 
-  SnapshotTransfers(ActorContext<RaftPeer.Command> context, ReplicaSpec replica) {
+  SnapshotTransfers(ActorContext<RaftPeer.Command> context, TimerScheduler<RaftPeer.Command> timers, ReplicaSpec replica,
+      ActorRef<RaftLog.Command> log) {
     this.context = context;
+    this.timers = timers;
     this.replica = replica;
+    this.log = log;
+    this.spool = new BundleSpool(replica.spool(), replica.databases());
     this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
   }
 
-  void onSaved(SavedSnapshot snapshot) {
+  /** Call this before the core learns of the snapshot. From then on, no transfer of an older one begins. */
+  void onSaved(RaftState state, SavedSnapshot snapshot) {
     saved.put(snapshot.lastIncludedIndex(), snapshot);
+    tidy(state);
+  }
+
+  /** Deletes files that no transfer needs. An old snapshot would keep every file that a compaction has replaced since. */
+  void tidy(RaftState state) {
+    List<SavedSnapshot> old = saved.values().stream()
+        .filter(snapshot -> snapshot.hasFiles() && snapshot.lastIncludedIndex() < saved.lastKey()).toList();
+    List<SavedSnapshot> unneeded = old.stream().filter(snapshot -> !isBeingSent(state, snapshot)).toList();
+    for (SavedSnapshot snapshot : unneeded) {
+      saved.remove(snapshot.lastIncludedIndex());
+      log.tell(new RaftLog.Command.DeleteSnapshot(snapshot.sequenceNr()));
+    }
+    if (hasSpooledFiles && !isReceiving(state)) {
+      discardSpool();
+    }
+    if (hasSpooledFiles || unneeded.size() < old.size()) {
+      timers.startSingleTimer(Tidy.INSTANCE, TIDY_DELAY);
+    }
+  }
+
+  private boolean isBeingSent(RaftState state, SavedSnapshot snapshot) {
+    return answeringFollowers(state).stream().anyMatch(progress ->
+        progress.mode() instanceof Progress.Mode.Snapshotting(var index, _) && index == snapshot.lastIncludedIndex());
+  }
+
+  private static boolean isReceiving(RaftState state) {
+    return state.role() instanceof Role.Follower follower
+        && follower.incoming().filter(incoming -> incoming.lastIncludedIndex() > state.commitIndex()).isPresent();
+  }
+
+  /** The followers for which this leader keeps snapshots and entries. A node without room keeps none. */
+  private List<Progress> answeringFollowers(RaftState state) {
+    if (!(state.role() instanceof Role.Leader leader) || !replica.hasRoom().getAsBoolean()) {
+      return List.of();
+    }
+    boolean hasFiles = saved.values().stream().anyMatch(SavedSnapshot::hasFiles);
+    long silentSince = replica.clock().nanos() - (hasFiles ? PATIENCE_WITH_FILES : state.settings().electionTimeoutMax()).toNanos();
+    return leader.followers().values().stream().filter(progress -> progress.lastHeardNanos() > silentSince).toList();
   }
 
   /**
@@ -68,15 +126,10 @@ final class SnapshotTransfers {
    * busy leader would restart the transfer with each new snapshot, and no follower would ever catch up.
    */
   RaftLog.Needed needed(RaftState state) {
-    long silentSince = replica.clock().nanos() - state.settings().electionTimeoutMax().toNanos();
     long logAfter = Long.MAX_VALUE;
-    if (state.role() instanceof Role.Leader leader && replica.hasRoom().getAsBoolean()) {
-      for (Progress progress : leader.followers().values()) {
-        if (progress.lastHeardNanos() > silentSince) {
-          logAfter = Math.min(logAfter, progress.mode() instanceof Progress.Mode.Snapshotting(var lastIncludedIndex, _)
-              ? lastIncludedIndex : progress.matchIndex());
-        }
-      }
+    for (Progress progress : answeringFollowers(state)) {
+      logAfter = Math.min(logAfter, progress.mode() instanceof Progress.Mode.Snapshotting(var lastIncludedIndex, _)
+          ? lastIncludedIndex : progress.matchIndex());
     }
     while (saved.size() > 1 && saved.firstKey() < logAfter) {
       saved.pollFirstEntry();
@@ -93,15 +146,19 @@ final class SnapshotTransfers {
   /** Reads a chunk in the background. Only one chunk is read at a time for each follower. */
   void read(PeerId self, Effect.SendSnapshotChunk effect) {
     SavedSnapshot snapshot = saved.get(effect.lastIncludedIndex());
-    if (snapshot == null || !reading.add(effect.to())) {
+    if (!reading.add(effect.to())) {
+      return;
+    }
+    if (snapshot == null) {
+      context.getSelf().tell(new ChunkMissing(effect));
       return;
     }
     context.pipeToSelf(inBackground(() -> chunk(snapshot, effect.offset(), effect.maxBytes())),
         (chunk, failure) -> failure != null
             ? new ChunkReadFailed(effect.to(), failure)
-            : new ChunkRead(effect.to(), chunk.map(read -> new InstallSnapshot(effect.term(), self,
-                snapshot.lastIncludedIndex(), snapshot.lastIncludedTerm(), snapshot.membership(), effect.offset(), read.data,
-                read.done, effect.timeMillis()))));
+            : chunk.<Event>map(read -> new ChunkRead(effect.to(), new InstallSnapshot(effect.term(), self,
+                snapshot.lastIncludedIndex(), snapshot.lastIncludedTerm(), snapshot.membership(), effect.offset(), read.data(),
+                read.done(), effect.timeMillis()))).orElseGet(() -> new ChunkMissing(effect)));
   }
 
   void onRead(PeerId to) {
@@ -109,6 +166,10 @@ final class SnapshotTransfers {
   }
 
   void store(InstallSnapshot chunk) {
+    if (chunk.offset() == 0 && SnapshotBundle.listingBytes(chunk.data()).isPresent()) {
+      hasSpooledFiles = true;
+      timers.startSingleTimer(Tidy.INSTANCE, TIDY_DELAY);
+    }
     inOrder(() -> write(chunk), nextOffset -> new ChunkStored(chunk.lastIncludedIndex(), nextOffset));
   }
 
@@ -117,11 +178,19 @@ final class SnapshotTransfers {
     inOrder(this::content, content -> new ContentSpooled(install, content));
   }
 
+  /** The next run of the replica would not know these files. It overwrites the other content of the spool. */
+  void onStopped() {
+    if (hasSpooledFiles) {
+      spooled = spooled.thenRunAsync(spool::discardFiles, blocking);
+    }
+  }
+
   /** Clears the spool once the snapshot is saved. */
   void discardSpool() {
+    hasSpooledFiles = false;
     spooled = spooled.thenRunAsync(() -> {
       try {
-        replica.spool().clear();
+        spool.clear();
       } catch (IOException _) {
         // The next snapshot overwrites it.
       }
@@ -141,13 +210,10 @@ final class SnapshotTransfers {
   private Optional<Chunk> chunk(SavedSnapshot snapshot, long offset, long maxBytes) {
     try {
       Optional<StoredContent> content = replica.snapshotArchive().find(replica.persistenceId(), snapshot.sequenceNr());
-      if (content.isEmpty() || offset > content.get().sizeBytes()) {
+      if (content.isEmpty() || content.get().files().isPresent() != snapshot.hasFiles()) { // It is being deleted.
         return Optional.empty();
       }
-      try (InputStream in = content.get().open(offset)) {
-        byte[] data = in.readNBytes((int) Math.min(replica.settings().catchUpMessageBytes(), maxBytes));
-        return Optional.of(new Chunk(data, offset + data.length == content.get().sizeBytes()));
-      }
+      return new SnapshotBundle(content.get()).read(offset, (int) Math.min(replica.settings().catchUpMessageBytes(), maxBytes));
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
@@ -155,7 +221,7 @@ final class SnapshotTransfers {
 
   private long write(InstallSnapshot chunk) {
     try {
-      return replica.spool().write(chunk.offset(), chunk.data());
+      return spool.write(chunk.offset(), chunk.data());
     } catch (IOException full) {
       throw new UncheckedIOException(full);
     }
@@ -163,7 +229,7 @@ final class SnapshotTransfers {
 
   private StoredContent content() {
     try {
-      return replica.spool().content();
+      return spool.content();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }

@@ -14,6 +14,9 @@
  * heartbeat. Once a majority has answered it ({@code Replication.onAppendAccepted}, {@code Reads.maybeConfirm}), the peer sends the queries to the
  * state machine, behind the commands that they must see.
  *
+ * <p>A state machine may keep its records on disk ({@link io.flotilla.raft.machine.Spilling}). {@code NodeBudget} says when they are spilled, and
+ * {@code PushBack} slows a follower whose disk is behind. Its snapshots have files, which travel as a {@code SnapshotBundle}.
+ *
  * <p>To run a replica, create a {@link io.flotilla.raft.actor.ReplicaSpec}, and spawn {@link io.flotilla.raft.actor.ReplicaSupervisor} under the
  * user guardian with the name from {@link io.flotilla.raft.actor.RaftPaths}.
  */

@@ -1,5 +1,6 @@
 package io.flotilla.raft.machine;
 
+import io.flotilla.persistence.KeyCursor;
 import java.util.Arrays;
 import java.util.function.BiPredicate;
 
@@ -30,7 +31,7 @@ public final class CopyOnWriteTree<V> {
    * A leaf or a branch. The values of a branch are its child nodes. Child i has the keys from {@code keys[i]} (inclusive) to {@code keys[i + 1]}
    * (exclusive). {@code keys[0]} of a branch is never used.
    */
-  private static final class Node<V> {
+  static final class Node<V> {
     final long generation;
     final boolean leaf;
     int size;
@@ -136,6 +137,20 @@ public final class CopyOnWriteTree<V> {
   public View<V> view() {
     generation++;
     return new View<>(root, count);
+  }
+
+  /** A tree with the same entries, which changes independently of this one. Takes constant time. */
+  public CopyOnWriteTree<V> copy() {
+    CopyOnWriteTree<V> copy = new CopyOnWriteTree<>();
+    copy.generation = ++generation;
+    copy.root = root;
+    copy.count = count;
+    return copy;
+  }
+
+  /** A cursor, which must not be used after the tree has changed. */
+  public KeyCursor<V> cursor() {
+    return new TreeCursor<>(root);
   }
 
   public V get(byte[] key) {

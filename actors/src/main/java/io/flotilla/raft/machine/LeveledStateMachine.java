@@ -116,6 +116,11 @@ public final class LeveledStateMachine implements StateMachine {
   }
 
   @Override
+  public Optional<Spilling> spilling() {
+    return machine.spilling();
+  }
+
+  @Override
   public Optional<Alarm> alarm() {
     return machine.alarm();
   }

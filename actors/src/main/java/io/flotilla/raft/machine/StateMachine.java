@@ -72,4 +72,9 @@ public interface StateMachine {
   default CommandCheck commandCheck() {
     return CommandCheck.NONE;
   }
+
+  /** For Flotilla's own store, which can keep its records on disk. Other state machines keep all their state in memory. */
+  default Optional<Spilling> spilling() {
+    return Optional.empty();
+  }
 }

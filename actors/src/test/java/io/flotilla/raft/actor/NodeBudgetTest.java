@@ -12,8 +12,8 @@ class NodeBudgetTest {
   private final NodeBudget node = new NodeBudget(RaftGroupSettings.from(ConfigFactory.parseString("""
       flotilla.raft { max-state-size = 10 MiB, max-in-flight-size = 4 MiB, log-cache-size = 8 MiB }
       """).withFallback(ConfigFactory.load())));
-  private final NodeBudget.Share one = node.open();
-  private final NodeBudget.Share other = node.open();
+  private final NodeBudget.Share one = node.open(() -> { });
+  private final NodeBudget.Share other = node.open(() -> { });
 
   @Test
   void allReplicasShareTheLimitOfTheState() {

@@ -26,6 +26,7 @@ import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.upgrade.UpgradeAdmin;
 import io.flotilla.cluster.upgrade.Upgrader;
 import io.flotilla.cluster.upgrade.Upgrades;
+import io.flotilla.codec.Level;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
@@ -41,7 +42,6 @@ import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -187,12 +187,20 @@ public final class NodeCore {
   }
 
   private void startPlanning(Consumer<Optional<Overview>> onPlan) {
-    LongSupplier freeBytes = () -> platform.hasRoom() ? budget.freeStateBytes() : 0;
     Reporter reporter = new Reporter(node.self(), node.directory(), node.actors(), services.shardMeter(), services.kinds(),
-        freeBytes, node.clock());
+        this::freeBytes, node.clock());
     node.spawn(reporter.serve(), Reporter.NAME);
     node.spawnBlocking(Planner.create(new Planner.Setup(node.self(), settings.placement(), node.directory(), node.actors(),
         node.groups(), node.clock(), onPlan)), Planner.NAME);
+  }
+
+  /** The room on the disk if replicas can spill, and otherwise that in memory. */
+  private long freeBytes() {
+    if (!platform.hasRoom() || budget.isFull()) {
+      return 0;
+    }
+    boolean maySpill = gate.folder().level() > Level.FIRST && settings.raft().recordsInMemoryBytes().isPresent();
+    return maySpill ? platform.recordRoomBytes().orElse(budget.freeStateBytes()) : budget.freeStateBytes();
   }
 
   private UpgradeAdmin startUpgrader() {

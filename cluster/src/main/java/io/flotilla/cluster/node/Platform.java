@@ -11,6 +11,7 @@ import io.flotilla.persistence.DurableRecord;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.raft.machine.LeveledStateMachine;
 import io.flotilla.raft.machine.StateMachine;
+import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -43,6 +44,9 @@ public interface Platform {
 
   /** Whether the disk has room for more data. Thread-safe. */
   boolean hasRoom();
+
+  /** How much more the disk can take. Empty if replicas cannot keep records there. Thread-safe. */
+  OptionalLong recordRoomBytes();
 
   /** Connects a replica to the platform's disk and network. */
   ReplicaSpec specify(ReplicaParts replica);

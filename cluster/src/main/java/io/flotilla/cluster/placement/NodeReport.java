@@ -9,7 +9,7 @@ import java.util.SortedSet;
 /**
  * What a node reports about itself.
  *
- * @param freeBytes how much more state its memory can take; 0 if its disk is full
+ * @param freeBytes how much more its disk can take if its replicas may spill, and otherwise its memory; 0 if either is full
  * @param replicas by group. The node reports the first group of each service whose code it has, if necessary as
  *     {@link Replica#NONE}
  */

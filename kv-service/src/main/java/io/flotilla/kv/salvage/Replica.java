@@ -12,10 +12,11 @@ import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftLogEvent;
 import io.flotilla.raft.actor.SnapshotHeader;
 import io.flotilla.raft.machine.LeveledStateMachine;
+import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.raft.machine.UnknownEntryException;
+import java.io.IOError;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.Optional;
@@ -51,8 +52,8 @@ public record Replica(String place, GroupId group, PeerId peer, boolean isIntact
   }
 
   private static void restore(StateMachine machine, StoredContent content) {
-    try (InputStream in = content.open(0)) {
-      machine.restore(in);
+    try {
+      Spilling.restore(machine, content);
     } catch (IOException e) {
       throw new UncheckedIOException(Objects.requireNonNullElse(e.getMessage(), "the snapshot ends early"), e);
     }
@@ -77,6 +78,8 @@ public record Replica(String place, GroupId group, PeerId peer, boolean isIntact
       return reader.finish();
     } catch (CorruptedDataException | UncheckedIOException | BrokenInvariant | UnknownEntryException e) {
       throw new IOException(e.getMessage(), e);
+    } catch (IOError unreadable) {
+      throw new IOException(unreadable.getCause().getMessage(), unreadable);
     }
   }
 }

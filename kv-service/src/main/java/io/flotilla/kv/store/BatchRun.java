@@ -36,6 +36,7 @@ final class BatchRun {
   private final Leases leases;
   private final Locks locks;
   private final long maxValueBytes;
+  private final long maxWorkBytes;
   private final Optional<SessionStamp> stamp;
   /** The leases of puts with a TTL. They are created only once the batch has succeeded. */
   private final Map<LeaseId, Duration> newLeases = new TreeMap<>();
@@ -43,11 +44,12 @@ final class BatchRun {
   private long readBytes;
 
   /** Only a batch without writes has no stamp. */
-  BatchRun(Records records, Leases leases, Locks locks, long maxValueBytes, Optional<SessionStamp> stamp) {
+  BatchRun(Records records, Leases leases, Locks locks, long maxValueBytes, long maxWorkBytes, Optional<SessionStamp> stamp) {
     this.records = records;
     this.leases = leases;
     this.locks = locks;
     this.maxValueBytes = maxValueBytes;
+    this.maxWorkBytes = maxWorkBytes;
     this.stamp = stamp;
   }
 
@@ -140,11 +142,11 @@ final class BatchRun {
     };
   }
 
-  /** At most one more than the check expects. */
+  /** At most one more than the check expects, without their values. */
   private Map<Key, Versioned> recordsOf(Check.RangeIs check) {
     Span span = Span.of(check.range());
     Map<Key, Versioned> found = new LinkedHashMap<>();
-    records.store().scan(span.start(), (key, record) -> span.contains(key) && found.put(new Key(key), record) == null && found.size() <= check.count());
+    records.store().scan(span, (key, record) -> found.put(new Key(key), record.withoutValue()) == null && found.size() <= check.count());
     return found;
   }
 
@@ -166,6 +168,10 @@ final class BatchRun {
       foundBytes += reply instanceof KvReply.Found found ? found.value().length : 0;
       if (foundBytes > maxValueBytes) {
         return new KvReply.TooLarge(foundBytes, maxValueBytes);
+      }
+      // Each append to a value on disk leaves a copy of it.
+      if (records.unpublishedBytes() - maxValueBytes > maxWorkBytes) {
+        return new KvReply.TooLarge(records.unpublishedBytes(), maxValueBytes);
       }
       replies.add(reply);
     }

@@ -51,7 +51,7 @@ final class CopyReader {
 
   private void addRecords(Key from) {
     if (progress.pass() == 0) {
-      store.records.store().scan(from.utf8(), (key, record) -> offerRecord(new Key(key), record));
+      store.records.store().scan(span.from(from.utf8()), (key, record) -> offerRecord(new Key(key), record));
     } else {
       offerChanged(store.revisions.changedKeys().tailMap(from), key -> offerRecord(key, store.records.of(key)));
     }

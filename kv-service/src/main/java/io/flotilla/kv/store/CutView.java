@@ -6,7 +6,6 @@ import io.flotilla.kv.Key;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.SavedKey;
 import io.flotilla.kv.StoredLease;
-import io.flotilla.raft.machine.CopyOnWriteTree;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +17,7 @@ import java.util.TreeMap;
 final class CutView {
   private static final int PAGE_BYTES = 256 * 1024;
 
-  private final CopyOnWriteTree.View<Versioned> records;
+  private final RecordsView records;
   private final Map<LeaseId, StoredLease> leases;
   private final long timeMillis;
 
@@ -31,14 +30,22 @@ final class CutView {
   /** The memory of the record if this view has that very object, and otherwise 0. The record may be null. */
   long sizeIfKept(byte[] key, Versioned record) {
     @SuppressWarnings("ReferenceEquality")
-    boolean isKept = record != null && CopyOnWriteTree.get(records, key) == record;
+    boolean isKept = record != null && records.layers().getFirst().find(key) == record;
     return isKept ? TreeStore.sizeOf(key, record) : 0;
   }
 
   BackupQuery.Keys read(KeyRange range, Key from) {
-    PageReader page = new PageReader(range);
-    CopyOnWriteTree.scan(records, from.utf8(), page::offer);
+    PageReader page = new PageReader();
+    records.scan(Span.of(range).from(from.utf8()), MergedScan.Direction.UP, page::offer);
     return new BackupQuery.Keys(page.keys, page.next);
+  }
+
+  long treeBytes() {
+    return records.treeBytes();
+  }
+
+  void close() {
+    records.close();
   }
 
   private SavedKey saved(byte[] key, Versioned record) {
@@ -53,20 +60,12 @@ final class CutView {
   }
 
   private final class PageReader {
-    private final KeyRange range;
     private final List<SavedKey> keys = new ArrayList<>();
     private long bytes;
     private Optional<Key> next = Optional.empty();
 
-    PageReader(KeyRange range) {
-      this.range = range;
-    }
-
     /** A single large record gets a page of its own. */
     boolean offer(byte[] key, Versioned record) {
-      if (!range.contains(key)) {
-        return false;
-      }
       bytes += TreeStore.sizeOf(key, record);
       if (bytes > PAGE_BYTES && !keys.isEmpty()) {
         next = Optional.of(new Key(key));

@@ -5,9 +5,7 @@ import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.Lifetime;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,7 +13,6 @@ import java.util.stream.Stream;
 record Footprint(List<Span> written, List<Span> read) {
   static final Footprint NONE = new Footprint(List.of(), List.of());
 
-  private static final Comparator<Span> BY_START = Comparator.comparing(Span::start, Arrays::compareUnsigned);
   private static final long SPAN_BYTES = 56;
 
   static Footprint writing(Span span) {
@@ -37,7 +34,7 @@ record Footprint(List<Span> written, List<Span> read) {
       case KvRequest.Batch batch -> of(batch, List.of());
       case KvRequest.ReadingBatch reading -> of(reading.batch(), List.of());
       case KvRequest.LeaseWrite write -> writing(Span.ofLease(write.lease().number()));
-      case KvRequest.KeepAlive(var leases) -> new Footprint(List.of(), spansOf(leases.stream()).sorted(BY_START).toList());
+      case KvRequest.KeepAlive(var leases) -> new Footprint(List.of(), spansOf(leases.stream()).sorted(Span.BY_START).toList());
       case KvRequest.Join(_, Lifetime.Leased(var lease), _, _, _) -> reading(Span.ofLease(lease.number()));
       case KvRequest.GetPlace place -> reading(Span.ofLease(place.lease().number()));
       case KvRequest.Grant _, KvRequest.Join _, KvRequest.GetLock _, KvRequest.ScanLocks _, KvRequest.GetRevision _ -> NONE;
@@ -51,8 +48,8 @@ record Footprint(List<Span> written, List<Span> read) {
     batch.bothBranches().forEach(operation -> (operation instanceof KvRequest.Write ? written : read).add(Span.only(operation.key().utf8())));
     batch.checks().forEach(check -> read.add(check instanceof Check.RangeIs checked ? Span.of(checked.range()) : Span.only(check.key().utf8())));
     spansOf(Stream.concat(leases.stream(), batch.boundLeases().stream())).forEach(read::add);
-    written.sort(BY_START);
-    read.sort(BY_START);
+    written.sort(Span.BY_START);
+    read.sort(Span.BY_START);
     return new Footprint(written, read);
   }
 
@@ -63,7 +60,7 @@ record Footprint(List<Span> written, List<Span> read) {
   /** Also locks the leases that the trial creates. The client learns their ids before they exist. */
   Footprint withLeasesOf(BatchRun.Trial trial) {
     Stream<LeaseId> created = Stream.concat(Stream.of(trial.then()), trial.otherwise().stream()).flatMap(branch -> branch.newLeases().keySet().stream());
-    return new Footprint(Stream.concat(written.stream(), spansOf(created).sorted(BY_START)).toList(), read);
+    return new Footprint(Stream.concat(written.stream(), spansOf(created).sorted(Span.BY_START)).toList(), read);
   }
 
   boolean conflictsWith(Footprint other) {

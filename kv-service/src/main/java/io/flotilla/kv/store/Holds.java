@@ -71,6 +71,7 @@ final class Holds {
   }
 
   private void dropView(String reason) {
+    view.ifPresent(CutView::close);
     view = Optional.empty();
     whyNoView = reason;
     store.records.store().observe(TreeStore.Observer.NONE);
@@ -100,6 +101,11 @@ final class Holds {
       return new BackupQuery.NoView("it has ended the backup, because no page was read for too long, or another attempt began");
     }
     return view.isPresent() ? view.get().read(query.range(), query.from()) : new BackupQuery.NoView(whyNoView);
+  }
+
+  /** A store on disk drops its trees with each spill, so only the view keeps them in memory. */
+  long sizeBytes() {
+    return view.isPresent() && store.records.store().isOnDisk() ? view.get().treeBytes() : 0;
   }
 
   private boolean isCurrent(UUID id) {

@@ -14,6 +14,7 @@ final class KeyListing {
   private final int prefixLength;
   private final ScanPage<KvReply.Listing> page;
   private Optional<byte[]> next;
+  private long examinedBytes;
 
   KeyListing(Store store, KvRequest.ListKeys request) {
     this.store = store;
@@ -27,13 +28,18 @@ final class KeyListing {
     while (next.isPresent()) {
       byte[] from = next.get();
       next = Optional.empty();
-      store.records.store().scan(from, (key, record) -> offer(new Key(key), record));
+      store.records.store().scan(Span.of(request.scan()).from(from), (key, record) -> offer(new Key(key), record));
     }
     return new KvReply.Listed(page.items(), page.cursor());
   }
 
   /** Returns whether the page takes the following record. */
   private boolean offer(Key key, Versioned record) {
+    if (examinedBytes >= store.maxWorkBytes()) {
+      page.endBefore(key.utf8());
+      return false;
+    }
+    examinedBytes += record.value().length;
     int delimiter = request.delimiter().isEmpty() ? -1 : key.toString().indexOf(request.delimiter(), prefixLength);
     if (delimiter < 0) {
       Optional<byte[]> value = Optional.of(record.value()).filter(_ -> request.withValues());

@@ -32,9 +32,12 @@ import io.flotilla.kv.Vote;
 import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.VoteQuery;
 import io.flotilla.kv.WriteCommand;
+import io.flotilla.persistence.RecordDatabases;
 import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.persistence.SnapshotFiles;
 import io.flotilla.raft.machine.CodecCheck;
 import io.flotilla.raft.machine.CommandCheck;
+import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.raft.machine.UnknownEntryException;
 import java.io.IOException;
@@ -66,6 +69,9 @@ public final class KvStateMachine implements StateMachine {
   private final UsedKeys used = new UsedKeys();
   /** The readers of parked queries, by the identity of their bytes. This is only a cache. */
   private final Map<Object, ChangesReader> parked = new WeakHashMap<>();
+  private final Spilling spilling = new RecordsOnDisk();
+  /** The files of the snapshot that is restored next. */
+  private Optional<SnapshotFiles> files = Optional.empty();
   private Store store;
   private Sessions sessions;
   private Moves moves;
@@ -294,9 +300,12 @@ public final class KvStateMachine implements StateMachine {
   /** {@inheritDoc} The old state is released first, so that two states are never in memory. */
   @Override
   public void restore(InputStream content) throws IOException {
+    Optional<SnapshotFiles> ofContent = files;
+    files = Optional.empty();
+    spilling.close();
     clear();
     try {
-      SnapshotFormat.read(content, store, sessions, moves, votes, holds);
+      SnapshotFormat.read(content, ofContent, store, sessions, moves, votes, holds);
     } catch (IllegalArgumentException invalidKey) {
       throw new IOException("Key-value snapshot is corrupted", invalidKey);
     }
@@ -308,6 +317,33 @@ public final class KvStateMachine implements StateMachine {
    */
   @Override
   public long sizeBytes() {
-    return store.sizeBytes() + sessions.sizeBytes() + votes.sizeBytes();
+    return store.sizeBytes() + sessions.sizeBytes() + votes.sizeBytes() + holds.sizeBytes();
+  }
+
+  @Override
+  public Optional<Spilling> spilling() {
+    return Optional.of(spilling);
+  }
+
+  private final class RecordsOnDisk implements Spilling {
+    @Override
+    public Usage usage() {
+      return store.records.store().usage(level > Level.FIRST);
+    }
+
+    @Override
+    public Spill freeze(RecordDatabases databases) {
+      return store.records.store().freeze(databases);
+    }
+
+    @Override
+    public void restoreWith(SnapshotFiles next) {
+      files = Optional.of(next);
+    }
+
+    @Override
+    public void close() {
+      store.records.store().close();
+    }
   }
 }

@@ -73,7 +73,7 @@ final class Moves {
     boolean isReady = switch (advance.step()) {
       case ACTIVATE -> copies.getOrDefault(advance.number(), CopyProgress.NOTHING).isComplete();
       case RELEASE, DISCARD -> {
-        store.records.deleteSome(range, DELETIONS);
+        store.records.deleteSome(range, DELETIONS, store.maxWorkBytes());
         // A group without keys can be removed, so no resolver may still need its votes.
         boolean releasesLastKeys = advance.step() == Step.RELEASE && ranges.served(KeyRange.ALL).isEmpty();
         yield store.records.isEmpty(range) && (!releasesLastKeys || votes.dueMillis().isEmpty());

@@ -36,7 +36,8 @@ final class Records {
   private final TreeStore store;
   private final Revisions revisions;
   /** What the keys with unpublished writes had before. */
-  private final SortedMap<Key, Versioned> formers = new TreeMap<>();
+  private final SortedMap<Key, TreeStore.Former> formers = new TreeMap<>();
+  private long unpublishedBytes;
 
   Records(TreeStore store, Revisions revisions) {
     this.store = store;
@@ -82,8 +83,7 @@ final class Records {
     }
     long createdRevision = current.version() == 0 ? revisions.next() : current.createdRevision();
     Versioned next = new Versioned(value, current.version() + 1, revisions.next(), createdRevision, lease);
-    store.put(key.utf8(), next);
-    formers.putIfAbsent(key, current);
+    change(key, current, next);
     return new Written(next.version(), next.revision(), value.length);
   }
 
@@ -111,10 +111,16 @@ final class Records {
 
   private KvReply delete(Key key, Versioned current) {
     if (current.version() > 0) {
-      store.remove(key.utf8());
-      formers.putIfAbsent(key, current);
+      change(key, current, Versioned.ABSENT);
     }
     return new Deleted(current.version() > 0, formers.isEmpty() ? revisions.latest() : revisions.next());
+  }
+
+  private void change(Key key, Versioned current, Versioned next) {
+    TreeStore.Former former = store.formerOf(key.utf8(), current);
+    restore(key, next);
+    boolean isFirstChange = formers.putIfAbsent(key, former) == null;
+    unpublishedBytes += next.value().length - (isFirstChange ? 0 : current.value().length);
   }
 
   /** Deletes the keys of a lease that ends, and publishes that. */
@@ -125,13 +131,13 @@ final class Records {
 
   /** The size of the values that the unpublished writes have left. */
   long unpublishedBytes() {
-    return formers.keySet().stream().mapToLong(key -> of(key).value().length).sum();
+    return unpublishedBytes;
   }
 
   /** The records that the unpublished writes have left. */
   SortedMap<Key, Versioned> unpublished() {
-    SortedMap<Key, Versioned> left = new TreeMap<>(formers);
-    left.replaceAll((key, _) -> of(key));
+    SortedMap<Key, Versioned> left = new TreeMap<>();
+    formers.keySet().forEach(key -> left.put(key, of(key)));
     return left;
   }
 
@@ -148,10 +154,9 @@ final class Records {
 
   /** Writes a record of {@link #unpublished} again, at the next revision. */
   void redo(Key key, Versioned record) {
-    formers.putIfAbsent(key, of(key));
     // If the transaction creates the key, the record has the revision of the vote, which another write may have taken since.
     long createdRevision = record.createdRevision() == record.revision() ? revisions.next() : record.createdRevision();
-    restore(key, new Versioned(record.value(), record.version(), revisions.next(), createdRevision, record.lease()));
+    change(key, of(key), new Versioned(record.value(), record.version(), revisions.next(), createdRevision, record.lease()));
   }
 
   /** Makes the writes final, and adds the last change of each key to the history. */
@@ -160,19 +165,24 @@ final class Records {
       Versioned now = of(key);
       if (now.version() > 0) {
         revisions.add(new Change.Put(key, now.value(), now.version()));
-      } else if (former.version() > 0) {
+      } else if (former.existed()) {
         revisions.add(new Change.Delete(key, ofDeletions));
       } else {
         revisions.useNext(); // The batch has created and deleted the key. Its replies name the revision.
       }
     });
-    formers.clear();
+    forgetFormers();
   }
 
   /** Undoes the unpublished writes. */
   void undo() {
-    formers.forEach(this::restore);
+    formers.forEach((key, former) -> store.undo(key.utf8(), former));
+    forgetFormers();
+  }
+
+  private void forgetFormers() {
     formers.clear();
+    unpublishedBytes = 0;
   }
 
   /** Sets a record, or deletes it, without counting this as a change. */
@@ -184,16 +194,20 @@ final class Records {
     }
   }
 
-  /** Deletes up to {@code limit} records of the range, without counting this as a change. */
-  void deleteSome(KeyRange range, int limit) {
-    List<byte[]> keys = new ArrayList<>();
-    store.scan(Ranges.utf8(range.start()), (key, _) -> range.contains(key) && keys.add(key) && keys.size() < limit);
-    keys.forEach(store::remove);
+  /** Deletes the first records of the range, until it has reached one of the limits. This does not count as a change. */
+  void deleteSome(KeyRange range, int maxKeys, long maxValueBytes) {
+    int[] keys = {0};
+    long[] valueBytes = {0};
+    store.removeFirst(Span.of(range), (_, record) -> {
+      boolean hasRoom = keys[0]++ < maxKeys && valueBytes[0] < maxValueBytes;
+      valueBytes[0] += record.value().length;
+      return hasRoom;
+    });
   }
 
   boolean isEmpty(KeyRange range) {
     List<byte[]> first = new ArrayList<>(1);
-    store.scan(Ranges.utf8(range.start()), (key, _) -> range.contains(key) && !first.add(key));
+    store.scan(Span.of(range), (key, _) -> !first.add(key));
     return first.isEmpty();
   }
 
@@ -204,7 +218,7 @@ final class Records {
 
   KvReply scan(Scan scan, Ranges ranges) {
     ScanPage<Item> page = new ScanPage<>(scan, ranges);
-    store.scan(scan.firstKey(),
+    store.scan(Span.of(scan),
         (key, record) -> page.offer(key, new Item(new Key(key), record.value(), record.version(), record.revision()), record.value().length));
     return new Scanned(page.items(), page.cursor(), revisions.latest());
   }

@@ -68,7 +68,7 @@ public final class ReplayedStore {
 
   private long countKeys(Span span) {
     long[] count = {0};
-    store.records.store().scan(span.start(), (key, _) -> span.contains(key) && ++count[0] > 0);
+    store.records.store().scan(span, (_, _) -> ++count[0] > 0);
     return count[0];
   }
 
@@ -93,11 +93,7 @@ public final class ReplayedStore {
 
   /** Passes on the keys of the range, in order. Leaves out a key whose lease an unfinished copy does not have. */
   public void forEachKey(KeyRange range, Consumer<SavedKey> keys) {
-    Span span = Span.of(range);
-    store.records.store().scan(span.start(), (key, record) -> {
-      if (!span.contains(key)) {
-        return false;
-      }
+    store.records.store().scan(Span.of(range), (key, record) -> {
       Optional<SavedKey.Lease> lease = record.lease().flatMap(store.leases::find).map(this::saved);
       if (lease.isPresent() == record.lease().isPresent()) {
         keys.accept(new SavedKey(

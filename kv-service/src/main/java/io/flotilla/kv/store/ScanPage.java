@@ -38,7 +38,7 @@ final class ScanPage<T> {
 
   /** Offers the next item in key order. Returns whether the page takes more. */
   boolean offer(byte[] key, T item, long valueBytes) {
-    if (!scan.reaches(key) || (servedUntil.isPresent() && Arrays.compareUnsigned(key, servedUntil.get()) >= 0)) {
+    if (isBeyond(key)) {
       return false; // In key order, all keys in the range are adjacent, so no later key can be in it.
     }
     bytes += key.length + valueBytes;
@@ -47,6 +47,17 @@ final class ScanPage<T> {
       return false;
     }
     return items.add(item);
+  }
+
+  /** Ends a page that still has room. The next one begins at this key. */
+  void endBefore(byte[] key) {
+    if (!isBeyond(key)) {
+      next = Optional.of(key);
+    }
+  }
+
+  private boolean isBeyond(byte[] key) {
+    return !scan.reaches(key) || (servedUntil.isPresent() && Arrays.compareUnsigned(key, servedUntil.get()) >= 0);
   }
 
   List<T> items() {

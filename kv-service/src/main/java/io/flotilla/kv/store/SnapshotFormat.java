@@ -6,18 +6,22 @@ import io.flotilla.kv.BackupState;
 import io.flotilla.kv.HistoryEntry;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.StoredLease;
+import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.persistence.SnapshotFiles;
 import io.flotilla.raft.machine.CopyOnWriteTree;
 import io.flotilla.raft.machine.CopyOnWriteTree.View;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.IOError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,11 +35,15 @@ import java.util.zip.CheckedOutputStream;
  * moves and ranges, votes, reservations, and a CRC-32C of everything before it. Numbers are big-endian. Equal states give equal bytes.
  *
  * <p>Version 2 has a list of {@link NamedPart}s before the checksum. It is written only if there are any, so never at level 1.
+ *
+ * <p>Version 3 is that of a replica with records on disk. The files of the snapshot have the records. In their place, it has their number
+ * and the keys that have a lease. It always has the list of parts.
  */
 final class SnapshotFormat {
   private static final int MAGIC = 0x464B5631; // "FKV1"
   private static final int FORMAT_VERSION = 1;
   private static final int VERSION_WITH_PARTS = 2;
+  private static final int VERSION_WITH_FILES = 3;
   private static final int BUFFER_BYTES = 64 * 1024;
   private static final RecordCodec<LeaseId> LEASE_ID = RecordCodec.of(LeaseId.class);
   private static final RecordCodec<StoredLease> LEASE = RecordCodec.of(StoredLease.class);
@@ -58,10 +66,28 @@ final class SnapshotFormat {
   @Since(2)
   record CacheHoldPart(CacheHolds.Saved hold) implements NamedPart {}
 
+  /** What a snapshot has in the place of the records. */
+  private sealed interface RecordSection {
+    record InMemory(View<Versioned> records) implements RecordSection {}
+
+    record OnDisk(long count, List<LeaseIndex.Entry> leased) implements RecordSection {}
+
+    static RecordSection of(TreeStore store) {
+      return store.isOnDisk() ? new OnDisk(store.count(), store.leases().view()) : new InMemory(store.allInMemory());
+    }
+  }
+
   /** The content of a snapshot. */
-  private record State(long revision, long timeMillis, View<Versioned> records, List<Session> sessions, List<StoredLease> leases,
+  private record State(long revision, long timeMillis, RecordSection records, List<Session> sessions, List<StoredLease> leases,
       List<History.Saved> history, byte[] moves, List<Votes.Stored> votes, List<KeyLocks.Reservation> reservations,
-      List<NamedPart> parts) {}
+      List<NamedPart> parts) {
+    int version() {
+      if (records instanceof RecordSection.OnDisk) {
+        return VERSION_WITH_FILES;
+      }
+      return parts.isEmpty() ? FORMAT_VERSION : VERSION_WITH_PARTS;
+    }
+  }
 
   /** A view of the current state, which can be written later from any thread. */
   static SnapshotContent contentOf(Store store, Sessions sessions, Moves moves, Votes votes, Holds holds) {
@@ -69,7 +95,7 @@ final class SnapshotFormat {
     holds.current().map(HoldPart::new).ifPresent(parts::add);
     store.restore().map(RestorePart::new).ifPresent(parts::add);
     store.cacheHolds.view().stream().map(CacheHoldPart::new).forEach(parts::add);
-    State state = new State(store.revisions.latest(), store.revisions.timeMillis(), store.records.store().view(), sessions.view(),
+    State state = new State(store.revisions.latest(), store.revisions.timeMillis(), RecordSection.of(store.records.store()), sessions.view(),
         List.copyOf(store.leases.byId().values()), store.history.view(), MovesSnapshot.CODEC.encode(MovesSnapshot.of(store, moves)), votes.view(),
         store.keyLocks.reservations(), parts);
     return out -> write(out, state);
@@ -81,17 +107,20 @@ final class SnapshotFormat {
     // The checksum is between two buffers, so that it processes large blocks and not the single bytes that DataOutputStream writes.
     DataOutputStream data = new DataOutputStream(new BufferedOutputStream(new CheckedOutputStream(buffered, crc), BUFFER_BYTES));
     data.writeInt(MAGIC);
-    data.writeInt(state.parts.isEmpty() ? FORMAT_VERSION : VERSION_WITH_PARTS);
+    data.writeInt(state.version());
     data.writeLong(state.revision);
     data.writeLong(state.timeMillis);
-    writeRecords(data, state.records);
+    switch (state.records) {
+      case RecordSection.InMemory(var records) -> writeRecords(data, records);
+      case RecordSection.OnDisk onDisk -> writeIndex(data, onDisk);
+    }
     writeSessions(data, state.sessions);
     writeAll(data, LEASE, state.leases);
     writeHistory(data, state.history);
     writeBytes(data, state.moves);
     writeAll(data, VOTE, state.votes);
     writeAll(data, RESERVATION, state.reservations);
-    if (!state.parts.isEmpty()) {
+    if (state.version() != FORMAT_VERSION) {
       writeAll(data, PART, state.parts);
     }
     data.flush();
@@ -124,6 +153,15 @@ final class SnapshotFormat {
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void writeIndex(DataOutputStream out, RecordSection.OnDisk records) throws IOException {
+    out.writeLong(records.count);
+    out.writeInt(records.leased.size());
+    for (LeaseIndex.Entry entry : records.leased.stream().sorted(Comparator.comparing(LeaseIndex.Entry::key)).toList()) {
+      writeBytes(out, entry.key().utf8());
+      writeBytes(out, LEASE_ID.encode(entry.lease()));
     }
   }
 
@@ -169,25 +207,30 @@ final class SnapshotFormat {
    *
    * @throws IOException if the snapshot cannot be read, has another format, or has a wrong checksum
    */
-  static void read(InputStream in, Store store, Sessions sessions, Moves moves, Votes votes, Holds holds) throws IOException {
+  static void read(InputStream in, Optional<SnapshotFiles> files, Store store, Sessions sessions, Moves moves, Votes votes, Holds holds)
+      throws IOException {
     BufferedInputStream buffered = new BufferedInputStream(in, BUFFER_BYTES);
     CRC32C crc = new CRC32C();
     DataInputStream data = new DataInputStream(new CheckedInputStream(buffered, crc));
     expect("magic number", MAGIC, data.readInt());
     int version = data.readInt();
-    if (version != VERSION_WITH_PARTS) {
+    if (version != VERSION_WITH_PARTS && version != VERSION_WITH_FILES) {
       expect("format version", FORMAT_VERSION, version);
     }
     store.revisions.raise(data.readLong());
     store.revisions.setTime(data.readLong());
-    readRecords(data, store.records.store());
+    if (version == VERSION_WITH_FILES) {
+      readIndex(data, files, store.records.store());
+    } else {
+      readRecords(data, store.records.store());
+    }
     readSessions(data, sessions);
     readAll(data, LEASE).forEach(store.leases::put);
     readHistory(data, store.history);
     MovesSnapshot.CODEC.decode(readBytes(data)).restore(store, moves);
     readAll(data, VOTE).forEach(votes::add);
     readAll(data, RESERVATION).forEach(store.keyLocks::restore);
-    for (NamedPart part : version == VERSION_WITH_PARTS ? readAll(data, PART) : List.<NamedPart>of()) {
+    for (NamedPart part : version == FORMAT_VERSION ? List.<NamedPart>of() : readAll(data, PART)) {
       switch (part) {
         case HoldPart(var hold) -> holds.set(Optional.of(hold));
         case RestorePart(var restore) -> store.setRestore(restore);
@@ -205,6 +248,16 @@ final class SnapshotFormat {
       byte[] value = readBytes(in);
       store.put(key, new Versioned(value, in.readLong(), in.readLong(), in.readLong(),
           in.readBoolean() ? Optional.of(LEASE_ID.decode(readBytes(in))) : Optional.empty()));
+    }
+  }
+
+  private static void readIndex(DataInputStream in, Optional<SnapshotFiles> files, TreeStore store) throws IOException {
+    long count = in.readLong();
+    store.open(files.orElseThrow(() -> new IOError(new CorruptedDataException(
+        "The snapshot has lost its folder in rocksdb/records/snapshots"))).open(), count);
+    for (int left = in.readInt(); left > 0; left--) {
+      byte[] key = readBytes(in);
+      store.leases().add(LEASE_ID.decode(readBytes(in)), key);
     }
   }
 

@@ -4,12 +4,16 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.KvRequest;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** A {@link KeyRange} as bytes, for comparisons with many keys. */
 record Span(byte[] start, byte[] end) {
   /** Above all keys, because UTF-8 never contains this byte. */
   private static final byte[] NO_END = {(byte) 0xFF};
   static final Span ALL = of(KeyRange.ALL);
+  static final Comparator<Span> BY_START = Comparator.comparing(Span::start, Arrays::compareUnsigned);
 
   static Span of(KeyRange range) {
     return new Span(Ranges.utf8(range.start()), range.end().isEmpty() ? NO_END : Ranges.utf8(range.end()));
@@ -32,6 +36,38 @@ record Span(byte[] start, byte[] end) {
 
   boolean isBefore(Span other) {
     return Arrays.compareUnsigned(end, other.start) <= 0;
+  }
+
+  boolean isEmpty() {
+    return Arrays.compareUnsigned(start, end) >= 0;
+  }
+
+  /** Whether a key could lie between the two. */
+  boolean isApartFrom(Span other) {
+    return Arrays.compareUnsigned(end, other.start) < 0 || Arrays.compareUnsigned(other.end, start) < 0;
+  }
+
+  /** The smallest span that contains both. */
+  Span stretchedOver(Span other) {
+    return new Span(lower(start, other.start), higher(end, other.end));
+  }
+
+  /** The parts before and after the other span, unless they are empty. */
+  List<Span> without(Span other) {
+    return Stream.of(new Span(start, lower(end, other.start)), from(other.end)).filter(part -> !part.isEmpty()).toList();
+  }
+
+  /** The part from this key on. */
+  Span from(byte[] key) {
+    return new Span(higher(start, key), end);
+  }
+
+  private static byte[] lower(byte[] one, byte[] other) {
+    return Arrays.compareUnsigned(one, other) <= 0 ? one : other;
+  }
+
+  private static byte[] higher(byte[] one, byte[] other) {
+    return Arrays.compareUnsigned(one, other) >= 0 ? one : other;
   }
 
   boolean contains(byte[] key) {

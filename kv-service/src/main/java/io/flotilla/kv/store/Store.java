@@ -1,6 +1,7 @@
 package io.flotilla.kv.store;
 
 import io.flotilla.cluster.sharding.KeyRange;
+import io.flotilla.codec.Level;
 import io.flotilla.kv.BackupState;
 import io.flotilla.kv.Change;
 import io.flotilla.kv.Claim;
@@ -28,6 +29,8 @@ import java.util.function.Supplier;
 final class Store {
   /** Ending more leases and keys at once would delay other commands. */
   private static final int MAX_EXPIRED = 5_000;
+  /** See {@link #maxWorkBytes}. */
+  private static final long MAX_WORK_BYTES = 16 << 20;
 
   final Ranges ranges;
   final History history = new History();
@@ -37,11 +40,13 @@ final class Store {
   final CacheHolds cacheHolds;
   final KeyLocks keyLocks;
   private final Locks locks;
+  private final IntSupplier level;
   /** Only a statistic, and not a part of the replicated state. */
   private long expiredLeases;
   private Optional<BackupState.Restore> restore = Optional.empty();
 
   Store(TreeStore empty, Ownership initial, IntSupplier level) {
+    this.level = level;
     ranges = new Ranges(initial);
     revisions = new Revisions(ranges, history);
     records = new Records(empty, revisions);
@@ -159,8 +164,16 @@ final class Store {
     };
   }
 
+  /**
+   * How many bytes of values a step may go through that does not return them. They may have to be read from the disk.
+   * Level 1 has no such limit, and no records on disk.
+   */
+  long maxWorkBytes() {
+    return level.getAsInt() > Level.FIRST ? MAX_WORK_BYTES : Long.MAX_VALUE;
+  }
+
   BatchRun newRun(long maxValueBytes, Optional<SessionStamp> stamp) {
-    return new BatchRun(records, leases, locks, maxValueBytes, stamp);
+    return new BatchRun(records, leases, locks, maxValueBytes, maxWorkBytes(), stamp);
   }
 
   private KvReply withLease(LeaseId id, Function<StoredLease, KvReply> use) {

@@ -2,17 +2,23 @@ package io.flotilla.kv.store;
 
 import io.flotilla.kv.Key;
 import io.flotilla.kv.LeaseId;
+import io.flotilla.kv.store.MergedScan.Direction;
+import io.flotilla.persistence.RecordDatabase;
+import io.flotilla.persistence.RecordDatabases;
 import io.flotilla.raft.machine.CopyOnWriteTree;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.Map;
+import io.flotilla.raft.machine.Spilling;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
- * The records of one group in memory, in key order (unsigned bytes): a {@link CopyOnWriteTree} that also tracks its size in bytes. Only one thread
- * may use a store, but the result of {@link #view} is thread-safe. If an operation throws, it has changed nothing.
+ * The records of one group, in key order (unsigned bytes). At first they are all in one {@link Layer} in memory. From the
+ * first {@link #freeze} on, that layer has only the latest changes, above {@link DiskRecords}. No result depends on where
+ * the records are. Only one thread may use a store. If an operation throws, it has changed nothing.
  */
 class TreeStore {
   /**
@@ -20,19 +26,33 @@ class TreeStore {
    * two thirds full (12), and a share of the branches and node objects (4).
    */
   static final long RECORD_OVERHEAD_BYTES = 96;
-  /** Memory of a record's lease id, and of its key in the index of that lease, if it is the only one. */
-  private static final long LEASED_BYTES = 300;
+  /** A deletion of so many adjacent keys or bytes leaves one cleared span. Each later scan would walk over their markers. */
+  private static final int CLEARED_KEYS = 1_000;
+  private static final long CLEARED_BYTES = 1 << 20;
 
-  /** Sees each change of a record. {@code former} is null for a new key, and {@code record} for a removed one. */
+  /** Sees each change of a store that is not on disk. {@code former} is null for a new key, and {@code record} for a removed one. */
   interface Observer {
     Observer NONE = (_, _, _) -> { };
 
     void onReplaced(byte[] key, Versioned former, Versioned record);
   }
 
-  private final CopyOnWriteTree<Versioned> tree = new CopyOnWriteTree<>();
-  private final Map<LeaseId, SortedSet<Key>> byLease = new HashMap<>();
-  private long sizeBytes;
+  /**
+   * What a key had before a change. A value from the disk is a copy, and is left out. Otherwise one batch could hold a
+   * thousand of the largest values.
+   *
+   * @param entry that of the top layer, or null
+   */
+  record Former(Versioned entry, boolean existed, Optional<LeaseId> lease) {}
+
+  private record Found(byte[] key, Versioned record) {}
+
+  private final LeaseIndex leases = new LeaseIndex();
+  private Layer top = new Layer();
+  private Optional<DiskRecords> disk = Optional.empty();
+  /** The latest read below the top layer, or null. A write first reads its key, and need not use the disk twice. */
+  private Found latestBelow;
+  private long count;
   private Observer observer = Observer.NONE;
 
   /** Replaces the observer. */
@@ -41,70 +61,223 @@ class TreeStore {
   }
 
   long count() {
-    return tree.count();
+    return count;
   }
+
+  boolean isOnDisk() {
+    return disk.isPresent();
+  }
+
+  // Single keys
 
   /** The record of the key, or null. Not an Optional, because every operation calls this method and an allocation would cost time. */
   Versioned get(byte[] key) {
-    return tree.get(key);
+    Versioned entry = top.find(key);
+    Versioned record = entry == null ? below(key) : entry;
+    return record.exists() ? record : null;
+  }
+
+  private Versioned below(byte[] key) {
+    if (disk.isEmpty()) {
+      return Versioned.ABSENT;
+    }
+    if (latestBelow == null || !Arrays.equals(latestBelow.key, key)) {
+      latestBelow = new Found(key, disk.get().get(key));
+    }
+    return latestBelow.record;
   }
 
   /** Sets the record of the key. The caller must not change either of them afterwards. */
   void put(byte[] key, Versioned record) {
-    Versioned former = tree.put(key, record);
-    if (former != null) {
-      onRemoved(key, former);
-    }
-    sizeBytes += sizeOf(key, record);
-    observer.onReplaced(key, former, record);
-    record.lease().ifPresent(lease -> byLease.computeIfAbsent(lease, _ -> new TreeSet<>()).add(new Key(key)));
+    replace(key, record);
   }
 
   /** Removes the key, if it exists. */
   void remove(byte[] key) {
-    Versioned former = tree.remove(key);
-    if (former != null) {
-      onRemoved(key, former);
-      observer.onReplaced(key, former, null);
+    if (get(key) != null) {
+      replace(key, marker());
     }
   }
 
-  private void onRemoved(byte[] key, Versioned former) {
-    sizeBytes -= sizeOf(key, former);
-    former.lease().ifPresent(lease -> byLease.computeIfPresent(lease, (_, keys) -> keys.remove(new Key(key)) && keys.isEmpty() ? null : keys));
+  /** A store with only one layer needs none. */
+  private Versioned marker() {
+    return isOnDisk() ? Versioned.ABSENT : null;
+  }
+
+  private void replace(byte[] key, Versioned entry) {
+    uncount(key, setEntry(key, entry));
+    if (entry != null && entry.exists()) {
+      count(key, entry.lease());
+    }
+  }
+
+  /** Returns the record that the key had, or null. */
+  private Versioned setEntry(byte[] key, Versioned entry) {
+    if (isOnDisk()) {
+      Versioned former = get(key);
+      Versioned _ = top.set(key, entry);
+      return former;
+    }
+    Versioned former = top.set(key, entry);
+    observer.onReplaced(key, former, entry);
+    return former;
+  }
+
+  private void count(byte[] key, Optional<LeaseId> lease) {
+    count++;
+    lease.ifPresent(id -> leases.add(id, key));
+  }
+
+  private void uncount(byte[] key, Versioned former) {
+    if (former != null) {
+      count--;
+      former.lease().ifPresent(id -> leases.remove(id, key));
+    }
+  }
+
+  /** What {@link #undo} needs. {@code current} is the key's record now, or {@link Versioned#ABSENT}. */
+  Former formerOf(byte[] key, Versioned current) {
+    Versioned entry = isOnDisk() ? top.tree().get(key) : current.exists() ? current : null;
+    return new Former(entry, current.exists(), current.lease());
+  }
+
+  /** Undoes the changes of a key. Nothing may have been frozen or cleared since. */
+  void undo(byte[] key, Former former) {
+    uncount(key, setEntry(key, former.entry));
+    if (former.existed) {
+      count(key, former.lease);
+    }
   }
 
   /** The keys that end with this lease. Do not change the set. */
   SortedSet<Key> keysOf(LeaseId lease) {
-    return byLease.getOrDefault(lease, Collections.emptySortedSet());
+    return leases.keysOf(lease);
   }
 
-  /**
-   * Passes records to the visitor in key order, until it returns false.
-   *
-   * @param from the first key, inclusive; it need not exist. Empty: from the beginning
-   */
-  void scan(byte[] from, BiPredicate<byte[], Versioned> visitor) {
-    tree.scan(from, visitor);
+  // Spans
+
+  /** Passes the records of the span to the visitor in key order, until it returns false. The visitor must not change the store. */
+  void scan(Span span, BiPredicate<byte[], Versioned> visitor) {
+    scan(span, Direction.UP, visitor);
   }
 
-  /** Passes a sample of the records to the visitor, see {@link CopyOnWriteTree#sample}. */
-  void sample(byte[] from, CopyOnWriteTree.Sampler<Versioned> visitor) {
-    tree.sample(from, visitor);
+  /** The same in either direction. */
+  void scan(Span span, Direction direction, BiPredicate<byte[], Versioned> visitor) {
+    if (span.isEmpty()) {
+      return;
+    }
+    try (RecordsView view = viewOf(top, span)) {
+      view.scan(span, direction, visitor);
+    }
   }
 
-  /** A thread-safe view of the current records, which later writes do not change. Takes constant time. */
-  CopyOnWriteTree.View<Versioned> view() {
-    return tree.view();
+  /** Removes the first records of the span, until {@code takes} refuses one. This cannot be undone. */
+  void removeFirst(Span span, BiPredicate<byte[], Versioned> takes) {
+    List<Found> taken = new ArrayList<>();
+    long[] bytes = {0};
+    scan(span, (key, record) -> {
+      boolean isTaken = takes.test(key, record);
+      if (isTaken) {
+        taken.add(new Found(key, record.withoutValue()));
+        bytes[0] += key.length + record.value().length;
+      }
+      return isTaken;
+    });
+    if (isOnDisk() && (taken.size() >= CLEARED_KEYS || bytes[0] >= CLEARED_BYTES)) {
+      top.clear(new Span(span.start(), Span.only(taken.getLast().key).end()));
+      taken.forEach(found -> uncount(found.key, found.record));
+    } else {
+      taken.forEach(found -> remove(found.key));
+    }
+  }
+
+  /** A view of the current records, which later writes do not change. Takes constant time. */
+  RecordsView view() {
+    return viewOf(top.copy(), Span.ALL);
+  }
+
+  private RecordsView viewOf(Layer newest, Span span) {
+    DiskRecords.Below below = below();
+    return new RecordsView(Stream.concat(Stream.of(newest), below.frozen().stream()).toList(),
+        below.database().map(database -> database.read(span.start(), span.end())));
+  }
+
+  private DiskRecords.Below below() {
+    return disk.isPresent() ? disk.get().below() : DiskRecords.Below.NOTHING;
+  }
+
+  /** Estimates the span from the trees and the list of files, in no particular order. A key may count in several layers. */
+  List<RecordDatabase.Part> estimate(Span span) {
+    DiskRecords.Below below = below();
+    List<RecordDatabase.Part> parts = new ArrayList<>();
+    List<Span> visible = List.of(span);
+    for (Layer layer : Stream.concat(Stream.of(top), below.frozen().stream()).toList()) {
+      visible.forEach(part -> parts.addAll(layer.estimate(part)));
+      visible = layer.cleared().cutOutOf(visible);
+    }
+    for (Span part : visible) {
+      below.database().ifPresent(database -> parts.addAll(database.parts(part.start(), part.end())));
+    }
+    return parts;
+  }
+
+  // Snapshots
+
+  /** All records of a store that is not on disk, for another thread. */
+  CopyOnWriteTree.View<Versioned> allInMemory() {
+    return top.tree().view();
+  }
+
+  LeaseIndex leases() {
+    return leases;
+  }
+
+  /** See {@link Spilling#freeze}. */
+  Spilling.Spill freeze(RecordDatabases databases) {
+    disk = disk.or(() -> Optional.of(new DiskRecords(Optional.empty())));
+    Layer frozen = top;
+    top = new Layer();
+    latestBelow = null;
+    return disk.orElseThrow().freeze(frozen, databases);
+  }
+
+  /** Gives an empty store the database of a snapshot, with the number of its records. */
+  void open(RecordDatabase database, long records) {
+    disk = Optional.of(new DiskRecords(Optional.of(database)));
+    count = records;
+  }
+
+  void close() {
+    disk.ifPresent(DiskRecords::close);
+  }
+
+  // Sizes
+
+  Spilling.Usage usage(boolean maySpill) {
+    DiskRecords.Below below = below();
+    return new Spilling.Usage(maySpill, isOnDisk(), top.sizeBytes(), frozenBytes(below),
+        below.database().map(RecordDatabase::sizeBytes).orElse(0L), !top.cleared().spans().isEmpty());
   }
 
   /** The memory used by keys, values and the structures around them. */
   long sizeBytes() {
-    return sizeBytes;
+    return top.sizeBytes() + leases.sizeBytes() + (isOnDisk() ? frozenBytes(below()) + leases.keyBytes() : 0);
+  }
+
+  private static long frozenBytes(DiskRecords.Below below) {
+    long bytes = 0;
+    for (Layer layer : below.frozen()) {
+      bytes += layer.sizeBytes();
+    }
+    return bytes;
   }
 
   static long sizeOf(byte[] key, Versioned record) {
-    return RECORD_OVERHEAD_BYTES + padded(key.length) + padded(record.value().length) + (record.lease().isEmpty() ? 0 : LEASED_BYTES + record.leaseBytes());
+    return unleasedSizeOf(key, record) + record.lease().map(LeaseIndex::sizeOf).orElse(0L);
+  }
+
+  static long unleasedSizeOf(byte[] key, Versioned record) {
+    return RECORD_OVERHEAD_BYTES + padded(key.length) + padded(record.value().length);
   }
 
   /** The JVM pads objects to multiples of 8 bytes. */

@@ -16,6 +16,15 @@ public record Versioned(byte[] value, long version, long revision, long createdR
   /** Stands for a key that does not exist. */
   static final Versioned ABSENT = new Versioned(new byte[0], 0, 0, 0, Optional.empty());
 
+  boolean exists() {
+    return version > 0;
+  }
+
+  /** For callers that keep many records. A value from the disk is a copy, which needs memory of its own. */
+  Versioned withoutValue() {
+    return new Versioned(ABSENT.value, version, revision, createdRevision, lease);
+  }
+
   long leaseBytes() {
     return lease.isEmpty() ? 0 : lease.get().sizeBytes();
   }

@@ -2,6 +2,7 @@ package io.flotilla.simulation.cluster;
 
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.machine.CommandCheck;
+import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,6 +39,11 @@ public abstract class ObservedMachine implements StateMachine {
   @Override
   public long sizeBytes() {
     return machine.sizeBytes();
+  }
+
+  @Override
+  public Optional<Spilling> spilling() {
+    return machine.spilling();
   }
 
   @Override

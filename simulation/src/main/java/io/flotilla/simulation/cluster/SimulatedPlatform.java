@@ -33,6 +33,7 @@ import io.flotilla.simulation.world.World;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -162,6 +163,11 @@ final class SimulatedPlatform implements Platform {
   }
 
   @Override
+  public OptionalLong recordRoomBytes() {
+    return OptionalLong.empty();
+  }
+
+  @Override
   public ReplicaSpec specify(ReplicaParts replica) {
     PeerId self = replica.self();
     GroupWatch watch = laws.watchOf(replica);
@@ -170,7 +176,7 @@ final class SimulatedPlatform implements Platform {
     Disk disk = machine.disk();
     return new ReplicaSpec(replica.groupId(), self, replica.bootstrap(), replica.settings(),
         () -> new WatchedMachine(replica.machines().get(), self, watch), networkOf(replica), disk::read, disk::find,
-        new MemorySnapshotSpool(), disk::hasRoom, replica.budget(), Optional.of(replica.pulses()), machine.clock(),
+        new MemorySnapshotSpool(), Optional.empty(), disk::hasRoom, replica.budget(), Optional.of(replica.pulses()), machine.clock(),
         world.newRandom(), watch.around(RaftAlgorithm.CORE, self, disk.durable(persistenceId)));
   }
 

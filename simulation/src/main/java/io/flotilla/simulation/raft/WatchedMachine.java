@@ -3,6 +3,7 @@ package io.flotilla.simulation.raft;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.machine.CommandCheck;
+import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -95,6 +96,11 @@ public final class WatchedMachine implements StateMachine {
   @Override
   public long sizeBytes() {
     return machine.sizeBytes();
+  }
+
+  @Override
+  public Optional<Spilling> spilling() {
+    return machine.spilling();
   }
 
   @Override

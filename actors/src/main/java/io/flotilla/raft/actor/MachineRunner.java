@@ -1,0 +1,210 @@
+package io.flotilla.raft.actor;
+
+import static io.flotilla.raft.Checks.check;
+
+import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.persistence.StoredContent;
+import io.flotilla.raft.LogEntry;
+import io.flotilla.raft.actor.RaftClientProtocol.Replies;
+import io.flotilla.raft.actor.RaftClientProtocol.Reply;
+import io.flotilla.raft.actor.StateMachineActor.Apply;
+import io.flotilla.raft.actor.StateMachineActor.Progressed;
+import io.flotilla.raft.actor.StateMachineActor.Query;
+import io.flotilla.raft.actor.StateMachineActor.Report;
+import io.flotilla.raft.actor.StateMachineActor.ReportProgress;
+import io.flotilla.raft.actor.StateMachineActor.Restore;
+import io.flotilla.raft.actor.StateMachineActor.SnapshotTaken;
+import io.flotilla.raft.actor.StateMachineActor.StateRestored;
+import io.flotilla.raft.actor.StateMachineActor.TakeSnapshot;
+import io.flotilla.raft.actor.StateMachineActor.WaitEnded;
+import io.flotilla.raft.actor.StateMachineActor.WaitingProposal;
+import io.flotilla.raft.actor.StateMachineActor.WaitingQuery;
+import io.flotilla.raft.actor.StateMachineActor.Work;
+import io.flotilla.raft.machine.Spilling;
+import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.UnknownEntryException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Does the work of a {@link StateMachineActor}. It does not use the actor's context, so any thread may call it, but only
+ * one at a time.
+ */
+final class MachineRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(StateMachineActor.class);
+
+  private final ReplicaSpec replica;
+  /** On a node, {@code NodeParts} in the module http-api chooses the machine of each group. */
+  private final StateMachine machine;
+  private final Optional<Spilling> spilling;
+  private final ActorRef<? super Report> peer;
+  private final Set<WaitingQuery> parked = new LinkedHashSet<>();
+  /** The queries that were parked or have got their answer since the actor last set its timers. */
+  private final List<WaitingQuery> parkedOrAnswered = new ArrayList<>();
+  private long lastApplied;
+  /** Since the last report. */
+  private long answeredReads;
+
+  MachineRunner(ReplicaSpec replica, ActorRef<? super Report> peer) {
+    this.replica = replica;
+    this.machine = replica.stateMachines().get();
+    this.spilling = machine.spilling();
+    this.peer = peer;
+  }
+
+  /** Whether the state machine reads from the disk. Does not block. */
+  boolean mayBlock() {
+    return spilling.isPresent() && spilling.get().usage().isOnDisk();
+  }
+
+  void run(Work work) {
+    switch (work) {
+      case Restore restore           -> onRestore(restore);
+      case Apply apply               -> onApply(apply);
+      case Query query               -> onQuery(query);
+      case TakeSnapshot(var spills)  -> onTakeSnapshot(spills);
+      case ReportProgress _          -> onReportProgress();
+      case WaitEnded(var waiting)    -> onWaitEnded(waiting);
+    }
+  }
+
+  /** Passes on each query whose timer must change, and whether it is parked. */
+  void forEachTimer(BiConsumer<WaitingQuery, Boolean> change) {
+    parkedOrAnswered.forEach(waiting -> change.accept(waiting, parked.contains(waiting)));
+    parkedOrAnswered.clear();
+  }
+
+  /** Blocks. */
+  void close() {
+    spilling.ifPresent(Spilling::close);
+  }
+
+  private void onRestore(Restore restore) {
+    restore.source().snapshot().ifPresent(this::restoreFrom);
+    restore.source().replay(entry -> {
+      if (entry instanceof LogEntry.Command command) {
+        Optional<byte[]> _ = apply(command);
+      }
+    });
+    lastApplied = restore.lastIndex();
+    peer.tell(new StateRestored(lastApplied, machine.commandCheck()));
+    answerParked();
+  }
+
+  private void restoreFrom(StoredContent snapshot) {
+    try {
+      Spilling.restore(machine, snapshot);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  private void onApply(Apply apply) {
+    ReplyBatches replies = new ReplyBatches();
+    Deque<WaitingProposal> waiting = new ArrayDeque<>(apply.waiting());
+    for (LogEntry entry : apply.entries()) {
+      check(entry.index() == lastApplied + 1, "index %d is applied after %d", entry.index(), lastApplied);
+      lastApplied = entry.index();
+      if (entry instanceof LogEntry.Command command) {
+        Optional<byte[]> result = apply(command);
+        if (!waiting.isEmpty() && waiting.getFirst().index() == lastApplied) {
+          WaitingProposal proposal = waiting.removeFirst();
+          replies.add(proposal.replyTo(), result.isPresent()
+              ? new Reply.Applied(proposal.requestId(), lastApplied, result.get()) : new Reply.Failed(proposal.requestId()));
+        }
+      }
+    }
+    check(waiting.isEmpty(), "each waiting proposal has a reply: %s", waiting);
+    replies.send();
+    answerParked();
+  }
+
+  /** The result, or empty if the state machine threw an exception, so that the command has no effect. */
+  private Optional<byte[]> apply(LogEntry.Command command) {
+    try {
+      return Optional.of(machine.apply(command.index(), command.timeMillis(), command.payload()));
+    } catch (UnknownEntryException unknown) {
+      throw unknown;
+    } catch (RuntimeException | AssertionError | StackOverflowError bug) { // Other errors, such as a failed read, are local.
+      LOG.error("{} t{}: the command at index {} failed and has no effect", replica, command.term(), command.index(), bug);
+      return Optional.empty();
+    }
+  }
+
+  private void onQuery(Query query) {
+    ReplyBatches replies = new ReplyBatches();
+    for (WaitingQuery waiting : query.queries()) {
+      answer(waiting).or(() -> park(waiting)).ifPresent(reply -> replies.add(waiting.replyTo(), reply));
+    }
+    replies.send();
+    answeredReads += query.queries().size();
+  }
+
+  /** A query changes nothing, so a failure affects only its client. If it stopped this replica, a retry would stop the next one. */
+  private Optional<Reply> answer(WaitingQuery waiting) {
+    try {
+      return machine.query(waiting.read().query()).map(result -> new Reply.Answered(waiting.read().requestId(), result));
+    } catch (RuntimeException | AssertionError | StackOverflowError bug) {
+      LOG.error("{}: a query failed", replica, bug);
+      return Optional.of(new Reply.Failed(waiting.read().requestId()));
+    }
+  }
+
+  /** Keeps a query for which the answer is "not yet". If that is impossible, returns the reply. */
+  private Optional<Reply> park(WaitingQuery waiting) {
+    if (waiting.read().waitMillis() == 0) {
+      return Optional.of(new Reply.NotYet(waiting.read().requestId()));
+    }
+    if (parked.size() >= replica.settings().maxParkedQueries()) {
+      return Optional.of(new Reply.Overloaded(waiting.read().requestId(), false));
+    }
+    parked.add(waiting);
+    parkedOrAnswered.add(waiting);
+    return Optional.empty();
+  }
+
+  /** The state has changed, so a parked query may have its answer now. */
+  private void answerParked() {
+    if (parked.isEmpty()) {
+      return;
+    }
+    ReplyBatches replies = new ReplyBatches();
+    parked.removeIf(waiting -> {
+      Optional<Reply> reply = answer(waiting);
+      reply.ifPresent(found -> replies.add(waiting.replyTo(), found));
+      reply.ifPresent(_ -> parkedOrAnswered.add(waiting));
+      return reply.isPresent();
+    });
+    replies.send();
+  }
+
+  private void onWaitEnded(WaitingQuery waiting) {
+    if (parked.remove(waiting)) {
+      waiting.replyTo().tell(new Replies(List.of(new Reply.NotYet(waiting.read().requestId()))));
+    }
+  }
+
+  private void onTakeSnapshot(boolean spills) {
+    Optional<Spilling.Spill> spill = spilling.filter(_ -> spills || mayBlock())
+        .map(records -> records.freeze(replica.databases().orElseThrow()));
+    SnapshotContent content = machine.snapshot();
+    peer.tell(new SnapshotTaken(lastApplied, spill.isPresent() ? new SpilledContent(content, spill.get()) : content));
+  }
+
+  private void onReportProgress() {
+    peer.tell(new Progressed(lastApplied, machine.sizeBytes(), spilling.map(Spilling::usage).orElse(Spilling.Usage.NONE),
+        answeredReads, machine.alarm(), machine.commandCheck()));
+    answeredReads = 0;
+  }
+}

@@ -1,0 +1,127 @@
+package io.flotilla.kv.store;
+
+import io.flotilla.codec.MalformedException;
+import io.flotilla.codec.RecordCodec;
+import io.flotilla.persistence.CorruptedDataException;
+import io.flotilla.persistence.KeyCursor;
+import io.flotilla.persistence.RecordDatabase;
+import io.flotilla.persistence.RecordDatabases;
+import io.flotilla.persistence.SnapshotFiles;
+import io.flotilla.raft.machine.Spilling;
+import java.io.IOError;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What lies below the tree of a {@link TreeStore}: the frozen trees, and the database. The state machine's thread reads and
+ * freezes, while the snapshot's thread spills. Until a tree is dropped, it hides all that its spill has written. So a spill
+ * never changes what a read finds, even if it fails.
+ */
+final class DiskRecords {
+  private static final RecordCodec<Versioned> RECORD = RecordCodec.of(Versioned.class);
+  /** The encoded records of one write are in the heap together. */
+  private static final int WRITE_BYTES = 1 << 20;
+
+  /**
+   * The layers at one moment.
+   *
+   * @param frozen the newest first
+   * @param database empty until the first spill has created it
+   */
+  record Below(List<Layer> frozen, Optional<RecordDatabase> database) {
+    static final Below NOTHING = new Below(List.of(), Optional.empty());
+  }
+
+  private volatile Below below;
+  private boolean isClosed;
+
+  DiskRecords(Optional<RecordDatabase> database) {
+    below = new Below(List.of(), database);
+  }
+
+  Below below() {
+    return below;
+  }
+
+  /** The record of the key, or {@link Versioned#ABSENT}. */
+  Versioned get(byte[] key) {
+    Below now = below;
+    for (Layer layer : now.frozen) {
+      Versioned entry = layer.find(key);
+      if (entry != null) {
+        return entry;
+      }
+    }
+    byte[] stored = now.database.isPresent() ? now.database.get().get(key) : null;
+    return stored == null ? Versioned.ABSENT : decode(stored);
+  }
+
+  static Versioned decode(byte[] stored) {
+    try {
+      return RECORD.decode(stored);
+    } catch (MalformedException e) {
+      throw new IOError(new CorruptedDataException("A record on disk is malformed: " + e.getMessage()));
+    }
+  }
+
+  /** The layer must not change afterwards. The spill also writes the layers whose own spills have failed. */
+  synchronized Spilling.Spill freeze(Layer layer, RecordDatabases databases) {
+    below = new Below(Stream.concat(Stream.of(layer), below.frozen.stream()).toList(), below.database);
+    List<Layer> layers = below.frozen;
+    return () -> spill(layers, databases);
+  }
+
+  private SnapshotFiles spill(List<Layer> layers, RecordDatabases databases) throws IOException {
+    RecordDatabase database = below.database.isPresent() ? below.database.get() : use(databases.create());
+    for (Layer layer : layers.reversed()) {
+      write(layer, database);
+    }
+    SnapshotFiles files = database.checkpoint();
+    drop(layers);
+    return files;
+  }
+
+  private synchronized RecordDatabase use(RecordDatabase created) throws IOException {
+    if (isClosed) {
+      created.close();
+      throw new IOException("the replica has stopped, or has replaced its state");
+    }
+    below = new Below(below.frozen, Optional.of(created));
+    return created;
+  }
+
+  private static void write(Layer layer, RecordDatabase database) throws IOException {
+    for (Span span : layer.cleared().spans()) {
+      database.clear(span.start(), span.end());
+    }
+    List<RecordDatabase.Change> changes = new ArrayList<>();
+    long bytes = 0;
+    KeyCursor<Versioned> cursor = layer.tree().cursor();
+    for (cursor.seek(Span.ALL.start()); cursor.key() != null; cursor.next()) {
+      Versioned entry = cursor.value();
+      changes.add(new RecordDatabase.Change(cursor.key(), entry.exists() ? Optional.of(RECORD.encode(entry)) : Optional.empty()));
+      bytes += TreeStore.sizeOf(cursor.key(), entry);
+      if (bytes >= WRITE_BYTES) {
+        database.write(List.copyOf(changes));
+        changes.clear();
+        bytes = 0;
+      }
+    }
+    database.write(changes);
+  }
+
+  private synchronized void drop(List<Layer> written) {
+    below = new Below(below.frozen.stream().filter(layer -> !written.contains(layer)).toList(), below.database);
+  }
+
+  /** A spill in progress fails. */
+  void close() {
+    synchronized (this) {
+      isClosed = true;
+    }
+    below.database.ifPresent(RecordDatabase::close);
+  }
+}

@@ -1,0 +1,61 @@
+package io.flotilla.kv.store;
+
+import io.flotilla.kv.Key;
+import io.flotilla.kv.LeaseId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** The keys of each lease. The index stays in memory when the records are on disk. */
+final class LeaseIndex {
+  /** Memory of a record's lease id, and of its key in the index of that lease, if it is the only one. */
+  private static final long LEASED_BYTES = 300;
+
+  /** An entry of the index, in a snapshot. */
+  record Entry(LeaseId lease, Key key) {}
+
+  private final Map<LeaseId, SortedSet<Key>> byLease = new HashMap<>();
+  private long sizeBytes;
+  private long keyBytes;
+
+  void add(LeaseId lease, byte[] key) {
+    byLease.computeIfAbsent(lease, _ -> new TreeSet<>()).add(new Key(key));
+    sizeBytes += sizeOf(lease);
+    keyBytes += key.length;
+  }
+
+  void remove(LeaseId lease, byte[] key) {
+    byLease.computeIfPresent(lease, (_, keys) -> keys.remove(new Key(key)) && keys.isEmpty() ? null : keys);
+    sizeBytes -= sizeOf(lease);
+    keyBytes -= key.length;
+  }
+
+  /** Do not change the set. */
+  SortedSet<Key> keysOf(LeaseId lease) {
+    return byLease.getOrDefault(lease, Collections.emptySortedSet());
+  }
+
+  /** A copy for another thread, in no particular order. */
+  List<Entry> view() {
+    List<Entry> entries = new ArrayList<>();
+    byLease.forEach((lease, keys) -> keys.forEach(key -> entries.add(new Entry(lease, key))));
+    return entries;
+  }
+
+  /** Without the keys, which the index shares with a tree that has all records. */
+  long sizeBytes() {
+    return sizeBytes;
+  }
+
+  long keyBytes() {
+    return keyBytes;
+  }
+
+  static long sizeOf(LeaseId lease) {
+    return LEASED_BYTES + lease.sizeBytes();
+  }
+}
