@@ -3,6 +3,7 @@ package io.flotilla.raft.actor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.raft.machine.Spilling;
 import org.junit.jupiter.api.Test;
 
 /** Two replicas of one node share its limits. */
@@ -11,8 +12,10 @@ class NodeBudgetTest {
 
   private final NodeBudget node = new NodeBudget(RaftGroupSettings.from(ConfigFactory.parseString("""
       flotilla.raft { max-state-size = 10 MiB, max-in-flight-size = 4 MiB, log-cache-size = 8 MiB }
+      flotilla.kv.records-in-memory = 4 MiB
       """).withFallback(ConfigFactory.load())));
-  private final NodeBudget.Share one = node.open(() -> { });
+  private int notifications;
+  private final NodeBudget.Share one = node.open(() -> notifications++);
   private final NodeBudget.Share other = node.open(() -> { });
 
   @Test
@@ -28,6 +31,36 @@ class NodeBudgetTest {
     assertThat(other.hasRoomInFlight(MIB)).isTrue();
     assertThat(other.hasRoomInFlight(MIB + 1)).isFalse();
     assertThat(other.hasRoomForState(7 * MIB + 1)).isFalse();
+  }
+
+  private static void useTree(NodeBudget.Share share, long treeBytes, long frozenBytes, long otherBytes) {
+    share.use(treeBytes + frozenBytes + otherBytes, 0);
+    share.useRecords(new Spilling.Usage(true, true, treeBytes, frozenBytes, 0, false), true);
+  }
+
+  @Test
+  void theLargerTreeSpillsEvenIfItsReplicaIsIdle() {
+    useTree(one, 3 * MIB, 0, 0);
+    useTree(other, MIB, 0, 0);
+    assertThat(one.isSpillDue()).isFalse();
+    useTree(other, MIB + 1, 0, 0);
+    useTree(other, MIB + 2, 0, 0);
+    assertThat(one.isSpillDue()).isTrue();
+    assertThat(other.isSpillDue()).isFalse();
+    assertThat(notifications).isEqualTo(1);
+  }
+
+  @Test
+  void treesSpillSoonerIfOtherStateTakesTheirRoom() {
+    useTree(one, 2 * MIB, 0, 7 * MIB);
+    assertThat(one.isSpillDue()).isTrue();
+    useTree(one, 0, 2 * MIB, 9 * MIB);
+    assertThat(one.isRoomComing()).isTrue();
+    assertThat(one.isBehindItsDisk()).isTrue();
+    assertThat(other.isBehindItsDisk()).as("it could not free anything").isFalse();
+    useTree(one, 1024, 0, 10 * MIB);
+    assertThat(one.isSpillDue()).isFalse();
+    assertThat(node.isFull()).isTrue();
   }
 
   @Test

@@ -36,7 +36,7 @@ final class CutView {
 
   BackupQuery.Keys read(KeyRange range, Key from) {
     PageReader page = new PageReader();
-    records.scan(Span.of(range).from(from.utf8()), MergedScan.Direction.UP, page::offer);
+    records.scan(Span.covering(range).from(from.utf8()), MergedScan.Direction.UP, page::offer);
     return new BackupQuery.Keys(page.keys, page.next);
   }
 

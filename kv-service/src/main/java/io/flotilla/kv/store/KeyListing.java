@@ -28,7 +28,7 @@ final class KeyListing {
     while (next.isPresent()) {
       byte[] from = next.get();
       next = Optional.empty();
-      store.records.store().scan(Span.of(request.scan()).from(from), (key, record) -> offer(new Key(key), record));
+      store.records.store().scan(Span.covering(request.scan()).from(from), (key, record) -> offer(new Key(key), record));
     }
     return new KvReply.Listed(page.items(), page.cursor());
   }

@@ -25,7 +25,7 @@ record RangeSample(List<Part> parts) {
 
   /** A sample of the records, weighted by their sizes. The records of a large range on disk count as compressed. */
   static RangeSample of(TreeStore store, KeyRange range) {
-    Span span = Span.of(range);
+    Span span = Span.covering(range);
     RangeSample estimate = estimate(store, span);
     long maxBytes = store.isOnDisk() ? MAX_READ_BYTES : Long.MAX_VALUE;
     boolean isSmall = estimate.keys() <= MAX_COUNTED_KEYS && estimate.weight() <= maxBytes;

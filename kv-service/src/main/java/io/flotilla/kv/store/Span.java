@@ -1,10 +1,12 @@
 package io.flotilla.kv.store;
 
 import io.flotilla.cluster.sharding.KeyRange;
+import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.KvRequest;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -12,6 +14,9 @@ import java.util.stream.Stream;
 record Span(byte[] start, byte[] end) {
   /** Above all keys, because UTF-8 never contains this byte. */
   private static final byte[] NO_END = {(byte) 0xFF};
+  /** Also above the keys that are not UTF-8. The Java client does not check that, so a store may have some. */
+  private static final byte[] ABOVE_ANY_BYTES = HexFormat.of().parseHex("ff".repeat(KvLimits.MAX_KEY_BYTES + 1));
+
   static final Span ALL = of(KeyRange.ALL);
   static final Comparator<Span> BY_START = Comparator.comparing(Span::start, Arrays::compareUnsigned);
 
@@ -27,6 +32,28 @@ record Span(byte[] start, byte[] end) {
   static Span of(KvRequest.Scan scan) {
     byte[] afterPrefix = ByteBuffer.allocate(scan.prefix().length + 1).put(scan.prefix()).put(NO_END).array();
     return new Span(scan.firstKey(), scan.end().filter(end -> Arrays.compareUnsigned(end, afterPrefix) < 0).orElse(afterPrefix));
+  }
+
+  /** For reading records: unlike {@link #of(KeyRange)}, this misses no key that is not UTF-8. */
+  static Span covering(KeyRange range) {
+    return new Span(Ranges.utf8(range.start()), range.end().isEmpty() ? ABOVE_ANY_BYTES : Ranges.utf8(range.end()));
+  }
+
+  /** The same for {@link #of(KvRequest.Scan)}. */
+  static Span covering(KvRequest.Scan scan) {
+    return new Span(scan.firstKey(), lower(scan.end().orElse(ABOVE_ANY_BYTES), after(scan.prefix())));
+  }
+
+  /** The lowest bytes above all keys with this prefix. */
+  private static byte[] after(byte[] prefix) {
+    for (int i = prefix.length - 1; i >= 0; i--) {
+      if (prefix[i] != NO_END[0]) {
+        byte[] next = Arrays.copyOf(prefix, i + 1);
+        next[i]++;
+        return next;
+      }
+    }
+    return ABOVE_ANY_BYTES;
   }
 
   /** A place above all keys that stands for the lease with this number. So a lease can be locked like a key. */

@@ -1,5 +1,6 @@
 package io.flotilla.kv.store;
 
+import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.store.MergedScan.Direction;
@@ -193,7 +194,7 @@ class TreeStore {
 
   /** A view of the current records, which later writes do not change. Takes constant time. */
   RecordsView view() {
-    return viewOf(top.copy(), Span.ALL);
+    return viewOf(top.copy(), Span.covering(KeyRange.ALL));
   }
 
   private RecordsView viewOf(Layer newest, Span span) {

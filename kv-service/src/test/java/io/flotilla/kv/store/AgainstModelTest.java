@@ -10,10 +10,14 @@ import io.flotilla.kv.KvRequest.Get;
 import io.flotilla.kv.KvRequest.Scan;
 import io.flotilla.kv.KvRequest.Write;
 import io.flotilla.kv.RandomRequests;
+import io.flotilla.persistence.SnapshotFiles;
+import io.flotilla.raft.machine.Spilling;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -21,21 +25,47 @@ class AgainstModelTest {
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   void theStoreRepliesLikeTheModel(long seed) throws IOException {
-    RandomRequests requests = new RandomRequests(seed);
     Machine machine = new Machine();
+    RandomRequests requests = new RandomRequests(seed);
     ObviousModel model = new ObviousModel();
-    for (int i = 0; i < 4_000; i++) {
+    for (int round = 0; round < 4; round++) {
+      compare(machine, model, requests, 1_000);
+      long sizeBytes = machine.machine.sizeBytes();
+      machine.restore(machine.snapshot());
+      assertThat(machine.machine.sizeBytes()).isEqualTo(sizeBytes);
+    }
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {7, 8})
+  void soDoesAStoreThatSpillsIntoRocksDb(long seed, @TempDir Path folder) throws IOException {
+    Machine machine = new Machine();
+    Spilling records = machine.machine.spilling().orElseThrow();
+    RandomRequests requests = new RandomRequests(seed);
+    ObviousModel model = new ObviousModel();
+    try (RealDisk disk = new RealDisk(folder)) {
+      for (int round = 0; round < 40; round++) {
+        compare(machine, model, requests, 50);
+        Spilling.Spill spill = records.freeze(disk.databases);
+        if (round % 4 == 0) {
+          records.restoreWith(spill.write());
+          machine.restore(machine.snapshot());
+        } else {
+          compare(machine, model, requests, 50);
+          SnapshotFiles _ = spill.write();
+        }
+      }
+    }
+  }
+
+  private static void compare(Machine machine, ObviousModel model, RandomRequests requests, int writes) {
+    for (int i = 0; i < writes; i++) {
       Write write = requests.write();
       assertThat(machine.apply(write)).isEqualTo(model.apply(write, Machine.BOUNDS.maxValueBytes()));
       switch (requests.read()) {
         case Get get -> assertThat(KvReply.CODEC.encode(machine.query(get))).isEqualTo(KvReply.CODEC.encode(model.get(get)));
         case Scan scan -> assertThat(bytesOf(scanAll(machine, scan))).isEqualTo(bytesOf(model.scanAll(scan)));
         case KvRequest.Read other -> throw new AssertionError("the model cannot answer " + other);
-      }
-      if (i % 1_000 == 999) {
-        long sizeBytes = machine.machine.sizeBytes();
-        machine.restore(machine.snapshot());
-        assertThat(machine.machine.sizeBytes()).isEqualTo(sizeBytes);
       }
     }
   }

@@ -61,7 +61,7 @@ final class RocksRecords implements RecordDatabases, AutoCloseable {
 
   @Override
   public RecordDatabase create() throws IOException {
-    return openWorking(folders.newPath("database"), (shared, folder) -> {
+    return openWorking(Files.createDirectory(folders.newPath("database")), (shared, folder) -> {
       try (Options creating = new Options(shared).setCreateIfMissing(true)) {
         return RocksDB.open(creating, folder);
       }

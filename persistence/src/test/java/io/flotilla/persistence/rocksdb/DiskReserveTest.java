@@ -42,6 +42,16 @@ class DiskReserveTest {
   }
 
   @Test
+  void theWorkOfDatabasesIsNoRoomForData() {
+    reserve.alsoKeepFree(() -> RESERVE);
+    leave(2 * RESERVE + 7);
+    assertThat(reserve.roomBytes()).isEqualTo(7);
+    leave(2 * RESERVE - 1);
+    assertThat(reserve.hasRoom()).isFalse();
+    assertThat(reserve.roomBytes()).isZero();
+  }
+
+  @Test
   void thereIsNoRoomIfLessThanTheReserveIsFreeInAddition() {
     leave(RESERVE);
     assertThat(reserve.hasRoom()).isTrue();

@@ -1,0 +1,169 @@
+package io.flotilla.persistence.rocksdb;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.flotilla.persistence.ContentWithFiles;
+import io.flotilla.persistence.CorruptedDataException;
+import io.flotilla.persistence.RecordDatabase;
+import io.flotilla.persistence.RecordDatabases;
+import io.flotilla.persistence.SnapshotFiles;
+import io.flotilla.persistence.StoredContent;
+import io.flotilla.persistence.StreamedSnapshot;
+import java.io.IOError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RecordsOnDiskTest {
+  private static final int KEYS = 1_000;
+
+  @TempDir Path directory;
+  private boolean hasRoom = true;
+  private RocksRecords records;
+
+  @BeforeEach
+  void open() {
+    NativeLibrary.load(directory);
+    records = new RocksRecords(directory, 1 << 20, () -> hasRoom);
+  }
+
+  @AfterEach
+  void close() {
+    records.close();
+  }
+
+  private static byte[] key(int number) {
+    return "key%05d".formatted(number).getBytes(UTF_8);
+  }
+
+  private static byte[] value(int number) {
+    return Contents.random(1_000, number);
+  }
+
+  private static RecordDatabase filled(RecordDatabases databases) throws IOException {
+    RecordDatabase database = databases.create();
+    database.write(IntStream.range(0, KEYS).mapToObj(i -> new RecordDatabase.Change(key(i), Optional.of(value(i)))).toList());
+    return database;
+  }
+
+  private static Path tableOf(SnapshotFiles files) throws IOException {
+    return Folders.largest(((SnapshotFolder) files).path(), ".sst");
+  }
+
+  @Test
+  void aCheckpointCopiesNoTableAndOutlivesLaterWrites() throws IOException {
+    RecordDatabase database = filled(records);
+    SnapshotFiles files = database.checkpoint();
+    assertThat(Files.getAttribute(tableOf(files), "unix:nlink")).isEqualTo(2);
+    database.close();
+    try (RecordDatabase copy = files.open()) {
+      copy.clear(key(0), key(KEYS));
+      SnapshotFiles _ = copy.checkpoint();
+      assertThat(copy.get(key(7))).isNull();
+    }
+    assertThat(files.open().get(key(7))).isEqualTo(value(7));
+  }
+
+  @Test
+  void withoutRoomAClearedRangeIsFreedByTheNextCheckpointButStaysInAReader() throws IOException {
+    RecordDatabase database = filled(records);
+    SnapshotFiles _ = database.checkpoint();
+    long fullBytes = database.sizeBytes();
+    try (RecordDatabase.Reader reader = database.read(key(0), key(KEYS))) {
+      hasRoom = false;
+      database.clear(key(0), key(KEYS - 100));
+      SnapshotFiles _ = database.checkpoint();
+      assertThat(database.sizeBytes()).isBetween(fullBytes / 20, fullBytes / 5);
+      reader.seekBefore(key(8));
+      assertThat(reader.value()).isEqualTo(value(7));
+    }
+  }
+
+  @Test
+  void aDamagedTableIsNamedAndGivesNoWrongValue() throws IOException {
+    SnapshotFiles files = filled(records).checkpoint();
+    Folders.change(tableOf(files), bytes -> Folders.flip(bytes, bytes.length / 2));
+    String name = tableOf(files).getFileName().toString();
+    RecordDatabase damaged = files.open();
+    assertThatThrownBy(() -> IntStream.range(0, KEYS).forEach(i -> assertThat(damaged.get(key(i))).isEqualTo(value(i))))
+        .isInstanceOf(IOError.class).cause().isInstanceOf(CorruptedDataException.class).hasMessageContaining(name);
+    try (RecordDatabase.Reader reader = damaged.read(key(0), key(KEYS))) {
+      assertThatThrownBy(() -> {
+        for (reader.seek(key(0)); reader.key() != null; reader.next()) {
+          assertThat(reader.value()).hasSize(1_000);
+        }
+      }).isInstanceOf(IOError.class).hasMessageContaining(name);
+    }
+    assertThatThrownBy(() -> send(files)).isInstanceOf(IOException.class).hasMessageContaining(name);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"missing", "short"})
+  void aMissingOrShortTableIsNamed(String damage) throws IOException {
+    SnapshotFiles files = filled(records).checkpoint();
+    Path table = tableOf(files);
+    Files.delete(table);
+    if (damage.equals("short")) {
+      Files.write(table, new byte[100]);
+    }
+    assertThatThrownBy(files::open).isInstanceOf(IOError.class).hasMessageContaining(table.getFileName().toString());
+  }
+
+  private SnapshotFiles send(SnapshotFiles files) throws IOException {
+    RecordDatabases.Incoming incoming = records.receive();
+    for (Map.Entry<String, Long> file : files.sizes().entrySet()) {
+      incoming.append(file.getKey(), files.read(file.getKey(), 0, file.getValue().intValue()));
+    }
+    return incoming.finish();
+  }
+
+  @Test
+  void receivedFilesAreTheSame() throws IOException {
+    SnapshotFiles files = filled(records).checkpoint();
+    SnapshotFiles received = send(files);
+    assertThat(received.sizes()).isEqualTo(files.sizes());
+    assertThat(received.open().get(key(7))).isEqualTo(value(7));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "..", "../CURRENT", "/CURRENT", "a/b", ".hidden"})
+  void aReceivedNameCannotLeaveTheFolder(String name) throws IOException {
+    RecordDatabases.Incoming incoming = records.receive();
+    assertThatThrownBy(() -> incoming.append(name, new byte[1])).isInstanceOf(IOException.class);
+    assertThat(Folders.sizeBytes(directory)).isZero();
+  }
+
+  @Test
+  void aStartKeepsOnlyTheFoldersOfSavedSnapshots() throws IOException {
+    Path data = directory.resolve("node");
+    Path snapshots = data.resolve("rocksdb/records/snapshots");
+    try (TestSystem system = TestSystem.start(data)) {
+      SnapshotClient client = new SnapshotClient(system);
+      client.save("p", 1, Contents.streamed("header", new byte[] {1}));
+      StoredContent content = Contents.contentOf(client.load("p").orElseThrow());
+      RecordDatabase database = filled(RocksPersistence.get(system.system()).records());
+      client.save("p", 2, new StreamedSnapshot("header", new ContentWithFiles(content, database.checkpoint())));
+      Files.move(((SnapshotFolder) database.checkpoint()).path(), snapshots.resolve("77")); // A crash came before its manifest.
+      SnapshotFiles _ = database.checkpoint();
+    }
+    try (TestSystem system = TestSystem.start(data)) {
+      StoredContent loaded = Contents.contentOf(new SnapshotClient(system).load("p").orElseThrow());
+      SnapshotFolder files = (SnapshotFolder) loaded.files().orElseThrow();
+      assertThat(RecordFolders.list(snapshots.getParent())).isEqualTo(List.of(snapshots));
+      assertThat(RecordFolders.list(snapshots)).isEqualTo(List.of(files.path()));
+      assertThat(files.open().get(key(7))).isEqualTo(value(7));
+    }
+  }
+}
