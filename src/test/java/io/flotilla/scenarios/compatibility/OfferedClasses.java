@@ -28,9 +28,9 @@ final class OfferedClasses {
 
   /** Internal types that an offered signature names. Only their names stay, and their members may change. */
   private static final Pattern INTERNAL = below(
-      "raft.(RaftState|RaftAlgorithm|Effect.*)", "raft.actor.(?!RaftClientProtocol.Reply).*",
+      "raft.(RaftState|RaftAlgorithm|Effect.*)", "raft.actor.(?!RaftClientProtocol.Reply).*", "raft.machine.Spilling.*",
       "cluster.(ClusterDirectory|client..*)", "kv.(Contender|KvQuery|KvResult|ChangesQuery.*)", "kv.client.KvSettings",
-      "kv.transaction.Resolver", "kv.watch.Watches.*", "persistence.DurableRecord",
+      "kv.transaction.Resolver", "kv.watch.Watches.*", "persistence.(DurableRecord|SnapshotFiles)",
       "simulation.(world.(Node|World)|raft..*)");
 
   /** Sealed types and enums that may get new cases. Programs only pass them in, or their Javadoc asks for a default. */
