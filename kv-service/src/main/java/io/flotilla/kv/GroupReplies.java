@@ -12,19 +12,20 @@ import org.slf4j.LoggerFactory;
 /** Translates the router's replies into those of the store. */
 public final class GroupReplies {
   public static final KvReply NEEDS_UPGRADE =
-      new KvReply.Conflict("add needs level 2, but the key's group is at level 1; run: flotilla upgrade finish");
+      new KvReply.Conflict("the request needs level 2, but the key's group is at level 1; run: flotilla upgrade finish");
 
   private static final Logger LOG = LoggerFactory.getLogger(GroupReplies.class);
-  /** How a group at level 1 refuses an add, alone or in a batch. Older nodes send the same bytes. */
-  private static final List<byte[]> ADD_IS_UNKNOWN = Stream.of("Write", "Operation")
-      .map(type -> KvResult.CODEC.encode(new KvReply.Invalid("there is no " + type + " Add"))).toList();
+  /** How a group at level 1 refuses the requests of level 2: their interface and name. Older nodes send the same bytes. */
+  private static final List<byte[]> REQUEST_IS_UNKNOWN = Stream.of(
+          "Write Add", "Operation Add", "Write DeleteRange", "Read ReverseScan", "KvQuery ReverseScan")
+      .map(request -> KvResult.CODEC.encode(new KvReply.Invalid("there is no " + request))).toList();
 
   private GroupReplies() {}
 
   /** Whether the group has refused a command because of its level. */
   public static boolean needsUpgrade(GroupReply reply) {
     return reply instanceof GroupReply.Answered(var result)
-        && ADD_IS_UNKNOWN.stream().anyMatch(refusal -> Arrays.equals(refusal, result));
+        && REQUEST_IS_UNKNOWN.stream().anyMatch(refusal -> Arrays.equals(refusal, result));
   }
 
   public static KvResult resultOf(GroupRequest request, GroupReply reply) {

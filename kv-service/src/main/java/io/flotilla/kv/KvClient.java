@@ -17,6 +17,19 @@ public interface KvClient extends AutoCloseable {
    */
   CompletionStage<KvReply> execute(KvRequest.Write write, SessionStamp stamp);
 
+  /**
+   * Like {@link #execute(KvRequest)}, and also for a {@link KvRequest.WithOwnReply}, which that method refuses. A client
+   * that wraps another one should pass this call on.
+   */
+  default CompletionStage<KvAnswer> ask(KvRequest request) {
+    return execute(request).thenApply(KvAnswer.class::cast);
+  }
+
+  /** The same in the caller's own session, see {@link #execute(KvRequest.Write, SessionStamp)}. */
+  default CompletionStage<KvAnswer> ask(KvRequest.Write write, SessionStamp stamp) {
+    return execute(write, stamp).thenApply(KvAnswer.class::cast);
+  }
+
   /** Executes a batch with the priority of an earlier request. */
   default CompletionStage<KvReply> execute(KvRequest.Batch batch, Claim claim) {
     return execute(batch);

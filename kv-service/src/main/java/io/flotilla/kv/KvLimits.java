@@ -8,6 +8,9 @@ public final class KvLimits {
   public static final int MAX_KEY_BYTES = 4096;
   public static final int MAX_SCAN_ITEMS = 10_000;
   public static final int DEFAULT_SCAN_ITEMS = 100;
+  /** The keys in one page of a range deletion. */
+  public static final int MAX_DELETED_KEYS = 10_000;
+  public static final int DEFAULT_DELETED_KEYS = 1_000;
   /** Checks and operations of a batch together. */
   public static final int MAX_BATCH_STEPS = 1_000;
   /**

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The outcome of a {@link KvRequest}. All expected outcomes are replies. Exceptions are for bugs. */
-public sealed interface KvReply extends KvResult {
+public sealed interface KvReply extends KvAnswer {
   /** A put or an append was applied. {@code lengthBytes} is the new length of the value. A put with a TTL has a {@code newLease}. */
   record Written(long version, long revision, long lengthBytes, Optional<LeaseId> newLease) implements KvReply {
     public Written(long version, long revision, long lengthBytes) {

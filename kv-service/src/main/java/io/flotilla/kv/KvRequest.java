@@ -30,6 +30,9 @@ public sealed interface KvRequest {
     }
   }
 
+  /** A request whose reply is not a {@link KvReply}, unless it is refused. Send it with {@link KvClient#ask}. */
+  sealed interface WithOwnReply extends KvRequest {}
+
   /** A request that can be a part of a {@link Batch}. */
   sealed interface Operation extends KvRequest {
     Key key();
@@ -123,6 +126,41 @@ public sealed interface KvRequest {
   }
 
   record Delete(Key key, Condition condition) implements KeyWrite {}
+
+  /**
+   * Deletes the first keys of a range, in one group and at one revision. The reply is {@link RangeDeleted}, which has
+   * the range for the next page. Several pages together are not atomic.
+   *
+   * @param limit the maximum number of keys. A page also ends at 1 MiB of keys, or at 16 MiB of values
+   */
+  @Since(2)
+  record DeleteRange(KeyRange range, int limit) implements Write, WithOwnReply {
+    public DeleteRange {
+      if (limit < 1 || limit > KvLimits.MAX_DELETED_KEYS) {
+        throw new IllegalArgumentException(
+            "limit must be from 1 to %d, not %d".formatted(KvLimits.MAX_DELETED_KEYS, limit));
+      }
+      if (range.intersect(KeyRange.ALL).isEmpty()) {
+        throw new IllegalArgumentException("the start of a range must be before its end");
+      }
+      Key _ = firstKeyOf(range); // Refuses a start that is too long.
+    }
+
+    /** A page with the default limit. */
+    public DeleteRange(KeyRange range) {
+      this(range, KvLimits.DEFAULT_DELETED_KEYS);
+    }
+
+    /** Returns the first possible key of the range. */
+    @Override
+    public List<Key> keys() {
+      return List.of(firstKeyOf(range));
+    }
+
+    private static Key firstKeyOf(KeyRange range) {
+      return Key.atLeast(range.start().getBytes(StandardCharsets.UTF_8));
+    }
+  }
 
   /**
    * If all checks hold, applies {@code operations}, and if not, {@code otherwise}. They are applied in order and at one revision, or not at all.
@@ -255,6 +293,35 @@ public sealed interface KvRequest {
     /** The first possible key of the whole range. */
     public byte[] firstKeyOfAll() {
       return start.filter(key -> Arrays.compareUnsigned(key, prefix) > 0).orElse(prefix);
+    }
+  }
+
+  /**
+   * Reads the range of a scan from its last key down. The scan's cursor must come from a page of this direction.
+   *
+   * @param withValues true: the reply is {@link KvReply.Scanned}. False: it is {@link KvReply.Listed}, without values
+   */
+  @Since(2)
+  record ReverseScan(Scan scan, boolean withValues) implements Read {
+    /** A reverse scan with values. */
+    public ReverseScan(Scan scan) {
+      this(scan, true);
+    }
+
+    /** The same scan, from the next page on. */
+    public ReverseScan from(String nextCursor) {
+      return new ReverseScan(scan.from(nextCursor), withValues);
+    }
+
+    /** Returns bytes in the shard that has the last possible key of the page. They need not be a valid key. */
+    @Override
+    public byte[] firstKey() {
+      return ReverseCursor.justBelow(ReverseCursor.endOfPage(scan));
+    }
+
+    @Override
+    public Consistency consistency() {
+      return scan.consistency();
     }
   }
 

@@ -2,8 +2,8 @@ package io.flotilla.kv;
 
 import io.flotilla.codec.RecordCodec;
 
-/** What a group answers to a read or a write: the reply for the caller, or a reason to send the request again. Sessions store only replies. */
-public sealed interface KvResult permits KvReply, KvResult.Elsewhere, KvResult.Busy, KvResult.TryLater {
+/** What a group answers to a read or a write: the answer for the caller, or a reason to send the request again. Sessions store only answers. */
+public sealed interface KvResult permits KvAnswer, KvResult.Elsewhere, KvResult.Busy, KvResult.TryLater {
   RecordCodec<KvResult> CODEC = RecordCodec.of(KvResult.class);
 
   /** Not applied: this group does not serve the key. The other group serves it, or knows which group does. */

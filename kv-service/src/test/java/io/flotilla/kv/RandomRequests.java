@@ -1,5 +1,6 @@
 package io.flotilla.kv;
 
+import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.KvRequest.Append;
 import io.flotilla.kv.KvRequest.Batch;
 import io.flotilla.kv.KvRequest.Condition;
@@ -11,6 +12,7 @@ import io.flotilla.kv.KvRequest.Put;
 import io.flotilla.kv.KvRequest.Read;
 import io.flotilla.kv.KvRequest.Scan;
 import io.flotilla.kv.KvRequest.Write;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -19,6 +21,7 @@ import java.util.stream.IntStream;
 public final class RandomRequests {
   /** The last two bytes are negative, to test the unsigned order. */
   private static final byte[] ALPHABET = {'a', 'b', (byte) 0xC3, (byte) 0xA9};
+  private static final List<String> TEXTS = List.of("", "a", "ab", "b", "bé", "é");
   private final Random random;
 
   public RandomRequests(long seed) {
@@ -44,6 +47,12 @@ public final class RandomRequests {
 
   public Scan scan() {
     return new Scan(bytesOf(random.nextInt(3)), bound(), bound(), 1 + random.nextInt(5), Optional.empty(), Consistency.STALE);
+  }
+
+  public KvRequest.DeleteRange deleteRange() {
+    String start = TEXTS.get(random.nextInt(TEXTS.size()));
+    KeyRange range = random.nextInt(4) == 0 ? new KeyRange(start, "") : KeyRange.prefix(start);
+    return new KvRequest.DeleteRange(range, 1 + random.nextInt(5));
   }
 
   public Key key() {

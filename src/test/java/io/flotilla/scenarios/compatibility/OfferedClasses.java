@@ -34,7 +34,7 @@ final class OfferedClasses {
       "simulation.(world.(Node|World)|raft..*)");
 
   /** Sealed types and enums that may get new cases. Programs only pass them in, or their Javadoc asks for a default. */
-  private static final Pattern GROWING = below("kv.(KvRequest|Check|Lifetime).*", "client..*");
+  private static final Pattern GROWING = below("kv.(KvRequest|KvAnswer|Check|Lifetime).*", "client..*");
 
   private static final List<String> MAIN_CLASSES = List.of("io.flotilla.node.NodeMain", "io.flotilla.cli.Main");
   private static final Pattern IMPORT = Pattern.compile("import (io\\.flotilla[.a-z0-9]+[A-Z]\\w*)");

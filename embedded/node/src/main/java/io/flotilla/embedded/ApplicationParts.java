@@ -3,6 +3,7 @@ package io.flotilla.embedded;
 import io.flotilla.cluster.machines.MachineService;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.http.HttpContext;
+import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.client.GuardedClient;
@@ -78,7 +79,7 @@ final class ApplicationParts implements ServiceParts {
     }
 
     @Override
-    protected CompletionStage<KvReply> guard(Supplier<CompletionStage<KvReply>> request) {
+    protected CompletionStage<KvAnswer> guard(Supplier<CompletionStage<KvAnswer>> request) {
       return calls.make(request, () -> CompletableFuture.failedFuture(new IllegalStateException("the node has stopped")),
           new KvReply.OutcomeUnknown());
     }

@@ -5,6 +5,7 @@ import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.kv.GroupReplies;
 import io.flotilla.kv.Key;
+import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvQuery;
 import io.flotilla.kv.KvReply;
@@ -27,14 +28,14 @@ final class Attempts {
   private final Encoded encoded;
   private final Route route;
   private final Turn turn;
-  private final CompletableFuture<KvReply> reply;
+  private final CompletableFuture<KvAnswer> reply;
   /** Present if the request changes nothing. */
   private final Optional<KvRequest.Read> read;
   private Collection<String> groups = List.of();
   private boolean hasOtherCopies;
   private boolean mayHaveReserved;
 
-  Attempts(CallContext context, Encoded encoded, Route route, Turn turn, CompletableFuture<KvReply> reply) {
+  Attempts(CallContext context, Encoded encoded, Route route, Turn turn, CompletableFuture<KvAnswer> reply) {
     this.context = context;
     this.encoded = encoded;
     this.route = route;
@@ -141,6 +142,7 @@ final class Attempts {
     return switch (request) {
       // A full store must still renew and end leases. Otherwise live ones would expire, and locks could not be released.
       case KvRequest.Delete _, KvRequest.KeepAlive _, KvRequest.LeaseWrite _ -> GroupRequest.Kind.RECLAIMING_COMMAND;
+      case KvRequest.DeleteRange _ -> GroupRequest.Kind.RECLAIMING_COMMAND;
       case KvRequest.Write _ -> GroupRequest.Kind.COMMAND;
       case KvRequest.Read read -> switch (read.consistency()) {
         case LINEARIZABLE -> GroupRequest.Kind.QUERY;

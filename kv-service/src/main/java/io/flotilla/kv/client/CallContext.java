@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 /** What the calls of one client have in common. Thread-safe. */
 record CallContext(DelayingClient groups, ClusterDirectory directory, Duration limit, boolean waitsForRoom,
     ClientTime time, Supplier<UUID> ids, Coordinator coordinator, LocalQueue queue, Semaphore claimedReads,
-    Set<CompletableFuture<KvReply>> withSeveralSteps) {
+    Set<CompletableFuture<? super KvReply>> withSeveralSteps) {
   /** The router limits the memory for the answers to queries, but not for reads that go through the log. */
   private static final int MAX_CLAIMED_READS = 32;
 
@@ -28,7 +28,7 @@ record CallContext(DelayingClient groups, ClusterDirectory directory, Duration l
 
   /** The router does not know a call that is between two requests. After {@link #close}, it would wait forever. */
   @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
-  void endAtClose(CompletableFuture<KvReply> call) {
+  void endAtClose(CompletableFuture<? super KvReply> call) {
     if (withSeveralSteps.add(call)) {
       var _ = call.whenComplete((_, _) -> withSeveralSteps.remove(call));
     }

@@ -1,8 +1,8 @@
 package io.flotilla.kv.client;
 
 import io.flotilla.cluster.client.GroupRouter;
+import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvClient;
-import io.flotilla.kv.KvReply;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -26,8 +26,8 @@ final class ConnectedClient extends GuardedClient {
 
   /** Checks {@code closed} again after sending. If the actor system has stopped meanwhile, the request would never get a reply. */
   @Override
-  protected CompletionStage<KvReply> guard(Supplier<CompletionStage<KvReply>> request) {
-    CompletionStage<KvReply> reply = closed ? new CompletableFuture<>() : request.get();
+  protected CompletionStage<KvAnswer> guard(Supplier<CompletionStage<KvAnswer>> request) {
+    CompletionStage<KvAnswer> reply = closed ? new CompletableFuture<>() : request.get();
     return closed ? CompletableFuture.failedFuture(new IllegalStateException("the client is closed")) : reply;
   }
 

@@ -3,6 +3,7 @@ package io.flotilla.kv.client;
 import io.flotilla.kv.Claim;
 import io.flotilla.kv.Contender;
 import io.flotilla.kv.Key;
+import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
@@ -19,21 +20,35 @@ public abstract class GuardedClient implements KvClient {
   }
 
   /** Sends the request, or fails. */
-  protected abstract CompletionStage<KvReply> guard(Supplier<CompletionStage<KvReply>> request);
+  protected abstract CompletionStage<KvAnswer> guard(Supplier<CompletionStage<KvAnswer>> request);
+
+  private CompletionStage<KvReply> guardReply(Supplier<CompletionStage<KvReply>> request) {
+    return guard(() -> request.get().thenApply(KvAnswer.class::cast)).thenApply(KvAnswer::toReply);
+  }
 
   @Override
   public CompletionStage<KvReply> execute(KvRequest request) {
-    return guard(() -> client.execute(request));
+    return guardReply(() -> client.execute(request));
   }
 
   @Override
   public CompletionStage<KvReply> execute(KvRequest.Write write, SessionStamp stamp) {
-    return guard(() -> client.execute(write, stamp));
+    return guardReply(() -> client.execute(write, stamp));
   }
 
   @Override
   public CompletionStage<KvReply> execute(KvRequest.Batch batch, Claim claim) {
-    return guard(() -> client.execute(batch, claim));
+    return guardReply(() -> client.execute(batch, claim));
+  }
+
+  @Override
+  public CompletionStage<KvAnswer> ask(KvRequest request) {
+    return guard(() -> client.ask(request));
+  }
+
+  @Override
+  public CompletionStage<KvAnswer> ask(KvRequest.Write write, SessionStamp stamp) {
+    return guard(() -> client.ask(write, stamp));
   }
 
   @Override
@@ -42,7 +57,7 @@ public abstract class GuardedClient implements KvClient {
     return new Contender() {
       @Override
       public CompletionStage<KvReply> get(Key key) {
-        return guard(() -> contender.get(key));
+        return guardReply(() -> contender.get(key));
       }
 
       @Override
@@ -52,7 +67,7 @@ public abstract class GuardedClient implements KvClient {
 
       @Override
       public CompletionStage<KvReply> commit(KvRequest.Batch batch, boolean yields) {
-        return guard(() -> contender.commit(batch, yields));
+        return guardReply(() -> contender.commit(batch, yields));
       }
 
       @Override

@@ -1,6 +1,7 @@
 package io.flotilla.kv.client;
 
 import io.flotilla.kv.GroupReplies;
+import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvResult;
 import java.time.Duration;
@@ -26,7 +27,7 @@ final class RoutedCall {
   private final Attempts attempts;
   private final boolean hasCallersStamp;
   private final long startedNanos;
-  private final CompletableFuture<KvReply> promise = new CompletableFuture<>();
+  private final CompletableFuture<KvAnswer> promise = new CompletableFuture<>();
   private boolean yields;
 
   /** If the call {@code yields}, it ends as {@link #LOCKED} when it would have to wait. Its keys stay reserved. */
@@ -40,7 +41,7 @@ final class RoutedCall {
     startedNanos = context.time().nanos();
   }
 
-  CompletionStage<KvReply> start() {
+  CompletionStage<KvAnswer> start() {
     then(attempts.next(), this::onResult);
     return promise.thenApply(this::forCaller);
   }
@@ -54,7 +55,7 @@ final class RoutedCall {
       }
       case KvReply.Unavailable _ when attempts.hasOtherCopies() -> promise.complete(UNKNOWN);
       case KvReply reply when reply.equals(GroupReplies.NEEDS_UPGRADE) -> awaitLevel();
-      case KvReply reply -> promise.complete(reply);
+      case KvAnswer answer -> promise.complete(answer);
       case KvResult.Elsewhere _ when route.isTooLong() -> promise.complete(UNKNOWN);
       case KvResult.Elsewhere(var other) ->
           repeat(() -> route.follow(other).thenCompose(isReady -> isReady ? attempts.sendTo(other) : attempts.next()));
@@ -103,14 +104,14 @@ final class RoutedCall {
   }
 
   private void endWith(CompletionStage<KvResult> refusal) {
-    then(refusal, result -> promise.complete(result instanceof KvReply reply && isFromSession(reply) ? reply : UNKNOWN));
+    then(refusal, result -> promise.complete(result instanceof KvAnswer reply && isFromSession(reply) ? reply : UNKNOWN));
   }
 
-  private static boolean isFromSession(KvReply reply) {
+  private static boolean isFromSession(KvAnswer reply) {
     return reply.equals(LOCKED) || !(reply instanceof KvReply.Unavailable);
   }
 
-  private KvReply forCaller(KvReply reply) {
+  private KvAnswer forCaller(KvAnswer reply) {
     // The state machine drops a reply only after the client has confirmed it. If it was dropped anyway, the outcome of the write is unknown.
     boolean isUnknown = reply instanceof KvReply.OutcomeUnknown || (reply instanceof KvReply.SequenceSuperseded && !hasCallersStamp);
     return !isUnknown ? reply : attempts.onlyReads() ? new KvReply.Unavailable(KvReply.Reason.TIMED_OUT) : UNKNOWN;

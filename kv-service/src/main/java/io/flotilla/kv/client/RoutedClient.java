@@ -8,6 +8,7 @@ import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.kv.Claim;
 import io.flotilla.kv.Contender;
+import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvLimits;
@@ -31,6 +32,9 @@ import java.util.stream.Collectors;
  * client's session for the key's group. Limits the number and total size of the requests in progress. Thread-safe.
  */
 final class RoutedClient implements KvClient {
+  private static final KvReply USE_ASK =
+      new KvReply.Invalid("this request has a reply of its own; send it with ask instead of execute");
+
   private final CallContext context;
   private final KvSettings settings;
   private final ClusterDirectory directory;
@@ -63,18 +67,30 @@ final class RoutedClient implements KvClient {
 
   @Override
   public CompletionStage<KvReply> execute(KvRequest request) {
-    return executeAlone(request, Optional.empty(), new Turn(context));
+    return request instanceof KvRequest.WithOwnReply ? CompletableFuture.completedFuture(USE_ASK)
+        : ask(request).thenApply(KvAnswer::toReply);
   }
 
   @Override
   public CompletionStage<KvReply> execute(KvRequest.Write write, SessionStamp stamp) {
+    return write instanceof KvRequest.WithOwnReply ? CompletableFuture.completedFuture(USE_ASK)
+        : ask(write, stamp).thenApply(KvAnswer::toReply);
+  }
+
+  @Override
+  public CompletionStage<KvAnswer> ask(KvRequest request) {
+    return executeAlone(request, Optional.empty(), new Turn(context));
+  }
+
+  @Override
+  public CompletionStage<KvAnswer> ask(KvRequest.Write write, SessionStamp stamp) {
     boolean onlyReads = write instanceof KvRequest.Batch batch && batch.onlyReads();
     return executeAlone(write, onlyReads ? Optional.empty() : Optional.of(stamp), new Turn(context));
   }
 
   @Override
   public CompletionStage<KvReply> execute(KvRequest.Batch batch, Claim claim) {
-    return executeAlone(batch, Optional.empty(), new Turn(context).with(claim));
+    return executeAlone(batch, Optional.empty(), new Turn(context).with(claim)).thenApply(KvAnswer::toReply);
   }
 
   @Override
@@ -84,14 +100,14 @@ final class RoutedClient implements KvClient {
 
   /** Executes a request of a transaction, whose turn may last longer. */
   CompletionStage<KvReply> execute(KvRequest request, Turn turn, boolean yields) {
-    return execute(request, Optional.empty(), turn, yields);
+    return execute(request, Optional.empty(), turn, yields).thenApply(KvAnswer::toReply);
   }
 
-  private CompletionStage<KvReply> executeAlone(KvRequest request, Optional<SessionStamp> callersStamp, Turn turn) {
+  private CompletionStage<KvAnswer> executeAlone(KvRequest request, Optional<SessionStamp> callersStamp, Turn turn) {
     return execute(request, callersStamp, turn, false).whenComplete((_, _) -> turn.end());
   }
 
-  private CompletionStage<KvReply> execute(KvRequest request, Optional<SessionStamp> callersStamp, Turn turn, boolean yields) {
+  private CompletionStage<KvAnswer> execute(KvRequest request, Optional<SessionStamp> callersStamp, Turn turn, boolean yields) {
     Optional<KvReply> refusal = refusalOf(request);
     if (refusal.isPresent()) {
       return CompletableFuture.completedFuture(refusal.get());
@@ -106,17 +122,26 @@ final class RoutedClient implements KvClient {
   }
 
   /** Another group may serve the rest of a scan's range. A page without items would be useless to the caller. */
-  private CompletionStage<KvReply> skipEmptyPage(KvRequest request, KvReply reply) {
-    if (request instanceof KvRequest.Scan scan && reply instanceof KvReply.Scanned empty && empty.items().isEmpty() && empty.cursor().isPresent()) {
+  private CompletionStage<KvAnswer> skipEmptyPage(KvRequest request, KvAnswer reply) {
+    return switch (reply) {
       // The page stands for the keys of both groups, so only the lower revision is true for all of them.
-      return execute(scan.from(empty.cursor().get())).thenApply(next -> next instanceof KvReply.Scanned(var items, var cursor, var revision)
-          ? new KvReply.Scanned(items, cursor, Math.min(revision, empty.revision())) : next);
-    }
-    if (request instanceof KvRequest.ListKeys list && reply instanceof KvReply.Listed empty && empty.items().isEmpty() && empty.cursor().isPresent()) {
-      return execute(new KvRequest.ListKeys(list.scan().from(empty.cursor().get()), list.delimiter(), list.withValues()));
-    }
-    return request instanceof KvRequest.ScanLocks(var scan) && reply instanceof KvReply.LocksScanned(var items, var cursor) && items.isEmpty()
-        && cursor.isPresent() ? execute(new KvRequest.ScanLocks(scan.from(cursor.get()))) : CompletableFuture.completedFuture(reply);
+      case KvReply.Scanned empty when empty.items().isEmpty() && empty.cursor().isPresent() ->
+          askNextPage(request, empty.cursor().get()).thenApply(next -> next instanceof KvReply.Scanned(var items, var cursor, var revision)
+              ? new KvReply.Scanned(items, cursor, Math.min(revision, empty.revision())) : next);
+      case KvReply.Listed(var items, var cursor) when items.isEmpty() && cursor.isPresent() -> askNextPage(request, cursor.get());
+      case KvReply.LocksScanned(var items, var cursor) when items.isEmpty() && cursor.isPresent() -> askNextPage(request, cursor.get());
+      default -> CompletableFuture.completedFuture(reply);
+    };
+  }
+
+  private CompletionStage<KvAnswer> askNextPage(KvRequest request, String cursor) {
+    return ask(switch (request) {
+      case KvRequest.Scan scan -> scan.from(cursor);
+      case KvRequest.ReverseScan reverse -> reverse.from(cursor);
+      case KvRequest.ListKeys(var scan, var delimiter, var withValues) -> new KvRequest.ListKeys(scan.from(cursor), delimiter, withValues);
+      case KvRequest.ScanLocks(var scan) -> new KvRequest.ScanLocks(scan.from(cursor));
+      default -> throw new IllegalStateException("a page as the reply to " + request);
+    });
   }
 
   /** Refuses a request that every group would refuse, so that it costs the groups nothing. */

@@ -6,6 +6,7 @@ import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.kv.Claim;
 import io.flotilla.kv.Contender;
 import io.flotilla.kv.Key;
+import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
@@ -76,6 +77,16 @@ public final class CoordinationClient implements KvClient {
   @Override
   public CompletionStage<KvReply> execute(KvRequest.Batch batch, Claim claim) {
     return store.execute(batch, claim);
+  }
+
+  @Override
+  public CompletionStage<KvAnswer> ask(KvRequest request) {
+    return store.ask(request);
+  }
+
+  @Override
+  public CompletionStage<KvAnswer> ask(KvRequest.Write write, SessionStamp stamp) {
+    return store.ask(write, stamp);
   }
 
   @Override

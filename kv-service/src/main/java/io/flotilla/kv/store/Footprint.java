@@ -28,6 +28,8 @@ record Footprint(List<Span> written, List<Span> read) {
       case KvRequest.Read read when read.consistency() == KvRequest.Consistency.STALE -> NONE;
       case KvRequest.Get get -> reading(Span.only(get.key().utf8()));
       case KvRequest.Scan scan -> reading(Span.of(scan));
+      case KvRequest.ReverseScan reverse -> reading(Span.of(reverse));
+      case KvRequest.DeleteRange deletion -> writing(Span.covering(deletion.range()));
       case KvRequest.ListKeys list -> of(list.scan());
       case KvRequest.Put put when put.lifetime() instanceof Lifetime.Leased -> of(new KvRequest.Batch(List.of(put)));
       case KvRequest.KeyWrite write -> writing(Span.only(write.key().utf8()));

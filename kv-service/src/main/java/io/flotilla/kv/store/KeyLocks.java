@@ -2,6 +2,7 @@ package io.flotilla.kv.store;
 
 import io.flotilla.codec.Level;
 import io.flotilla.kv.Claim;
+import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvResult;
@@ -86,7 +87,7 @@ final class KeyLocks {
   }
 
   /** After a failed check, the client needs time to read the keys again. Otherwise faster writers could fail its checks forever. */
-  void onAnswered(Claim claim, Footprint footprint, KvReply reply) {
+  void onAnswered(Claim claim, Footprint footprint, KvAnswer reply) {
     if (claim.reruns() && reply instanceof KvReply.CheckFailed) {
       reserve(claim, footprint, true);
     }

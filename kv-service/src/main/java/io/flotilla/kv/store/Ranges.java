@@ -84,6 +84,12 @@ final class Ranges {
         .map(Map.Entry::getKey);
   }
 
+  /** The lowest start from which this group serves all keys up to {@code last}. It must serve that key. */
+  byte[] servedFrom(byte[] last) {
+    return byStart.headMap(last, true).reversed().entrySet().stream().takeWhile(range -> range.getValue().isServed())
+        .map(Map.Entry::getKey).toList().getLast();
+  }
+
   static byte[] utf8(String key) {
     return key.getBytes(StandardCharsets.UTF_8);
   }

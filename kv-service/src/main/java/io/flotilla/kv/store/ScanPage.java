@@ -27,13 +27,17 @@ final class ScanPage<T> {
   }
 
   static Optional<KvReply> refusalOf(KvRequest.Scan scan) {
+    byte[] from = scan.firstKey();
+    return refusalOf(scan, scan.cursor().isEmpty() || (ScanCursor.nextKey(scan.cursor().get()).isPresent()
+        && scan.reaches(from) && Arrays.compareUnsigned(from, scan.firstKeyOfAll()) >= 0));
+  }
+
+  static Optional<KvReply> refusalOf(KvRequest.Scan scan, boolean hasValidCursor) {
     if (scan.limit() < 1 || scan.limit() > KvLimits.MAX_SCAN_ITEMS) {
       return Optional.of(new KvReply.Invalid("limit must be from 1 to %d, not %d".formatted(KvLimits.MAX_SCAN_ITEMS, scan.limit())));
     }
-    byte[] from = scan.firstKey();
-    return scan.cursor()
-        .filter(cursor -> ScanCursor.nextKey(cursor).isEmpty() || !scan.reaches(from) || Arrays.compareUnsigned(from, scan.firstKeyOfAll()) < 0)
-        .map(_ -> new KvReply.Invalid("cursor must come from an earlier page of the same scan"));
+    return hasValidCursor ? Optional.empty()
+        : Optional.of(new KvReply.Invalid("cursor must come from an earlier page of the same scan"));
   }
 
   /** Offers the next item in key order. Returns whether the page takes more. */

@@ -1,7 +1,7 @@
 package io.flotilla.kv.store;
 
 import io.flotilla.kv.CopyPage;
-import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvReply.SequenceSuperseded;
 import io.flotilla.kv.KvResult;
 import io.flotilla.kv.SessionStamp;
@@ -32,7 +32,7 @@ final class Sessions {
   /**
    * Returns the stored reply if the command was applied before. Otherwise applies it.
    *
-   * @param apply applies the command and returns its result. Only a reply is stored, because the client repeats the command after any other result
+   * @param apply applies the command and returns its result. Only an answer is stored, because the client repeats the command after any other result
    */
   byte[] once(WriteCommand command, long timeMillis, Supplier<KvResult> apply) {
     forget(timeMillis - command.bounds().sessionTimeoutMillis(), 0);
@@ -51,7 +51,7 @@ final class Sessions {
     } else if (answer == null) {
       KvResult result = apply.get();
       answer = KvResult.CODEC.encode(result);
-      if (result instanceof KvReply) {
+      if (result instanceof KvAnswer) {
         session.keep(sequence, answer);
       }
     }

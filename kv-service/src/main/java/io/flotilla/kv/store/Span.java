@@ -3,6 +3,7 @@ package io.flotilla.kv.store;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.KvRequest;
+import io.flotilla.kv.ReverseCursor;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -34,6 +35,10 @@ record Span(byte[] start, byte[] end) {
     return new Span(scan.firstKey(), scan.end().filter(end -> Arrays.compareUnsigned(end, afterPrefix) < 0).orElse(afterPrefix));
   }
 
+  static Span of(KvRequest.ReverseScan reverse) {
+    return new Span(reverse.scan().firstKeyOfAll(), ReverseCursor.endOfPage(reverse.scan()));
+  }
+
   /** For reading records: unlike {@link #of(KeyRange)}, this misses no key that is not UTF-8. */
   static Span covering(KeyRange range) {
     return new Span(Ranges.utf8(range.start()), range.end().isEmpty() ? ABOVE_ANY_BYTES : Ranges.utf8(range.end()));
@@ -42,6 +47,11 @@ record Span(byte[] start, byte[] end) {
   /** The same for {@link #of(KvRequest.Scan)}. */
   static Span covering(KvRequest.Scan scan) {
     return new Span(scan.firstKey(), lower(scan.end().orElse(ABOVE_ANY_BYTES), after(scan.prefix())));
+  }
+
+  /** The same for a reverse scan, whose cursor must be valid. */
+  static Span covering(KvRequest.ReverseScan reverse) {
+    return reverse.scan().cursor().isPresent() ? of(reverse) : covering(reverse.scan());
   }
 
   /** The lowest bytes above all keys with this prefix. */

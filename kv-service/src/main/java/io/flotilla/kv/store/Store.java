@@ -5,7 +5,9 @@ import io.flotilla.codec.Level;
 import io.flotilla.kv.BackupState;
 import io.flotilla.kv.Change;
 import io.flotilla.kv.Claim;
+import io.flotilla.kv.GroupReplies;
 import io.flotilla.kv.Key;
+import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvResult;
@@ -104,7 +106,7 @@ final class Store {
   }
 
   /** Executes a request if the group serves all its keys, and no transaction is in its way. */
-  private KvResult ifFree(KvRequest request, Optional<Claim> claim, Supplier<KvReply> execute) {
+  private KvResult ifFree(KvRequest request, Optional<Claim> claim, Supplier<KvAnswer> execute) {
     if (isClosed()) {
       return new KvResult.TryLater();
     }
@@ -116,7 +118,7 @@ final class Store {
     }
     Footprint footprint = Footprint.of(request);
     return keyLocks.admitOrReserve(claim.get(), footprint, false).orElseGet(() -> {
-      KvReply reply = execute.get();
+      KvAnswer reply = execute.get();
       keyLocks.onAnswered(claim.get(), footprint, reply);
       return reply;
     });
@@ -134,10 +136,11 @@ final class Store {
     return !(write instanceof KvRequest.Batch batch) || batch.checkedRanges().stream().allMatch(range -> ranges.served(range).contains(range));
   }
 
-  private KvReply execute(KvRequest.Write write, SessionStamp stamp, long maxValueBytes) {
+  private KvAnswer execute(KvRequest.Write write, SessionStamp stamp, long maxValueBytes) {
     return switch (write) {
       case KvRequest.KeyWrite single -> newRun(maxValueBytes, Optional.of(stamp)).execute(single);
       case KvRequest.Batch batch -> newRun(maxValueBytes, Optional.of(stamp)).execute(batch);
+      case KvRequest.DeleteRange deletion -> new RangeDeletion(this, deletion).execute();
       case KvRequest.Grant(var key, Lifetime.Ttl(var ttl, var owner)) -> new KvReply.Granted(leases.grant(leases.newId(key, owner, stamp, 0), ttl).id(), ttl);
       case KvRequest.KeepAlive(var ids) -> new KvReply.Renewed(ids.stream().map(id -> leases.find(id).map(leases::renew).map(StoredLease::ttl)).toList());
       case KvRequest.Revoke(var id) -> withLease(id, lease -> end(lease, Change.Reason.REVOKED));
@@ -147,10 +150,13 @@ final class Store {
     };
   }
 
-  private KvReply answer(KvRequest.Read read) {
+  private KvAnswer answer(KvRequest.Read read) {
     return switch (read) {
       case KvRequest.Get get -> records.get(get);
       case KvRequest.Scan scan -> ScanPage.refusalOf(scan).orElseGet(() -> records.scan(scan, ranges));
+      // Otherwise the scan would work or fail depending on the version of the leader's node.
+      case KvRequest.ReverseScan _ when level.getAsInt() == Level.FIRST -> GroupReplies.NEEDS_UPGRADE;
+      case KvRequest.ReverseScan reverse -> new ReversePage(this, reverse).read();
       case KvRequest.ListKeys list -> ScanPage.refusalOf(list.scan()).orElseGet(() -> new KeyListing(this, list).read());
       case KvRequest.ReadingBatch(var batch, var maxBytes) -> newRun(maxBytes, Optional.empty()).execute(batch);
       case KvRequest.GetPlace(var lock, var id) -> withLease(id, lease -> locks.placeOf(lease, lock));

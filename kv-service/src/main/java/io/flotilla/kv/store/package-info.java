@@ -7,7 +7,8 @@
  * <p>In the store, a write goes through {@code BatchRun} to {@code Records} and its {@code TreeStore}. That is a tree in memory with cheap
  * consistent views. In a large store, it has only the latest changes, as a {@code Layer} above {@code DiskRecords}, and {@code MergedScan} reads
  * them together. {@code Leases} and {@code Locks} stand beside the records. All of them report their changes to {@code Revisions}, which adds them to the
- * {@code History}. {@code ChangesReader} reads the history for watchers.
+ * {@code History}. {@code ChangesReader} reads the history for watchers. {@code RangeDeletion} and {@code ReversePage} each make one page of
+ * a range.
  *
  * <p>A lease expires in three steps. {@code KvStateMachine.alarm} names the next deadline. {@code RaftPeer.onTimerFired} then proposes
  * {@code CheckDeadlines}. {@code Store.expireLeases} ends the lease.

@@ -2,6 +2,7 @@ package io.flotilla.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.codec.Level;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvReply.Item;
 import io.flotilla.kv.KvReply.Scanned;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,23 +61,31 @@ class AgainstModelTest {
   }
 
   private static void compare(Machine machine, ObviousModel model, RandomRequests requests, int writes) {
+    machine.machine.useLevel(Level.HIGHEST);
     for (int i = 0; i < writes; i++) {
+      if (i % 20 == 0) {
+        KvRequest.DeleteRange deletion = requests.deleteRange();
+        assertThat(machine.ask(deletion)).isEqualTo(model.delete(deletion));
+      }
       Write write = requests.write();
       assertThat(machine.apply(write)).isEqualTo(model.apply(write, Machine.BOUNDS.maxValueBytes()));
       switch (requests.read()) {
         case Get get -> assertThat(KvReply.CODEC.encode(machine.query(get))).isEqualTo(KvReply.CODEC.encode(model.get(get)));
-        case Scan scan -> assertThat(bytesOf(scanAll(machine, scan))).isEqualTo(bytesOf(model.scanAll(scan)));
+        case Scan scan -> {
+          List<Item> items = model.scanAll(scan);
+          assertThat(bytesOf(scanAll(machine, scan, page -> page))).isEqualTo(bytesOf(items));
+          assertThat(bytesOf(scanAll(machine, scan, KvRequest.ReverseScan::new))).isEqualTo(bytesOf(items.reversed()));
+        }
         case KvRequest.Read other -> throw new AssertionError("the model cannot answer " + other);
       }
     }
   }
 
-  private static List<Item> scanAll(Machine machine, Scan scan) {
+  private static List<Item> scanAll(Machine machine, Scan scan, Function<Scan, KvRequest.Read> direction) {
     List<Item> items = new ArrayList<>();
     Optional<String> cursor = Optional.empty();
     do {
-      Scanned page = (Scanned) machine.query(new Scan(scan.prefix(), scan.start(), scan.end(), scan.limit(), cursor,
-          scan.consistency()));
+      Scanned page = (Scanned) machine.query(direction.apply(cursor.map(scan::from).orElse(scan)));
       items.addAll(page.items());
       cursor = page.cursor();
     } while (cursor.isPresent());

@@ -64,6 +64,16 @@ final class Machine {
     return decoded(applyRaw(KvCommand.CODEC.encode(command)));
   }
 
+  /** Like {@link #apply(Write)}, for a write whose result may be no {@link KvReply}. */
+  KvResult ask(Write write) {
+    long next = sequence++;
+    return ask(new WriteCommand(new SessionStamp(SESSION, next), next, BOUNDS, write));
+  }
+
+  KvResult ask(WriteCommand command) {
+    return KvResult.CODEC.decodeTrusted(applyRaw(KvCommand.CODEC.encode(command)));
+  }
+
   Vote vote(VoteCommand command) {
     return Vote.Reply.CODEC.decodeTrusted(applyRaw(KvCommand.CODEC.encode(command))).vote();
   }

@@ -14,11 +14,13 @@ import io.flotilla.kv.KvRequest.Append;
 import io.flotilla.kv.KvRequest.Batch;
 import io.flotilla.kv.KvRequest.Condition;
 import io.flotilla.kv.KvRequest.Delete;
+import io.flotilla.kv.KvRequest.DeleteRange;
 import io.flotilla.kv.KvRequest.Get;
 import io.flotilla.kv.KvRequest.KeyWrite;
 import io.flotilla.kv.KvRequest.Put;
 import io.flotilla.kv.KvRequest.Scan;
 import io.flotilla.kv.KvRequest.Write;
+import io.flotilla.kv.RangeDeleted;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -87,6 +89,14 @@ final class ObviousModel {
     revision = nextRevision;
     records.put(write.key(), new Versioned(value.toByteArray(), version + 1, revision, 0, Optional.empty()));
     return new Written(version + 1, revision, value.size());
+  }
+
+  RangeDeleted delete(DeleteRange deletion) {
+    List<Key> keys = records.keySet().stream().filter(key -> deletion.range().contains(key.utf8())).toList();
+    int deleted = Math.min(keys.size(), deletion.limit());
+    keys.subList(0, deleted).forEach(records::remove);
+    revision += deleted > 0 ? 1 : 0;
+    return new RangeDeleted(deleted, Optional.of(deletion.range()).filter(_ -> deleted < keys.size()), revision);
   }
 
   private static ConditionFailed failed(Versioned current, int write) {
