@@ -23,7 +23,7 @@ class UseClient {
 
     IO.println("written: " + keys.putKey("a/b", value, 0L, null, null, null, null, null, null).getVersion());
     IO.println("read: " + HexFormat.of().formatHex(Files.readAllBytes(keys.getKey("a/b", null, null, null).toPath())));
-    for (KeyItem item : keys.scanKeys("a/", null, null, null, null, null, null, null, null).getItems()) {
+    for (KeyItem item : keys.scanKeys("a/", null, null, null, null, null, null, null, null, null).getItems()) {
       IO.println("scanned: " + item.getKey() + " " + HexFormat.of().formatHex(item.getValue()));
     }
     try {

@@ -180,6 +180,10 @@ paths:
             With `true`, a page ends at the end of its shard at the latest, may be empty, and has a `check`.
             Not together with `delimiter` or `values=none`.
           schema: {type: boolean, default: false}
+        - name: reverse
+          in: query
+          description: With `true`, the same range from its last key down. Not together with `delimiter` or `checkable`.
+          schema: {type: boolean, default: false}
       responses:
         '200':
           description: One page.
@@ -188,7 +192,36 @@ paths:
               schema: {$ref: '#/components/schemas/KeyPage'}
         '409':
           $ref: '#/components/responses/Conflict'
-          description: With `checkable`, too many keys in a row are not valid UTF-8.
+          description: With `checkable`, too many keys in a row are not valid UTF-8. With `reverse`, the cluster is at level 1.
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteKeys
+      tags: [keys]
+      summary: Delete a page of a range of keys
+      description: |
+        Give `prefix`, or both `start` and `end`. Repeat the request with its `cursor` until that is null. Each page is
+        atomic, but several pages together are not.
+      security: [token: [write]]
+      parameters:
+        - $ref: '#/components/parameters/Prefix'
+        - {name: start, in: query, schema: {type: string}, description: The first key (included).}
+        - {name: end, in: query, schema: {type: string}, description: The end of the range (excluded).}
+        - name: limit
+          in: query
+          description: The most keys. A page may have fewer, even if more follow.
+          schema: {type: integer, minimum: 1, maximum: 10000, default: 1000}
+        - $ref: '#/components/parameters/Cursor'
+        - $ref: '#/components/parameters/Session'
+        - $ref: '#/components/parameters/Sequence'
+      responses:
+        '200':
+          description: One page is deleted.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DeletedPage'}
+        '409':
+          $ref: '#/components/responses/WriteConflict'
+          description: The cluster is at level 1, or the sequence number is outdated.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/batch:
@@ -376,6 +409,13 @@ components:
       required: [deleted, revision]
       properties:
         deleted: {type: boolean, description: False if the key was absent.}
+        revision: {$ref: '#/components/schemas/Revision'}
+    DeletedPage:
+      type: object
+      required: [deleted, cursor, revision]
+      properties:
+        deleted: {type: integer, description: The number of keys. It may be 0 even if there is a cursor.}
+        cursor: {$ref: '#/components/schemas/Cursor'}
         revision: {$ref: '#/components/schemas/Revision'}
     KeyPage:
       type: object

@@ -37,6 +37,12 @@ public record Caller(String name, String tokenId, Permissions permissions, Suppl
     }
   }
 
+  public void checkWriteRange(String place, KeyRange range) {
+    if (!permissions.mayWrite(range)) {
+      throw forbidden(place, "write for all keys in " + range);
+    }
+  }
+
   public boolean mayStillRead(KeyRange range) {
     return latest.get().filter(now -> now.permissions.mayRead(range)).isPresent();
   }

@@ -3,11 +3,13 @@ package io.flotilla.http;
 import io.flotilla.kv.Check;
 import io.flotilla.kv.Decimal;
 import io.flotilla.kv.Key;
+import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvRequest.Condition;
 import io.flotilla.kv.LeaseId;
+import io.flotilla.kv.RangeDeleted;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.Sum;
 import java.time.Duration;
@@ -93,6 +95,25 @@ final class FakeStore implements KvClient {
   }
 
   @Override
+  public CompletionStage<KvAnswer> ask(KvRequest request) {
+    return execute(request).thenApply(reply ->
+        request instanceof KvRequest.DeleteRange deletion && scripted.isEmpty() ? delete(deletion) : reply);
+  }
+
+  @Override
+  public CompletionStage<KvAnswer> ask(KvRequest.Write write, SessionStamp stamp) {
+    stamps.add(stamp);
+    return ask(write);
+  }
+
+  private synchronized KvAnswer delete(KvRequest.DeleteRange deletion) {
+    List<Key> keys = entries.keySet().stream().filter(key -> deletion.range().contains(key.utf8())).toList();
+    int deleted = Math.min(keys.size(), deletion.limit());
+    keys.subList(0, deleted).forEach(entries::remove);
+    return new RangeDeleted(deleted, Optional.of(deletion.range()).filter(_ -> deleted < keys.size()), revisions.incrementAndGet());
+  }
+
+  @Override
   public void close() {
     entries.clear();
   }
@@ -111,6 +132,7 @@ final class FakeStore implements KvClient {
         yield entry == null ? new KvReply.NotFound() : new KvReply.Found(entry.value, entry.version, entry.revision);
       }
       case KvRequest.Scan scan -> scan(scan);
+      case KvRequest.ReverseScan(var scan, _) -> scan(scan);
       case KvRequest.GetRevision get -> new KvReply.AtRevision(get.range(), revisions.get());
       case KvRequest.Grant grant -> new KvReply.Granted(new LeaseId(grant.key().unit(), 1, ""), Duration.ofSeconds(1));
       case KvRequest.GetLock get -> new KvReply.LockState(get.key(), 0, List.of());

@@ -3,7 +3,6 @@ package io.flotilla.cluster.access;
 import io.flotilla.cluster.sharding.KeyRange;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * What a name may do. {@code admin} includes everything else.
@@ -26,6 +25,15 @@ public record Permissions(List<String> read, List<String> write, boolean operate
 
   /** The range must lie within one prefix. Results are not filtered, because a partial list would look complete. */
   public boolean mayRead(KeyRange range) {
-    return admin || Stream.concat(read.stream(), write.stream()).anyMatch(prefix -> KeyRange.prefix(prefix).intersect(range).equals(Optional.of(range)));
+    return mayWrite(range) || isWithinOne(read, range);
+  }
+
+  /** The range must lie within one prefix. */
+  public boolean mayWrite(KeyRange range) {
+    return admin || isWithinOne(write, range);
+  }
+
+  private static boolean isWithinOne(List<String> prefixes, KeyRange range) {
+    return prefixes.stream().anyMatch(prefix -> KeyRange.prefix(prefix).intersect(range).equals(Optional.of(range)));
   }
 }

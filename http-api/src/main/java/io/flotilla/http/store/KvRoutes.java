@@ -46,6 +46,7 @@ final class KvRoutes {
         Route.post("/v1/kv/{key...}/append", Need.WRITE, this::append).asLoad(),
         Route.post("/v1/kv/{key...}/add", Need.WRITE, this::add).asLoad(),
         Route.get("/v1/kv", Need.READ, this::scan).asLoad(),
+        Route.delete("/v1/kv", Need.WRITE, this::deleteRange).asLoad(),
         Route.post("/v1/batch", Need.READ, this::batch).asLoad(),
         Route.get("/v1/transactions", Need.OPERATE, this::transactions));
   }
@@ -100,7 +101,7 @@ final class KvRoutes {
 
   private CompletionStage<HttpResponse> scan(Call call) {
     QueryParameters query = call.query("prefix", "start", "end", "limit", "cursor", "consistency", "delimiter", "values",
-        "checkable");
+        "checkable", "reverse");
     KvRequest.Scan scan = query.scan();
     StoreAccess.checkScan(call.caller(), scan);
     String delimiter = query.string("delimiter").orElse("");
@@ -108,7 +109,13 @@ final class KvRoutes {
     if (!values.equals("all") && !values.equals("none")) {
       throw Problem.badRequest("query parameter values: must be all or none, not '%s'".formatted(values)).refused();
     }
-    if (isCheckable(query)) {
+    if (isSet(query, "reverse")) {
+      if (!delimiter.isEmpty() || isSet(query, "checkable")) {
+        throw Problem.badRequest("query parameter reverse: must not be combined with delimiter or checkable").refused();
+      }
+      return reverseScan(new KvRequest.ReverseScan(scan, values.equals("all")));
+    }
+    if (isSet(query, "checkable")) {
       if (!delimiter.isEmpty() || values.equals("none")) {
         throw Problem.badRequest("query parameter checkable: must not be combined with delimiter or values=none").refused();
       }
@@ -120,12 +127,25 @@ final class KvRoutes {
         : client.execute(new KvRequest.ListKeys(scan, delimiter, values.equals("all"))).thenApply(StoreAnswers::of).thenApply(reads::counted);
   }
 
-  private static boolean isCheckable(QueryParameters query) {
-    String text = query.string("checkable").orElse("false");
+  private CompletionStage<HttpResponse> reverseScan(KvRequest.ReverseScan scan) {
+    return client.execute(scan)
+        .thenApply(reply -> scan.withValues() ? StoreAnswers.ofRead(reply, reads) : reads.counted(StoreAnswers.of(reply)));
+  }
+
+  private static boolean isSet(QueryParameters query, String flag) {
+    String text = query.string(flag).orElse("false");
     if (!text.equals("true") && !text.equals("false")) {
-      throw Problem.badRequest("query parameter checkable: must be true or false, not '%s'".formatted(text)).refused();
+      throw Problem.badRequest("query parameter %s: must be true or false, not '%s'".formatted(flag, text)).refused();
     }
     return text.equals("true");
+  }
+
+  private CompletionStage<HttpResponse> deleteRange(Call call) {
+    KvRequest.DeleteRange page = RangeDeletions.of(call.caller(), call.query("prefix", "start", "end", "limit", "cursor"));
+    WriteHeaders headers = WriteHeaders.of(call);
+    headers.checkUnconditional("not allowed for a range; use a batch with a check");
+    return headers.stamp().map(stamp -> client.ask(page, stamp)).orElseGet(() -> client.ask(page))
+        .thenApply(RangeDeletions::responseTo);
   }
 
   private CompletionStage<HttpResponse> batch(Call call) {
