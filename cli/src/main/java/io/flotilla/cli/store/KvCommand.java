@@ -12,6 +12,7 @@ import io.flotilla.cli.transfer.ExportCommand;
 import io.flotilla.cli.transfer.ImportCommand;
 import io.flotilla.kv.Decimal;
 import io.flotilla.kv.Key;
+import io.flotilla.terminal.Interruption;
 import io.flotilla.terminal.Terminal;
 import io.flotilla.text.Printable;
 import io.flotilla.text.RawText;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.StringJoiner;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -85,6 +87,26 @@ public final class KvCommand {
         headers.put("If-None-Match", "*");
       }
       return headers;
+    }
+  }
+
+  /** The keys that a deletion removes. No part may be empty, or an unset variable in a script would widen the range. */
+  static final class Range {
+    @Option(names = "--prefix", paramLabel = "P", converter = KeyText.class, description = "all keys with this prefix")
+    private String prefix;
+
+    @Option(names = "--start", paramLabel = "KEY", converter = KeyText.class, description = "the keys from this one on")
+    private String start;
+
+    @Option(names = "--end", paramLabel = "KEY", converter = KeyText.class, description = "the keys before this one")
+    private String end;
+
+    private boolean isBounded() {
+      return prefix != null || (start != null && end != null);
+    }
+
+    private String query() {
+      return rangeQuery(prefix, start, end).toString();
     }
   }
 
@@ -185,12 +207,29 @@ public final class KvCommand {
     return write(common, new Request("POST", keyPath(key) + "/add" + query, Map.of(), NO_BODY));
   }
 
-  @Command(name = "delete", mixinStandardHelpOptions = true, description = "Removes a key.")
-  int delete(@Mixin Common common, @ArgGroup Condition condition, @Parameters(paramLabel = "KEY", converter = KeyText.class) String key)
-      throws IOException {
+  @Command(name = "delete", mixinStandardHelpOptions = true, description = "Removes a key, or a range of keys.",
+      footer = {"", "A range is deleted page by page, so it is not atomic. If the command stops, run it again.",
+        "Example: delete --prefix log/"})
+  int delete(@Mixin Common common, @ArgGroup Condition condition, @Mixin Range range,
+      @Parameters(index = "0", arity = "0..1", paramLabel = "KEY", converter = KeyText.class) String key)
+      throws IOException, InterruptedException {
+    if (key == null && condition == null && range.isBounded()) {
+      return deleteRange(common, range);
+    }
+    if (key == null || !range.query().isEmpty()) {
+      throw new ParameterException(spec.subcommands().get("delete"),
+          "give a KEY, or --prefix, or both --start and --end; only a KEY can have a condition");
+    }
     String query = condition == null ? "" : condition.query();
     Map<String, String> headers = condition == null ? Map.of() : condition.headers();
     return write(common, new Request("DELETE", keyPath(key) + query, headers, NO_BODY));
+  }
+
+  private int deleteRange(Common common, Range range) throws IOException, InterruptedException {
+    RangeDeletion deletion = new RangeDeletion(common.endpoints.open(), range.query(), spec.commandLine().getErr());
+    OptionalLong deleted = Interruption.reaching(deletion::run);
+    deleted.ifPresent(keys -> out().println(common.json ? JSON.createObjectNode().put("deleted", keys) : "deleted " + keys));
+    return deleted.isPresent() ? 0 : 1;
   }
 
   @Command(name = "get", mixinStandardHelpOptions = true, description = "Prints a key's value. Unless the output is a terminal, it has exactly the value's bytes.")
@@ -223,28 +262,29 @@ public final class KvCommand {
       @Option(names = "--start", paramLabel = "KEY", description = "only from this key on") String start,
       @Option(names = "--end", paramLabel = "KEY", description = "only before this key") String end,
       @Option(names = "--limit", defaultValue = "100", paramLabel = "N", description = "maximum number of keys (default: ${DEFAULT-VALUE})")
-          int limit) throws IOException {
+          int limit,
+      @Option(names = "--reverse", description = "from the last key down") boolean reverse) throws IOException {
     if (limit < 1) {
       throw new ParameterException(spec.commandLine(), "--limit = " + limit + ": must be at least 1");
     }
     Endpoints endpoints = common.endpoints.open();
-    StringJoiner range = new StringJoiner("&");
-    addParameter(range, "prefix", prefix);
-    addParameter(range, "start", start);
-    addParameter(range, "end", end);
+    StringJoiner range = rangeQuery(prefix, start, end);
+    addParameter(range, "reverse", reverse ? "true" : "");
     String cursor = null;
+    String lastKey = "";
     int left = limit;
     do {
       JsonNode page = page(endpoints, range, cursor, Math.min(left, PAGE_ITEMS));
       for (JsonNode item : page.path("items")) {
         printItem(item, common.json);
+        lastKey = item.path("key").asText();
         left--;
       }
       cursor = page.path("cursor").asText(null);
     } while (cursor != null && left > 0);
     for (JsonNode next : cursor == null ? List.<JsonNode>of() : page(endpoints, range, cursor, 1).path("items")) {
-      spec.commandLine().getErr().println("More keys follow after these %d. Raise --limit, or continue with --start '%s'."
-          .formatted(limit, Printable.line(next.path("key").asText())));
+      spec.commandLine().getErr().println("More keys follow after these %d. Raise --limit, or continue with %s '%s'."
+          .formatted(limit, reverse ? "--end" : "--start", Printable.line(reverse ? lastKey : next.path("key").asText())));
     }
     return 0;
   }
@@ -291,6 +331,14 @@ public final class KvCommand {
 
   private static String keyPath(String key) {
     return "/v1/kv/" + Endpoints.encode(key);
+  }
+
+  private static StringJoiner rangeQuery(String prefix, String start, String end) {
+    StringJoiner query = new StringJoiner("&");
+    addParameter(query, "prefix", prefix);
+    addParameter(query, "start", start);
+    addParameter(query, "end", end);
+    return query;
   }
 
   private static void addParameter(StringJoiner query, String name, String value) {

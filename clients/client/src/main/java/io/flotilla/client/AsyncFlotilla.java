@@ -64,6 +64,16 @@ public final class AsyncFlotilla {
     return transport.send(Operation.delete(key).request(Result::wasDeleted));
   }
 
+  /** See {@link Flotilla#deletePrefix}. */
+  public CompletableFuture<Long> deletePrefix(String prefix) {
+    return RangeDeletion.ofPrefix(transport, prefix);
+  }
+
+  /** See {@link Flotilla#deleteRange}. */
+  public CompletableFuture<Long> deleteRange(String start, String end) {
+    return RangeDeletion.ofRange(transport, start, end);
+  }
+
   /** See {@link Flotilla#execute(Operation)}. */
   public CompletableFuture<Result> execute(Operation operation) {
     return transport.send(operation.request(Function.identity()));

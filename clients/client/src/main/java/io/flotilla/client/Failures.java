@@ -9,8 +9,9 @@ import java.util.concurrent.CompletionException;
 
 /** Makes the exceptions of the API, and tells them apart. */
 final class Failures {
-  /** How a node of level 1 refuses a checkable scan, and an add in a batch. */
-  private static final List<String> UNKNOWN_AT_LEVEL_1 = List.of("unknown parameter 'checkable'", "delete, get, not 'add'");
+  /** How a node of level 1 refuses a checkable or reverse scan, and an add in a batch. */
+  private static final List<String> UNKNOWN_AT_LEVEL_1 =
+      List.of("unknown parameter 'checkable'", "unknown parameter 'reverse'", "delete, get, not 'add'");
 
   private Failures() {}
 
@@ -36,7 +37,8 @@ final class Failures {
   }
 
   private static String explained(String message, Answer answer) {
-    boolean isUnknown = answer.lacksRoute() || (answer.status() == 400 && UNKNOWN_AT_LEVEL_1.stream().anyMatch(message::contains));
+    boolean isUnknown = answer.lacksRoute() || answer.status() == 405
+        || (answer.status() == 400 && UNKNOWN_AT_LEVEL_1.stream().anyMatch(message::contains));
     return isUnknown ? message + ". If the node is older than this client, upgrade the cluster" : message;
   }
 

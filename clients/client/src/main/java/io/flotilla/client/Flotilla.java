@@ -96,6 +96,21 @@ public final class Flotilla implements AutoCloseable {
   }
 
   /**
+   * Deletes all keys with the prefix, which must not be empty, and returns their number. It deletes one page after
+   * another, so it is not atomic. The time limit applies to each page.
+   *
+   * @throws OutcomeUnknownException if some keys may be deleted. Call again to delete the rest
+   */
+  public long deletePrefix(String prefix) {
+    return awaitWrite(async.deletePrefix(prefix));
+  }
+
+  /** Like {@link #deletePrefix}, for the keys from {@code start} on that are before {@code end}. */
+  public long deleteRange(String start, String end) {
+    return awaitWrite(async.deleteRange(start, end));
+  }
+
+  /**
    * Executes an operation that may have a condition, a lease or bounds.
    *
    * @throws ConditionFailedException if the condition does not hold

@@ -37,6 +37,11 @@ public final class Scan {
     return with("end", Keys.checked(end));
   }
 
+  /** The same keys, from the last one down. {@link #from} still names the lowest key. */
+  public Scan reversed() {
+    return with("reverse", true);
+  }
+
   /** A page has at most so many keys, from 1 to 10,000. The default is 100. */
   public Scan withLimit(int limit) {
     return with("limit", limit);

@@ -3,6 +3,7 @@ package io.flotilla.kv.coordination;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.Claim;
 import io.flotilla.kv.Contender;
 import io.flotilla.kv.Key;
@@ -12,6 +13,7 @@ import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.Lifetime;
+import io.flotilla.kv.RangeDeleted;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.Topic;
 import io.flotilla.kv.WatchId;
@@ -92,6 +94,32 @@ public final class CoordinationClient implements KvClient {
   @Override
   public Contender newContender() {
     return store.newContender();
+  }
+
+  // Ranges
+
+  /**
+   * Deletes all keys of the range, and returns their number. It sends one {@link KvRequest.DeleteRange} after another,
+   * so it is not atomic. If the result fails, some keys may be deleted, and the same call deletes the rest. If the
+   * caller cancels the result, no further page is sent.
+   */
+  public CompletableFuture<Long> deleteRange(KeyRange range) {
+    CompletableFuture<Long> result = new CompletableFuture<>();
+    deletePages(range, 0, result);
+    return result;
+  }
+
+  private void deletePages(KeyRange range, long keysBefore, CompletableFuture<Long> result) {
+    ask(new KvRequest.DeleteRange(range)).whenComplete((answer, failure) -> {
+      if (!(answer instanceof RangeDeleted page)) {
+        result.completeExceptionally(failure != null ? failure : new CoordinationException(
+            "the deletion has stopped after at least %d keys".formatted(keysBefore), KvAnswer.toReply(answer)));
+      } else if (page.rest().isEmpty()) {
+        result.complete(keysBefore + page.deleted());
+      } else if (!result.isDone()) {
+        deletePages(page.rest().get(), keysBefore + page.deleted(), result);
+      }
+    });
   }
 
   // Transactions

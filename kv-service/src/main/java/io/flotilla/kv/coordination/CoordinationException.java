@@ -2,7 +2,7 @@ package io.flotilla.kv.coordination;
 
 import io.flotilla.kv.KvReply;
 
-/** A lease, lock or watch could not be obtained, or cannot continue. */
+/** A lease, lock or watch could not be obtained, or cannot continue. Or the deletion of a range has stopped. */
 public final class CoordinationException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

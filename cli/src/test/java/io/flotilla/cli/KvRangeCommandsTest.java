@@ -1,0 +1,111 @@
+package io.flotilla.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests {@code kv delete} for a range and {@code kv scan --reverse}, with a fake node. */
+class KvRangeCommandsTest {
+  private static final String FIRST_PAGE = "200 {'deleted':1000,'cursor':'c'}";
+
+  private final CapturedCommandLine flotilla = new CapturedCommandLine();
+  /** Method, target and sequence number. */
+  private final List<String> requests = new CopyOnWriteArrayList<>();
+  private final Queue<String> answers = new ConcurrentLinkedQueue<>();
+  private HttpServer node;
+
+  @BeforeEach
+  void startNode() throws IOException {
+    node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    node.createContext("/", this::answer);
+    node.start();
+  }
+
+  @AfterEach
+  void stopNode() {
+    node.stop(0);
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
+        + exchange.getRequestHeaders().getFirst("Flotilla-Sequence"));
+    String[] answer = answers.remove().split(" ", 2);
+    byte[] body = answer[1].replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+    exchange.sendResponseHeaders(Integer.parseInt(answer[0]), body.length);
+    exchange.getResponseBody().write(body);
+    exchange.close();
+  }
+
+  private int run(String line, String... responses) {
+    answers.addAll(List.of(responses));
+    return flotilla.run((line + " --endpoint http://127.0.0.1:" + node.getAddress().getPort()).split(" "));
+  }
+
+  @Test
+  void aDeletionFollowsItsCursorAndRepeatsAPageWithTheSameNumber() {
+    assertThat(run("kv delete --prefix a/", FIRST_PAGE, "504 {'detail':'timeout'}", "200 {'deleted':0,'cursor':'d'}",
+        "200 {'deleted':12,'cursor':null}")).isZero();
+
+    assertThat(flotilla.out()).isEqualToIgnoringNewLines("deleted 1012");
+    assertThat(requests).containsExactly("DELETE /v1/kv?prefix=a%2F 0", "DELETE /v1/kv?prefix=a%2F&cursor=c 1",
+        "DELETE /v1/kv?prefix=a%2F&cursor=c 1", "DELETE /v1/kv?prefix=a%2F&cursor=d 2");
+  }
+
+  @Test
+  void aDeletionTakesBothEndsAndPrintsJson() {
+    assertThat(run("kv delete --start a --end c --json", "200 {'deleted':2,'cursor':null}")).isZero();
+
+    assertThat(flotilla.out()).isEqualToIgnoringNewLines("{\"deleted\":2}");
+    assertThat(requests).containsExactly("DELETE /v1/kv?start=a&end=c 0");
+  }
+
+  @Test
+  void aDeletionThatStopsSaysHowFarItCame() {
+    assertThat(run("kv delete --prefix a", FIRST_PAGE, "403 {'detail':'no permission'}")).isEqualTo(1);
+
+    assertThat(flotilla.out()).isEmpty();
+    assertThat(flotilla.err()).contains("no permission", "at least 1,000 keys", "The same command continues it");
+  }
+
+  @Test
+  void anOlderNodeIsNamedAsTheCause() {
+    assertThat(run("kv delete --prefix a", "405 {'detail':'method DELETE'}")).isEqualTo(1);
+
+    assertThat(flotilla.err()).contains("older version").doesNotContain("has stopped");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --prefix=", " --start a", " --end a", " --start= --end z", " --prefix a --end=",
+      " k --prefix a", " k --start a", " --prefix a --if-version 1"})
+  void anUnclearRangeDeletesNothing(String arguments) {
+    assertThat(run("kv delete" + arguments)).isEqualTo(2);
+
+    assertThat(flotilla.err()).contains("Usage:");
+    assertThat(requests).isEmpty();
+  }
+
+  @Test
+  void aReverseScanContinuesBeforeItsLastKey() {
+    assertThat(run("kv scan --reverse --limit 2",
+        "200 {'items':[{'key':'c','value':'Mw=='},{'key':'b','value':'Mg=='}],'cursor':'x'}",
+        "200 {'items':[{'key':'a','value':'MQ=='}],'cursor':null}")).isZero();
+
+    assertThat(flotilla.out().lines()).containsExactly("c\t3", "b\t2");
+    assertThat(flotilla.err()).contains("continue with --end 'b'");
+    assertThat(requests).allMatch(request -> request.contains("reverse=true"));
+  }
+}
