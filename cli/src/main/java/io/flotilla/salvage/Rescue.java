@@ -7,9 +7,11 @@ import io.flotilla.cluster.access.AccessList;
 import io.flotilla.kv.SavedKey;
 import io.flotilla.kv.salvage.GroupId;
 import io.flotilla.kv.salvage.Meta;
+import io.flotilla.kv.salvage.Replica;
 import io.flotilla.kv.salvage.Salvage;
 import io.flotilla.kv.salvage.Source;
 import io.flotilla.kv.store.ReplayedStore;
+import java.io.IOError;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -94,7 +96,11 @@ public final class Rescue {
         .collect(Collectors.groupingBy(source -> source.group().orElseThrow())));
     for (Map.Entry<GroupId, List<Source>> group : byGroup.entrySet()) {
       progress.accept("Reading the keys of %s ...".formatted(group.getKey().name()));
-      collect(salvage.load(group.getKey()), group.getValue());
+      try (ReplayedStore store = salvage.load(group.getKey())) {
+        collect(store, group.getValue());
+      } catch (IOError unreadable) {
+        throw Replica.failureOf(unreadable);
+      }
     }
     return sections().stream().mapToLong(Spool.Section::keys).sum();
   }

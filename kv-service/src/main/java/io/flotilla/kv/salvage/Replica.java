@@ -79,7 +79,12 @@ public record Replica(String place, GroupId group, PeerId peer, boolean isIntact
     } catch (CorruptedDataException | UncheckedIOException | BrokenInvariant | UnknownEntryException e) {
       throw new IOException(e.getMessage(), e);
     } catch (IOError unreadable) {
-      throw new IOException(unreadable.getCause().getMessage(), unreadable);
+      throw failureOf(unreadable);
     }
+  }
+
+  /** A failed read of records on disk, as an exception whose message names the file. */
+  public static IOException failureOf(IOError unreadable) {
+    return new IOException(unreadable.getCause().getMessage(), unreadable);
   }
 }

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 
 /**
  * The keys and names that can be saved from some replicas of a stopped cluster. Each log is replayed twice: first to learn
- * the group's ranges and votes, and then for its keys. So only one group is in memory at a time.
+ * the group's ranges and votes, and then for its keys. So only one group is in memory at a time,
+ * and of a group with records on disk only its latest changes.
  */
 public final class Salvage {
   private final List<String> damage = new ArrayList<>();
@@ -96,7 +97,7 @@ public final class Salvage {
     return remains.groups().values().stream().mapToLong(Survivor::highestRevision).max().orElse(0);
   }
 
-  /** Replays a group, and finishes its transactions. Use only the ranges whose source it is. */
+  /** Replays a group, and finishes its transactions. Use only the ranges whose source it is, and close the result. */
   public ReplayedStore load(GroupId group) throws IOException {
     ReplayedStore store = remains.groups().get(group).load();
     verdicts.applyTo(store);

@@ -9,6 +9,7 @@ import io.flotilla.kv.store.KvStateMachine;
 import io.flotilla.kv.store.ReplayedStore;
 import io.flotilla.kv.store.ReplayedStore.Holding;
 import io.flotilla.kv.store.ReplayedStore.OpenVote;
+import java.io.IOError;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -29,9 +30,17 @@ import java.util.function.Consumer;
  */
 public record Survivor(Election election, long revision, boolean isClosed, NavigableMap<String, Holding> holdings,
     Set<Long> deleting, List<OpenVote> votes) {
+  /** Reads all records to count them. So a damaged file is found while another replica can still stand in. */
   static Survivor replay(Election election) throws IOException {
     Set<Long> deleting = new HashSet<>();
-    ReplayedStore store = storeOf(election.winner(), command -> moveThatDeletes(command).ifPresent(deleting::add));
+    try (ReplayedStore store = storeOf(election.winner(), command -> moveThatDeletes(command).ifPresent(deleting::add))) {
+      return of(election, store, deleting);
+    } catch (IOError unreadable) {
+      throw Replica.failureOf(unreadable);
+    }
+  }
+
+  private static Survivor of(Election election, ReplayedStore store, Set<Long> deleting) {
     NavigableMap<String, Holding> holdings = new TreeMap<>(KeyRange.ORDER);
     store.holdings().forEach(holding -> holdings.put(holding.range().start(), holding));
     List<OpenVote> votes = store.openVotes();

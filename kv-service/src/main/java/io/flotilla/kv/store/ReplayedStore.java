@@ -18,8 +18,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Looks into a state machine that has replayed the log of a stopped replica. Never use it on a running replica. */
-public final class ReplayedStore {
+/**
+ * Looks into a state machine that has replayed the log of a stopped replica. Never use it on a running replica. A method
+ * throws an {@link java.io.IOError} if it cannot read the records on disk.
+ */
+public final class ReplayedStore implements AutoCloseable {
   /**
    * How the group holds a range.
    *
@@ -101,6 +104,12 @@ public final class ReplayedStore {
       }
       return true;
     });
+  }
+
+  /** Closes the files of its records. */
+  @Override
+  public void close() {
+    store.records.store().close();
   }
 
   private SavedKey.Lease saved(StoredLease lease) {
