@@ -21,7 +21,7 @@ groups:
         expr: min by (node) (predict_linear(flotilla_node_free_bytes[1h], 4 * 3600)) <= 0
         for: 15m
         labels: { severity: warning }
-        annotations: { summary: "{{ $labels.node }} will have no room for more data within four hours. Add a node or delete keys." }
+        annotations: { summary: "{{ $labels.node }} will have no room for more data within four hours. Check its disk, add a node, or delete keys." }
       - alert: FlotillaNodePauses
         expr: max by (instance) (jvm_gc_pause_seconds_max and on (instance) flotilla_build_info) > 0.35
         for: 10m

@@ -4,7 +4,7 @@ import { send } from './api.js';
 import { button, choice } from './controls.js';
 import { ask, inform } from './dialog.js';
 import { classes, html } from './dom.js';
-import { byNumber, count } from './format.js';
+import { byNumber, bytes, count } from './format.js';
 import { icon } from './icons.js';
 import { byZone, hasZones, isUp, zoneName } from './nodes.js';
 import { mayOperate } from './rights.js';
@@ -64,7 +64,7 @@ export function replicaGrid(nodes, groups, session) {
   const isRoomy = nodes.length <= MAX_ROOMY_NODES;
   const hasLongIds = nodes.some(node => node.id.length > MAX_SHORT_ID);
   const leaderlessFirst = groups.toSorted((a, b) => !b.leader - !a.leader);
-  const about = `Select a group to see its indexes${mayOperate(session) ? ' or to change its leader' : ''}.`;
+  const about = `Select a group to see its indexes and sizes${mayOperate(session) ? ' or to change its leader' : ''}.`;
   const grid = html.table({ class: classes('replicas', isRoomy && 'roomy', hasLongIds && 'long-ids') },
     html.thead(hasZones(nodes) && zoneRow(zones), nodeRow(columns)),
     html.tbody(leaderlessFirst.map(group => groupRow(group, columns, session))));
@@ -102,9 +102,10 @@ const mark = (health, text) =>
 
 function showGroup(group, session) {
   const row = ({ node, health, text, replica }) => [node, badge(MARKS[health].tone, text),
-    ...['term', 'commitIndex', 'lastApplied', 'snapshotIndex'].map(name => replica ? count(replica[name]) : '–')];
-  const details = table(['Node', 'State', ...['Term', 'Committed', 'Applied', 'Snapshot'].map(numeric)],
-    group.members.map(row));
+    ...['term', 'commitIndex', 'lastApplied', 'snapshotIndex'].map(name => replica ? count(replica[name]) : '–'),
+    ...[replica?.memoryBytes, replica?.diskBytes].map(size => Number.isFinite(size) ? bytes(size) : '–')];
+  const figures = ['Term', 'Committed', 'Applied', 'Snapshot', 'Memory', 'Disk'];
+  const details = table(['Node', 'State', ...figures.map(numeric)], group.members.map(row));
   const successors = group.members.filter(({ health }) => health !== 'leader' && health !== 'dead')
     .map(member => member.node).filter(node => group.voters.includes(node));
   const mayTransfer = mayOperate(session) && group.leader && successors.length > 0;

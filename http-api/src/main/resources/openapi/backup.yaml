@@ -143,13 +143,13 @@ components:
         parts:
           type: array
           items: {$ref: '#/components/schemas/BackupPart'}
-          description: How the memory is spread over the keys, in their order.
+          description: How the size is spread over the keys, in their order.
     BackupPart:
       type: object
       required: [start, bytes]
       properties:
         start: {type: string, description: Its first key. Empty in the first part.}
-        bytes: {type: integer, format: int64, description: The memory that its keys take.}
+        bytes: {type: integer, format: int64, description: 'The room that its keys take, without compression.'}
     Restore:
       type: object
       required: [id, loadedKeys]

@@ -502,7 +502,7 @@ components:
       anyOf: [$ref: '#/components/schemas/Group', $ref: '#/components/schemas/Note']
     Replica:
       type: object
-      required: [node, role, term, commitIndex, lastApplied, lastIndex, snapshotIndex]
+      required: [node, role, term, commitIndex, lastApplied, lastIndex, snapshotIndex, memoryBytes, diskBytes]
       properties:
         node: {type: string}
         role:
@@ -513,6 +513,14 @@ components:
         lastApplied: {type: integer, format: int64}
         lastIndex: {type: integer, format: int64}
         snapshotIndex: {type: integer, format: int64}
+        memoryBytes:
+          type: [integer, 'null']
+          format: int64
+          description: Its state in the heap. Both sizes are null until the node has learned the cluster's level from `meta`.
+        diskBytes:
+          type: [integer, 'null']
+          format: int64
+          description: The files of its records on disk, without its log. 0 if all its records are in memory.
     LeaderRequest:
       type: object
       required: [node]
@@ -559,7 +567,10 @@ components:
         state: {type: string, description: '`active`, `silent`, `lost`, `paused`, `draining` or `drained`.'}
         replicas: {type: integer}
         leaders: {type: integer}
-        freeBytes: {type: [integer, 'null'], format: int64, description: How much more state its memory can take.}
+        freeBytes:
+          type: [integer, 'null']
+          format: int64
+          description: How much more data its disk can take, or its memory if its replicas may not spill. 0 if either is full.
         waiting: {type: array, items: {type: string}, description: Its planned changes that must wait.}
         heap:
           anyOf: [$ref: '#/components/schemas/Heap', type: 'null']

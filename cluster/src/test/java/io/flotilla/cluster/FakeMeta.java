@@ -23,6 +23,7 @@ import io.flotilla.raft.actor.RaftPaths;
 import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.raft.actor.ReplicaStatus;
+import io.flotilla.raft.actor.SizedStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -129,6 +130,7 @@ public final class FakeMeta implements AutoCloseable {
         case Requests asked -> asked.replyTo().tell(new Replies(asked.requests().stream()
             .filter(request -> !silent || request instanceof Request.AskWhetherLeader).map(this::reply).toList()));
         case RaftPeer.GetStatus(var replyTo) -> replyTo.tell(status(groupId));
+        case RaftPeer.GetSizedStatus(var replyTo) -> replyTo.tell(new SizedStatus(status(groupId), 900));
         case RaftPeer.ChangeMembership change -> change.replyTo().tell(new ChangeOutcome.Done());
         case RaftPeer.TransferLeadership transfer -> transfer.replyTo().tell(new ChangeOutcome.Done());
         default -> { }
@@ -156,7 +158,7 @@ public final class FakeMeta implements AutoCloseable {
 
   private static ReplicaStatus status(String groupId) {
     PeerId n1 = PeerId.of("n1");
-    return new ReplicaStatus(groupId, n1, "leader", Optional.of(n1), 3, 7, 7, 8, 5, Membership.ofVoters(List.of(n1)), true, 0, 0, 0, 0);
+    return new ReplicaStatus(groupId, n1, "leader", Optional.of(n1), 3, 7, 7, 8, 5, Membership.ofVoters(List.of(n1)), true, 1000, 0, 0, 0);
   }
 
   @Override

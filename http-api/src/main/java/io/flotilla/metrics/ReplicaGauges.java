@@ -21,6 +21,8 @@ public final class ReplicaGauges {
     add(registry, "snapshot.index", "last index included in the snapshot", ReplicaView::snapshotIndex);
     add(registry, "log.entries", "entries in the log after the snapshot", view -> view.lastIndex() - view.snapshotIndex());
     add(registry, "leader", "1 if this replica is the leader of its group, otherwise 0", view -> view.role().equals("leader") ? 1 : 0);
+    add(registry, "state.memory.bytes", "size of the replica's state in the heap", view -> view.memoryBytes().orElseThrow());
+    add(registry, "state.disk.bytes", "size of the files of the replica's records on disk", view -> view.diskBytes().orElseThrow());
   }
 
   /** Replaces the values of all gauges with those of these replicas, by group. Thread-safe. */

@@ -5,6 +5,7 @@ import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.host.HostCommand;
 import io.flotilla.http.Route;
 import io.flotilla.http.server.HttpServer;
+import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.raft.actor.RaftPaths;
@@ -157,8 +158,14 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
   }
 
   private Behavior<Command> onReplicaFailed(String groupId, Throwable cause) {
-    parts.manager().tell(new GroupManager.ReplicaFailed(groupId, Failures.describe(cause)));
+    String reason = Failures.describe(cause) + (cause instanceof CorruptedDataException ? howToRepair() : "");
+    parts.manager().tell(new GroupManager.ReplicaFailed(groupId, reason));
     return this;
+  }
+
+  private String howToRepair() {
+    return ". If the other nodes have a majority of each group, stop this node, move its data folder away, start it, "
+        + "and run: flotilla nodes repair " + settings.core().self().id();
   }
 
   private Behavior<Command> onHttpBound(HttpServer.Binding binding) {

@@ -64,7 +64,8 @@ class ClusterRoutesTest {
   void groupsListTheirReplicas() {
     assertThat(server.get("/v1/groups").body()).startsWith("{\"groups\":[{\"id\":\"g1\",\"leader\":\"n2\",\"term\":3,"
         + "\"voters\":[\"n1\",\"n2\"],\"learners\":[\"n3\"],\"replicas\":[{\"node\":\"n1\",\"role\":\"follower\",\"term\":3,"
-        + "\"commitIndex\":10,\"lastApplied\":9,\"lastIndex\":11,\"snapshotIndex\":5}],\"pinned\":true,\"kind\":\"kv\"}");
+        + "\"commitIndex\":10,\"lastApplied\":9,\"lastIndex\":11,\"snapshotIndex\":5,\"memoryBytes\":700,\"diskBytes\":9000}],"
+        + "\"pinned\":true,\"kind\":\"kv\"}");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.cluster.admin.ClusterAdmin.ReplicaView;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The gauges show the state of this node's replicas that was last passed to them. */
@@ -14,7 +15,7 @@ class ReplicaGaugesTest {
 
   @Test
   void theGaugesShowEachReplicaOfThisNode() {
-    gauges.show(Map.of("g1", new ReplicaView("n2", "leader", 4, 91, 90, 93, 80)));
+    gauges.show(Map.of("g1", new ReplicaView("n2", "leader", 4, 91, 90, 93, 80, Optional.of(700L), Optional.of(9000L))));
     assertThat(value("term", "g1")).isEqualTo(4);
     assertThat(value("commit.index", "g1")).isEqualTo(91);
     assertThat(value("last.applied", "g1")).isEqualTo(90);
@@ -22,15 +23,21 @@ class ReplicaGaugesTest {
     assertThat(value("snapshot.index", "g1")).isEqualTo(80);
     assertThat(value("log.entries", "g1")).isEqualTo(13);
     assertThat(value("leader", "g1")).isEqualTo(1);
+    assertThat(value("state.memory.bytes", "g1")).isEqualTo(700);
+    assertThat(value("state.disk.bytes", "g1")).isEqualTo(9000);
   }
 
   @Test
   void newValuesReplaceEarlierOnes() {
-    gauges.show(Map.of("g1", new ReplicaView("n2", "leader", 4, 1, 1, 1, 0), "g2", new ReplicaView("n2", "leader", 1, 1, 1, 1, 0)));
-    gauges.show(Map.of("g1", new ReplicaView("n2", "follower", 5, 2, 2, 2, 0)));
+    gauges.show(Map.of("g1", replica("leader", 4), "g2", replica("leader", 1)));
+    gauges.show(Map.of("g1", replica("follower", 5)));
     assertThat(value("term", "g1")).isEqualTo(5);
     assertThat(value("leader", "g1")).isZero();
     assertThat(registry.find("flotilla.raft.term").tag("group", "g2").gauge()).as("no replica here any more").isNull();
+  }
+
+  private static ReplicaView replica(String role, long term) {
+    return new ReplicaView("n2", role, term, 1, 1, 1, 0, Optional.of(0L), Optional.of(0L));
   }
 
   private double value(String name, String group) {

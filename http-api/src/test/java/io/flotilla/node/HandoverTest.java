@@ -46,6 +46,6 @@ class HandoverTest {
   }
 
   private static ReplicaView replica(String node, long lastIndex) {
-    return new ReplicaView(node, "follower", 3, 7, 7, lastIndex, 0);
+    return new ReplicaView(node, "follower", 3, 7, 7, lastIndex, 0, Optional.empty(), Optional.empty());
   }
 }

@@ -2,6 +2,7 @@ package io.flotilla.raft.actor;
 
 import static io.flotilla.raft.Checks.check;
 
+import io.flotilla.codec.Since;
 import io.flotilla.raft.Effect;
 import io.flotilla.raft.Input;
 import io.flotilla.raft.LogEntry;
@@ -47,7 +48,8 @@ import org.slf4j.Logger;
  */
 public final class RaftPeer {
   public sealed interface Command extends ReplicaSupervisor.Command permits Requests, PeerMessage, ChangeMembership, TransferLeadership,
-      GetStatus, TimerFired, Rest.Wake, SnapshotCycle.Retry, RaftLog.Reply, StateMachineActor.Report, SnapshotTransfers.Event {}
+      GetStatus, GetSizedStatus, TimerFired, Rest.Wake, SnapshotCycle.Retry, RaftLog.Reply, StateMachineActor.Report,
+      SnapshotTransfers.Event {}
 
   /**
    * A message between the replicas of a group.
@@ -69,6 +71,10 @@ public final class RaftPeer {
   public record TransferLeadership(PeerId target, ActorRef<Effect.ChangeOutcome> replyTo) implements Command {}
 
   public record GetStatus(ActorRef<ReplicaStatus> replyTo) implements Command {}
+
+  /** Send this to another node only if the cluster is at level 2. An older program does not know it. */
+  @Since(2)
+  public record GetSizedStatus(ActorRef<SizedStatus> replyTo) implements Command {}
 
   record TimerFired(Timer timer) implements Command {}
 
@@ -160,6 +166,7 @@ public final class RaftPeer {
       case ChangeMembership change                   -> onChangeMembership(state, change);
       case TransferLeadership transfer               -> onTransferLeadership(state, transfer);
       case GetStatus(var replyTo)                    -> onGetStatus(state, replyTo);
+      case GetSizedStatus(var replyTo)               -> onGetSizedStatus(state, replyTo);
       case TimerFired(var timer)                     -> onTimerFired(state, timer);
       case Rest.Wake _                               -> onWake(state);
       case RaftLog.Persisted(var writeNumber)        -> onPersisted(state, writeNumber);
@@ -313,6 +320,8 @@ public final class RaftPeer {
       case ChangeMembership change -> change.replyTo().tell(new Effect.ChangeOutcome.NotLeader(Optional.empty()));
       case TransferLeadership transfer -> transfer.replyTo().tell(new Effect.ChangeOutcome.NotLeader(Optional.empty()));
       case GetStatus(var replyTo) -> replyTo.tell(ReplicaStatus.idle(replica.groupId(), replica.self(), status));
+      case GetSizedStatus(var replyTo) ->
+          replyTo.tell(new SizedStatus(ReplicaStatus.idle(replica.groupId(), replica.self(), status), 0));
       case PeerMessage _, TimerFired _, Rest.Wake _, SnapshotCycle.Retry _, RaftLog.Reply _, StateMachineActor.Report _, SnapshotTransfers.Event _ ->
           log.debug("{} is {} and drops {}", replica, status, command);
     }
@@ -378,11 +387,20 @@ public final class RaftPeer {
   }
 
   private Behavior<Command> onGetStatus(RaftState state, ActorRef<ReplicaStatus> replyTo) {
-    replyTo.tell(new ReplicaStatus(replica.groupId(), replica.self(), state.role().label(), state.leaderId(),
+    replyTo.tell(statusOf(state));
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onGetSizedStatus(RaftState state, ActorRef<SizedStatus> replyTo) {
+    replyTo.tell(new SizedStatus(statusOf(state), budget.records().diskBytes()));
+    return Behaviors.same();
+  }
+
+  private ReplicaStatus statusOf(RaftState state) {
+    return new ReplicaStatus(replica.groupId(), replica.self(), state.role().label(), state.leaderId(),
         state.currentTerm(), state.commitIndex(), state.lastApplied(), state.log().lastIndex(), state.snapshotIndex(),
         state.membership(), state.hasCaughtUp(), stateSizeBytes + budget.records().diskBytes(), state.log().sizeBytes(),
-        proposals.inFlightBytes(), reads.unanswered()));
-    return Behaviors.same();
+        proposals.inFlightBytes(), reads.unanswered());
   }
 
   // Disk, state machine, time

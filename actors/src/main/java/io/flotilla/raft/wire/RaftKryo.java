@@ -18,6 +18,7 @@ import io.flotilla.raft.actor.RaftClientProtocol.Requests;
 import io.flotilla.raft.actor.RaftLogEvent;
 import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaStatus;
+import io.flotilla.raft.actor.SizedStatus;
 import io.flotilla.raft.actor.SnapshotHeader;
 import java.util.Collection;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class RaftKryo implements KryoModule {
       RaftPeer.ChangeMembership.class, RaftPeer.TransferLeadership.class, RaftPeer.GetStatus.class, ReplicaStatus.class,
       ChangeOutcome.Done.class, ChangeOutcome.NotLeader.class, ChangeOutcome.Rejected.class, ChangeOutcome.OutcomeUnknown.class,
       RaftLogEvent.Bootstrapped.class, RaftLogEvent.PrefixDropped.class, RaftLogEvent.SnapshotInstalled.class, SnapshotHeader.class,
-      Pulses.Pulse.class) {};
+      Pulses.Pulse.class, RaftPeer.GetSizedStatus.class, SizedStatus.class) {};
 
   @Override
   public void register(Kryo kryo, ExtendedActorSystem system) {

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints.Request;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.common.Tables;
 import io.flotilla.terminal.Pause;
 import java.io.IOException;
@@ -30,7 +29,7 @@ public final class NodesCommand {
       String zone = node.path("zone").asText();
       int more = node.path("waiting").size() - 1;
       table.row(node.path("id").asText(), zone.isEmpty() ? "-" : zone, node.path("state").asText(), node.path("replicas"), node.path("leaders"),
-          node.hasNonNull("freeBytes") ? Quantities.bytes(node.path("freeBytes").asLong()) : "?",
+          Tables.size(node.path("freeBytes")),
           node.path("waiting").path(0).asText("-") + (more > 0 ? ", and %d more".formatted(more) : ""));
     }
     cluster.print(nodes, table.text());

@@ -51,15 +51,21 @@ public final class Tables {
 
   /** A table of the replicas in a response to {@code GET /v1/groups}. */
   public static Tables groups(JsonNode groups) {
-    Tables table = new Tables("GROUP", "LEADER", "NODE", "ROLE", "TERM", "COMMIT", "APPLIED", "LAST", "SNAPSHOT", "PINNED");
+    Tables table = new Tables("GROUP", "LEADER", "NODE", "ROLE", "TERM", "COMMIT", "APPLIED", "LAST", "SNAPSHOT", "PINNED",
+        "MEMORY", "DISK");
     for (JsonNode group : groups.path("groups")) {
       for (JsonNode replica : group.path("replicas")) {
         table.row(group.path("id").asText(), group.path("leader").asText("-"), replica.path("node").asText(),
             replica.path("role").asText(), replica.path("term").asLong(), replica.path("commitIndex").asLong(),
             replica.path("lastApplied").asLong(), replica.path("lastIndex").asLong(), replica.path("snapshotIndex").asLong(),
-            group.path("pinned").asBoolean() ? "yes" : "-");
+            group.path("pinned").asBoolean() ? "yes" : "-", size(replica.path("memoryBytes")), size(replica.path("diskBytes")));
       }
     }
     return table;
+  }
+
+  /** A number of bytes as one cell. An older node does not send each size. */
+  public static String size(JsonNode bytes) {
+    return bytes.isNumber() ? Quantities.bytes(bytes.asLong()) : "?";
   }
 }

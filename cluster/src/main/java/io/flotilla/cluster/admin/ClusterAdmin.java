@@ -64,8 +64,14 @@ public interface ClusterAdmin {
     }
   }
 
+  /**
+   * One replica. Both sizes are empty if this node has not learned the cluster's level yet.
+   *
+   * @param memoryBytes its state in the heap, with the latest changes of its records on disk
+   * @param diskBytes the files of its records on disk, without its log; 0 if all records are in memory
+   */
   record ReplicaView(String node, String role, long term, long commitIndex, long lastApplied, long lastIndex,
-      long snapshotIndex) {}
+      long snapshotIndex, Optional<Long> memoryBytes, Optional<Long> diskBytes) {}
 
   /**
    * Whether the node is ready.

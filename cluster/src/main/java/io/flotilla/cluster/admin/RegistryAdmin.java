@@ -5,6 +5,7 @@ import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.Reachability;
 import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.placement.Plan;
 import io.flotilla.cluster.placement.Survey;
@@ -17,12 +18,15 @@ import io.flotilla.cluster.registry.NodeEntry;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.codec.Level;
 import io.flotilla.raft.Effect.ChangeOutcome;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaStatus;
+import io.flotilla.raft.actor.SizedStatus;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -49,12 +53,15 @@ public final class RegistryAdmin implements ClusterAdmin {
   private final ClusterDirectory directory;
   private final NodeActors actors;
   private final RegistryClient meta;
+  private final LevelClient levels;
   private final RegistryChanges changes;
   private final PlannerClient planner;
   private final String self;
   private final RaftClock clock;
   private final ActorRef<GroupManager.Command> manager;
   private final Reachability reachability;
+  /** Whether the cluster is known to have left level 1. A level never falls. */
+  private volatile boolean isRaised;
 
   public RegistryAdmin(ActorSystem<?> system, ClusterDirectory directory, NodeActors actors, GroupClient groups, String self,
       ActorRef<GroupManager.Command> manager, Reachability reachability, RaftClock clock) {
@@ -62,6 +69,7 @@ public final class RegistryAdmin implements ClusterAdmin {
     this.directory = directory;
     this.actors = actors;
     this.meta = new RegistryClient(groups);
+    this.levels = new LevelClient(groups);
     this.changes = new RegistryChanges(groups, clock);
     this.planner = PlannerClient.of(system, directory, actors);
     this.self = self;
@@ -72,6 +80,14 @@ public final class RegistryAdmin implements ClusterAdmin {
 
   /** The status of each replica of one group that replied, by node. */
   private record Polled(GroupEntry group, SortedMap<String, ReplicaStatus> statuses) {}
+
+  /** The reply of one replica. */
+  private record Reported(ReplicaStatus status, Optional<Long> diskBytes) {
+    ReplicaView view() {
+      return new ReplicaView(status.self().node(), status.role(), status.term(), status.commitIndex(), status.lastApplied(),
+          status.lastIndex(), status.snapshotIndex(), diskBytes.map(onDisk -> status.stateSizeBytes() - onDisk), diskBytes);
+    }
+  }
 
   @Override
   public CompletionStage<List<NodeView>> nodes() {
@@ -84,7 +100,39 @@ public final class RegistryAdmin implements ClusterAdmin {
 
   @Override
   public CompletionStage<List<GroupView>> groups() {
-    return latest().thenCompose(this::poll).thenApply(polled -> polled.stream().map(RegistryAdmin::groupView).toList());
+    CompletionStage<Optional<Boolean>> raised = readIsRaised();
+    return latest().thenCompose(registry -> raised.thenCompose(known ->
+        Asks.gather(registry.groups().values().stream().map(group -> groupView(group, known)))));
+  }
+
+  /** Empty if {@code meta} does not reply. */
+  private CompletionStage<Optional<Boolean>> readIsRaised() {
+    return isRaised ? completed(Optional.of(true)) : levels.read(Registry.META).thenApply(level -> {
+      Optional<Boolean> raised = level.map(known -> known > Level.FIRST);
+      if (raised.orElse(false)) {
+        isRaised = true;
+      }
+      return raised;
+    });
+  }
+
+  private CompletionStage<GroupView> groupView(GroupEntry group, Optional<Boolean> raised) {
+    return Asks.gather(group.replicas().keySet().stream().map(node -> report(node, group.id(), raised))).thenApply(replies -> {
+      SortedMap<String, Reported> byNode = new TreeMap<>();
+      replies.stream().flatMap(Optional::stream).forEach(reply -> byNode.put(reply.status.self().node(), reply));
+      return groupView(group, byNode.values());
+    });
+  }
+
+  /** At level 1 a node may run an older program, and no replica has records on disk. */
+  private CompletionStage<Optional<Reported>> report(String node, String groupId, Optional<Boolean> raised) {
+    return raised.orElse(false) ? sizedReport(node, groupId)
+        : status(node, groupId).thenApply(reply -> reply.map(status -> new Reported(status, raised.map(_ -> 0L))));
+  }
+
+  private CompletionStage<Optional<Reported>> sizedReport(String node, String groupId) {
+    return this.<SizedStatus>ask(node, groupId, RaftPeer.GetSizedStatus::new)
+        .thenApply(reply -> reply.map(sized -> new Reported(sized.status(), Optional.of(sized.diskBytes()))));
   }
 
   @Override
@@ -173,7 +221,7 @@ public final class RegistryAdmin implements ClusterAdmin {
         return completed(new AdminReply.Conflict("%s is not a voter of %s; its voters are %s".formatted(node, groupId,
             group.inForce().voters())));
       }
-      return poll(group).thenCompose(polled -> leader(polled)
+      return poll(group).thenCompose(polled -> leader(polled.statuses.values())
           .map(leader -> transfer(groupId, leader.self().node(), group.peer(node)))
           .orElseGet(() -> completed(new AdminReply.Unavailable("%s currently has no leader".formatted(groupId)))));
     });
@@ -181,9 +229,9 @@ public final class RegistryAdmin implements ClusterAdmin {
 
   @Override
   public CompletionStage<SortedMap<String, ReplicaView>> localReplicas() {
-    return hosted().thenCompose(hosted -> Asks.gather(hosted.groups().stream().map(groupId -> status(self, groupId)))).thenApply(statuses -> {
+    return hosted().thenCompose(hosted -> Asks.gather(hosted.groups().stream().map(groupId -> sizedReport(self, groupId)))).thenApply(replies -> {
       SortedMap<String, ReplicaView> byGroup = new TreeMap<>();
-      statuses.stream().flatMap(Optional::stream).forEach(status -> byGroup.put(status.groupId(), replicaView(status)));
+      replies.stream().flatMap(Optional::stream).forEach(reply -> byGroup.put(reply.status.groupId(), reply.view()));
       return byGroup;
     });
   }
@@ -285,27 +333,27 @@ public final class RegistryAdmin implements ClusterAdmin {
 
   /** The status of a replica, or empty if it does not reply in time. */
   private CompletionStage<Optional<ReplicaStatus>> status(String node, String groupId) {
+    return ask(node, groupId, RaftPeer.GetStatus::new);
+  }
+
+  private <T> CompletionStage<Optional<T>> ask(String node, String groupId, Function<ActorRef<T>, RaftPeer.Command> question) {
     return replica(node, groupId)
-        .map(peer -> Asks.<RaftPeer.Command, ReplicaStatus>maybeAsk(system, peer, RaftPeer.GetStatus::new, STATUS_LIMIT))
+        .map(peer -> Asks.<RaftPeer.Command, T>maybeAsk(system, peer, question, STATUS_LIMIT))
         .orElseGet(() -> completed(Optional.empty()));
   }
 
   /** The leader with the highest term, if any. A deposed leader may still report that it is the leader. */
-  private static Optional<ReplicaStatus> leader(Polled polled) {
-    return polled.statuses.values().stream().filter(ReplicaStatus::isLeader).max(Comparator.comparingLong(ReplicaStatus::term));
+  private static Optional<ReplicaStatus> leader(Collection<ReplicaStatus> statuses) {
+    return statuses.stream().filter(ReplicaStatus::isLeader).max(Comparator.comparingLong(ReplicaStatus::term));
   }
 
-  private static GroupView groupView(Polled polled) {
-    List<ReplicaView> replicas = polled.statuses.values().stream().map(RegistryAdmin::replicaView).toList();
-    long term = polled.statuses.values().stream().mapToLong(ReplicaStatus::term).max().orElse(0);
-    Members members = polled.group.inForce();
-    return new GroupView(polled.group.id(), leader(polled).map(status -> status.self().node()), term, List.copyOf(members.voters()),
-        List.copyOf(members.learners()), replicas, polled.group.pinned());
-  }
-
-  private static ReplicaView replicaView(ReplicaStatus status) {
-    return new ReplicaView(status.self().node(), status.role(), status.term(), status.commitIndex(), status.lastApplied(), status.lastIndex(),
-        status.snapshotIndex());
+  private static GroupView groupView(GroupEntry group, Collection<Reported> replies) {
+    List<ReplicaStatus> statuses = replies.stream().map(Reported::status).toList();
+    long term = statuses.stream().mapToLong(ReplicaStatus::term).max().orElse(0);
+    Members members = group.inForce();
+    List<ReplicaView> replicas = replies.stream().map(Reported::view).toList();
+    return new GroupView(group.id(), leader(statuses).map(status -> status.self().node()), term, List.copyOf(members.voters()),
+        List.copyOf(members.learners()), replicas, group.pinned());
   }
 
   private List<NodeView> nodeViews(Registry registry, List<Polled> polled) {
@@ -322,7 +370,7 @@ public final class RegistryAdmin implements ClusterAdmin {
   /** Only the leader knows whether the membership is joint. */
   private static Tolerance toleranceOf(Polled polled) {
     Function<Stream<PeerId>, Set<String>> nodes = peers -> peers.map(PeerId::node).collect(Collectors.toSet());
-    List<Set<String>> halves = leader(polled).map(ReplicaStatus::membership)
+    List<Set<String>> halves = leader(polled.statuses.values()).map(ReplicaStatus::membership)
         .map(members -> List.of(nodes.apply(members.voters().stream()), nodes.apply(members.outgoing().stream())))
         .orElse(List.of(polled.group.inForce().voters()));
     return new Tolerance(polled.group.id(), halves, nodes.apply(polled.statuses.values().stream()

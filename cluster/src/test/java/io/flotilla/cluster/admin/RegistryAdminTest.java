@@ -14,7 +14,10 @@ import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryFixture;
+import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.raft.actor.RaftClock;
+import io.flotilla.raft.machine.LevelProtocol;
+import io.flotilla.raft.machine.LeveledStateMachine;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -46,6 +49,8 @@ class RegistryAdminTest {
   private volatile GroupManager.Hosted hosted;
   private volatile String folderId = "folder-n1";
   private volatile boolean isReachable;
+  /** Empty: meta does not answer the question for its level. */
+  private volatile Optional<Integer> level = Optional.of(2);
 
   @BeforeEach
   void start() {
@@ -76,7 +81,15 @@ class RegistryAdminTest {
   private RegistryAdmin admin(GroupClient groups) {
     GroupClient patient = request -> groups.send(request.kind() == GroupRequest.Kind.LONG_QUERY ? request
         : new GroupRequest(request.groupId(), request.kind(), request.payload(), PATIENCE, request.waitsForRoom()));
-    return new RegistryAdmin(asking.system(), meta.directory, meta.actors, patient, "n1", manager, _ -> isReachable, RaftClock.system());
+    GroupClient leveled = request -> Arrays.equals(request.payload(), LevelProtocol.query())
+        ? CompletableFuture.completedFuture(levelReply()) : patient.send(request);
+    return new RegistryAdmin(asking.system(), meta.directory, meta.actors, leveled, "n1", manager, _ -> isReachable, RaftClock.system());
+  }
+
+  private GroupReply levelReply() {
+    return level.<GroupReply>map(known -> new GroupReply.Answered(
+            new LeveledStateMachine(new RegistryStateMachine(), known).query(LevelProtocol.query()).orElseThrow()))
+        .orElseGet(() -> new GroupReply.NotApplied(GroupReply.Reason.NO_LEADER));
   }
 
   @AfterEach
@@ -92,14 +105,31 @@ class RegistryAdminTest {
     assertThat(group.leader()).contains("n1");
     assertThat(group.term()).isEqualTo(3);
     assertThat(group.voters()).containsExactly("n1", "n2", "n3");
-    assertThat(group.replicas()).containsExactly(new ClusterAdmin.ReplicaView("n1", "leader", 3, 7, 7, 8, 5));
+    assertThat(group.replicas()).containsExactly(leaderWith(Optional.of(100L), Optional.of(900L)));
     assertThat(done(admin.nodes())).extracting(ClusterAdmin.NodeView::id).containsExactly("n1", "n2", "n3");
   }
 
   @Test
   void theReplicasOnThisNodeAreKnownWithoutTheRegistry() {
     admin = admin(_ -> new CompletableFuture<>());
-    assertThat(done(admin.localReplicas())).containsEntry("g1", new ClusterAdmin.ReplicaView("n1", "leader", 3, 7, 7, 8, 5));
+    assertThat(done(admin.localReplicas())).containsEntry("g1", leaderWith(Optional.of(100L), Optional.of(900L)));
+  }
+
+  /** A replica that got the new question would report 900 bytes on disk. */
+  @Test
+  void replicasAreAskedForTheirFilesOnlyOnceTheClusterIsKnownToBeAtLevel2() {
+    level = Optional.empty();
+    assertThat(done(admin.groups()).getFirst().replicas()).containsExactly(leaderWith(Optional.empty(), Optional.empty()));
+    level = Optional.of(1);
+    assertThat(done(admin.groups()).getFirst().replicas()).containsExactly(leaderWith(Optional.of(1000L), Optional.of(0L)));
+    level = Optional.of(2);
+    assertThat(done(admin.groups()).getFirst().replicas()).containsExactly(leaderWith(Optional.of(100L), Optional.of(900L)));
+    level = Optional.empty();
+    assertThat(done(admin.groups()).getFirst().replicas()).containsExactly(leaderWith(Optional.of(100L), Optional.of(900L)));
+  }
+
+  private static ClusterAdmin.ReplicaView leaderWith(Optional<Long> memoryBytes, Optional<Long> diskBytes) {
+    return new ClusterAdmin.ReplicaView("n1", "leader", 3, 7, 7, 8, 5, memoryBytes, diskBytes);
   }
 
   @Test

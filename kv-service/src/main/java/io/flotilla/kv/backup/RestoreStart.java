@@ -83,7 +83,7 @@ final class RestoreStart {
       NodeReport report = survey.reports().get(needed.getKey());
       if (report != null && report.freeBytes() < needed.getValue()) {
         return conflict(String.format(Locale.ROOT, "the backup needs %.1f MiB on %s, which has room for %.1f MiB; "
-            + "use a larger heap, or more nodes and groups",
+            + "use more nodes and groups, or larger disks. With flotilla.kv.records-in-memory = all, use a larger heap",
             needed.getValue() / MIB, needed.getKey(), report.freeBytes() / MIB));
       }
     }
