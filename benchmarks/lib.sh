@@ -8,6 +8,17 @@ flotilla() { "$ROOT/flotilla" "$@"; }
 
 say() { echo "$@" >&2; }
 
+refuse() { say "$1"; exit 2; }
+
+require() { # option, value, pattern, rule
+  [[ $2 =~ ^($3)$ ]] || refuse "$1 = $2: must be $4"
+}
+
+require_list() { # option, value, pattern of an item, rule
+  require "$1" "$2" "($3)(,($3))*" "a list of $4"
+  [ -z "$(tr , '\n' <<< "$2" | sort | uniq -d)" ] || refuse "$1 = $2: must not name an item twice"
+}
+
 script_head() { sed -n '2,/^set /s/^# \{0,1\}//p' "$0"; }
 
 # Sets NUMBER from a script's first argument. For --help, or if the argument is not a number, prints the comment at the script's beginning.

@@ -1,11 +1,11 @@
 # shellcheck shell=bash
-# The client processes of benchmarks/run, one for each form. They get their orders through named pipes; see Order.java.
+# The client processes of benchmarks/run and benchmarks/ycsb, one for each form. They get their orders through named pipes; see Order.java.
 
 # By form: the process id, and the file descriptors for its input and its output.
 declare -A CLIENTS=() ORDERS=() ANSWERS=()
 
 start_client() { # form
-  local program orders answers
+  local program
   case $1 in
     java) program=(FlotillaStore.java) ;;
     thin) program=(ThinStore.java) ;;
@@ -15,10 +15,14 @@ start_client() { # form
     jetcd) program=(EtcdStore.java) ;;
     etcd-http) program=(HttpLoad.java etcd) ;;
   esac
+  start_program "$1" "$ROOT/benchmarks/stores/${program[0]}" "${program[@]:1}"
+}
+
+start_program() { # form, further arguments of Java
+  local orders answers
   choose_jvm "$1"
   mkfifo "$WORK/$1.orders" "$WORK/$1.answers"
-  "${JVM[@]}" "@$ROOT/cli/jvm/bench.options" "$ROOT/benchmarks/stores/${program[0]}" "${program[@]:1}" \
-    < "$WORK/$1.orders" > "$WORK/$1.answers" 2> "$WORK/$1-client.log" &
+  "${JVM[@]}" "@$ROOT/cli/jvm/bench.options" "${@:2}" < "$WORK/$1.orders" > "$WORK/$1.answers" 2> "$WORK/$1-client.log" &
   CLIENTS[$1]=$!
   PEER_PIDS="$PEER_PIDS $!"
   # The input is opened for reading too. Otherwise an order to a client that has ended would kill this script with SIGPIPE.
