@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -130,6 +131,15 @@ public final class JsonFields {
     return elements;
   }
 
+  public JsonFields object(String name) {
+    return of(document, pointer + '/' + name, required(name));
+  }
+
+  /** The names of all fields, in their order. */
+  public List<String> names() {
+    return object.propertyStream().map(Map.Entry::getKey).toList();
+  }
+
   /** An array of objects. Empty if the field is missing. */
   public List<JsonFields> objects(String name) {
     List<JsonNode> elements = has(name) ? array(name) : List.of();
@@ -162,7 +172,7 @@ public final class JsonFields {
 
   /** An object whose values are strings. */
   public SortedMap<String, String> stringsByName(String name) {
-    JsonFields inner = of(document, pointer + '/' + name, required(name));
+    JsonFields inner = object(name);
     SortedMap<String, String> strings = new TreeMap<>();
     inner.object.fieldNames().forEachRemaining(field -> strings.put(field, inner.string(field)));
     return strings;

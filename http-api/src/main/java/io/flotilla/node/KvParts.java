@@ -10,6 +10,7 @@ import io.flotilla.http.backup.BackupRoutes;
 import io.flotilla.http.backup.RestoreRoutes;
 import io.flotilla.http.store.CacheRoutes;
 import io.flotilla.http.store.StoreRoutes;
+import io.flotilla.http.store.TableRoutes;
 import io.flotilla.kv.client.KvSettings;
 import io.flotilla.kv.service.KvService;
 import io.flotilla.metrics.ShardMetrics;
@@ -49,6 +50,7 @@ final class KvParts implements ServiceParts {
         () -> new TreeBackup(new TreeClient(node.groups(), node.time()), znodeLimits, ThreadLocalRandom.current().nextLong());
     List<Route> routes = Stream.of(
         StoreRoutes.of(store.client(), store.shards(), node.directory(), http, metrics),
+        new TableRoutes(store.tables(), http).routes(),
         new CacheRoutes(store.caches(), http, metrics).routes(),
         new BackupRoutes(store.backups(), access, () -> node.directory().latest().members().keySet(), Optional.of(trees),
             blocking).routes(),

@@ -32,14 +32,18 @@ import io.flotilla.http.openapi.OpenApiRoutes;
 import io.flotilla.http.server.HttpServer;
 import io.flotilla.http.store.CacheRoutes;
 import io.flotilla.http.store.StoreRoutes;
+import io.flotilla.http.store.TableRoutes;
 import io.flotilla.http.zookeeper.BrowseRoutes;
 import io.flotilla.http.zookeeper.ImportRoutes;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.backup.Backups;
 import io.flotilla.kv.backup.Restores;
 import io.flotilla.kv.cache.NearCaches;
+import io.flotilla.kv.client.KvClients;
+import io.flotilla.kv.client.KvSettings;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.move.ShardAdmin;
+import io.flotilla.kv.table.Tables;
 import io.flotilla.metrics.GaugeRefresh;
 import io.flotilla.metrics.LoadMeter;
 import io.flotilla.metrics.ProcessMetrics;
@@ -90,6 +94,9 @@ final class TestServer implements AutoCloseable {
   final FakeCluster cluster = new FakeCluster();
   final FakeJobs jobs = new FakeJobs();
   final LocalTree tree = new LocalTree();
+  /** Has the tables. */
+  final LocalGroup group = new LocalGroup();
+  final KvClient groupClient;
   final List<Route> routes;
   final HttpServer.Binding binding;
   private final ActorTestKit testKit;
@@ -100,17 +107,19 @@ final class TestServer implements AutoCloseable {
     Config root = ConfigFactory.parseString(config)
         .withFallback(ConfigFactory.parseString(TEST_CONFIG)).withFallback(ConfigFactory.load());
     testKit = ActorTestKit.create("http", root);
-    HttpServer.Setup setup = setup(testKit.system(), store, cluster, jobs, tree);
+    groupClient = KvClients.inNode(group, new ClusterDirectory(ClusterView.EMPTY), KvSettings.from(root),
+        new ClientTime(testKit.system(), RaftClock.system()), new Random());
+    HttpServer.Setup setup = setup(testKit.system(), store, cluster, jobs, tree, Tables.of(groupClient));
     routes = setup.routes();
     binding = HttpServer.start(testKit.system(), setup).toCompletableFuture().join();
   }
 
   static HttpServer.Binding start(ActorSystem<?> system, KvClient store, FakeCluster cluster, FakeJobs jobs) {
-    return HttpServer.start(system, setup(system, store, cluster, jobs, new LocalTree())).toCompletableFuture().join();
+    return HttpServer.start(system, setup(system, store, cluster, jobs, new LocalTree(), Tables.of(store))).toCompletableFuture().join();
   }
 
   private static HttpServer.Setup setup(ActorSystem<?> system, KvClient store, FakeCluster cluster, FakeJobs jobs,
-      LocalTree tree) {
+      LocalTree tree, Tables tables) {
     Config config = system.settings().config();
     HttpSettings settings = HttpSettings.from(config);
     HttpContext http = HttpContext.of(system, settings, new LoadMeter(Path.of(".")));
@@ -127,6 +136,7 @@ final class TestServer implements AutoCloseable {
         () -> settings.controlsAccess() && access.copy().isEmpty() ? List.of(AccessService.NO_NAMES) : List.of();
     List<Route> routes = Stream.of(
         StoreRoutes.of(client, new ShardAdmin(NO_GROUPS, NO_PLANNER, clock), directory, http, metrics),
+        new TableRoutes(tables, http).routes(),
         new CacheRoutes(new NearCaches(store, NO_GROUPS, directory), http, metrics).routes(),
         new BackupRoutes(new Backups(NO_GROUPS, new ClientTime(system, clock), Random::new), access, Runnable::run).routes(),
         new RestoreRoutes(new Restores(NO_GROUPS, NO_PLANNER, new ClientTime(system, clock), settings.maxValueBytes()),

@@ -17,7 +17,8 @@ public final class GroupReplies {
   private static final Logger LOG = LoggerFactory.getLogger(GroupReplies.class);
   /** How a group at level 1 refuses the requests of level 2: their interface and name. Older nodes send the same bytes. */
   private static final List<byte[]> REQUEST_IS_UNKNOWN = Stream.of(
-          "Write Add", "Operation Add", "Write DeleteRange", "Read ReverseScan", "KvQuery ReverseScan")
+          "Write Add", "Operation Add", "Write DeleteRange", "Read ReverseScan", "KvQuery ReverseScan",
+          "Write MutateRow", "Read ReadRows", "KvQuery ReadRows")
       .map(request -> KvResult.CODEC.encode(new KvReply.Invalid("there is no " + request))).toList();
 
   private GroupReplies() {}

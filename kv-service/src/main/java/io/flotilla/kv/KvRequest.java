@@ -2,6 +2,11 @@ package io.flotilla.kv;
 
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.codec.Since;
+import io.flotilla.kv.row.Mutation;
+import io.flotilla.kv.row.RowFilter;
+import io.flotilla.kv.row.TableKeys;
+import io.flotilla.kv.row.TableNames;
+import io.flotilla.kv.row.TableRules;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -331,6 +336,52 @@ public sealed interface KvRequest {
    * @param delimiter keys that have this text after the scan's prefix are listed as one folder. Empty: no folders
    */
   record ListKeys(Scan scan, String delimiter, boolean withValues) implements Read {
+    @Override
+    public byte[] firstKey() {
+      return scan.firstKey();
+    }
+
+    @Override
+    public Consistency consistency() {
+      return scan.consistency();
+    }
+  }
+
+  // Tables. Programs use them through kv.table.Tables, which knows the rules.
+
+  /** Changes one row atomically. The reply is {@link RowMutated}, or a refusal such as {@link KvReply.CheckFailed}. */
+  @Since(2)
+  record MutateRow(String table, String row, Mutation mutation, TableRules rules) implements Write, WithOwnReply {
+    public MutateRow {
+      TableNames.checkTable(table);
+      TableNames.checkRow(row);
+    }
+
+    /** Returns the unit of the row, which is the prefix of all its keys. */
+    @Override
+    public List<Key> keys() {
+      return List.of(Key.of(TableKeys.ofRow(table, row)));
+    }
+
+    @Override
+    public long valueBytes() {
+      return mutation.bothBranches().stream()
+          .mapToLong(step -> step instanceof Mutation.SetCell set ? set.value().length : 0).sum();
+    }
+
+    public boolean onlyDeletes() {
+      return mutation.bothBranches().stream()
+          .noneMatch(step -> step instanceof Mutation.SetCell || step instanceof Mutation.IncrementCell);
+    }
+  }
+
+  /**
+   * Reads the columns in the range of a scan, whose limit counts rows. The reply is {@link RowsRead}.
+   *
+   * @param findsGarbage true: the reply names only the columns that have garbage, and has no cells
+   */
+  @Since(2)
+  record ReadRows(Scan scan, RowFilter filter, TableRules rules, boolean findsGarbage) implements Read, WithOwnReply {
     @Override
     public byte[] firstKey() {
       return scan.firstKey();

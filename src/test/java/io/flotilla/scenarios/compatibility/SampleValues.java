@@ -96,13 +96,22 @@ final class SampleValues {
         Constructor<?> constructor =
             type.getDeclaredConstructor(components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
         constructor.setAccessible(true);
-        return constructor.newInstance(components.stream().map(component -> value(component.getGenericType())).toArray());
+        return constructor.newInstance(components.stream().map(this::component).toArray());
       } catch (ReflectiveOperationException e) {
         if (attempt == ATTEMPTS || !(e instanceof InvocationTargetException)) {
           throw new IllegalStateException("SampleValues cannot invent a valid " + type.getName(), e);
         }
       }
     }
+  }
+
+  /** No word is a column of a table. */
+  private Object component(RecordComponent component) {
+    return switch (component.getGenericType().getTypeName() + " " + component.getName()) {
+      case "java.lang.String column" -> word() + ":" + word();
+      case "java.util.List<java.lang.String> columns" -> List.of(word() + ":" + word());
+      default -> value(component.getGenericType());
+    };
   }
 
   /** The value as text, independent of any {@code toString} of ours. */

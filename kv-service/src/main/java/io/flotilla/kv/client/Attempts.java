@@ -12,6 +12,7 @@ import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvResult;
 import io.flotilla.kv.WriteCommand;
+import io.flotilla.kv.row.StoredTable;
 import io.flotilla.kv.transaction.Share;
 import java.util.Collection;
 import java.util.List;
@@ -143,6 +144,9 @@ final class Attempts {
       // A full store must still renew and end leases. Otherwise live ones would expire, and locks could not be released.
       case KvRequest.Delete _, KvRequest.KeepAlive _, KvRequest.LeaseWrite _ -> GroupRequest.Kind.RECLAIMING_COMMAND;
       case KvRequest.DeleteRange _ -> GroupRequest.Kind.RECLAIMING_COMMAND;
+      case KvRequest.MutateRow row when row.onlyDeletes() -> GroupRequest.Kind.RECLAIMING_COMMAND;
+      case KvRequest.Put(var key, var value, KvRequest.Condition.RevisionIs _, _)
+          when StoredTable.beginsDrop(key.toString(), value) -> GroupRequest.Kind.RECLAIMING_COMMAND;
       case KvRequest.Write _ -> GroupRequest.Kind.COMMAND;
       case KvRequest.Read read -> switch (read.consistency()) {
         case LINEARIZABLE -> GroupRequest.Kind.QUERY;

@@ -18,10 +18,13 @@ import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.kv.move.ShardMover;
 import io.flotilla.kv.store.KvStateMachine;
 import io.flotilla.kv.store.ViewBudget;
+import io.flotilla.kv.table.TableSweeper;
+import io.flotilla.kv.table.TableTime;
+import io.flotilla.kv.table.Tables;
 import java.util.Map;
 import java.util.Optional;
 
-/** The key-value store on a node: the state machine of its groups, the node's own client, the mover of shards, and backups. */
+/** The key-value store on a node: the state machine of its groups, the node's own client, the mover of shards, tables, and backups. */
 public final class KvService implements Service {
   private final CoordinationClient client;
   private final ShardAdmin shards;
@@ -29,6 +32,7 @@ public final class KvService implements Service {
   private final Backups backups;
   private final Restores restores;
   private final NearCaches caches;
+  private final Tables tables;
   private final ViewBudget views = ViewBudget.ofHeap();
 
   /** Starts the service. The mover copies at most {@code moveBytesPerSecond}. */
@@ -40,8 +44,10 @@ public final class KvService implements Service {
     backups = new Backups(node.groups(), node.time(), node::newRandom);
     restores = new Restores(node.groups(), node.planner(), node.time(), settings.bounds().maxValueBytes());
     caches = new NearCaches(store, node.groups(), node.directory());
+    tables = new TableTime(node.clock(), node.time()::after).tablesOf(store);
     node.spawn(ShardMover.create(node.directory(), () -> node.localReplica(Registry.META), node.groups(), node.clock(),
         moveBytesPerSecond, events), "shard-mover");
+    node.spawn(TableSweeper.create(tables, () -> node.localReplica(Registry.META)), "table-sweeper");
   }
 
   public CoordinationClient client() {
@@ -58,6 +64,10 @@ public final class KvService implements Service {
 
   public Restores restores() {
     return restores;
+  }
+
+  public Tables tables() {
+    return tables;
   }
 
   public NearCaches caches() {

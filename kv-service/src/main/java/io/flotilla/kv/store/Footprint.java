@@ -4,6 +4,7 @@ import io.flotilla.kv.Check;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.Lifetime;
+import io.flotilla.kv.row.TableKeys;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -30,6 +31,8 @@ record Footprint(List<Span> written, List<Span> read) {
       case KvRequest.Scan scan -> reading(Span.of(scan));
       case KvRequest.ReverseScan reverse -> reading(Span.of(reverse));
       case KvRequest.DeleteRange deletion -> writing(Span.covering(deletion.range()));
+      case KvRequest.ReadRows rows -> of(rows.scan());
+      case KvRequest.MutateRow row -> writing(Span.ofPrefix(TableKeys.ofRow(row.table(), row.row())));
       case KvRequest.ListKeys list -> of(list.scan());
       case KvRequest.Put put when put.lifetime() instanceof Lifetime.Leased -> of(new KvRequest.Batch(List.of(put)));
       case KvRequest.KeyWrite write -> writing(Span.only(write.key().utf8()));

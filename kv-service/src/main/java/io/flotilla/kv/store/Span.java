@@ -54,6 +54,11 @@ record Span(byte[] start, byte[] end) {
     return reverse.scan().cursor().isPresent() ? of(reverse) : covering(reverse.scan());
   }
 
+  static Span ofPrefix(String prefix) {
+    byte[] start = Ranges.utf8(prefix);
+    return new Span(start, after(start));
+  }
+
   /** The lowest bytes above all keys with this prefix. */
   private static byte[] after(byte[] prefix) {
     for (int i = prefix.length - 1; i >= 0; i--) {

@@ -141,6 +141,7 @@ final class Store {
       case KvRequest.KeyWrite single -> newRun(maxValueBytes, Optional.of(stamp)).execute(single);
       case KvRequest.Batch batch -> newRun(maxValueBytes, Optional.of(stamp)).execute(batch);
       case KvRequest.DeleteRange deletion -> new RangeDeletion(this, deletion).execute();
+      case KvRequest.MutateRow row -> new RowRun(records, row, maxValueBytes).execute();
       case KvRequest.Grant(var key, Lifetime.Ttl(var ttl, var owner)) -> new KvReply.Granted(leases.grant(leases.newId(key, owner, stamp, 0), ttl).id(), ttl);
       case KvRequest.KeepAlive(var ids) -> new KvReply.Renewed(ids.stream().map(id -> leases.find(id).map(leases::renew).map(StoredLease::ttl)).toList());
       case KvRequest.Revoke(var id) -> withLease(id, lease -> end(lease, Change.Reason.REVOKED));
@@ -157,6 +158,9 @@ final class Store {
       // Otherwise the scan would work or fail depending on the version of the leader's node.
       case KvRequest.ReverseScan _ when level.getAsInt() == Level.FIRST -> GroupReplies.NEEDS_UPGRADE;
       case KvRequest.ReverseScan reverse -> new ReversePage(this, reverse).read();
+      case KvRequest.ReadRows _ when level.getAsInt() == Level.FIRST -> GroupReplies.NEEDS_UPGRADE;
+      case KvRequest.ReadRows rows ->
+          ScanPage.refusalOf(rows.scan()).map(KvAnswer.class::cast).orElseGet(() -> new RowReader(this, rows).read());
       case KvRequest.ListKeys list -> ScanPage.refusalOf(list.scan()).orElseGet(() -> new KeyListing(this, list).read());
       case KvRequest.ReadingBatch(var batch, var maxBytes) -> newRun(maxBytes, Optional.empty()).execute(batch);
       case KvRequest.GetPlace(var lock, var id) -> withLease(id, lease -> locks.placeOf(lease, lock));

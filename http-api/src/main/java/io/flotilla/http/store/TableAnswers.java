@@ -1,0 +1,101 @@
+package io.flotilla.http.store;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.flotilla.http.Answers;
+import io.flotilla.http.Durations;
+import io.flotilla.http.Problem;
+import io.flotilla.kv.KvReply;
+import io.flotilla.kv.row.Family;
+import io.flotilla.kv.table.Cell;
+import io.flotilla.kv.table.Mutated;
+import io.flotilla.kv.table.Row;
+import io.flotilla.kv.table.RowPage;
+import io.flotilla.kv.table.TableException;
+import io.flotilla.kv.table.TableInfo;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** Maps the results and failures of tables to status codes and JSON. */
+final class TableAnswers {
+  private record TableJson(String name, Map<String, FamilyJson> families, String state) {}
+
+  private record FamilyJson(int versions, @JsonInclude(JsonInclude.Include.NON_NULL) String maxAge) {}
+
+  private record MutatedJson(String branch, List<Map<String, Object>> results) {}
+
+  private record RowJson(String row, List<Cell> cells) {}
+
+  private record RowPartJson(String row, List<Cell> cells, Optional<String> cursor) {}
+
+  private record RowsJson(List<RowJson> rows, Optional<String> cursor) {}
+
+  private TableAnswers() {}
+
+  static HttpResponse of(TableInfo table) {
+    return Answers.json(jsonOf(table));
+  }
+
+  static HttpResponse of(List<TableInfo> tables) {
+    return Answers.json(Map.of("tables", tables.stream().map(TableAnswers::jsonOf).toList()));
+  }
+
+  private static TableJson jsonOf(TableInfo table) {
+    Map<String, FamilyJson> families = new LinkedHashMap<>();
+    table.families().forEach((name, family) -> families.put(name, jsonOf(family)));
+    return new TableJson(table.name(), families, table.isDropping() ? "dropping" : "active");
+  }
+
+  private static FamilyJson jsonOf(Family family) {
+    return new FamilyJson(family.versions(), family.maxAge().map(Durations::format).orElse(null));
+  }
+
+  static HttpResponse ofMutation(Mutated mutated) {
+    if (mutated.failedCheck().isPresent()) {
+      return StoreAnswers.of(new KvReply.CheckFailed(mutated.failedCheck().getAsInt(), 0, 0));
+    }
+    return Answers.json(new MutatedJson(mutated.checksHeld() ? "then" : "else",
+        mutated.results().stream().map(TableAnswers::jsonOf).toList()));
+  }
+
+  private static Map<String, Object> jsonOf(Mutated.Result result) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    result.timestamp().ifPresentOrElse(timestamp -> fields.put("timestamp", timestamp),
+        () -> fields.put("deleted", result.deleted()));
+    result.number().ifPresent(number -> fields.put("number", number));
+    return fields;
+  }
+
+  static HttpResponse ofRows(RowPage page) {
+    return Answers.json(
+        new RowsJson(page.rows().stream().map(row -> new RowJson(row.name(), row.cells())).toList(), page.cursor()));
+  }
+
+  /** An empty page means that the row is absent only if it is both the first and the last one. */
+  static HttpResponse ofRow(String row, RowPage page, boolean isFirstPage) {
+    if (page.rows().isEmpty() && page.cursor().isEmpty() && isFirstPage) {
+      return notFound("the row has no cells, or none that the filter selects");
+    }
+    return Answers.json(new RowPartJson(row, page.rows().stream().map(Row::cells).findFirst().orElse(List.of()), page.cursor()));
+  }
+
+  static HttpResponse notFound(String detail) {
+    return Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, detail));
+  }
+
+  /** Any failure other than a {@link TableException} is thrown again. */
+  static HttpResponse ofFailure(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (!(cause instanceof TableException refusal)) {
+      throw new CompletionException(cause);
+    }
+    return switch (refusal.reply()) {
+      case KvReply.NotFound _ -> notFound(refusal.getMessage());
+      case KvReply.TooLarge _ -> Answers.problem(Problem.of(Problem.Kind.TOO_LARGE, refusal.getMessage()));
+      case KvReply other -> StoreAnswers.of(other);
+    };
+  }
+}

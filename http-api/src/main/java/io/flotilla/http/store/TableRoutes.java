@@ -1,0 +1,171 @@
+package io.flotilla.http.store;
+
+import io.flotilla.cluster.sharding.KeyRange;
+import io.flotilla.http.Answers;
+import io.flotilla.http.Call;
+import io.flotilla.http.HttpContext;
+import io.flotilla.http.Need;
+import io.flotilla.http.QueryParameters;
+import io.flotilla.http.Route;
+import io.flotilla.http.WriteHeaders;
+import io.flotilla.kv.SessionStamp;
+import io.flotilla.kv.row.Family;
+import io.flotilla.kv.row.Mutation;
+import io.flotilla.kv.row.TableKeys;
+import io.flotilla.kv.row.TableNames;
+import io.flotilla.kv.table.Mutated;
+import io.flotilla.kv.table.RowScan;
+import io.flotilla.kv.table.Table;
+import io.flotilla.kv.table.TableInfo;
+import io.flotilla.kv.table.Tables;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.Location;
+
+/** {@code /v1/tables}. A caller needs the permission for the prefix of the table's keys. */
+public final class TableRoutes {
+  /** Less than the time after which an idle connection is closed. */
+  private static final long MAX_WAIT_SECONDS = 50;
+  private static final long MAX_DEFINITION_BYTES = 64 * 1024;
+
+  private final Tables tables;
+  private final HttpContext http;
+
+  public TableRoutes(Tables tables, HttpContext http) {
+    this.tables = tables;
+    this.http = http;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.get("/v1/tables", Need.READ, answering(this::list)),
+        Route.get("/v1/tables/{table}", Need.READ, answering(this::describe)),
+        Route.put("/v1/tables/{table}", Need.WRITE, answering(this::create)),
+        Route.delete("/v1/tables/{table}", Need.WRITE, answering(this::drop)),
+        Route.postWithoutBody("/v1/tables/{table}/sweep", Need.WRITE, answering(this::sweep)),
+        Route.get("/v1/tables/{table}/rows", Need.READ, answering(this::scan)).asLoad(),
+        Route.get("/v1/tables/{table}/rows/{row...}", Need.READ, answering(this::read)).asLoad(),
+        Route.post("/v1/tables/{table}/rows/{row...}", Need.WRITE, answering(this::mutate)).asLoad(),
+        Route.delete("/v1/tables/{table}/rows/{row...}", Need.WRITE, answering(this::deleteRow)).asLoad());
+  }
+
+  private static Route.Handler answering(Route.Handler handler) {
+    return call -> handler.handle(call).exceptionally(TableAnswers::ofFailure);
+  }
+
+  // Tables
+
+  private CompletionStage<HttpResponse> list(Call call) {
+    call.query();
+    call.caller().checkRange("the list of tables", KeyRange.prefix(TableKeys.ROOT));
+    return tables.list().thenApply(TableAnswers::of).thenApply(http.reads()::counted);
+  }
+
+  private CompletionStage<HttpResponse> describe(Call call) {
+    String name = nameOf(call);
+    call.query();
+    return tables.describe(name).thenApply(found ->
+        found.map(TableAnswers::of).orElseGet(() -> TableAnswers.notFound("there is no table '%s'".formatted(name))));
+  }
+
+  private CompletionStage<HttpResponse> create(Call call) {
+    String name = nameOf(call);
+    checkPlain(call);
+    call.checkJson();
+    return http.bodies().read(call.request(), "body", MAX_DEFINITION_BYTES, body -> {
+      Map<String, Family> families = TableParser.families(body);
+      HttpResponse table = TableAnswers.of(new TableInfo(name, new TreeMap<>(families), false));
+      return tables.create(name, families).thenApply(isNew -> isNew ? table.withStatus(201).addHeader(locationOf(name)) : table);
+    });
+  }
+
+  private CompletionStage<HttpResponse> drop(Call call) {
+    String name = nameOf(call);
+    checkPlain(call);
+    return await(tables.drop(name), name, "dropped");
+  }
+
+  private CompletionStage<HttpResponse> sweep(Call call) {
+    String name = nameOf(call);
+    checkPlain(call);
+    return await(tables.sweep(name), name, "swept");
+  }
+
+  /** The task continues after the answer 202. */
+  private static CompletionStage<HttpResponse> await(CompletableFuture<Void> task, String name, String done) {
+    String note = "the table '%s' is still being %s; repeat the request to wait for the end".formatted(name, done);
+    HttpResponse inProgress = Answers.json(Map.of("detail", note)).withStatus(202).addHeader(locationOf(name));
+    return task.thenApply(_ -> Answers.json(Map.of(done, true)))
+        .completeOnTimeout(inProgress, MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /** These requests can be repeated, so they ignore a session. */
+  private static void checkPlain(Call call) {
+    call.query();
+    WriteHeaders.of(call).checkUnconditional("not allowed for a table");
+  }
+
+  private static Location locationOf(String name) {
+    return Location.create("/v1/tables/" + name);
+  }
+
+  // Rows
+
+  private CompletionStage<HttpResponse> scan(Call call) {
+    Table table = tables.table(nameOf(call));
+    QueryParameters query = call.query("prefix", "start", "end", "limit", "cursor", "consistency", "columns", "versions",
+        "from", "to", "where", "equals");
+    return table.scan(TableParser.filtered(TableParser.rows(query), query)).thenApply(TableAnswers::ofRows)
+        .thenApply(http.reads()::counted);
+  }
+
+  private CompletionStage<HttpResponse> read(Call call) {
+    Table table = tables.table(nameOf(call));
+    String row = rowOf(call);
+    QueryParameters query = call.query("cursor", "consistency", "columns", "versions", "from", "to", "where", "equals");
+    return table.scan(TableParser.filtered(RowScan.row(row), query))
+        .thenApply(page -> TableAnswers.ofRow(row, page, TableParser.cursor(query).isEmpty()))
+        .thenApply(http.reads()::counted);
+  }
+
+  private CompletionStage<HttpResponse> mutate(Call call) {
+    Function<Mutation, CompletionStage<Mutated>> writer = writerOf(call);
+    call.checkJson();
+    return http.bodies().read(call.request(), "body", http.settings().maxBatchBytes(), body ->
+        writer.apply(TableParser.mutation(body, http.settings().maxValueBytes())).thenApply(TableAnswers::ofMutation));
+  }
+
+  private CompletionStage<HttpResponse> deleteRow(Call call) {
+    return writerOf(call).apply(Mutation.of(Mutation.deleteRow())).thenApply(mutated ->
+        Answers.json(Map.of("deleted", mutated.results().stream().anyMatch(Mutated.Result::deleted))));
+  }
+
+  /** Checks all but the body now, and returns a function that writes to the row in the caller's session. */
+  private Function<Mutation, CompletionStage<Mutated>> writerOf(Call call) {
+    Table table = tables.table(nameOf(call));
+    String row = rowOf(call);
+    call.query();
+    WriteHeaders headers = WriteHeaders.of(call);
+    headers.checkUnconditional("not allowed for a row; put a check into the mutation instead");
+    Optional<SessionStamp> stamp = headers.stamp();
+    return mutation -> stamp.isPresent() ? table.mutate(row, mutation, stamp.get()) : table.mutate(row, mutation);
+  }
+
+  /** Refuses the request unless the caller may read the table, or write it if the method is not GET. */
+  private static String nameOf(Call call) {
+    String name = TableParser.at("table", () -> TableNames.checkTable(call.text("table")));
+    call.caller().checkKey("table", TableKeys.ofTable(name), !call.isRead());
+    return name;
+  }
+
+  private static String rowOf(Call call) {
+    return TableParser.at("row", () -> TableNames.checkRow(call.text("row")));
+  }
+}
