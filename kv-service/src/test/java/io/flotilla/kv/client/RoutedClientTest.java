@@ -10,6 +10,7 @@ import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupReply.Answered;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.client.GroupRequest.Kind;
+import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.codec.MalformedException;
@@ -64,6 +65,16 @@ class RoutedClientTest {
   @AfterAll
   static void stop() {
     KIT.shutdownTestKit();
+  }
+
+  @Test
+  void executeDoesNotSendARequestWhoseReplyItCouldNotReturn() {
+    KvRequest.DeleteRange deletion = new KvRequest.DeleteRange(KeyRange.ALL);
+
+    assertThat(client.execute(deletion)).isCompletedWithValueMatching(KvReply.Invalid.class::isInstance);
+    assertThat(client.execute(deletion, new SessionStamp(new UUID(1, 1), 0)))
+        .isCompletedWithValueMatching(KvReply.Invalid.class::isInstance);
+    assertThat(sent).isEmpty();
   }
 
   @Test

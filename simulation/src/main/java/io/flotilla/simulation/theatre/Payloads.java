@@ -78,6 +78,7 @@ final class Payloads {
       case KvRequest.Append append -> "append %s to %s".formatted(Words.quoted(append.suffix()), append.key());
       case KvRequest.Add add -> "add %d to %s".formatted(add.by(), add.key());
       case KvRequest.Delete delete -> "delete " + delete.key();
+      case KvRequest.DeleteRange deletion -> "delete the keys in " + deletion.range();
       case KvRequest.Get get -> "get " + get.key();
       case KvRequest.Batch batch when batch.operations().size() == 1 -> describe(batch.operations().getFirst());
       case KvRequest.Batch batch -> "a batch of %d operations".formatted(batch.operations().size());

@@ -42,6 +42,7 @@ import io.flotilla.simulation.scenario.raft.RaftSnapshotScenarios;
 import io.flotilla.simulation.scenario.raft.SnapshotPitfallScenarios;
 import io.flotilla.simulation.scenario.transaction.AddScenarios;
 import io.flotilla.simulation.scenario.transaction.QueueScenarios;
+import io.flotilla.simulation.scenario.transaction.RangeScenarios;
 import io.flotilla.simulation.scenario.transaction.SalvageScenario;
 import io.flotilla.simulation.scenario.transaction.TransactionFailures;
 import io.flotilla.simulation.scenario.transaction.TransactionScenarios;
@@ -63,6 +64,7 @@ public final class Scenarios {
       ShardScenarios.all(), MoverScenarios.all(), MovePitfallScenarios.all(), ControllerScenarios.all(), PlacementScenarios.all(),
       CoordinationScenarios.all(), TransactionFailures.all(), TransactionScenarios.all(), QueueScenarios.all(),
       MapReduceScenarios.all(),
+      RangeScenarios.all(),
       BackupScenarios.all(), RestoreScenarios.all(),
       List.of(AccessScenario.scenario(), Playground.scenario(), SalvageScenario.scenario()), AddScenarios.all(),
       CacheScenarios.all(), ZooKeeperScenarios.all())

@@ -12,6 +12,7 @@ import io.flotilla.simulation.scenario.cluster.PlacementSwarm;
 import io.flotilla.simulation.scenario.cluster.ShardSwarm;
 import io.flotilla.simulation.scenario.coordination.CoordinationScenarios;
 import io.flotilla.simulation.scenario.transaction.AddSwarm;
+import io.flotilla.simulation.scenario.transaction.RangeSwarm;
 import io.flotilla.simulation.scenario.transaction.TransactionSwarm;
 import io.flotilla.simulation.scenario.zookeeper.ZooKeeperScenarios;
 import io.flotilla.simulation.world.World;
@@ -33,7 +34,8 @@ public final class Swarm {
 
   public static List<Scenario> all() {
     return List.of(raft(), store(), shards(), PlacementSwarm.scenario(), CoordinationScenarios.swarm(), TransactionSwarm.scenario(),
-        BackupSwarm.backups(), BackupSwarm.restores(), AddSwarm.scenario(), CacheSwarm.scenario(), ZooKeeperScenarios.swarm());
+        BackupSwarm.backups(), BackupSwarm.restores(), AddSwarm.scenario(), CacheSwarm.scenario(), ZooKeeperScenarios.swarm(),
+        RangeSwarm.scenario());
   }
 
   /** A Raft group with clients that propose and read. */
