@@ -164,7 +164,7 @@ class BackupTest {
     BiFunction<Integer, Long, String> begin = (valueBytes, bytes) ->
         "{'sha256':%s,'time':%s,'revision':%s,'keys':%s,'largestValueBytes':%d,'parts':[{'start':'','bytes':%d}]}"
             .formatted(file.path("sha256"), file.path("time"), file.path("revision"), keys.size(), valueBytes, bytes);
-    assertThat(cluster.expect(409, "POST", "/v1/restore", begin.apply(1, 1L << 40)).toString()).contains("which has room for");
+    assertThat(cluster.expect(409, "POST", "/v1/restore", begin.apply(1, 1L << 48)).toString()).contains("which has room for");
     assertThat(cluster.expect(409, "POST", "/v1/restore", begin.apply(1 << 30, 1L)).toString()).contains("max-value-size");
     String fromTheFuture = begin.apply(1, 1L).replace(file.path("time").asText(), "2999-01-01T00:00:00Z");
     assertThat(cluster.expect(409, "POST", "/v1/restore", fromTheFuture).toString()).contains("clock");
