@@ -47,7 +47,7 @@ public final class KvService implements Service {
     tables = new TableTime(node.clock(), node.time()::after).tablesOf(store);
     node.spawn(ShardMover.create(node.directory(), () -> node.localReplica(Registry.META), node.groups(), node.clock(),
         moveBytesPerSecond, events), "shard-mover");
-    node.spawn(TableSweeper.create(tables, () -> node.localReplica(Registry.META)), "table-sweeper");
+    node.spawn(TableSweeper.create(tables, () -> node.localReplica(Registry.META)), TableSweeper.NAME);
   }
 
   public CoordinationClient client() {

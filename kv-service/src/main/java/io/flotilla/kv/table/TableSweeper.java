@@ -22,6 +22,8 @@ import org.slf4j.LoggerFactory;
 public final class TableSweeper {
   public enum Command { CHECK, CHECKED }
 
+  public static final String NAME = "table-sweeper";
+
   private static final Logger LOG = LoggerFactory.getLogger(TableSweeper.class);
   private static final Duration CHECK_INTERVAL = Duration.ofMinutes(10);
   private static final Duration ASK_LIMIT = Duration.ofSeconds(5);

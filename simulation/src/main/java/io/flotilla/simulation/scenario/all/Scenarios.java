@@ -40,6 +40,7 @@ import io.flotilla.simulation.scenario.raft.RaftLogScenarios;
 import io.flotilla.simulation.scenario.raft.RaftPersistenceScenarios;
 import io.flotilla.simulation.scenario.raft.RaftSnapshotScenarios;
 import io.flotilla.simulation.scenario.raft.SnapshotPitfallScenarios;
+import io.flotilla.simulation.scenario.table.TableScenarios;
 import io.flotilla.simulation.scenario.transaction.AddScenarios;
 import io.flotilla.simulation.scenario.transaction.QueueScenarios;
 import io.flotilla.simulation.scenario.transaction.RangeScenarios;
@@ -67,7 +68,7 @@ public final class Scenarios {
       RangeScenarios.all(),
       BackupScenarios.all(), RestoreScenarios.all(),
       List.of(AccessScenario.scenario(), Playground.scenario(), SalvageScenario.scenario()), AddScenarios.all(),
-      CacheScenarios.all(), ZooKeeperScenarios.all())
+      CacheScenarios.all(), ZooKeeperScenarios.all(), TableScenarios.all())
       .flatMap(List::stream).toList();
 
   private Scenarios() {}

@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads a backup as a node does for its file. */
-final class Pages {
+public final class Pages {
   private Pages() {}
 
   /** Reads all keys, checks their order and revisions, and ends the backup. */
-  static Answer<List<SavedKey>> readAll(Kernel kernel, Backup backup, Runnable beforePage) {
+  public static Answer<List<SavedKey>> readAll(Kernel kernel, Backup backup, Runnable beforePage) {
     List<SavedKey> keys = new ArrayList<>();
     while (true) {
       beforePage.run();
@@ -31,7 +31,7 @@ final class Pages {
     }
   }
 
-  static <T> T valueOf(Answer<T> answer) {
+  public static <T> T valueOf(Answer<T> answer) {
     require(answer instanceof Answer.Done, "Progress", "a step has failed: %s", answer);
     return ((Answer.Done<T>) answer).value();
   }
