@@ -111,6 +111,11 @@ final class RaftLog extends AbstractPersistentActor {
       return new SavedSnapshot(lastIncludedIndex, lastIncludedTerm, membership, sequenceNr, hasFiles);
     }
 
+    /** An append names the term of the entry before it. Without that term, the follower would need all files again. */
+    boolean keepsTermForFollower() {
+      return hasFiles && needed.logAfter() < lastIncludedIndex;
+    }
+
     Reply reply(long sequenceNr, long storedIndex) {
       return isInstalled ? new SnapshotInstalled(snapshot(sequenceNr)) : new SnapshotSaved(snapshot(sequenceNr), storedIndex);
     }
@@ -300,10 +305,18 @@ final class RaftLog extends AbstractPersistentActor {
       long sequenceNr = success.metadata().sequenceNr();
       deleteWhatIsCovered(saved, sequenceNr);
       latestSnapshot = Optional.of(saved.snapshot(sequenceNr));
-      savedLog = EntryLog.empty(saved.lastIncludedIndex(), saved.lastIncludedTerm(), saved.membership(), 0);
-      peer.tell(saved.reply(sequenceNr, Math.min(saved.lastIncludedIndex(), journalIndex.firstIndex())));
+      if (!isSavedLogNeeded(saved)) {
+        savedLog = EntryLog.empty(saved.lastIncludedIndex(), saved.lastIncludedTerm(), saved.membership(), 0);
+      }
+      peer.tell(saved.reply(sequenceNr, Math.min(savedLog.baseIndex(), journalIndex.firstIndex())));
       installWhatWaits();
     });
+  }
+
+  /** Whether a follower continues after an entry whose term only an earlier snapshot has, such as the one that it is receiving. */
+  private boolean isSavedLogNeeded(Saving saved) {
+    long logAfter = saved.needed().logAfter();
+    return saved.keepsTermForFollower() && savedLog.baseIndex() <= logAfter && logAfter < journalIndex.firstIndex();
   }
 
   private void onSaveSnapshotFailure(SaveSnapshotFailure failure) {
@@ -327,7 +340,8 @@ final class RaftLog extends AbstractPersistentActor {
    * and snapshots that are being sent. {@link SnapshotTransfers} has a previous snapshot with files deleted sooner.
    */
   private void deleteWhatIsCovered(Saving saved, long sequenceNr) {
-    deleteMessages(Math.min(sequenceNr, journalIndex.forget(saved.lastIncludedIndex(), saved.needed().logAfter()) - 1));
+    long keptAfter = saved.needed().logAfter() - (saved.keepsTermForFollower() ? 1 : 0);
+    deleteMessages(Math.min(sequenceNr, journalIndex.forget(saved.lastIncludedIndex(), keptAfter) - 1));
     latestSnapshot.ifPresent(former ->
         deleteSnapshots(SnapshotSelectionCriteria.create(Math.min(former.sequenceNr(), saved.needed().snapshotSequenceNr()) - 1, Long.MAX_VALUE)));
   }
