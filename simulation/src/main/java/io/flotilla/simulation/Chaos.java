@@ -149,6 +149,7 @@ final class Chaos {
 
   private void stallSomething() {
     Node node = node(anybody());
+    node.disk().records().mayFailWithin(Duration.ofSeconds(1));
     switch (random.nextInt(3)) {
       case 0 -> {
         node.disk().become(DiskConditions.SLOW);

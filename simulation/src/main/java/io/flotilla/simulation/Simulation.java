@@ -171,12 +171,14 @@ public final class Simulation implements AutoCloseable {
     String persistenceId = "raft|%s|%s".formatted(GROUP, peer);
     SimulatedStorage.get(world.kernel().system()).keep(persistenceId, node);
     int incarnation = node.incarnation();
-    ReplicaSpec replica = new ReplicaSpec(GROUP, peer, first, settings, () -> new WatchedMachine(machines.get(), peer, watch),
+    RaftGroupSettings own = world.recordLimits().applyTo(settings, node);
+    ReplicaSpec replica = new ReplicaSpec(GROUP, peer, first, own, () -> new WatchedMachine(machines.get(), peer, watch, own),
         message -> {
           if (node.incarnation() == incarnation) {
             world.network().send(node, nodes.get(message.to()), SERVICE, message);
           }
-        }, node.disk()::read, node.disk()::find, new MemorySnapshotSpool(), Optional.empty(), node.disk()::hasRoom, new NodeBudget(settings), Optional.empty(),
+        }, node.disk()::read, node.disk()::find, new MemorySnapshotSpool(),
+        Optional.of(node.disk().records().databasesOf(persistenceId)), node.disk()::hasRoom, new NodeBudget(own), Optional.empty(),
         node.clock(), world.newRandom(), watch.around(algorithms.apply(peer), peer, node.disk().durable(persistenceId)));
     Behavior<ReplicaSupervisor.Command> group = Behaviors.intercept(() -> new FailureWatch(peer, world),
         ReplicaSupervisor.create(replica, world.ref("failures", _ -> { })));

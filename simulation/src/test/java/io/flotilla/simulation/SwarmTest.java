@@ -2,13 +2,17 @@ package io.flotilla.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.simulation.cluster.SameRecords;
 import io.flotilla.simulation.scenario.Players;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.ScenarioRun;
 import io.flotilla.simulation.scenario.all.Swarm;
+import io.flotilla.simulation.world.Observer;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class SwarmTest {
   private static final int SEEDS = 8;
+  private static final Set<String> WITHOUT_STORE = Set.of("SWARM1", "SWARM11");
 
   /**
    * Seeds that once found a mistake in the product or in a law, in this order:
@@ -59,5 +64,31 @@ class SwarmTest {
   void allLawsHold(Scenario scenario, long seed) {
     ScenarioRun run = Players.play(scenario, seed);
     assertThat(run.failure()).as(run.toString()).isEmpty();
+  }
+
+  static Stream<Scenario> swarmsWithStores() {
+    return Swarm.all().stream().filter(swarm -> !WITHOUT_STORE.contains(swarm.id()));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("swarmsWithStores")
+  @Execution(ExecutionMode.CONCURRENT)
+  void mixesReplicasInMemoryAndOnDisk(Scenario swarm) {
+    AtomicBoolean hasMixed = new AtomicBoolean();
+    Scenario observed = new Scenario(swarm.id(), swarm.title(), world -> {
+      world.observeWith(new Observer() {
+        @Override
+        public void onEvent(String text) {
+          hasMixed.compareAndSet(false, text.equals(SameRecords.MIXED));
+        }
+      });
+      swarm.play().accept(world);
+    });
+
+    for (long seed = 1; seed <= SEEDS && !hasMixed.get(); seed++) {
+      ScenarioRun _ = Players.play(observed, seed);
+    }
+
+    assertThat(hasMixed).isTrue();
   }
 }

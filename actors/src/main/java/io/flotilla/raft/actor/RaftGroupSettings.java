@@ -79,6 +79,12 @@ public record RaftGroupSettings(RaftSettings raft, long snapshotAfterEntries, lo
     }
   }
 
+  public RaftGroupSettings withRecordsInMemoryBytes(OptionalLong bytes) {
+    return new RaftGroupSettings(raft, snapshotAfterEntries, snapshotAfterBytes, catchUpMessageBytes, retainLogBytes,
+        logCacheBytes, maxInFlightBytes, maxStateBytes, bytes, maxCommandBytes, maxParkedQueries, maxRestarts,
+        restartBackoffMin, restartBackoffMax);
+  }
+
   /** How much the trees of replicas that spill may take together. As much again must fit while they are written. */
   public long maxTreeBytes() {
     return Math.min(recordsInMemoryBytes.orElse(maxStateBytes / 3), maxStateBytes / 2);

@@ -8,7 +8,7 @@ import java.io.OutputStream;
 import java.util.Optional;
 
 /** The snapshot of a state machine with records on disk. The spill runs when the snapshot store asks for the files. */
-record SpilledContent(SnapshotContent content, Spilling.Spill spill) implements SnapshotContent {
+public record SpilledContent(SnapshotContent content, Spilling.Spill spill) implements SnapshotContent {
   @Override
   public void writeTo(OutputStream out) throws IOException {
     content.writeTo(out);

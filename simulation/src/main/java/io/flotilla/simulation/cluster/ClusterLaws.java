@@ -19,6 +19,7 @@ final class ClusterLaws {
   private final LevelWatch levels;
   private final VoteWatch votes;
   private final MoveWatch moves;
+  private final SameRecords records;
   private final LeaseWatch leases = new LeaseWatch();
   /** By the name of the log. */
   private final Map<String, GroupWatch> groups = new TreeMap<>();
@@ -29,6 +30,7 @@ final class ClusterLaws {
     levels = new LevelWatch(world, registry);
     votes = new VoteWatch(world);
     moves = new MoveWatch(world, registry, votes);
+    records = new SameRecords(world);
   }
 
   /** Names a group's log. Another group may get the same id later. */
@@ -41,7 +43,7 @@ final class ClusterLaws {
     String log = logOf(groupId, generation);
     return switch (GroupKinds.of(groupId)) {
       case Registry.META -> registry.around(machine);
-      case GroupKinds.KV -> leases.around(moves.around(machine, groupId, log), log);
+      case GroupKinds.KV -> leases.around(moves.around(records.around(machine, log), groupId, log), log);
       default -> machine;
     };
   }

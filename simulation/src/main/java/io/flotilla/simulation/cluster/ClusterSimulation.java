@@ -177,7 +177,8 @@ public final class ClusterSimulation {
     Contact self = new Contact(program.id(), address.host(), address.port());
     List<Contact> contacts = Stream.concat(founders.stream(), program.contacts().stream()).map(Machines::contactOf).toList();
     String zone = zones.get((Machines.numberOf(machine.id()) - 1) % zones.size());
-    return new NodeCore.Settings(self, Optional.empty(), zone, contacts, founding(self.id()), RaftGroupSettings.from(config),
+    RaftGroupSettings raft = world.recordLimits().applyTo(RaftGroupSettings.from(config), machine);
+    return new NodeCore.Settings(self, Optional.empty(), zone, contacts, founding(self.id()), raft,
         kv.routing(), PlacementSettings.from(config), "simulated");
   }
 

@@ -68,10 +68,10 @@ public final class MoveWatch {
         if (index <= latestIndexes.getOrDefault(log, 0L)) {
           return super.apply(index, timeMillis, command);
         }
-        latestIndexes.put(log, index);
         KvCommand decoded = KvCommand.CODEC.decodeTrusted(command);
         Optional<MoveState> before = decoded instanceof MoveCommand move ? Optional.of(stateOf(move.range())) : Optional.empty();
         byte[] result = super.apply(index, timeMillis, command);
+        latestIndexes.put(log, index); // Not earlier, because a failed read leaves the command to another replica.
         switch (decoded) {
           case MoveCommand move -> onMove(groupId, move, before.orElseThrow(), MoveState.CODEC.decodeTrusted(result));
           case WriteCommand write -> onWrite(write, phaseOf(write.write().keys().getFirst()), KvResult.CODEC.decodeTrusted(result));

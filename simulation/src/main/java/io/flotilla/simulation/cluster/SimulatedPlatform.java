@@ -164,7 +164,7 @@ final class SimulatedPlatform implements Platform {
 
   @Override
   public OptionalLong recordRoomBytes() {
-    return OptionalLong.empty();
+    return OptionalLong.of(machine.disk().records().roomBytes());
   }
 
   @Override
@@ -175,8 +175,9 @@ final class SimulatedPlatform implements Platform {
     SimulatedStorage.get(world.kernel().system()).keep(persistenceId, machine);
     Disk disk = machine.disk();
     return new ReplicaSpec(replica.groupId(), self, replica.bootstrap(), replica.settings(),
-        () -> new WatchedMachine(replica.machines().get(), self, watch), networkOf(replica), disk::read, disk::find,
-        new MemorySnapshotSpool(), Optional.empty(), disk::hasRoom, replica.budget(), Optional.of(replica.pulses()), machine.clock(),
+        () -> new WatchedMachine(replica.machines().get(), self, watch, replica.settings()), networkOf(replica), disk::read, disk::find,
+        new MemorySnapshotSpool(), Optional.of(disk.records().databasesOf(persistenceId)), disk::hasRoom, replica.budget(),
+        Optional.of(replica.pulses()), machine.clock(),
         world.newRandom(), watch.around(RaftAlgorithm.CORE, self, disk.durable(persistenceId)));
   }
 

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
+import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
@@ -59,6 +60,7 @@ public final class Kernel {
   private Digest digest = new Digest();
   private Optional<Consumer<Delivery>> deliveries = Optional.empty();
   private Runnable afterStep = () -> { };
+  private ToLongFunction<ActorRef> stalls = _ -> 0;
   private Runnable current = () -> { };
   private Fiber running;
   private long steps;
@@ -66,6 +68,14 @@ public final class Kernel {
 
   /** An actor is about to take a message. */
   public record Delivery(ActorRef receiver, Object message) {}
+
+  /** A call on a dispatcher for blocking work. */
+  private record BlockingCall(Runnable work) implements Runnable {
+    @Override
+    public void run() {
+      work.run();
+    }
+  }
 
   private Kernel(ExtendedActorSystem system) {
     this.system = system;
@@ -136,6 +146,7 @@ public final class Kernel {
   public void end(Collection<ActorRef> leftOver) {
     afterStep = () -> { };
     deliveries = Optional.empty();
+    stalls = _ -> 0;
     kill(leftOver);
     fibers.forEach(Fiber::abandon);
     fibers.clear();
@@ -280,11 +291,22 @@ public final class Kernel {
   /** Runs blocking work after a delay, unless the actor that submitted it has ended by then. */
   private void runBlocking(Runnable work) {
     Optional<ActorRef> asker = currentRoot();
-    scheduler.after(random.nextLong(random.nextInt(4) == 0 ? BLOCKS_LONG_NANOS : BLOCKS_NANOS), () -> {
+    long stallNanos = asker.map(stalls::applyAsLong).orElse(0L);
+    scheduler.after(stallNanos + random.nextLong(random.nextInt(4) == 0 ? BLOCKS_LONG_NANOS : BLOCKS_NANOS), () -> {
       if (asker.filter(root -> ((InternalActorRef) root).isTerminated()).isEmpty()) {
-        queue.add(work);
+        queue.add(work instanceof Mailbox ? work : new BlockingCall(work));
       }
     });
+  }
+
+  /** Sets how many nanoseconds longer the next blocking call of a top-level actor or its children takes. */
+  public void stallBlockingCalls(ToLongFunction<ActorRef> nanos) {
+    stalls = nanos;
+  }
+
+  /** Whether the current step is a fiber or a blocking call, and so delays no actor. */
+  public boolean mayBlock() {
+    return running != null || current instanceof BlockingCall;
   }
 
   // Fibers

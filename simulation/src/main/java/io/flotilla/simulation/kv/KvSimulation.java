@@ -7,6 +7,7 @@ import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRouter;
 import io.flotilla.cluster.sharding.ShardMap;
+import io.flotilla.codec.Level;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.SessionStamp;
@@ -16,6 +17,7 @@ import io.flotilla.kv.client.KvSettings;
 import io.flotilla.kv.store.KvStateMachine;
 import io.flotilla.raft.PeerId;
 import io.flotilla.simulation.Simulation;
+import io.flotilla.simulation.cluster.SameRecords;
 import io.flotilla.simulation.cluster.SimulatedActors;
 import io.flotilla.simulation.law.LawBroken;
 import io.flotilla.simulation.linearizability.Call;
@@ -60,7 +62,15 @@ public final class KvSimulation {
 
   /** Starts the prepared group, with the store as its state machine. */
   public static KvSimulation start(Simulation prepared) {
-    return new KvSimulation(prepared.stateMachine(() -> new KvStateMachine(GROUP, 0)).start());
+    SameRecords law = new SameRecords(prepared.world());
+    return new KvSimulation(prepared.stateMachine(() -> law.around(newStore(prepared.world()), GROUP)).start());
+  }
+
+  /** A group that stands alone has no upgrader, and a store of the first level would never spill. */
+  private static KvStateMachine newStore(World world) {
+    KvStateMachine store = new KvStateMachine(GROUP, 0);
+    store.useLevel(world.recordLimits().areInUse() ? Level.HIGHEST : Level.FIRST);
+    return store;
   }
 
   /** The Raft group of the store. */

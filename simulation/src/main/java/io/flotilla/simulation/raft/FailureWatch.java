@@ -1,5 +1,6 @@
 package io.flotilla.simulation.raft;
 
+import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.ReplicaSupervisor;
 import io.flotilla.simulation.law.LawBroken;
@@ -13,7 +14,7 @@ import org.apache.pekko.actor.typed.TypedActorContext;
 
 /**
  * Fails the run when a replica fails. The replica's group starts it again from its disk, which would hide a bug. A failure is expected only
- * if the disk is full.
+ * if the disk is full, or cannot read.
  */
 public final class FailureWatch extends BehaviorInterceptor<ReplicaSupervisor.Command, ReplicaSupervisor.Command> {
   private final PeerId peer;
@@ -43,6 +44,7 @@ public final class FailureWatch extends BehaviorInterceptor<ReplicaSupervisor.Co
   /** When the disk refuses a write, the log actor often just stops. Then the peer fails with an {@link IllegalStateException} that has no cause. */
   private static boolean isExpected(Throwable cause) {
     Throwable root = GroupWatch.rootOf(cause);
-    return root instanceof IOException || (cause.getClass().equals(IllegalStateException.class) && root.equals(cause));
+    return root instanceof IOException || root instanceof CorruptedDataException
+        || (cause.getClass().equals(IllegalStateException.class) && root.equals(cause));
   }
 }

@@ -9,6 +9,8 @@ import io.flotilla.raft.RaftAlgorithm;
 import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Role;
 import io.flotilla.raft.Step;
+import io.flotilla.raft.actor.RaftGroupSettings;
+import io.flotilla.raft.machine.Spilling;
 import io.flotilla.simulation.law.Law;
 import io.flotilla.simulation.law.LawBroken;
 import io.flotilla.simulation.world.DurableReplica;
@@ -165,6 +167,10 @@ public final class GroupWatch {
     }
     world.trace().fact(digest);
     onMachine(peer, index, position, digest);
+  }
+
+  void onRecords(PeerId peer, long index, Spilling.Usage records, RaftGroupSettings settings) {
+    state(peer).ifPresent(state -> BoundedHeap.check(world, settings, state, index, records));
   }
 
   void onMachineFailed(PeerId peer, long index, RuntimeException bug) {

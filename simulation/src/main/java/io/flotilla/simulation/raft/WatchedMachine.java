@@ -2,6 +2,7 @@ package io.flotilla.simulation.raft;
 
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.PeerId;
+import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
@@ -21,18 +22,22 @@ public final class WatchedMachine implements StateMachine {
   public static final int HEADER_BYTES = 3 * Long.BYTES;
 
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
+  /** {@link BoundedHeap} adds up all unapplied entries, so it is checked only at some indexes. */
+  private static final int HEAP_STRIDE = 8;
 
   private final StateMachine machine;
   private final PeerId peer;
   private final GroupWatch watch;
+  private final RaftGroupSettings settings;
   private long index;
   private long position;
   private long digest;
 
-  public WatchedMachine(StateMachine machine, PeerId peer, GroupWatch watch) {
+  public WatchedMachine(StateMachine machine, PeerId peer, GroupWatch watch, RaftGroupSettings settings) {
     this.machine = machine;
     this.peer = peer;
     this.watch = watch;
+    this.settings = settings;
     watch.onMachine(peer, 0, 0, 0);
   }
 
@@ -43,6 +48,9 @@ public final class WatchedMachine implements StateMachine {
     position++;
     digest = mix(mix(mix(mix(digest, commandIndex), timeMillis), Arrays.hashCode(command)), Arrays.hashCode(result));
     watch.onApplied(peer, index, position, command, digest);
+    if (index % HEAP_STRIDE == 0) {
+      spilling().map(Spilling::usage).filter(Spilling.Usage::isOnDisk).ifPresent(records -> watch.onRecords(peer, index, records, settings));
+    }
     return result;
   }
 

@@ -1,22 +1,30 @@
 package io.flotilla.simulation.world;
 
+import io.flotilla.persistence.ContentWithFiles;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.SavedHistory;
+import io.flotilla.persistence.SnapshotFiles;
 import io.flotilla.persistence.StoredContent;
 import io.flotilla.persistence.StreamedSnapshot;
 import io.flotilla.raft.BrokenInvariant;
 import io.flotilla.raft.actor.RaftLogEvent;
 import io.flotilla.raft.actor.SnapshotHeader;
+import io.flotilla.raft.actor.SpilledContent;
 import java.io.ByteArrayOutputStream;
+import java.io.IOError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -41,10 +49,13 @@ public final class Disk {
   private final World world;
   private final String name;
   private final RandomGenerator random;
-  private final Records records;
+  private final Records codec;
+  private final SimulatedRecords records;
   private final TreeMap<String, JournalRecords> journals = new TreeMap<>();
   private final TreeMap<String, TreeMap<Long, SavedSnapshot>> snapshots = new TreeMap<>();
   private final TreeMap<String, DurableReplica> replicas = new TreeMap<>();
+  /** By persistence id, completed when its spills have ended. */
+  private final Map<String, CompletableFuture<?>> spills = new HashMap<>();
   private final Deque<Task> tasks = new ArrayDeque<>();
   private DiskConditions conditions = DiskConditions.FAST;
   private Optional<byte[]> nodeRecord = Optional.empty();
@@ -55,13 +66,23 @@ public final class Disk {
   private long crashes;
 
   /** A snapshot on the disk. */
-  record SavedSnapshot(SnapshotMetadata metadata, Records.Stored header, byte[] content) {}
+  record SavedSnapshot(SnapshotMetadata metadata, Records.Stored header, byte[] content, Optional<SimulatedFolder> folder) {}
 
   Disk(World world, String name, RandomGenerator random) {
     this.world = world;
     this.name = name;
     this.random = random;
-    records = new Records(world.kernel().system());
+    codec = new Records(world.kernel().system());
+    records = new SimulatedRecords(world, this, name, random);
+  }
+
+  /** The records that replicas keep on this disk. */
+  public SimulatedRecords records() {
+    return records;
+  }
+
+  DiskConditions conditions() {
+    return conditions;
   }
 
   /** Sets the disk's conditions. Tasks in progress keep the old ones. */
@@ -141,6 +162,7 @@ public final class Disk {
     journals.clear();
     snapshots.clear();
     replicas.clear();
+    records.onLost();
     nodeRecord = Optional.empty();
     level = Optional.empty();
   }
@@ -164,6 +186,8 @@ public final class Disk {
       tasks.removeFirst().inPart.run();
     }
     tasks.clear();
+    spills.clear();
+    records.onCrash();
     world.event("disk of %s did %d of %d unfinished tasks", name, survive, unfinished);
   }
 
@@ -180,19 +204,30 @@ public final class Disk {
     return ask(true, work, () -> { });
   }
 
+  /** Lets a fiber wait for as long as a write takes. After a crash it waits forever. */
+  void awaitWrite() {
+    CompletableFuture<Object> done = new CompletableFuture<>();
+    enqueue(new Task(true, () -> true, () -> { }, done));
+    Object _ = world.kernel().await(done);
+  }
+
   private CompletableFuture<Object> ask(boolean isWrite, Supplier<Object> work, Runnable inPart) {
     if (isWrite && (failed || conditions.space() == DiskConditions.Space.NONE)) {
       fail();
       return noSpace();
     }
     CompletableFuture<Object> done = new CompletableFuture<>();
+    enqueue(new Task(isWrite, work, inPart, done));
+    return done;
+  }
+
+  private void enqueue(Task task) {
     if (mounted) {
-      tasks.add(new Task(isWrite, work, inPart, done));
+      tasks.add(task);
       if (tasks.size() == 1) {
         doNextLater();
       }
     }
-    return done;
   }
 
   private void fail() {
@@ -240,7 +275,7 @@ public final class Disk {
   }
 
   CompletableFuture<Object> append(String persistenceId, long sequenceNr, Object event) {
-    Records.Stored stored = records.encode(event);
+    Records.Stored stored = codec.encode(event);
     world.trace().fact(stored.bytes().length);
     return ask(true, () -> {
       journal(persistenceId).append(sequenceNr, stored);
@@ -282,7 +317,7 @@ public final class Disk {
   CompletableFuture<Object> replay(String persistenceId, long from, long to, long max, BiConsumer<Long, Object> reader) {
     return read(() -> {
       journal(persistenceId).between(from, to).entrySet().stream().limit(max)
-          .forEach(entry -> reader.accept(entry.getKey(), records.decode(entry.getValue())));
+          .forEach(entry -> reader.accept(entry.getKey(), codec.decode(entry.getValue())));
       return max;
     });
   }
@@ -295,13 +330,13 @@ public final class Disk {
     DurableReplica replica = durable(persistenceId);
     replica.forget();
     long after = newest(persistenceId, SnapshotSelectionCriteria.latest()).map(saved -> {
-      if (records.decode(saved.header) instanceof SnapshotHeader header) {
+      if (codec.decode(saved.header) instanceof SnapshotHeader header) {
         replica.on(header);
       }
       return saved.metadata.sequenceNr();
     }).orElse(0L);
     journal(persistenceId).between(after + 1, Long.MAX_VALUE).values().forEach(stored -> {
-      if (records.decode(stored) instanceof RaftLogEvent event) {
+      if (codec.decode(stored) instanceof RaftLogEvent event) {
         replica.on(event);
       }
     });
@@ -311,7 +346,37 @@ public final class Disk {
 
   CompletableFuture<Object> save(SnapshotMetadata metadata, Object snapshot) {
     StreamedSnapshot streamed = snapshot instanceof StreamedSnapshot bulky ? bulky : new StreamedSnapshot(snapshot, _ -> { });
-    SavedSnapshot saved = new SavedSnapshot(metadata, records.encode(streamed.header()), bytesOf(streamed));
+    return streamed.content() instanceof SpilledContent ? spillAndSave(metadata, streamed) : saveWithFiles(metadata, streamed);
+  }
+
+  /** The fiber stands for the snapshot's thread. */
+  private CompletableFuture<Object> spillAndSave(SnapshotMetadata metadata, StreamedSnapshot snapshot) {
+    CompletableFuture<CompletableFuture<Object>> spilled = new CompletableFuture<>();
+    CompletableFuture<Object> saved = spilled.thenCompose(saving -> saving);
+    if (mounted) {
+      long before = crashes;
+      world.kernel().go("spill", () -> {
+        if (crashes == before) {
+          spilled.complete(saveWithFiles(metadata, snapshot));
+        }
+      });
+      spills.merge(metadata.persistenceId(), saved, CompletableFuture::allOf);
+    }
+    return saved;
+  }
+
+  private CompletableFuture<Object> saveWithFiles(SnapshotMetadata metadata, StreamedSnapshot snapshot) {
+    try {
+      Optional<SnapshotFiles> files = snapshot.content().files();
+      Optional<SimulatedFolder> folder = files.isPresent() ? Optional.of(records.keep(files.get())) : Optional.empty();
+      return publish(new SavedSnapshot(metadata, codec.encode(snapshot.header()), bytesOf(snapshot), folder));
+    } catch (IOException | IOError failure) {
+      return CompletableFuture.failedFuture(failure);
+    }
+  }
+
+  private CompletableFuture<Object> publish(SavedSnapshot saved) {
+    SnapshotMetadata metadata = saved.metadata;
     world.trace().fact(saved.content.length);
     if (conditions.space() == DiskConditions.Space.NONE) {
       return noSpace();   // some space is reserved for the log, so only the snapshot fails
@@ -336,19 +401,34 @@ public final class Disk {
   CompletableFuture<Object> load(String persistenceId, SnapshotSelectionCriteria criteria) {
     return read(() -> newest(persistenceId, criteria).map(saved ->
         SelectedSnapshot.create(saved.metadata,
-            new StreamedSnapshot(records.decode(saved.header), content(saved)))));
+            new StreamedSnapshot(codec.decode(saved.header), content(saved)))));
+  }
+
+  /** Waits for earlier spills, like the real snapshot store. */
+  CompletableFuture<Object> delete(String persistenceId, SnapshotSelectionCriteria criteria) {
+    return spills.getOrDefault(persistenceId, CompletableFuture.completedFuture(null)).handle((_, _) -> true)
+        .thenCompose(_ -> deleteNow(persistenceId, criteria));
   }
 
   /** Writes only if there is something to delete. Pekko tries to delete every snapshot that could not be saved. */
-  CompletableFuture<Object> delete(String persistenceId, SnapshotSelectionCriteria criteria) {
-    return newest(persistenceId, criteria).isEmpty() ? read(() -> false)
-        : write(() -> snapshots.computeIfAbsent(persistenceId, _ -> new TreeMap<>()).values()
-            .removeIf(saved -> matches(criteria, saved.metadata)));
+  private CompletableFuture<Object> deleteNow(String persistenceId, SnapshotSelectionCriteria criteria) {
+    return newest(persistenceId, criteria).isEmpty() ? read(() -> false) : write(() -> {
+      Collection<SavedSnapshot> all = snapshots.computeIfAbsent(persistenceId, _ -> new TreeMap<>()).values();
+      all.stream().filter(saved -> matches(criteria, saved.metadata)).forEach(saved -> saved.folder.ifPresent(SimulatedFolder::delete));
+      return all.removeIf(saved -> matches(criteria, saved.metadata));
+    });
+  }
+
+  /** By persistence id, the number of snapshots with files. */
+  Map<String, Long> folderCounts() {
+    Map<String, Long> counts = new TreeMap<>();
+    snapshots.forEach((id, all) -> counts.put(id, all.values().stream().filter(saved -> saved.folder.isPresent()).count()));
+    return counts;
   }
 
   /** Reads events of a journal, to send them to other nodes. This takes no time. */
   public List<Object> read(String persistenceId, long fromSequenceNr, long toSequenceNr) {
-    return journal(persistenceId).between(fromSequenceNr, toSequenceNr).values().stream().map(records::decode).toList();
+    return journal(persistenceId).between(fromSequenceNr, toSequenceNr).values().stream().map(codec::decode).toList();
   }
 
   /** Reads the content of a snapshot, to send it to other nodes. This takes no time. */
@@ -357,18 +437,20 @@ public final class Disk {
   }
 
   /**
-   * What a replica would recover from if its node lost power now. This takes no time.
+   * What a replica would recover from if its node lost power now. This takes no time. Its files are copies on a disk that does not fail.
    *
    * @param skippedBytes the snapshot's content begins after so many bytes
    */
   public SavedHistory historyOf(String persistenceId, int skippedBytes) {
+    SimulatedRecords other = new Disk(world, "a copy of " + name, new SplittableRandom(0)).records;
     Optional<SavedSnapshot> latest = newest(persistenceId, SnapshotSelectionCriteria.latest()).map(saved ->
-        new SavedSnapshot(saved.metadata, saved.header, Arrays.copyOfRange(saved.content, skippedBytes, saved.content.length)));
+        new SavedSnapshot(saved.metadata, saved.header, Arrays.copyOfRange(saved.content, skippedBytes, saved.content.length),
+            saved.folder.map(folder -> folder.copyTo(other))));
     List<Object> events = read(persistenceId, latest.map(saved -> saved.metadata.sequenceNr()).orElse(0L) + 1, Long.MAX_VALUE);
     return new SavedHistory() {
       @Override
       public Optional<StreamedSnapshot> snapshot() {
-        return latest.map(saved -> new StreamedSnapshot(records.decode(saved.header), content(saved)));
+        return latest.map(saved -> new StreamedSnapshot(codec.decode(saved.header), content(saved)));
       }
 
       @Override
@@ -385,7 +467,7 @@ public final class Disk {
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
-    return memory.content();
+    return saved.folder.isPresent() ? new ContentWithFiles(memory.content(), saved.folder.get()) : memory.content();
   }
 
   private Optional<SavedSnapshot> newest(String persistenceId, SnapshotSelectionCriteria criteria) {

@@ -37,10 +37,12 @@ public final class World implements AutoCloseable {
   private final RandomGenerator random;
   private final Trace trace;
   private final Network network;
+  private final RecordLimits recordLimits;
   private final Map<String, Node> nodes = new LinkedHashMap<>();
   private final List<Runnable> afterStep = new ArrayList<>();
   private Optional<Throwable> failure = Optional.empty();
   private Observer observer = Observer.NONE;
+  private boolean isLooking;
   private long refs;
 
   private World(long seed) {
@@ -53,6 +55,8 @@ public final class World implements AutoCloseable {
     kernel.afterEachStep(this::onStep);
     random = seeds.split();
     network = new Network(this, seeds.split());
+    recordLimits = new RecordLimits(seed);
+    kernel.stallBlockingCalls(root -> Optional.ofNullable(nodeOf(root)).map(node -> node.disk().records().takeReadNanos()).orElse(0L));
   }
 
   /** Creates a world without nodes, at time zero. Closes the world that this thread had open. */
@@ -94,6 +98,10 @@ public final class World implements AutoCloseable {
     return network;
   }
 
+  public RecordLimits recordLimits() {
+    return recordLimits;
+  }
+
   /** The random generator for the scenario's own decisions. */
   public RandomGenerator random() {
     return random;
@@ -120,6 +128,20 @@ public final class World implements AutoCloseable {
 
   public void observeWith(Observer next) {
     observer = next;
+  }
+
+  /** Runs a law that reads records on disk. Its reads take no time, and do not fail. */
+  public void look(Runnable reads) {
+    isLooking = true;
+    try {
+      reads.run();
+    } finally {
+      isLooking = false;
+    }
+  }
+
+  boolean isLooking() {
+    return isLooking;
   }
 
   // Nodes

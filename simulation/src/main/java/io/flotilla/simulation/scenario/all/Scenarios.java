@@ -40,6 +40,8 @@ import io.flotilla.simulation.scenario.raft.RaftLogScenarios;
 import io.flotilla.simulation.scenario.raft.RaftPersistenceScenarios;
 import io.flotilla.simulation.scenario.raft.RaftSnapshotScenarios;
 import io.flotilla.simulation.scenario.raft.SnapshotPitfallScenarios;
+import io.flotilla.simulation.scenario.records.ClusterSpillScenarios;
+import io.flotilla.simulation.scenario.records.SpillScenarios;
 import io.flotilla.simulation.scenario.table.TableScenarios;
 import io.flotilla.simulation.scenario.transaction.AddScenarios;
 import io.flotilla.simulation.scenario.transaction.QueueScenarios;
@@ -66,6 +68,7 @@ public final class Scenarios {
       CoordinationScenarios.all(), TransactionFailures.all(), TransactionScenarios.all(), QueueScenarios.all(),
       MapReduceScenarios.all(),
       RangeScenarios.all(),
+      SpillScenarios.all(), ClusterSpillScenarios.all(),
       BackupScenarios.all(), RestoreScenarios.all(),
       List.of(AccessScenario.scenario(), Playground.scenario(), SalvageScenario.scenario()), AddScenarios.all(),
       CacheScenarios.all(), ZooKeeperScenarios.all(), TableScenarios.all())

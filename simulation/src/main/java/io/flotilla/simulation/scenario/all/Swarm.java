@@ -16,6 +16,7 @@ import io.flotilla.simulation.scenario.transaction.AddSwarm;
 import io.flotilla.simulation.scenario.transaction.RangeSwarm;
 import io.flotilla.simulation.scenario.transaction.TransactionSwarm;
 import io.flotilla.simulation.scenario.zookeeper.ZooKeeperScenarios;
+import io.flotilla.simulation.world.NoLeftovers;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +34,20 @@ public final class Swarm {
 
   private Swarm() {}
 
+  /** In each of them, some nodes keep the records of their stores on disk. */
   public static List<Scenario> all() {
+    return inMemory().stream().map(Swarm::withRecordsOnDisk).toList();
+  }
+
+  private static Scenario withRecordsOnDisk(Scenario swarm) {
+    return new Scenario(swarm.id(), swarm.title(), world -> {
+      world.recordLimits().mix();
+      swarm.play().accept(world);
+      NoLeftovers.expect(world);
+    });
+  }
+
+  private static List<Scenario> inMemory() {
     return List.of(raft(), store(), shards(), PlacementSwarm.scenario(), CoordinationScenarios.swarm(), TransactionSwarm.scenario(),
         BackupSwarm.backups(), BackupSwarm.restores(), AddSwarm.scenario(), CacheSwarm.scenario(), ZooKeeperScenarios.swarm(),
         RangeSwarm.scenario(), TableScenarios.swarm());

@@ -22,6 +22,7 @@ import io.flotilla.simulation.cluster.MoveWatch;
 import io.flotilla.simulation.scenario.Gate;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.cluster.ShardStory;
+import io.flotilla.simulation.scenario.records.Spills;
 import io.flotilla.simulation.world.Node;
 import java.util.List;
 import java.util.SortedMap;
@@ -50,7 +51,22 @@ public final class BackupScenarios {
         BackupStory.of("BK8", "AskingNodeDies", BackupScenarios::askingNodeDies),
         BackupStory.of("BK9", "ReaderIsSlowAndDies", BackupScenarios::slowReader),
         BackupStory.of("BK10", "LeadersChangeAfterTheCut", BackupScenarios::leadersChange),
-        BackupStory.of("BK11", "GroupWithoutMajority", BackupScenarios::deadGroup));
+        BackupStory.of("BK11", "GroupWithoutMajority", BackupScenarios::deadGroup),
+        Spills.during(BackupStory.of("RD13", "SpillsDuringBackup", BackupScenarios::spills)));
+  }
+
+  /** The cut has keys in the database and in the tree. Later spills replace both before the first page is read. */
+  private static void spills(BackupStory story) {
+    String filler = "00-filler";
+    story.cluster.put(DOOR, "00-spilled", "old");
+    Spills.force(story.world, story.cluster, DOOR, filler);
+    story.cluster.put(DOOR, "00-latest", "old");
+    Backup backup = Pages.valueOf(story.await(story.backups.begin(OWNER)));
+    List<String> keys = List.of("00-spilled", "00-latest");
+    keys.forEach(key -> story.cluster.put(DOOR, key, "new"));
+    Spills.force(story.world, story.cluster, DOOR, filler);
+    SortedMap<String, String> values = Pages.valueOf(story.witnesses.read(backup, 0, () -> { }));
+    keys.forEach(key -> require("old".equals(values.get(key)), Witnesses.LAW, "%s is %s in the backup", key, values.get(key)));
   }
 
   private static void writeWhileGated(BackupStory story, Predicate<GroupRequest> held) {

@@ -60,10 +60,11 @@ public final class ShardSwarm {
     world.network().setConditions(LinkConditions.RELIABLE);
   }
 
-  /** Stops a node for a while, in one of three ways. */
+  /** Stops a node for a while, in one of three ways. Its records on disk may fail soon afterwards. */
   public static void fail(Node node, RandomGenerator random) {
     World world = node.world();
     Duration pause = Duration.ofMillis(10 + random.nextInt(random.nextInt(4) > 0 ? 500 : (int) LONGEST_FAULT.toMillis()));
+    node.disk().records().mayFailWithin(Duration.ofSeconds(1));
     switch (random.nextInt(3)) {
       case 0 -> {
         if (node.isUp()) {
