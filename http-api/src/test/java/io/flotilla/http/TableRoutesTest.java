@@ -102,7 +102,7 @@ class TableRoutesTest {
   @Test
   void filtersSelectRowsColumnsAndVersions() {
     for (int timestamp = 1; timestamp <= 4; timestamp++) {
-      expect(200, "POST", "web/rows/f/1", "{'then':[{'op':'set','column':'page:a','value':'eA==','timestamp':" + timestamp + "}]}");
+      expect(200, "POST", "web/rows/f/1", SET.replace("}]}", ",'timestamp':" + timestamp + "}]}"));
     }
     expect(200, "POST", "web/rows/f%2F2", "{'then':[{'op':'set','column':'page:b','value':'eQ==','timestamp':9}]}");
 
@@ -202,13 +202,13 @@ class TableRoutesTest {
   @Test
   void damagedRequestsAreRefusedOrApplied() {
     Random random = new Random(1);
-    String alphabet = "{}[]':,-*&=0 9aé";
     String mutation = "{'if':[{'column':'page:a','absent':false}],'then':[{'op':'increment','column':'stats:n','by':1}],"
         + "'else':[{'op':'delete','column':'page:a','from':1,'to':2},{'op':'set','column':'page:a','value':'eA=='}]}";
     String query = "start=a&columns=page:a,stats:*&versions=2&from=1&to=9&where=page:a&equals=x&end=b";
     for (int i = 0; i < 150; i++) {
       StringBuilder text = new StringBuilder(List.of(mutation, WEB, query).get(i % 3));
-      text.setCharAt(random.nextInt(text.length()), (i % 3 == 2 ? ":,-*&=09a" : alphabet).charAt(random.nextInt(i % 3 == 2 ? 9 : 16)));
+      String alphabet = i % 3 == 2 ? ":,-*&=09a" : "{}[]':,-*&=0 9aé";
+      text.setCharAt(random.nextInt(text.length()), alphabet.charAt(random.nextInt(alphabet.length())));
       HttpResponse<String> answer = switch (i % 3) {
         case 0 -> send(server, "POST", "web/rows/random", text.toString());
         case 1 -> send(server, "PUT", "random" + i, text.toString());

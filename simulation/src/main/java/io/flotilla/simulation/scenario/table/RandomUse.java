@@ -75,7 +75,8 @@ final class RandomUse {
 
   private void mutate() {
     String row = anyOf(ROWS);
-    Mutation mutation = new Mutation(several(random.nextInt(4) / 2, this::anyCheck), several(1 + random.nextInt(4), this::anyStep),
+    Mutation mutation = new Mutation(several(random.nextInt(4) / 2, this::anyCheck),
+        several(1 + random.nextInt(4), this::anyStep),
         random.nextBoolean() ? Optional.empty() : Optional.of(several(random.nextInt(2), this::anyStep)));
     Mutated found = story.mutateOnce(table, row, mutation).join();
     Mutated expected = model.mutate(row, mutation);

@@ -148,7 +148,8 @@ public final class TableScenarios {
     Family aging = Family.keeping(1).withMaxAge(Duration.ofHours(1));
     story.result(() -> story.tables.create("t", Map.of("old", aging, "kept", Family.keeping(1))));
     List<Change> changes = new ArrayList<>();
-    story.await(story.cluster.client(TableStory.DOOR).watch(Topic.prefix("tables/t/{"), event -> changes.addAll(event.changes())));
+    story.await(story.cluster.client(TableStory.DOOR)
+        .watch(Topic.prefix("tables/t/{"), event -> changes.addAll(event.changes())));
     Table table = story.tables.table("t");
     story.result(() -> table.mutate("row", Mutation.increment("old:n", 1), Mutation.increment("kept:n", 1)));
     story.world.nodes().forEach(node -> node.jumpWallClock(Duration.ofDays(1)));
