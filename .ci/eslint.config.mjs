@@ -8,7 +8,7 @@ const recommended = [...builtinRules].filter(([, rule]) => rule.meta.docs?.recom
 
 // The names that a browser defines. Add one when a module first uses it.
 const browser = `AbortController AbortSignal Element Event EventSource FormData HTMLElement Node Path2D ResizeObserver Response Storage
-  Text TextDecoder URLSearchParams addEventListener atob cancelAnimationFrame clearInterval clearTimeout console
+  Text TextDecoder TextEncoder URLSearchParams addEventListener atob btoa cancelAnimationFrame clearInterval clearTimeout console
   customElements devicePixelRatio dispatchEvent document fetch getComputedStyle history location matchMedia
   requestAnimationFrame setInterval setTimeout window`.split(/\s+/);
 

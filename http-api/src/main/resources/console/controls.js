@@ -33,6 +33,7 @@ export function form(layout, submit, ...content) {
   return html.form({ class: layout, onsubmit }, content);
 }
 
-/** @type {(screen: string, prefix: string) => HTMLElement} */
-export const prefixSearch = (screen, prefix) => form('row search', values => location.hash = link(screen, values),
+/** @type {(screen: string, prefix: string, parameters?: object) => HTMLElement} */
+export const prefixSearch = (screen, prefix, parameters) => form('row search',
+  values => location.hash = link(screen, { ...parameters, ...values }),
   field('Prefix', 'prefix', { value: prefix, spellcheck: 'false' }), html.button('Find'));

@@ -19,8 +19,8 @@ export function jobs() {
 }
 
 function jobCard(job) {
-  const cancel = () => ask(`Cancel ${job.id}: its output so far is deleted`, 'Cancel the job',
-    () => send('DELETE', `mapreduce/jobs/${job.id}`));
+  const cancel = () => ask(`Cancel ${job.id}: its output so far ${job.output.startsWith('table:') ? 'stays' : 'is deleted'}`,
+    'Cancel the job', () => send('DELETE', `mapreduce/jobs/${job.id}`));
   const tone = TONES[job.state] ?? 'accent';
   const title = [`${job.id}: ${visible(job.job)} `, badge(tone, job.state)];
   const elapsed = (job.ended ? Date.parse(job.ended) : Date.now()) - Date.parse(job.submitted);

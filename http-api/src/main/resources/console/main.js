@@ -12,8 +12,9 @@ import { keys } from './keys.js';
 import { locks } from './locks.js';
 import { login } from './login.js';
 import { overview } from './overview.js';
-import { isAdmin, mayOperate, mayReadKeys, mayRunJobs } from './rights.js';
+import { isAdmin, mayOperate, mayReadKeys, mayReadTables, mayRunJobs } from './rights.js';
 import { shards } from './shards.js';
+import { tables } from './tables.js';
 import { theatre } from './theatre.js';
 import { empty, notice, problem } from './widgets.js';
 import { zookeeper } from './zookeeper.js';
@@ -23,6 +24,7 @@ const LATE_MILLIS = 4000;
 const SCREENS = [
   { name: 'overview', title: 'Overview', open: overview, isFor: () => true },
   { name: 'keys', title: 'Keys', open: keys, isFor: mayReadKeys },
+  { name: 'tables', title: 'Tables', open: tables, isFor: mayReadTables },
   { name: 'shards', title: 'Shards', open: shards, isFor: mayOperate },
   { name: 'jobs', title: 'Jobs', open: jobs, isFor: mayRunJobs },
   { name: 'locks', title: 'Locks', open: locks, isFor: session => mayReadKeys(session) || mayOperate(session) },

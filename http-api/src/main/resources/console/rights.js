@@ -17,6 +17,10 @@ export const mayRead = (session, key) => readablePrefixes(session).some(prefix =
 /** @type {(session: Session, key: string) => boolean} */
 export const mayWrite = (session, key) => session.admin || session.write.some(prefix => key.startsWith(prefix));
 export const mayReadKeys = session => readablePrefixes(session).length > 0;
+/** The tables that the name's permissions name one by one. @type {(session: Session) => string[]} */
+export const namedTables = session =>
+  readablePrefixes(session).flatMap(prefix => prefix.match(/^tables\/([a-z0-9_-]{1,64})\/?$/)?.[1] ?? []);
+export const mayReadTables = session => mayRead(session, 'tables/') || namedTables(session).length > 0;
 export const mayOperate = session => session.admin || session.operate;
 export const mayRunJobs = session => session.admin || session.jobs;
 export const isAdmin = session => session.admin;

@@ -72,7 +72,8 @@ export function preview({ value, text }, view) {
     whole.length > SHOWN_LENGTH && note('Only the beginning is shown.')];
 }
 
-const valueField = (label, text) => html.label(label, html.textarea({ name: 'value', rows: 8, spellcheck: 'false' }, text));
+export const valueField = (label, text) =>
+  html.label(label, html.textarea({ name: 'value', rows: 8, spellcheck: 'false' }, text));
 
 export function create(prefix) {
   const save = async ({ key, value, ttl }) => {

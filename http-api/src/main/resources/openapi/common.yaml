@@ -116,6 +116,7 @@ components:
         failedOp: {type: integer, description: With 412 of a batch. The index of the operation.}
         failedCheck: {type: integer, description: With 412 of a batch. The index of the check.}
         border: {type: string, description: With 400 of a batch. The start of a shard inside a checked range.}
+        missing: {type: string, description: With 404. `table` if the table is unknown or being dropped.}
         latestSequence: {type: integer, format: int64, description: With 409. The session's latest sequence number.}
         oldest: {type: integer, format: int64, description: With 410 of a watch. The history's first revision.}
         reasons:

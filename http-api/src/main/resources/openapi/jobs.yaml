@@ -85,12 +85,15 @@ components:
           type: array
           items: {type: string}
           minItems: 1
-          description: Globs of absolute paths that are the same on all nodes, or `kv:PREFIX` for keys of the store.
+          description: |
+            Globs of absolute paths that are the same on all nodes, `kv:PREFIX` for keys of the store, `table:TABLE/COLUMN`
+            for a column of a table, or `table:TABLE` for its whole rows.
         output:
           type: string
           description: |
             The absolute path of a folder that does not exist yet, or `kv:PREFIX` if no key begins with PREFIX yet.
             If the job fails or is cancelled, all keys that begin with PREFIX are deleted.
+            Or `table:TABLE/COLUMN` for a column of an existing table, in which a failed job deletes nothing.
         reducers: {type: integer, minimum: 1, maximum: 10000, description: The number of reduce tasks and output files.}
         params:
           type: object

@@ -21,6 +21,8 @@ import io.flotilla.cli.store.KvCommand;
 import io.flotilla.cli.store.LeaseCommand;
 import io.flotilla.cli.store.LockCommand;
 import io.flotilla.cli.store.WatchCommand;
+import io.flotilla.cli.table.TableCommand;
+import io.flotilla.cli.table.TablesCommand;
 import io.flotilla.cli.zookeeper.ZkCommand;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.node.NodeMain;
@@ -42,10 +44,10 @@ import picocli.CommandLine.ScopeType;
     subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class, UpgradeCommand.class, KvCommand.class, WatchCommand.class,
       LeaseCommand.class, LockCommand.class, GroupsCommand.class, NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class,
       TransactionsCommand.class, AccessCommand.class, BackupCommand.class, RestoredCommand.class, ZkCommand.class,
-      MapReduceCommand.class, BenchCommand.class, SimulateCommand.class, CompletionCommand.class},
+      TablesCommand.class, TableCommand.class, MapReduceCommand.class, BenchCommand.class, SimulateCommand.class, CompletionCommand.class},
     footer = {"", "Exit status: 0 success, 1 failed, 2 wrong usage."})
 final class FlotillaCommand {
-  private static final Set<String> BINARY_LABELS = Set.of("VALUE", "SUFFIX", "COMMAND", "TEXT");
+  private static final Set<String> BINARY_LABELS = Set.of("VALUE", "COLUMN=VALUE", "SUFFIX", "COMMAND", "TEXT");
 
   static final class Version implements IVersionProvider {
     @Override

@@ -57,6 +57,9 @@ class CommandLineTest {
       "kv get k --endpoint ftp://h", "kv get k --timeout 0", "kv get k --timeout soon", "bench --endpoint nonsense",
       "bench --connections 0", "kv cas k v --version 3", "groups members g1", "status --no-such", "kv get", "down --no-such",
       "kv get k --endpoint http://127.0.0.1:99999", "up -Dflotila.raft.heartbeat-interval=1s", "up -Dflotilla.node.id=n9",
+      "table", "table web", "table get r", "table web set r", "table web set r nocolon=1", "table web set r a:x=- a:y=-",
+      "table web scan --limit 0", "table web increment r a:x 1.5", "tables create web", "tables create web --family a:versions=x",
+      "tables create web --family a:colour=red", "tables create web --family a --family a",
       "kv add k", "kv add k 1.5", "kv add k 0x10", "kv add k 9223372036854775808", "kv add k 1 --min 2 --max 1"})
   void wrongUsageGivesStatus2AndPrintsTheUsage(String line) {
     assertThat(flotilla.run(line.isEmpty() ? new String[0] : line.split(" "))).isEqualTo(2);
@@ -64,7 +67,8 @@ class CommandLineTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "up", "down", "status", "node", "kv", "kv put", "kv cas", "kv scan", "groups", "groups list", "bench"})
+  @ValueSource(strings = {"", "up", "down", "status", "node", "kv", "kv put", "kv cas", "kv scan", "groups", "groups list", "bench",
+      "tables", "tables create", "table", "table set", "table web scan"})
   void everyCommandHasHelp(String command) {
     assertThat(flotilla.run((command + " --help").strip().split(" "))).isZero();
     assertThat(flotilla.out()).contains("Usage:");

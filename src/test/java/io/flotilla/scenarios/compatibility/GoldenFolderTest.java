@@ -1,6 +1,9 @@
 package io.flotilla.scenarios.compatibility;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +21,20 @@ class GoldenFolderTest {
     Zips.unpack(Levels.file(level, GoldenFolder.DATA), SingleNode.dataIn(folder));
     try (SingleNode node = new SingleNode(folder, level); Player player = node.player()) {
       player.replay(Levels.file(level, GoldenFolder.ANSWERS));
+      if (level == 1) {
+        assertThatAJobWithATableIsRefused(player);
+      }
     }
+  }
+
+  /** Older nodes could decode neither its plan nor its tasks. */
+  private static void assertThatAJobWithATableIsRefused(Player player) throws Exception {
+    List<Exchange> jobs = Exchange.parseAll("""
+        {"request":"POST /v1/mapreduce/jobs","body":{"job":"sort","input":["table:a/f:c"],"output":"kv:sorted/"}}
+        {"request":"POST /v1/mapreduce/jobs","body":{"job":"sort","input":["kv:"],"output":"table:a/f:c"}}""");
+    assertThat(player.record(jobs)).hasSize(2).allSatisfy(job -> {
+      assertThat(job.answer().path("status").asInt()).isEqualTo(400);
+      assertThat(job.answer().toString()).contains("upgrade");
+    });
   }
 }

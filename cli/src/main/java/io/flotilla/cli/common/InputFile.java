@@ -1,6 +1,7 @@
 package io.flotilla.cli.common;
 
 import io.flotilla.text.Printable;
+import io.flotilla.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -9,7 +10,15 @@ import java.nio.file.Path;
 
 /** A file or pipe that the user has named. {@code -} is standard input. */
 public final class InputFile {
+  /** No node accepts more, whatever its settings are. */
+  private static final int MAX_BODY_BYTES = 1 << 30;
+
   private InputFile() {}
+
+  /** The whole content, as the body of a request. */
+  public static byte[] body(Path file) throws IOException {
+    return isStandardInput(file) ? System.in.readAllBytes() : TextFile.bytesOf(file, MAX_BODY_BYTES);
+  }
 
   public static boolean isStandardInput(Path file) {
     return file.toString().equals("-");

@@ -49,7 +49,7 @@ public final class MapReduceCommand {
     return 0;
   }
 
-  @Command(name = "cancel", mixinStandardHelpOptions = true, description = "Cancels a job and deletes its output.",
+  @Command(name = "cancel", mixinStandardHelpOptions = true, description = "Cancels a job and deletes its output, unless that is a table.",
       footer = {"", "Exit status: 0 cancelled, 1 failed, still being cancelled, or the job had already ended, 2 wrong usage."})
   int cancel(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "ID") String id,
       @Option(names = "--json", description = "print JSON") boolean json) throws IOException, InterruptedException {

@@ -55,11 +55,12 @@ final class MapReduceRunCommand implements Callable<Integer> {
   private String job;
 
   @Option(names = "--input", required = true, arity = "1..*", paramLabel = "GLOB",
-      description = "input files, or kv:PREFIX to read from the key-value store. Takes all words up to the next option, so give JOB first")
+      description = "input files, kv:PREFIX for keys of the store, table:TABLE/COLUMN for a column, or table:TABLE for whole "
+          + "rows. Takes all words up to the next option, so give JOB first")
   private List<String> input;
 
   @Option(names = "--output", required = true, paramLabel = "DIR",
-      description = "a folder that does not exist yet, or kv:PREFIX to write to the key-value store")
+      description = "a folder that does not exist yet, kv:PREFIX for keys of the store, or table:TABLE/COLUMN for a column")
   private String output;
 
   @Option(names = "--reducers", paramLabel = "R",
@@ -107,7 +108,7 @@ final class MapReduceRunCommand implements Callable<Integer> {
     ObjectNode submission = JSON.createObjectNode().put("job", job);
     ArrayNode globs = submission.putArray("input");
     input.forEach(glob -> globs.add(absoluteGlob(glob)));
-    submission.put("output", output.startsWith(JobSpec.STORE) ? output : absolute("--output", output).toString());
+    submission.put("output", isInStore(output) ? output : absolute("--output", output).toString());
     if (reducers != null) {
       submission.put("reducers", reducers);
     }
@@ -118,9 +119,13 @@ final class MapReduceRunCommand implements Callable<Integer> {
     return submission;
   }
 
+  private static boolean isInStore(String place) {
+    return place.startsWith(JobSpec.STORE) || place.startsWith(JobSpec.TABLE);
+  }
+
   /** Makes a glob absolute. If a file with exactly this name exists, the shell has already expanded the glob, so the name is escaped. */
   private String absoluteGlob(String glob) {
-    if (glob.startsWith(JobSpec.STORE)) {
+    if (isInStore(glob)) {
       return glob;
     }
     Path file = absolute("--input", glob);

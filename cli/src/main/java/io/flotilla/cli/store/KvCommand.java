@@ -8,6 +8,7 @@ import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
+import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.transfer.ExportCommand;
 import io.flotilla.cli.transfer.ImportCommand;
 import io.flotilla.kv.Decimal;
@@ -16,7 +17,6 @@ import io.flotilla.terminal.Interruption;
 import io.flotilla.terminal.Terminal;
 import io.flotilla.text.Printable;
 import io.flotilla.text.RawText;
-import io.flotilla.text.TextFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -50,8 +50,6 @@ public final class KvCommand {
   private static final byte[] NO_BODY = new byte[0];
   private static final int NOT_FOUND = 404;
   private static final int PAGE_ITEMS = 1_000;
-  /** No node accepts more, whatever its settings are. */
-  private static final int MAX_BATCH_BYTES = 1 << 30;
 
   /** The options of all subcommands. */
   static final class Common {
@@ -111,7 +109,7 @@ public final class KvCommand {
   }
 
   /** A version or a revision. */
-  static final class Count implements ITypeConverter<Long> {
+  public static final class Count implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
       if (!text.matches("\\d{1,18}")) {
@@ -122,7 +120,7 @@ public final class KvCommand {
   }
 
   /** A number of an add. */
-  static final class Amount implements ITypeConverter<Long> {
+  public static final class Amount implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
       return Decimal.parse(RawText.bytesOf(text)).orElseThrow(() ->
@@ -146,7 +144,7 @@ public final class KvCommand {
   }
 
   /** The consistency of a read. */
-  enum Consistency {
+  public enum Consistency {
     LINEARIZABLE, LEASE, STALE;
 
     private String parameter() {
@@ -173,7 +171,7 @@ public final class KvCommand {
       footer = {"", "Example: {\"if\":[{\"key\":\"a\",\"absent\":true}],", "  \"then\":[{\"op\":\"put\",\"key\":\"a\",\"value\":\"MQ==\"}]}"})
   int batch(@Mixin Common common, @Parameters(paramLabel = "FILE", description = "the batch as JSON; '-': standard input") Path file)
       throws IOException {
-    byte[] body = file.toString().equals(STANDARD_INPUT) ? System.in.readAllBytes() : TextFile.bytesOf(file, MAX_BATCH_BYTES);
+    byte[] body = InputFile.body(file);
     out().println(Endpoints.ok(common.endpoints.open().write(new Request("POST", "/v1/batch", Map.of("Content-Type", "application/json"), body))));
     return 0;
   }

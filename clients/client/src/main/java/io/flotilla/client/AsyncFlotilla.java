@@ -97,6 +97,11 @@ public final class AsyncFlotilla {
     return transport.send(scan.request());
   }
 
+  /** See {@link Flotilla#table}. */
+  public AsyncTable table(String name) {
+    return new AsyncTable(transport, name);
+  }
+
   /** See {@link Flotilla#transact}. The function runs on a thread of the client, and may block. */
   public CompletableFuture<Void> transact(Consumer<Transaction> function) {
     return transactAndGet(Transactions.withoutResult(function));

@@ -43,6 +43,9 @@ final class Failures {
   }
 
   private static Reason reasonOf(Answer answer) {
+    if (answer.lacksTable()) {
+      return Reason.NO_TABLE;
+    }
     return switch (answer.status()) {
       case 401, 429 -> Reason.UNAUTHORIZED; // 429 replaces 401 after many wrong tokens.
       case 403 -> Reason.FORBIDDEN;

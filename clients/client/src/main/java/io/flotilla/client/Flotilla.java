@@ -138,6 +138,13 @@ public final class Flotilla implements AutoCloseable {
     return await(async.scan(scan));
   }
 
+  // Tables
+
+  /** The table with this name, which has 1 to 64 of {@code a-z0-9_-}. Sends no request, so the table need not exist yet. */
+  public Table table(String name) {
+    return new Table(async.table(name));
+  }
+
   // Transactions
 
   /**

@@ -4,13 +4,15 @@ import io.flotilla.client.internal.Text;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.regex.Pattern;
 
-/** The rules for keys and for the names of locks. */
+/** The rules for keys and for the names of locks and tables. */
 final class Keys {
   /** The order of the store. That of {@link String} differs for characters beyond U+FFFF. */
   static final Comparator<String> ORDER =
       Comparator.comparing(key -> key.getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
   private static final int MAX_BYTES = 4096;
+  private static final Pattern NAME = Pattern.compile("[a-z0-9_-]{1,64}");
 
   private Keys() {}
 
@@ -19,6 +21,14 @@ final class Keys {
       throw new IllegalArgumentException("a key must not be empty");
     }
     return checkedPrefix(key);
+  }
+
+  /** The name of a table or a family. */
+  static String checkedName(String kind, String name) {
+    if (!NAME.matcher(name).matches()) {
+      throw new IllegalArgumentException(kind + " '" + Text.printable(name) + "': must be 1 to 64 of a-z, 0-9, _ and -");
+    }
+    return name;
   }
 
   static String checkedPrefix(String prefix) {

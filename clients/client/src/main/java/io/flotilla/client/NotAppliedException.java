@@ -31,7 +31,9 @@ public sealed class NotAppliedException extends FlotillaException permits Condit
     /** The thread was interrupted while it waited. Its interrupt flag is still set. */
     INTERRUPTED,
     /** The client is closed. */
-    CLOSED
+    CLOSED,
+    /** The table does not exist, or is being dropped. */
+    NO_TABLE
   }
 
   private final Reason reason;

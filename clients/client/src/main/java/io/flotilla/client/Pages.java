@@ -1,24 +1,33 @@
 package io.flotilla.client;
 
+import io.flotilla.client.internal.Request;
 import io.flotilla.client.internal.Transport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Reads all pages of a scan, one after another. */
 final class Pages {
   private Pages() {}
 
   static CompletableFuture<List<Page>> readAll(Transport transport, Scan scan) {
-    CompletableFuture<List<Page>> result = new CompletableFuture<>();
-    read(transport, scan.withLimit(Scan.MAX_LIMIT), new ArrayList<>(), result);
+    return readAll(transport, scan.withLimit(Scan.MAX_LIMIT).request(), page -> page.next().map(Scan::request));
+  }
+
+  /** {@code next} returns the request for the page after the given one, unless that is the last. */
+  static <P> CompletableFuture<List<P>> readAll(Transport transport, Request<P> first, Function<P, Optional<Request<P>>> next) {
+    CompletableFuture<List<P>> result = new CompletableFuture<>();
+    read(transport, first, next, new ArrayList<>(), result);
     return result;
   }
 
-  private static void read(Transport transport, Scan scan, List<Page> pages, CompletableFuture<List<Page>> result) {
-    Futures.continueWith(transport.send(scan.request()), result, page -> {
+  private static <P> void read(Transport transport, Request<P> request, Function<P, Optional<Request<P>>> next, List<P> pages,
+      CompletableFuture<List<P>> result) {
+    Futures.continueWith(transport.send(request), result, page -> {
       pages.add(page);
-      page.next().ifPresentOrElse(next -> read(transport, next, pages, result), () -> result.complete(pages));
+      next.apply(page).ifPresentOrElse(more -> read(transport, more, next, pages, result), () -> result.complete(pages));
     });
   }
 }

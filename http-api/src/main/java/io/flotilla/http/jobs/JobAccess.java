@@ -3,8 +3,10 @@ package io.flotilla.http.jobs;
 import io.flotilla.http.Caller;
 import io.flotilla.http.Need;
 import io.flotilla.mapreduce.job.JobSpec;
+import io.flotilla.mapreduce.job.TablePlace;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** The permissions that a job needs beyond its route's. Each method answers 403 if one is missing. */
 final class JobAccess {
@@ -30,7 +32,10 @@ final class JobAccess {
   }
 
   static void checkJobData(Caller caller, String place, String data, boolean writes, List<Path> folders) {
-    if (data.startsWith(JobSpec.STORE)) {
+    Optional<TablePlace> table = TablePlace.of(data);
+    if (table.isPresent()) {
+      caller.checkKey(place, table.get().keyPrefix(), writes);
+    } else if (data.startsWith(JobSpec.STORE)) {
       caller.checkKey(place, data.substring(JobSpec.STORE.length()), writes);
     } else if (data.contains("..") || folders.stream().noneMatch(Path.of(data)::startsWith)) {
       caller.check("%s '%s' contains '..' or is not within flotilla.mapreduce.folders".formatted(place, data), Need.ADMIN);

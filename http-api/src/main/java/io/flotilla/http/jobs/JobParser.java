@@ -51,14 +51,15 @@ public final class JobParser {
   }
 
   private static String place(JsonFields document, String name, String text) {
-    return text.startsWith(JobSpec.STORE) ? text : path(document, name, text);
+    return JobSpec.isPath(text) ? path(document, name, text) : text;
   }
 
   /** Relative paths are refused because the nodes may run in different directories. */
   private static String path(JsonFields document, String name, String text) {
     try {
       if (!Path.of(text).isAbsolute()) {
-        throw document.refused(name, "must be an absolute path%s, not '%s'".formatted(name.equals("jar") ? "" : " or kv:PREFIX", text));
+        String others = name.equals("jar") ? "" : ", kv:PREFIX or table:TABLE/COLUMN";
+        throw document.refused(name, "must be an absolute path%s, not '%s'".formatted(others, text));
       }
       return text;
     } catch (InvalidPathException e) {

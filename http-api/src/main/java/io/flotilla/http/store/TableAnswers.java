@@ -77,13 +77,14 @@ final class TableAnswers {
   /** An empty page means that the row is absent only if it is both the first and the last one. */
   static HttpResponse ofRow(String row, RowPage page, boolean isFirstPage) {
     if (page.rows().isEmpty() && page.cursor().isEmpty() && isFirstPage) {
-      return notFound("the row has no cells, or none that the filter selects");
+      return Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, "the row has no cells, or none that the filter selects"));
     }
     return Answers.json(new RowPartJson(row, page.rows().stream().map(Row::cells).findFirst().orElse(List.of()), page.cursor()));
   }
 
-  static HttpResponse notFound(String detail) {
-    return Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, detail));
+  /** The member lets a client tell this 404 from that of a row. */
+  static HttpResponse noTable(String detail) {
+    return Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, detail).with(Map.of("missing", "table")));
   }
 
   /** Any failure other than a {@link TableException} is thrown again. */
@@ -93,7 +94,7 @@ final class TableAnswers {
       throw new CompletionException(cause);
     }
     return switch (refusal.reply()) {
-      case KvReply.NotFound _ -> notFound(refusal.getMessage());
+      case KvReply.NotFound _ -> noTable(refusal.getMessage());
       case KvReply.TooLarge _ -> Answers.problem(Problem.of(Problem.Kind.TOO_LARGE, refusal.getMessage()));
       case KvReply other -> StoreAnswers.of(other);
     };

@@ -72,7 +72,7 @@ public final class TableRoutes {
     String name = nameOf(call);
     call.query();
     return tables.describe(name).thenApply(found ->
-        found.map(TableAnswers::of).orElseGet(() -> TableAnswers.notFound("there is no table '%s'".formatted(name))));
+        found.map(TableAnswers::of).orElseGet(() -> TableAnswers.noTable("there is no table '%s'".formatted(name))));
   }
 
   private CompletionStage<HttpResponse> create(Call call) {

@@ -2,7 +2,8 @@ package io.flotilla.mapreduce.api;
 
 /**
  * Defines the records of the input. The input consists of files or, with {@code kv:PREFIX}, of records of the store. Each value in the store
- * counts as a file named {@code kv:KEY}.
+ * counts as a file named {@code kv:KEY}. With {@code table:TABLE/COLUMN}, the column's newest value in each row counts as a file named
+ * {@code table:TABLE/ROW}. A {@link RowJob} reads whole rows.
  */
 public sealed interface InputFormat<K1, V1> {
   /**

@@ -3,6 +3,7 @@ package io.flotilla.mapreduce.api;
 /**
  * Defines how a pair is written. In a file, it is a line {@code key<TAB>value}. In the store, {@code PREFIX} is added before the key. The parts
  * of a file output are named {@code part-r-00000} and so on. When all parts are complete, the file {@code _SUCCESS} is added.
+ * In a table, the key is the row.
  */
 public interface OutputFormat<K3, V3> {
   /** Appends the key. In the store, the prefix and the key must have 1 to 4,096 bytes together. */

@@ -1,7 +1,7 @@
 package io.flotilla.mapreduce.engine;
 
+import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvClient;
-import io.flotilla.kv.KvReply;
 import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.JobProbe;
 import io.flotilla.mapreduce.job.JobRefusedException;
@@ -183,7 +183,7 @@ final class Child {
     try {
       ChildMessage message = read();
       while (message instanceof ChildMessage.AskStore(var number, var request)) {
-        CompletionStage<KvReply> answer = store.execute(request);
+        CompletionStage<KvAnswer> answer = store.ask(request);
         storeRequests.register();
         answer.whenComplete((_, _) -> storeRequests.arriveAndDeregister())
             .thenAcceptAsync(reply -> tell(new ChildMessage.StoreSays(number, reply)), threads);

@@ -1,7 +1,7 @@
 package io.flotilla.mapreduce.engine;
 
 import io.flotilla.codec.RecordCodec;
-import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.JobProbe;
@@ -70,7 +70,7 @@ sealed interface ChildMessage {
   /** Child: send this request to the store. Answered by {@link StoreSays} with the same number. The child continues in the meantime. */
   record AskStore(long number, KvRequest request) implements ChildMessage {}
 
-  record StoreSays(long number, KvReply reply) implements ChildMessage {}
+  record StoreSays(long number, KvAnswer reply) implements ChildMessage {}
 
   /** Writes one message and flushes the stream. */
   static void write(OutputStream out, ChildMessage message) throws IOException {

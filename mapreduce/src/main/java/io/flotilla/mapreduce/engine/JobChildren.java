@@ -7,6 +7,7 @@ import io.flotilla.mapreduce.io.Folders;
 import io.flotilla.mapreduce.io.RecordReader;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
+import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.settings.SettingsReader;
 import java.io.File;
 import java.io.IOException;
@@ -118,8 +119,8 @@ final class JobChildren {
    * job keeps its own versions of them.
    */
   private List<String> command() {
-    Stream<String> own = Stream.of(ChildMain.class, KvClient.class, KeyRange.class, SettingsReader.class, Config.class, Logger.class)
-        .map(JobChildren::location);
+    Stream<String> own = Stream.of(ChildMain.class, KvClient.class, KeyRange.class, RaftClock.class, SettingsReader.class, Config.class,
+        Logger.class).map(JobChildren::location);
     Stream<String> libraries = RecordReader.libraries().stream().map(JobChildren::location);
     String classPath = Stream.of(own, Stream.of(folder.resolve(JAR).toString()), libraries).flatMap(part -> part).distinct()
         .collect(Collectors.joining(File.pathSeparator));

@@ -6,6 +6,7 @@ import io.flotilla.mapreduce.api.Job;
 import io.flotilla.mapreduce.api.KeyOrder;
 import io.flotilla.mapreduce.api.MapContext;
 import io.flotilla.mapreduce.api.Mapper;
+import io.flotilla.mapreduce.api.RowJob;
 import io.flotilla.mapreduce.io.RecordReader;
 import io.flotilla.mapreduce.io.RecordStore;
 import io.flotilla.mapreduce.io.UnreadableInputException;
@@ -14,6 +15,7 @@ import io.flotilla.mapreduce.job.JobProbe;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.MapReduceSettings;
+import io.flotilla.mapreduce.job.TablePlace;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -34,6 +36,7 @@ public final class LocalJobProbe implements JobProbe {
   @Override
   public Traits traits(JobSpec spec) throws JobRefusedException {
     Job<?, ?, ?, ?, ?, ?> job = loader.load(spec);
+    requireFittingInput(spec, job instanceof RowJob);
     try {
       if (job.totalOrder() && (job.partitioner().isPresent() || !job.order().equals(KeyOrder.BYTES))) {
         throw JobRefusedException.invalid("job %s has a total order, so it must use KeyOrder.BYTES and no partitioner".formatted(spec.job()));
@@ -41,6 +44,18 @@ public final class LocalJobProbe implements JobProbe {
       return new Traits(job.input().cutsFiles(), job.totalOrder());
     } catch (RuntimeException | LinkageError e) {
       throw JobRefusedException.invalid("job %s fails: %s".formatted(spec.job(), JobCodeException.describe(e)));
+    }
+  }
+
+  /** Only a {@link RowJob} can decode whole rows, and it can read nothing else. */
+  private static void requireFittingInput(JobSpec spec, boolean readsRows) throws JobRefusedException {
+    for (String input : spec.input()) {
+      boolean hasRows = TablePlace.of(input).filter(place -> place.column().isEmpty()).isPresent();
+      if (hasRows != readsRows) {
+        throw JobRefusedException.invalid(readsRows
+            ? "job %s reads whole rows, so the input \"%s\" must be table:TABLE".formatted(spec.job(), input)
+            : "job %s is not a RowJob, so the input \"%s\" must name a column: table:TABLE/FAMILY:QUALIFIER".formatted(spec.job(), input));
+      }
     }
   }
 

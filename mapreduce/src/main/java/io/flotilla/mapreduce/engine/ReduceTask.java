@@ -41,7 +41,7 @@ final class ReduceTask<K2, V2, K3, V3> implements AttemptControl.Source {
 
   private final TaskEnvironment environment;
   private final Job<?, ?, K2, V2, K3, V3> job;
-  private final TaskWork.ReduceWork work;
+  private final TaskWork.Reducing work;
   private final AttemptControl control;
   private final SortedMap<String, Long> counters = new TreeMap<>();
   private final Set<RecordPosition> badRecords;
@@ -56,7 +56,7 @@ final class ReduceTask<K2, V2, K3, V3> implements AttemptControl.Source {
   private long inputGroups;
   private long outputRecords;
 
-  ReduceTask(TaskEnvironment environment, Job<?, ?, K2, V2, K3, V3> job, TaskWork.ReduceWork work, AttemptControl control)
+  ReduceTask(TaskEnvironment environment, Job<?, ?, K2, V2, K3, V3> job, TaskWork.Reducing work, AttemptControl control)
       throws IOException {
     this.environment = environment;
     this.job = job;
@@ -155,7 +155,7 @@ final class ReduceTask<K2, V2, K3, V3> implements AttemptControl.Source {
 
   private void reduce(RecordCursor merged) throws IOException, JobCodeException {
     try (merged;
-        RecordOutput<K3, V3> written = RecordOutput.open(job.output(), work.spec().output(), work.id(), environment.store())) {
+        RecordOutput<K3, V3> written = RecordOutput.open(job.output(), work, environment.store())) {
       output = Optional.of(written);
       Groups<K2, V2> found = new Groups<>(merged, order, job.keys(), job.values());
       groups = Optional.of(found);

@@ -1,5 +1,6 @@
 package io.flotilla.mapreduce.engine;
 
+import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
@@ -15,7 +16,7 @@ import java.util.function.Consumer;
 final class StoreOfNode implements KvClient {
   private final Consumer<ChildMessage.AskStore> node;
   private final AtomicLong numbers = new AtomicLong();
-  private final Map<Long, CompletableFuture<KvReply>> waiting = new ConcurrentHashMap<>();
+  private final Map<Long, CompletableFuture<KvAnswer>> waiting = new ConcurrentHashMap<>();
 
   StoreOfNode(Consumer<ChildMessage.AskStore> node) {
     this.node = node;
@@ -23,8 +24,13 @@ final class StoreOfNode implements KvClient {
 
   @Override
   public CompletionStage<KvReply> execute(KvRequest request) {
+    return ask(request).thenApply(KvAnswer::toReply);
+  }
+
+  @Override
+  public CompletionStage<KvAnswer> ask(KvRequest request) {
     long number = numbers.incrementAndGet();
-    CompletableFuture<KvReply> reply = new CompletableFuture<>();
+    CompletableFuture<KvAnswer> reply = new CompletableFuture<>();
     waiting.put(number, reply);
     node.accept(new ChildMessage.AskStore(number, request));
     return reply;
@@ -36,7 +42,7 @@ final class StoreOfNode implements KvClient {
   }
 
   void onReply(ChildMessage.StoreSays says) {
-    CompletableFuture<KvReply> reply = waiting.remove(says.number());
+    CompletableFuture<KvAnswer> reply = waiting.remove(says.number());
     if (reply != null) {
       reply.complete(says.reply());
     }

@@ -45,7 +45,7 @@ public final class TaskExecution {
       Job<?, ?, ?, ?, ?, ?> job = loader.load(work.spec());
       return switch (work) {
         case TaskWork.MapWork map -> new MapTask<>(environment, job, map, control).run();
-        case TaskWork.ReduceWork reduce -> new ReduceTask<>(environment, job, reduce, control).run();
+        case TaskWork.Reducing reduce -> new ReduceTask<>(environment, job, reduce, control).run();
       };
     } catch (Throwable e) {   // the job's code may throw anything, even a stack overflow
       return control.isCancelled() ? new TaskOutcome.Cancelled() : outcomeOf(e, control);

@@ -47,7 +47,7 @@ final class Boundaries {
             }
           }
         }
-        case InputRange.KeyRange keys -> places.add(keys);
+        case InputRange.KeyRange _, InputRange.TableRange _ -> places.add(ranges.get(i));
       }
     }
     return places;

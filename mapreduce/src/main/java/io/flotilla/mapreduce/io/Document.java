@@ -5,7 +5,7 @@ import java.io.InputStream;
 /**
  * A file or value that is being read.
  *
- * @param source a path, or {@code kv:KEY}
+ * @param source a path, {@code kv:KEY}, or {@code table:TABLE/ROW}
  * @param offset the position of the first of the {@code bytes} in the document
  * @param beginsMidway whether the bytes begin one byte before the range. That byte shows whether a line begins with the range
  * @param endByte records that begin here or later belong to another range

@@ -23,7 +23,9 @@ final class Documents implements AutoCloseable {
   private final Optional<RecordStore> store;
   private final boolean asText;
   private final Path scratch;
+  private final int maxRecordBytes;
   private Iterator<RecordStore.Item> items = Collections.emptyIterator();
+  private Optional<TableInput> rows = Optional.empty();
   private Optional<OpenFile> file = Optional.empty();
   private Optional<Document> current = Optional.empty();
   private String source = "";
@@ -37,23 +39,27 @@ final class Documents implements AutoCloseable {
    * @param asText whether documents are decoded by {@link TextStream}. Otherwise they are read as they are stored
    * @param scratch see {@link Decompressors#open}
    */
-  Documents(List<InputRange> ranges, Optional<RecordStore> store, boolean asText, Path scratch) {
+  Documents(List<InputRange> ranges, Optional<RecordStore> store, boolean asText, Path scratch, int maxRecordBytes) {
     this.ranges = ranges.iterator();
     this.store = store;
     this.asText = asText;
     this.scratch = scratch;
+    this.maxRecordBytes = maxRecordBytes;
   }
 
   /** Opens the next document and closes the current one. */
   Optional<Document> next() throws IOException {
     close();
-    while (current.isEmpty() && (items.hasNext() || ranges.hasNext())) {
+    while (current.isEmpty() && (items.hasNext() || rows.isPresent() || ranges.hasNext())) {
       if (items.hasNext()) {
         current = Optional.of(open(items.next()));
+      } else if (rows.isPresent()) {
+        current = nextRow(rows.get());
       } else {
         switch (ranges.next()) {
           case InputRange.FileRange range -> current = Optional.of(open(range));
           case InputRange.KeyRange range -> items = store().scan(range.firstKey(), range.beforeKey());
+          case InputRange.TableRange range -> open(range);
         }
       }
     }
@@ -86,6 +92,21 @@ final class Documents implements AutoCloseable {
   private Document open(RecordStore.Item item) throws IOException {
     source = JobSpec.STORE + item.key();
     return whole(new ByteArrayInputStream(item.value()), Long.MAX_VALUE);
+  }
+
+  private void open(InputRange.TableRange range) throws IOException {
+    source = range.place().text();
+    rows = Optional.of(new TableInput(range, store(), maxRecordBytes));
+  }
+
+  private Optional<Document> nextRow(TableInput input) throws IOException {
+    Optional<TableInput.Value> value = input.next();
+    if (value.isEmpty()) {
+      rows = Optional.empty();
+      return Optional.empty();
+    }
+    source = value.get().source();
+    return Optional.of(whole(new ByteArrayInputStream(value.get().bytes()), Long.MAX_VALUE));
   }
 
   /** The first line begins with its byte order mark, so it belongs to the first range, even if that ends within the mark. */

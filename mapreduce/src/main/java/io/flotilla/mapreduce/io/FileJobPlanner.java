@@ -8,6 +8,7 @@ import io.flotilla.mapreduce.job.JobProbe;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.MapReduceSettings;
+import io.flotilla.mapreduce.job.TablePlace;
 import io.flotilla.text.FileKind;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Plans jobs, and creates, commits or deletes their output. Input and output are files that all nodes can access, or records of the store
- * ({@code kv:PREFIX}).
+ * Plans jobs, and creates, commits or deletes their output. Input and output are files that all nodes can access, records of the store
+ * ({@code kv:PREFIX}), or tables ({@link TablePlace}).
  */
 public final class FileJobPlanner implements JobPlanner {
   private static final Logger LOG = LoggerFactory.getLogger(FileJobPlanner.class);
@@ -52,7 +53,7 @@ public final class FileJobPlanner implements JobPlanner {
     try {
       int reducers = reducers(spec, slots);
       JobProbe.Traits traits = probe.traits(spec);
-      outputOf(spec).requireAbsent();
+      outputOf(spec).requireAvailable();
       List<InputSplit> splits = splits(spec, traits, slots);
       return new JobPlan(splits, reducers, traits.totalOrder() ? Boundaries.of(probe, spec, splits, reducers) : List.of());
     } catch (IOException | UncheckedIOException e) {
@@ -106,8 +107,12 @@ public final class FileJobPlanner implements JobPlanner {
     List<String> globs = new ArrayList<>();
     for (String input : spec.input()) {
       Optional<String> prefix = RecordStore.prefixOf(input);
+      Optional<TablePlace> table = TablePlace.of(input);
       if (prefix.isPresent()) {
         splits.addAll(keySplits(prefix.get(), slots));
+      } else if (table.isPresent()) {
+        requireStore().requireExisting(table.get());
+        splits.addAll(TableSplits.of(table.get(), keySplits(table.get().keyPrefix(), slots)));
       } else {
         globs.add(input);
       }
@@ -152,6 +157,10 @@ public final class FileJobPlanner implements JobPlanner {
     Optional<String> prefix = RecordStore.prefixOf(spec.output());
     if (prefix.isPresent()) {
       return new OutputKeys(prefix.get(), requireStore());
+    }
+    Optional<TablePlace> table = TablePlace.of(spec.output());
+    if (table.isPresent()) {
+      return new OutputTable(table.get(), requireStore());
     }
     if (!spec.output().startsWith("/")) {
       throw JobRefusedException.invalid("the output \"%s\" is neither an absolute path nor kv:PREFIX".formatted(spec.output()));

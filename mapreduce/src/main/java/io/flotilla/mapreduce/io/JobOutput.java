@@ -4,13 +4,13 @@ import io.flotilla.mapreduce.job.JobRefusedException;
 import java.io.IOException;
 
 /** The whole output of a job. Each step may be repeated, even by another coordinator. */
-public sealed interface JobOutput permits OutputFolder, OutputKeys {
+public sealed interface JobOutput permits OutputFolder, OutputKeys, OutputTable {
   /**
-   * Checks that the output location is unused.
+   * Checks that the job may write to the output location.
    *
-   * @throws JobRefusedException if it already contains something
+   * @throws JobRefusedException if a folder or prefix already contains something, or a table does not exist
    */
-  void requireAbsent() throws JobRefusedException, IOException;
+  void requireAvailable() throws JobRefusedException, IOException;
 
   /**
    * Creates the output location and records the job that owns it.

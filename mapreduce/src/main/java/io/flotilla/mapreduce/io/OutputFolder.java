@@ -29,7 +29,7 @@ public record OutputFolder(Path path) implements JobOutput {
   }
 
   @Override
-  public void requireAbsent() throws JobRefusedException {
+  public void requireAvailable() throws JobRefusedException {
     if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
       throw new JobRefusedException(JobRefusedException.Reason.CONFLICT,
           "the output %s exists already; name a folder that does not".formatted(path));
@@ -41,7 +41,7 @@ public record OutputFolder(Path path) implements JobOutput {
     if (isOurs(jobId)) {
       return;
     }
-    requireAbsent();
+    requireAvailable();
     if (path.getParent() != null) {
       Files.createDirectories(path.getParent());
     }
@@ -54,7 +54,7 @@ public record OutputFolder(Path path) implements JobOutput {
     } catch (FileSystemException e) {
       Folders.remove(nascent);
       if (!isOurs(jobId)) {
-        requireAbsent();
+        requireAvailable();
         throw e;
       }
     }

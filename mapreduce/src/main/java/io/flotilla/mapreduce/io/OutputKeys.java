@@ -12,7 +12,7 @@ import java.util.Iterator;
  */
 public record OutputKeys(String prefix, RecordStore store) implements JobOutput {
   @Override
-  public void requireAbsent() throws JobRefusedException, IOException {
+  public void requireAvailable() throws JobRefusedException, IOException {
     if (!store.isEmpty(prefix, RecordStore.afterPrefix(prefix))) {
       throw new JobRefusedException(JobRefusedException.Reason.CONFLICT,
           "the store has keys that begin with \"%s\" already; choose an unused prefix".formatted(prefix));
@@ -24,7 +24,7 @@ public record OutputKeys(String prefix, RecordStore store) implements JobOutput 
     if (isOurs(jobId)) {
       return;
     }
-    requireAbsent();
+    requireAvailable();
     store.putIfAbsent(marker(), jobId.getBytes(StandardCharsets.UTF_8));
     if (!isOurs(jobId)) {
       throw new JobRefusedException(JobRefusedException.Reason.CONFLICT,

@@ -1,10 +1,13 @@
 package io.flotilla.mapreduce.io;
 
 import io.flotilla.mapreduce.api.OutputFormat;
-import io.flotilla.mapreduce.job.AttemptId;
+import io.flotilla.mapreduce.job.JobSpec;
+import io.flotilla.mapreduce.job.TablePlace;
+import io.flotilla.mapreduce.job.TaskWork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** The output of one attempt of a reduce task. Without a commit, a file output leaves nothing behind. Records in the store remain there. */
 public interface RecordOutput<K, V> extends AutoCloseable {
@@ -24,13 +27,16 @@ public interface RecordOutput<K, V> extends AutoCloseable {
    *
    * @throws IOException if the output cannot be written, for example because the job has ended and its temporary folder is gone
    */
-  static <K, V> RecordOutput<K, V> open(OutputFormat<K, V> format, String output, AttemptId attempt, Optional<RecordStore> store)
-      throws IOException {
-    Optional<String> prefix = RecordStore.prefixOf(output);
-    if (prefix.isPresent()) {
-      RecordStore target = store.orElseThrow(() -> new IOException("the store cannot be reached from here"));
-      return new StoreOutput<>(format, prefix.get(), target);
+  static <K, V> RecordOutput<K, V> open(OutputFormat<K, V> format, TaskWork work, Optional<RecordStore> store) throws IOException {
+    String output = work.spec().output();
+    if (JobSpec.isPath(output)) {
+      return new FilePart<>(format, new OutputFolder(Path.of(output)), work.id());
     }
-    return new FilePart<>(format, new OutputFolder(Path.of(output)), attempt);
+    RecordStore target = store.orElseThrow(() -> new IOException("the store cannot be reached from here"));
+    if (work instanceof TaskWork.TableWork(_, var submittedMillis)) {
+      TablePlace place = TablePlace.of(output).orElseThrow();
+      return StoreOutput.toColumn(format, target.table(place), place.column().orElseThrow(), TimeUnit.MILLISECONDS.toMicros(submittedMillis));
+    }
+    return StoreOutput.toKeys(format, RecordStore.prefixOf(output).orElseThrow(), target);
   }
 }

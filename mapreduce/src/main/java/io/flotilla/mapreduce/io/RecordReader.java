@@ -35,7 +35,7 @@ public abstract class RecordReader<K, V> implements AutoCloseable {
    */
   public static <K, V> RecordReader<K, V> open(InputFormat<K, V> format, List<InputRange> ranges, MapReduceSettings settings,
       Optional<RecordStore> store) {
-    Documents documents = new Documents(ranges, store, format.cutsFiles(), Path.of(settings.directory()));
+    Documents documents = new Documents(ranges, store, format.cutsFiles(), Path.of(settings.directory()), settings.maxRecordBytes());
     RecordReader<?, ?> reader = switch (format) {
       case InputFormat.Lines _ -> new LineReader<>(documents, settings,
           (array, from, length) -> new String(array, from, length, StandardCharsets.UTF_8));
@@ -77,7 +77,7 @@ public abstract class RecordReader<K, V> implements AutoCloseable {
     return value;
   }
 
-  /** Source of the current record: the path of a file, or {@code kv:KEY}. */
+  /** Source of the current record: the path of a file, {@code kv:KEY}, or {@code table:TABLE/ROW}. */
   public final String source() {
     return documents.source();
   }

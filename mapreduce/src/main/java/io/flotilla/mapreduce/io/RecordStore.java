@@ -5,7 +5,16 @@ import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
+import io.flotilla.kv.row.RowFilter;
+import io.flotilla.kv.row.TableNames;
+import io.flotilla.kv.row.TableRules;
+import io.flotilla.kv.table.RowScan;
+import io.flotilla.kv.table.Table;
+import io.flotilla.kv.table.TableException;
+import io.flotilla.kv.table.Tables;
+import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
+import io.flotilla.mapreduce.job.TablePlace;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -15,6 +24,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 
@@ -23,15 +33,17 @@ public final class RecordStore {
   private static final int PAGE_ITEMS = 1_000;
 
   private final KvClient client;
+  private final Tables tables;
 
   /** Creates a store. The client should wait while a group has no leader or is overloaded, because an error fails the attempt. */
   public RecordStore(KvClient client) {
     this.client = client;
+    this.tables = Tables.of(client);
   }
 
   public record Item(String key, byte[] value) {}
 
-  /** Returns the prefix after {@code kv:} in a job's input or output. Empty if the text is a path. */
+  /** Returns the prefix after {@code kv:} in a job's input or output. Empty if the text is a path or a table. */
   public static Optional<String> prefixOf(String inputOrOutput) {
     return inputOrOutput.startsWith(JobSpec.STORE) ? Optional.of(inputOrOutput.substring(JobSpec.STORE.length())) : Optional.empty();
   }
@@ -95,6 +107,32 @@ public final class RecordStore {
     }
   }
 
+  Table table(TablePlace place) {
+    return tables.table(place.table());
+  }
+
+  /** Refuses a job whose table or family does not exist. A read of one row shows that. */
+  void requireExisting(TablePlace place) throws JobRefusedException {
+    try {
+      RowFilter filter = place.column().map(TableNames::checkColumn).map(RowFilter.NEWEST::withColumns).orElse(RowFilter.NEWEST);
+      Table table = table(place);
+      requireLevelOfTables(place);
+      get(table.scan(RowScan.all().withFilter(filter).withLimit(1)));
+    } catch (IllegalArgumentException | IOException e) {
+      throw JobRefusedException.invalid("\"%s\" cannot be used: %s".formatted(place.text(), e.getMessage()));
+    }
+  }
+
+  /** A group at level 1 refuses a read of rows. Otherwise the job's refusal would say only that the table is missing. */
+  private void requireLevelOfTables(TablePlace place) throws IOException {
+    KvRequest.Scan keys = new KvRequest.Scan(utf8(place.keyPrefix()), Optional.empty(), Optional.empty(), 1, Optional.empty(),
+        KvRequest.Consistency.LINEARIZABLE);
+    KvRequest probe = new KvRequest.ReadRows(keys, RowFilter.NEWEST, new TableRules(new TreeMap<>(), 0), false);
+    if (get(client.ask(probe)) instanceof KvReply.Conflict(var detail)) {
+      throw new IOException(detail);
+    }
+  }
+
   private KvReply.Scanned scanPage(String firstKey, String beforeKey, Optional<String> cursor, int limit) throws IOException {
     Optional<byte[]> end = beforeKey.isEmpty() ? Optional.empty() : Optional.of(utf8(beforeKey));
     Optional<byte[]> start = firstKey.isEmpty() ? Optional.empty() : Optional.of(utf8(firstKey));
@@ -118,7 +156,7 @@ public final class RecordStore {
       Thread.currentThread().interrupt();
       throw (IOException) new InterruptedIOException("interrupted while waiting for the store").initCause(e);
     } catch (ExecutionException e) {
-      throw new IOException("the store failed: " + e.getCause(), e);
+      throw new IOException(e.getCause() instanceof TableException refusal ? refusal.getMessage() : "the store failed: " + e.getCause(), e);
     }
   }
 

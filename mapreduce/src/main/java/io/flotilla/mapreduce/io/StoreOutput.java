@@ -2,6 +2,9 @@ package io.flotilla.mapreduce.io;
 
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
+import io.flotilla.kv.row.Mutation;
+import io.flotilla.kv.table.Mutated;
+import io.flotilla.kv.table.Table;
 import io.flotilla.mapreduce.api.ByteSink;
 import io.flotilla.mapreduce.api.OutputFormat;
 import java.io.IOException;
@@ -13,24 +16,50 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Writes records to the store as they arrive, with a limited number of writes in progress. No rename is needed at the end: all attempts of a
- * deterministic task write the same values to the same keys, so a second attempt changes nothing.
+ * deterministic task write the same values to the same keys or cells, so a second attempt changes nothing.
  */
 final class StoreOutput<K, V> implements RecordOutput<K, V> {
   private static final int MAX_PUTS_UNDER_WAY = 64;
 
   private final OutputFormat<K, V> format;
   private final byte[] prefix;
-  private final RecordStore store;
+  private final Target target;
   private final ByteSink sink = new ByteSink();
   private final Deque<Put> underWay = new ArrayDeque<>();
   private long bytesWritten;
 
-  private record Put(Key key, CompletionStage<KvReply> reply) {}
+  /** Starts the write of one pair. Throws an {@link IllegalArgumentException} for an invalid key. */
+  private interface Target {
+    Put start(String key, byte[] value);
+  }
 
-  StoreOutput(OutputFormat<K, V> format, String prefix, RecordStore store) {
+  /** Waits for a write, and throws if it has failed. */
+  private interface Outcome {
+    void await() throws IOException;
+  }
+
+  private record Put(CompletionStage<?> reply, Outcome outcome) {}
+
+  private StoreOutput(OutputFormat<K, V> format, String prefix, Target target) {
     this.format = format;
     this.prefix = prefix.getBytes(StandardCharsets.UTF_8);
-    this.store = store;
+    this.target = target;
+  }
+
+  static <K, V> StoreOutput<K, V> toKeys(OutputFormat<K, V> format, String prefix, RecordStore store) {
+    return new StoreOutput<>(format, prefix, (text, value) -> {
+      Key key = Key.of(text);
+      CompletionStage<KvReply> reply = store.startPut(key, value);
+      return new Put(reply, () -> store.finishPut(key, reply));
+    });
+  }
+
+  /** Sets the column in the row of each key. */
+  static <K, V> StoreOutput<K, V> toColumn(OutputFormat<K, V> format, Table table, String column, long timestampMicros) {
+    return new StoreOutput<>(format, "", (row, value) -> {
+      CompletionStage<Mutated> reply = table.mutate(row, Mutation.set(column, timestampMicros, value));
+      return new Put(reply, () -> RecordStore.get(reply));
+    });
   }
 
   @Override
@@ -42,28 +71,22 @@ final class StoreOutput<K, V> implements RecordOutput<K, V> {
     format.writeValue(value, sink);
     bytesWritten += sink.length();
     // Convert to a string first. Otherwise malformed UTF-8 could become a key that clients cannot name.
-    put(keyOf(new String(sink.array(), 0, keyLength, StandardCharsets.UTF_8)),
-        Arrays.copyOfRange(sink.array(), keyLength, sink.length()));
+    put(new String(sink.array(), 0, keyLength, StandardCharsets.UTF_8), Arrays.copyOfRange(sink.array(), keyLength, sink.length()));
   }
 
-  private static Key keyOf(String text) throws IOException {
+  private void put(String key, byte[] value) throws IOException {
+    if (underWay.size() == MAX_PUTS_UNDER_WAY) {
+      finishFirst();
+    }
     try {
-      return Key.of(text);
+      underWay.add(target.start(key, value));
     } catch (IllegalArgumentException e) {
       throw new IOException("the store does not accept a key of the output: " + e.getMessage(), e);
     }
   }
 
-  private void put(Key key, byte[] value) throws IOException {
-    if (underWay.size() == MAX_PUTS_UNDER_WAY) {
-      finishFirst();
-    }
-    underWay.add(new Put(key, store.startPut(key, value)));
-  }
-
   private void finishFirst() throws IOException {
-    Put first = underWay.element();
-    store.finishPut(first.key, first.reply);
+    underWay.element().outcome.await();
     underWay.remove();
   }
 

@@ -1,5 +1,7 @@
 package io.flotilla.mapreduce.job;
 
+import io.flotilla.codec.Since;
+
 /** A part of a job's input. */
 public sealed interface InputRange {
   /**
@@ -16,4 +18,13 @@ public sealed interface InputRange {
    * @param beforeKey the first key after the range; empty for no upper bound
    */
   record KeyRange(String firstKey, String beforeKey) implements InputRange {}
+
+  /**
+   * The rows of a table, in the order of their UTF-8 bytes.
+   *
+   * @param firstRow empty for no lower bound
+   * @param beforeRow the first row after the range; empty for no upper bound
+   */
+  @Since(2)
+  record TableRange(TablePlace place, String firstRow, String beforeRow) implements InputRange {}
 }

@@ -11,8 +11,9 @@ import java.util.TreeMap;
  * A job as submitted.
  *
  * @param job name of a built-in job, or of a class in {@code jar}
- * @param input globs of absolute paths that are the same on all nodes, or {@code kv:PREFIX} for records of the store
- * @param output absolute path of a folder that does not exist yet, or {@code kv:PREFIX}
+ * @param input globs of absolute paths that are the same on all nodes, {@code kv:PREFIX} for records of the store, or a
+ *     {@link TablePlace}
+ * @param output absolute path of a folder that does not exist yet, {@code kv:PREFIX}, or a {@link TablePlace}
  * @param reducers number of reduce tasks, and thus of output parts. 0: the cluster's default
  * @param params parameters of the job, such as {@code pattern} for {@code grep}
  * @param jar absolute path; empty for a built-in job
@@ -21,6 +22,8 @@ public record JobSpec(String job, List<String> input, String output, int reducer
     Optional<String> jar) {
   /** Begins inputs and outputs that are records of the store. */
   public static final String STORE = "kv:";
+  /** Begins inputs and outputs that are in a table. */
+  public static final String TABLE = "table:";
   /** The names of output files have five digits. Also, each map task splits its output into this many partitions. */
   public static final int MAX_REDUCERS = 10_000;
 
@@ -30,6 +33,11 @@ public record JobSpec(String job, List<String> input, String output, int reducer
   public JobSpec {
     input = List.copyOf(input);
     params = Collections.unmodifiableSortedMap(new TreeMap<>(params));
+  }
+
+  /** Whether an input or output names files, and neither keys nor a table. */
+  public static boolean isPath(String inputOrOutput) {
+    return !inputOrOutput.startsWith(STORE) && !inputOrOutput.startsWith(TABLE);
   }
 
   /** Whether the job runs in separate JVMs. A regular expression can run for years, and only the end of its JVM stops every one of them. */

@@ -1,5 +1,6 @@
 package io.flotilla.mapreduce.job;
 
+import io.flotilla.codec.Since;
 import java.util.List;
 
 /** One attempt of a task, with everything that a worker needs to run it. */
@@ -25,10 +26,43 @@ public sealed interface TaskWork {
   }
 
   /** Fetches its partition from the output of each map task, merges, reduces, and commits one part of the job's output. */
-  record ReduceWork(AttemptId id, JobSpec spec, List<MapOutput> mapOutputs, List<RecordPosition> badRecords) implements TaskWork {
+  sealed interface Reducing extends TaskWork {
+    List<MapOutput> mapOutputs();
+  }
+
+  /** A reduce task whose output is files or keys. */
+  record ReduceWork(AttemptId id, JobSpec spec, List<MapOutput> mapOutputs, List<RecordPosition> badRecords) implements Reducing {
     public ReduceWork {
       mapOutputs = List.copyOf(mapOutputs);
       badRecords = List.copyOf(badRecords);
+    }
+  }
+
+  /**
+   * A reduce task whose output is a table.
+   *
+   * @param submittedMillis gives the timestamp of all its cells. Otherwise each attempt would add a version
+   */
+  @Since(2)
+  record TableWork(ReduceWork reduce, long submittedMillis) implements Reducing {
+    @Override
+    public List<MapOutput> mapOutputs() {
+      return reduce.mapOutputs();
+    }
+
+    @Override
+    public AttemptId id() {
+      return reduce.id();
+    }
+
+    @Override
+    public JobSpec spec() {
+      return reduce.spec();
+    }
+
+    @Override
+    public List<RecordPosition> badRecords() {
+      return reduce.badRecords();
     }
   }
 }

@@ -5,6 +5,7 @@ import static io.flotilla.raft.Checks.check;
 import io.flotilla.mapreduce.job.AttemptId;
 import io.flotilla.mapreduce.job.MapOutput;
 import io.flotilla.mapreduce.job.RecordPosition;
+import io.flotilla.mapreduce.job.TablePlace;
 import io.flotilla.mapreduce.job.TaskId;
 import io.flotilla.mapreduce.job.TaskId.Phase;
 import io.flotilla.mapreduce.job.TaskProgress;
@@ -173,7 +174,10 @@ final class Assignment {
     return switch (task.phase()) {
       case MAP -> new TaskWork.MapWork(id, job.spec(), running.plan().splits().get(task.number()), running.plan().reducers(),
           running.plan().boundaries(), badRecords);
-      case REDUCE -> new TaskWork.ReduceWork(id, job.spec(), mapOutputs(job, running.map()), badRecords);
+      case REDUCE -> {
+        TaskWork.ReduceWork reduce = new TaskWork.ReduceWork(id, job.spec(), mapOutputs(job, running.map()), badRecords);
+        yield TablePlace.of(job.spec().output()).isPresent() ? new TaskWork.TableWork(reduce, job.submittedMillis()) : reduce;
+      }
     };
   }
 

@@ -33,7 +33,7 @@ final class FakeRunner implements TaskRunner {
   static Optional<TaskOutcome> done(TaskWork work) {
     return Optional.of(switch (work) {
       case TaskWork.MapWork map -> new TaskOutcome.MapDone(Counters.NONE, Collections.nCopies(map.reducers(), 1L));
-      case TaskWork.ReduceWork _ -> new TaskOutcome.ReduceDone(Counters.NONE);
+      case TaskWork.ReduceWork _, TaskWork.TableWork _ -> new TaskOutcome.ReduceDone(Counters.NONE);
     });
   }
 

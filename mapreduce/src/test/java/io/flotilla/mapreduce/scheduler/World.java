@@ -445,6 +445,7 @@ final class World {
               IntStream.range(0, reducers).mapToObj(Long::valueOf).toList());
         }
         case TaskWork.ReduceWork reduce -> reduce(reduce);
+        case TaskWork.TableWork table -> reduce(table.reduce());
       };
     }
 

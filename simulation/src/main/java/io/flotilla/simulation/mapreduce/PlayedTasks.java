@@ -65,6 +65,7 @@ final class PlayedTasks implements TaskRunner {
         yield new TaskOutcome.MapDone(one(Counters.MAP_INPUT_RECORDS), Collections.nCopies(map.reducers(), 1L));
       }
       case TaskWork.ReduceWork reduce -> reduce(reduce);
+      case TaskWork.TableWork table -> reduce(table.reduce());
     };
   }
 

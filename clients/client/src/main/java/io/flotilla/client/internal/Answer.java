@@ -47,6 +47,11 @@ public record Answer(int status, JsonObject body) {
     return status == 404 && text("detail").startsWith("path:");
   }
 
+  /** Whether the table is unknown. Such a 404 says nothing about a row. */
+  public boolean lacksTable() {
+    return status == 404 && text("missing").equals("table");
+  }
+
   /** The status and the node's explanation, for people. */
   String describe() {
     String detail = text("detail");

@@ -103,7 +103,8 @@ final class Call<T> implements Attempt.Listener {
 
   @Override
   public void onAnswer(Attempt attempt, Answer answer) {
-    boolean isExpected = answer.isRefusal() && answer.status() == request.expectedRefusal && !answer.lacksRoute();
+    boolean isExpected = answer.isRefusal() && answer.status() == request.expectedRefusal && !answer.lacksRoute()
+        && (request.expectsNoTable || !answer.lacksTable());
     if (!answer.isSuccess() && !isExpected) {
       onSetback(attempt, Setback.of(attempt.endpoint(), answer));
       return;

@@ -25,6 +25,11 @@ public final class JsonText {
     return this;
   }
 
+  public JsonText with(String name, JsonText object) {
+    field(name).append(object);
+    return this;
+  }
+
   /** Adds the bytes in base64. */
   public JsonText with(String name, byte[] value) {
     field(name).append('"').append(Base64.getEncoder().encodeToString(value)).append('"');

@@ -17,6 +17,7 @@ public final class Request<T> {
   Optional<String> line = Optional.empty();
   Optional<Sessions.Stamp> stamp = Optional.empty();
   int expectedRefusal;
+  boolean expectsNoTable;
   Duration wait = Duration.ZERO;
   Duration silence = USUAL_SILENCE;
   boolean isUrgent;
@@ -61,6 +62,12 @@ public final class Request<T> {
   public Request<T> expecting(int status) {
     expectedRefusal = status;
     return this;
+  }
+
+  /** The reader also gets the refusal for an unknown table. */
+  public Request<T> expectingNoTable() {
+    expectsNoTable = true;
+    return expecting(404);
   }
 
   /** The node may hold the request for this long. That time is added to the time limit. Implies {@link #urgent}. */

@@ -61,7 +61,7 @@ record Setback(Failure failure, boolean reachedNode) {
    * as 403 or an {@code add} during an upgrade, are made before the session is looked at.
    */
   boolean coversAllCopies() {
-    return failure.refusal()
-        .filter(answer -> answer.status() == 412 || (answer.status() == 404 && !answer.lacksRoute())).isPresent();
+    return failure.refusal().filter(answer -> !answer.lacksRoute() && !answer.lacksTable())
+        .filter(answer -> answer.status() == 412 || answer.status() == 404).isPresent();
   }
 }

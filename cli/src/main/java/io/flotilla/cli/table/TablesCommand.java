@@ -1,0 +1,119 @@
+package io.flotilla.cli.table;
+
+import static io.flotilla.cli.common.Json.JSON;
+import static java.net.HttpURLConnection.HTTP_ACCEPTED;
+import static java.net.HttpURLConnection.HTTP_CREATED;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.cli.common.Endpoints;
+import io.flotilla.cli.common.Endpoints.Answer;
+import io.flotilla.cli.common.Endpoints.Request;
+import io.flotilla.cli.common.Tables;
+import io.flotilla.text.Printable;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code flotilla tables}: lists, creates, sweeps and drops tables. */
+@Command(name = "tables", mixinStandardHelpOptions = true, description = "Lists, creates and drops tables.",
+    footer = {"", "'flotilla table' reads and writes their rows."})
+public final class TablesCommand implements Callable<Integer> {
+  /** A node answers a drop or a sweep after at most 50 seconds. */
+  private static final Duration LONG_ANSWER = Duration.ofSeconds(60);
+
+  @Spec
+  private CommandSpec spec;
+
+  @Mixin
+  private EndpointOptions endpoints;
+
+  @Option(names = "--json", description = "print JSON")
+  private boolean json;
+
+  @Override
+  public Integer call() throws IOException {
+    JsonNode listed = Endpoints.ok(endpoints.open().send(Request.get("/v1/tables")));
+    if (json) {
+      out().println(listed);
+      return 0;
+    }
+    Tables list = new Tables("TABLE", "STATE", "FAMILIES");
+    for (JsonNode table : listed.path("tables")) {
+      list.row(table.path("name").asText(), table.path("state").asText(), table.path("families").propertyStream()
+          .map(family -> new FamilyOption(family.getKey(), family.getValue()).text()).collect(Collectors.joining(" ")));
+    }
+    list.print(out());
+    return 0;
+  }
+
+  @Command(name = "create", mixinStandardHelpOptions = true,
+      description = "Creates a table, or adds families to it and changes their rules.",
+      footer = {"", "For an existing table, name all its families.",
+        "Example: create web --family page:versions=3 --family stats:max-age=30d"})
+  int create(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "TABLE") String table,
+      @Option(names = "--family", required = true, paramLabel = "NAME[:RULES]", converter = FamilyOption.Converter.class,
+          description = "a column family; may be repeated. RULES: versions=N (default: 1), max-age=TIME, or both with a comma")
+          List<FamilyOption> families) throws IOException {
+    ObjectNode definition = JSON.createObjectNode();
+    ObjectNode rules = definition.putObject("families");
+    for (FamilyOption family : families) {
+      if (rules.replace(family.name(), family.rules()) != null) {
+        throw new ParameterException(spec.subcommands().get("create"),
+            "--family '%s': must be given only once".formatted(Printable.line(family.name())));
+      }
+    }
+    Answer answer = endpoints.open().send(Request.json("PUT", pathOf(table), definition));
+    Endpoints.ok(answer);
+    out().println((answer.status() == HTTP_CREATED ? "created " : "updated ") + table);
+    return 0;
+  }
+
+  @Command(name = "drop", mixinStandardHelpOptions = true, description = "Deletes a table with all its rows.",
+      footer = {"", "If it fails, the table may stay in the state 'dropping'. Then repeat it."})
+  int drop(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "TABLE") String table) throws IOException {
+    return complete(endpoints, Request.of("DELETE", pathOf(table)), "dropped " + table);
+  }
+
+  @Command(name = "sweep", mixinStandardHelpOptions = true,
+      description = "Deletes the versions that the rules of the families no longer keep.")
+  int sweep(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "TABLE") String table) throws IOException {
+    return complete(endpoints, Request.of("POST", pathOf(table) + "/sweep"), "swept " + table);
+  }
+
+  /** Repeats the request for as long as the node is still at work. */
+  private int complete(EndpointOptions endpoints, Request request, String success) throws IOException {
+    Endpoints nodes = endpoints.open(LONG_ANSWER);
+    Answer answer = nodes.send(request);
+    Endpoints.ok(answer);
+    while (answer.status() == HTTP_ACCEPTED) {
+      spec.commandLine().getErr().println("still in progress; Ctrl-C does not stop the node's work");
+      answer = nodes.send(request);
+    }
+    if (answer.status() != HTTP_NOT_FOUND) { // A drop may end between two requests.
+      Endpoints.ok(answer);
+    }
+    out().println(success);
+    return 0;
+  }
+
+  static String pathOf(String table) {
+    return "/v1/tables/" + Endpoints.encode(table);
+  }
+
+  private PrintWriter out() {
+    return spec.commandLine().getOut();
+  }
+}

@@ -1,0 +1,62 @@
+// The list of tables. With the parameter `table`, the rows of one.
+
+import { get, link, send, unlessMissing } from './api.js';
+import { action, button, field } from './controls.js';
+import { ask } from './dialog.js';
+import { html } from './dom.js';
+import { plural } from './format.js';
+import { mayRead, mayWrite, namedTables } from './rights.js';
+import { rows } from './rows.js';
+import { ACTIONS, badge, empty, heading, long, marked, note, table } from './widgets.js';
+
+const EXAMPLE = 'flotilla tables create web --family page:versions=3';
+
+export function tables(screen) {
+  const { parameters, session } = screen;
+  if (parameters.get('table')) return rows(screen);
+  const mayCreate = mayWrite(session, 'tables/') || namedTables(session).some(name => mayWrite(session, `tables/${name}/`));
+  return async () => [
+    heading('h1', { title: 'Tables', about: 'Rows with column families and versions.',
+      tools: mayCreate && button('New table', create, { class: 'primary' }) }),
+    html.section({ class: 'card' }, table(['Table', long('Families'), ACTIONS],
+      (await readTables(session)).map(each => tableRow(each, session)),
+      empty('No tables yet', ['Try ', html.code(EXAMPLE)])))];
+}
+
+const find = name => get(`tables/${encodeURIComponent(name)}`).catch(unlessMissing);
+
+/** The whole list needs the permission for all tables. */
+const readTables = async session => mayRead(session, 'tables/') ? (await get('tables')).tables
+  : (await Promise.all(namedTables(session).map(find))).filter(Boolean);
+
+const tableRow = ({ name, state, families }, session) => [
+  state === 'dropping' ? [marked('key', name), ' ', badge('warning', state)]
+    : html.a({ class: 'key', href: link('tables', { table: name }) }, name),
+  Object.entries(families).map(([family, { versions, maxAge }]) =>
+    html.p(marked('key', family), marked('quiet', ` ${plural(versions, 'version')}${maxAge ? `, for ${maxAge}` : ''}`))),
+  mayWrite(session, `tables/${name}/`) && action('Drop', name, () => drop(name))];
+
+function create() {
+  const save = async ({ name, families, versions, maxAge }) => {
+    const rules = { versions: Number(versions), ...maxAge && { maxAge } };
+    // The request would change the rules of an existing table, and stricter ones delete versions.
+    if (await find(name)) throw new Error(`The table ${name} exists already.`);
+    await send('PUT', `tables/${encodeURIComponent(name)}`,
+      { families: Object.fromEntries(families.split(/[\s,]+/).filter(Boolean).map(family => [family, rules])) });
+    location.hash = link('tables', { table: name });
+  };
+  ask('New table', 'Create', save,
+    field('Name, of a-z, 0-9, _ and -', 'name', { required: true, pattern: '[a-z0-9_\\-]{1,64}' }),
+    field('Families, such as page, stats', 'families', { required: true }),
+    field('Versions that each column keeps', 'versions', { type: 'number', value: 1, min: 1, max: 1000, required: true }),
+    field('Maximum age of a version, such as 30d (optional)', 'maxAge'),
+    note('The command line can give each family its own rules.'));
+}
+
+function drop(name) {
+  const dropAll = async () => {
+    const { status } = await send('DELETE', `tables/${name}`);
+    if (status === 202) await dropAll().catch(unlessMissing);
+  };
+  ask(`Drop ${name}`, 'Drop the table', dropAll, note('All its rows are deleted, and cannot be restored.'));
+}
