@@ -36,8 +36,10 @@ public final class SpillScenarios {
         SpillStory.of("RD7", "DamagedFile", LONG_LOG, SpillScenarios::damagedFile));
   }
 
+  /** The disk is slow, so that the replica applies many entries between a freeze and the end of its spill. */
   private static void crashDuringSpill(SpillStory story) {
     Node node = story.world.node("n1");
+    node.disk().become(HUNDRED_TIMES_SLOWER);
     story.startWriting();
     for (Step step : List.of(Step.CREATE, Step.WRITE, Step.CHECKPOINT, Step.KEEP, Step.WRITE, Step.CHECKPOINT, Step.KEEP)) {
       Spills.await(node, step);
