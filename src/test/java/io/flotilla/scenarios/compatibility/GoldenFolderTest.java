@@ -34,7 +34,7 @@ class GoldenFolderTest {
         {"request":"POST /v1/mapreduce/jobs","body":{"job":"sort","input":["kv:"],"output":"table:a/f:c"}}""");
     assertThat(player.record(jobs)).hasSize(2).allSatisfy(job -> {
       assertThat(job.answer().path("status").asInt()).isEqualTo(400);
-      assertThat(job.answer().toString()).contains("upgrade");
+      assertThat(job.answer().toString()).contains("there is no table 'a'");
     });
   }
 }

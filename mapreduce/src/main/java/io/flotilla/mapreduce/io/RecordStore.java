@@ -7,7 +7,6 @@ import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.row.RowFilter;
 import io.flotilla.kv.row.TableNames;
-import io.flotilla.kv.row.TableRules;
 import io.flotilla.kv.table.RowScan;
 import io.flotilla.kv.table.Table;
 import io.flotilla.kv.table.TableException;
@@ -24,7 +23,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 
@@ -111,25 +109,13 @@ public final class RecordStore {
     return tables.table(place.table());
   }
 
-  /** Refuses a job whose table or family does not exist. A read of one row shows that. */
+  /** Refuses a job whose table or family does not exist. Below level 2, no table exists and no row can be read. */
   void requireExisting(TablePlace place) throws JobRefusedException {
     try {
       RowFilter filter = place.column().map(TableNames::checkColumn).map(RowFilter.NEWEST::withColumns).orElse(RowFilter.NEWEST);
-      Table table = table(place);
-      requireLevelOfTables(place);
-      get(table.scan(RowScan.all().withFilter(filter).withLimit(1)));
+      get(table(place).scan(RowScan.all().withFilter(filter).withLimit(1)));
     } catch (IllegalArgumentException | IOException e) {
       throw JobRefusedException.invalid("\"%s\" cannot be used: %s".formatted(place.text(), e.getMessage()));
-    }
-  }
-
-  /** A group at level 1 refuses a read of rows. Otherwise the job's refusal would say only that the table is missing. */
-  private void requireLevelOfTables(TablePlace place) throws IOException {
-    KvRequest.Scan keys = new KvRequest.Scan(utf8(place.keyPrefix()), Optional.empty(), Optional.empty(), 1, Optional.empty(),
-        KvRequest.Consistency.LINEARIZABLE);
-    KvRequest probe = new KvRequest.ReadRows(keys, RowFilter.NEWEST, new TableRules(new TreeMap<>(), 0), false);
-    if (get(client.ask(probe)) instanceof KvReply.Conflict(var detail)) {
-      throw new IOException(detail);
     }
   }
 
