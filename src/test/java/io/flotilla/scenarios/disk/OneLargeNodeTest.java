@@ -38,7 +38,7 @@ class OneLargeNodeTest {
   @BeforeEach
   void createNode() {
     node = new NodeProcess(folder, "n1", LocalCluster.freePorts(2));
-    config = NodeProcess.listed("initial-nodes", List.of(node)) + LocalCluster.PATIENT + "\n";
+    config = NodeProcess.listed("initial-nodes", List.of(node));
   }
 
   @AfterEach
@@ -50,6 +50,7 @@ class OneLargeNodeTest {
   void aFolderOfLevel1GrowsToFourTimesTheHeap() throws IOException, InterruptedException {
     int oldKeys = 40;
     int keys = 4 * HEAP_MIB;
+    config += LocalCluster.PATIENT + "\n";
     node.start(Release.ofLevel(1), "n1", config);
     node.awaitReady();
     MEBIBYTES.write(node, 0, oldKeys);
@@ -69,7 +70,7 @@ class OneLargeNodeTest {
     HttpResponse<String> appends = node.send("POST", "/v1/batch", batch("{\"op\":\"append\",\"key\":\"%s\",\"value\":\"\"}"));
     assertThat(appends.statusCode()).as(appends.body()).isEqualTo(413);
     node.expect("POST", "/v1/batch", batch("{\"op\":\"delete\",\"key\":\"%s\"}"));
-    assertThat(node.json("GET", "/v1/kv?values=false&limit=1", "").findValuesAsText("key")).containsExactly(Numbered.key(1_000));
+    assertThat(node.json("GET", "/v1/kv?values=none&limit=1", "").findValuesAsText("key")).containsExactly(Numbered.key(1_000));
   }
 
   private static String batch(String operation) {
@@ -82,14 +83,10 @@ class OneLargeNodeTest {
     int keys = 3;
     config += "flotilla.kv { records-in-memory = 2 MiB }\n";
     node.start("n1", config);
-    Await.until("the node has spilled", () -> {
-      MEBIBYTES.write(node, 0, keys);
-      return node.log().contains("/g1 t1 saved a snapshot");
-    });
-    Await.until("a snapshot covers those writes", () -> {
-      node.expect("PUT", "/v1/kv/other", MEBIBYTES.value(0));
-      node.expect("PUT", "/v1/kv/other2", MEBIBYTES.value(0));
-      return node.log().split("/g1 t1 saved a snapshot", -1).length > 3;
+    MEBIBYTES.write(node, 0, keys);
+    Await.until("the records are on disk", () -> {
+      MEBIBYTES.write(node, keys, 2 * keys);
+      return node.json("GET", "/v1/groups/g1", "").findPath("diskBytes").asLong() > 2L * keys * MEBIBYTES.valueBytes();
     });
     node.stop();
     List<String> names = damageTables();

@@ -96,13 +96,25 @@ final class RocksRecords implements RecordDatabases, AutoCloseable {
     try {
       for (Path file : RecordFolders.list(snapshot)) {
         Path target = copy.resolve(file.getFileName());
-        Path _ = file.toString().endsWith(".sst") ? Files.createLink(target, file) : Files.copy(file, target);
+        if (!(file.toString().endsWith(".sst") && maybeLink(target, file))) {
+          Files.copy(file, target);
+        }
       }
     } catch (IOException e) {
       folders.delete(copy);
       throw e;
     }
     return openWorking(copy, RocksDB::open);
+  }
+
+  /** Returns false if the file system has no hard links. There, RocksDB's checkpoints copy their files too. */
+  private static boolean maybeLink(Path link, Path file) {
+    try {
+      Files.createLink(link, file);
+      return true;
+    } catch (IOException | UnsupportedOperationException _) {
+      return false;
+    }
   }
 
   /** Changes no file. */
