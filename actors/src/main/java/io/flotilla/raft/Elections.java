@@ -19,10 +19,21 @@ final class Elections {
       case Role.Leader _ -> Step.to(state);
       case Role.Follower follower when !mayCampaign(state) || follower.installing() ->
         Transfers.abandoned(state).and(RoleChanges.electionTimer(state));
+      case Role.Follower follower when isReceivingWhatItLacks(state, follower) ->
+        Transfers.abandoned(state).and(RoleChanges.electionTimer(state));
       case Role.Follower follower when heardLately(state, follower, nowNanos) ->
         Step.to(state, remainingTime(state, nowNanos - follower.heardLeaderNanos().orElseThrow()));
       case Role.Follower _, Role.PreCandidate _, Role.Candidate _ -> RoleChanges.becomePreCandidate(state);
     };
+  }
+
+  /**
+   * A server that lacks committed entries cannot win (§5.4.1). If it campaigned anyway, it would forget the snapshot that it
+   * is receiving. So each short pause would start a transfer of gigabytes again.
+   */
+  private static boolean isReceivingWhatItLacks(RaftState state, Role.Follower follower) {
+    return follower.incoming().filter(incoming -> incoming.nextOffset() > 0 && !incoming.installing()
+        && incoming.lastIncludedIndex() > state.log().lastIndex()).isPresent();
   }
 
   /**

@@ -51,6 +51,16 @@ class SnapshotRulesTest {
   }
 
   @Test
+  void aLongSilenceDoesNotEndATransfer() {
+    Step later = RaftCore.step(firstChunkStored(), new Input.TimerFired(Timer.ELECTION), 2 * CoreFixture.NOW);
+    RaftMessage.InstallSnapshot next = chunk(N2, 1, 9, 1, CHUNK_BYTES, false);
+
+    assertThat(sent(later)).isEmpty();
+    assertThat(RaftCore.step(later.next(), new Input.Received(next), 2 * CoreFixture.NOW).effects())
+        .contains(new Effect.StoreSnapshotChunk(next));
+  }
+
+  @Test
   void aSnapshotFromAnotherLeaderStartsFromTheBeginning() {
     assertThat(sent(receive(firstChunkStored(), chunk(N3, 2, 9, 1, CHUNK_BYTES, false))))
         .containsExactly(new RaftMessage.SnapshotChunkAccepted(2, SELF, 9, 0));

@@ -15,6 +15,9 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,6 +32,7 @@ class OneLargeNodeTest {
   private static final int HEAP_MIB = 256;
   private static final String SMALL_HEAP = "export JAVA_TOOL_OPTIONS=-Xmx%dm".formatted(HEAP_MIB);
   private static final Numbered MEBIBYTES = new Numbered(1 << 20);
+  private static final String APPEND = "{\"op\":\"append\",\"key\":\"%s\",\"value\":\"\"}";
 
   @TempDir
   private Path folder;
@@ -67,10 +71,19 @@ class OneLargeNodeTest {
     MEBIBYTES.check(node, 0, keys);
 
     // Each of these values is a copy once it is read. No batch may keep them all.
-    HttpResponse<String> appends = node.send("POST", "/v1/batch", batch("{\"op\":\"append\",\"key\":\"%s\",\"value\":\"\"}"));
+    HttpResponse<String> appends = node.send("POST", "/v1/batch", batch(APPEND));
     assertThat(appends.statusCode()).as(appends.body()).isEqualTo(413);
+    appendToAllAtOnce(HEAP_MIB);
     node.expect("POST", "/v1/batch", batch("{\"op\":\"delete\",\"key\":\"%s\"}"));
     assertThat(node.json("GET", "/v1/kv?values=none&limit=1", "").findValuesAsText("key")).containsExactly(Numbered.key(1_000));
+  }
+
+  /** The commands are tiny, but each brings a whole value into memory. */
+  private void appendToAllAtOnce(int keys) {
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      IntStream.range(0, keys).mapToObj(number -> CompletableFuture.runAsync(() -> node.expect("POST", "/v1/batch",
+          "{\"ops\":[" + APPEND.formatted(Numbered.key(number)) + "]}"), threads)).toList().forEach(CompletableFuture::join);
+    }
   }
 
   private static String batch(String operation) {

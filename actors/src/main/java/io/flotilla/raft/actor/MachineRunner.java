@@ -43,6 +43,7 @@ import org.slf4j.LoggerFactory;
  */
 final class MachineRunner {
   private static final Logger LOG = LoggerFactory.getLogger(StateMachineActor.class);
+  private static final long MAX_UNFORESEEN_BYTES = 16 << 20;
 
   private final ReplicaSpec replica;
   /** On a node, {@code NodeParts} in the module http-api chooses the machine of each group. */
@@ -55,6 +56,8 @@ final class MachineRunner {
   private long lastApplied;
   /** Since the last report. */
   private long answeredReads;
+  /** How much more the tree has grown since the last report than the commands were long. */
+  private long unforeseenBytes;
 
   MachineRunner(ReplicaSpec replica, ActorRef<? super Report> peer) {
     this.replica = replica;
@@ -94,7 +97,7 @@ final class MachineRunner {
     restore.source().snapshot().ifPresent(this::restoreFrom);
     restore.source().replay(entry -> {
       if (entry instanceof LogEntry.Command command) {
-        Optional<byte[]> _ = apply(command);
+        Optional<byte[]> _ = applyWithinMemory(command);
       }
     });
     lastApplied = restore.lastIndex();
@@ -117,7 +120,7 @@ final class MachineRunner {
       check(entry.index() == lastApplied + 1, "index %d is applied after %d", entry.index(), lastApplied);
       lastApplied = entry.index();
       if (entry instanceof LogEntry.Command command) {
-        Optional<byte[]> result = apply(command);
+        Optional<byte[]> result = applyWithinMemory(command);
         if (!waiting.isEmpty() && waiting.getFirst().index() == lastApplied) {
           WaitingProposal proposal = waiting.removeFirst();
           replies.add(proposal.replyTo(), result.isPresent()
@@ -128,6 +131,29 @@ final class MachineRunner {
     check(waiting.isEmpty(), "each waiting proposal has a reply: %s", waiting);
     replies.send();
     answerParked();
+  }
+
+  /**
+   * The node's limits count the bytes of commands. But a short append to a large value on disk brings all of that value into
+   * the tree. A few hundred of them would fill the heap before the next report, and again in each replay of the log.
+   */
+  private Optional<byte[]> applyWithinMemory(LogEntry.Command command) {
+    if (!mayBlock()) {
+      return apply(command);
+    }
+    Spilling records = spilling.orElseThrow();
+    long before = records.usage().treeBytes();
+    Optional<byte[]> result = apply(command);
+    unforeseenBytes += Math.max(0, records.usage().treeBytes() - before - command.sizeBytes());
+    if (unforeseenBytes > MAX_UNFORESEEN_BYTES) {
+      unforeseenBytes = 0;
+      try {
+        records.spillNow(replica.databases().orElseThrow());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return result;
   }
 
   /** The result, or empty if the state machine threw an exception, so that the command has no effect. */
@@ -206,5 +232,6 @@ final class MachineRunner {
     peer.tell(new Progressed(lastApplied, machine.sizeBytes(), spilling.map(Spilling::usage).orElse(Spilling.Usage.NONE),
         answeredReads, machine.alarm(), machine.commandCheck()));
     answeredReads = 0;
+    unforeseenBytes = 0;
   }
 }

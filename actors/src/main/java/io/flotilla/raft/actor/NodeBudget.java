@@ -68,6 +68,7 @@ public final class NodeBudget {
     private long ownInFlightBytes;
     private long ownUnappliedBytes;
     private Spilling.Usage records = Spilling.Usage.NONE;
+    private boolean canSpill;
     // Other replicas use these three.
     private volatile long ownTreeBytes;
     private final Runnable onSpillDue;
@@ -96,6 +97,7 @@ public final class NodeBudget {
       frozenBytes.addAndGet(latest.frozenBytes() - records.frozenBytes());
       ownTreeBytes = newTreeBytes;
       records = latest;
+      this.canSpill = canSpill;
       isNotified.set(false);
       if (areTreesTooLarge()) {
         notifyOthers();
@@ -131,7 +133,7 @@ public final class NodeBudget {
     /** Whether the node is over a limit, and this replica has memory that only its disk can free. */
     boolean isBehindItsDisk() {
       return (ownUnappliedBytes > 0 && unappliedBytes.get() > settings.maxInFlightBytes())
-          || (records.frozenBytes() > 0 && stateBytes.get() > settings.maxStateBytes());
+          || (canSpill && records.frozenBytes() > 0 && stateBytes.get() > settings.maxStateBytes());
     }
 
     /** Whether there is room for another command in flight. */

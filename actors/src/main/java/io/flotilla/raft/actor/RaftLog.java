@@ -251,10 +251,15 @@ final class RaftLog extends AbstractPersistentActor {
       case Command.Append append -> onAppend(append);
       case Command.SaveSnapshot save -> onSaveSnapshot(save);
       case Command.InstallSnapshot install -> onInstallSnapshot(install);
-      case Command.DeleteSnapshot(var sequenceNr) ->
-          deleteSnapshots(SnapshotSelectionCriteria.create(sequenceNr, Long.MAX_VALUE, sequenceNr, 0));
+      case Command.DeleteSnapshot(var sequenceNr) -> onDeleteSnapshot(sequenceNr);
       case Command.ReadEntries(var wanted) -> onReadEntries(wanted);
     }
+  }
+
+  private void onDeleteSnapshot(long sequenceNr) {
+    long latest = latestSnapshot.orElseThrow().sequenceNr();
+    check(sequenceNr < latest, "snapshot %d is older than the latest, %d", sequenceNr, latest);
+    deleteSnapshots(SnapshotSelectionCriteria.create(sequenceNr, Long.MAX_VALUE, sequenceNr, 0));
   }
 
   private void onAppend(Command.Append append) {

@@ -1,8 +1,10 @@
 package io.flotilla.raft.actor;
 
+import io.flotilla.raft.IncomingSnapshot;
 import io.flotilla.raft.Input;
 import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.RaftState;
+import io.flotilla.raft.Role;
 import io.flotilla.raft.machine.Spilling;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +23,8 @@ final class SnapshotCycle {
   enum Retry implements RaftPeer.Command { INSTANCE }
 
   private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
+  /** RocksDB recovers by itself only from a full disk. After other failures, it must be opened again. */
+  private static final int MAX_FAILED_SPILLS = 5;
 
   private final ActorContext<RaftPeer.Command> context;
   private final TimerScheduler<RaftPeer.Command> scheduler;
@@ -32,6 +36,8 @@ final class SnapshotCycle {
   private long bytesSinceSnapshot;
   private long bytesUnderWay;
   private boolean underWay;
+  /** Since the last saved snapshot of a state machine with records on disk. */
+  private int failedSpills;
 
   SnapshotCycle(ActorContext<RaftPeer.Command> context, TimerScheduler<RaftPeer.Command> scheduler, ReplicaSpec replica,
       ActorRef<StateMachineActor.Command> machine, WriteQueue writeQueue, SnapshotTransfers transfers, NodeBudget.Share budget) {
@@ -66,14 +72,24 @@ final class SnapshotCycle {
   /** Begins a snapshot if one is due and none is in progress. */
   void maybeBegin(RaftState state, long stateSizeBytes) {
     Spilling.Usage records = budget.records();
-    boolean spills = canSpill(state, records) && (records.freesDisk() || records.frozenBytes() > 0 || budget.isSpillDue());
+    boolean spills = canSpill(state, records) && (records.needsSnapshot() || hasUnsavedSpill(records) || budget.isSpillDue());
     // A snapshot of a machine with records on disk rewrites none of them.
     long rewrittenBytes = stateSizeBytes - (records.isOnDisk() ? records.treeBytes() + records.frozenBytes() : 0);
-    if (!underWay && (spills || isDue(state, rewrittenBytes))) {
+    if (!underWay && !isInstalling(state) && (spills || isDue(state, rewrittenBytes))) {
       underWay = true;
       bytesUnderWay = bytesSinceSnapshot;
       machine.tell(new StateMachineActor.TakeSnapshot(spills));
     }
+  }
+
+  /** Only a saved snapshot frees the frozen trees for certain, and the files that the former snapshot keeps. */
+  private boolean hasUnsavedSpill(Spilling.Usage records) {
+    return records.isOnDisk() && (failedSpills > 0 || records.frozenBytes() > 0);
+  }
+
+  /** The leader's snapshot replaces the state, and a second one at its index would be refused. */
+  private static boolean isInstalling(RaftState state) {
+    return state.role() instanceof Role.Follower follower && follower.incoming().filter(IncomingSnapshot::installing).isPresent();
   }
 
   /**
@@ -102,6 +118,7 @@ final class SnapshotCycle {
     SavedSnapshot snapshot = saved.snapshot();
     underWay = false;
     bytesSinceSnapshot -= bytesUnderWay;
+    failedSpills = 0;
     transfers.onSaved(state, snapshot);
     if (snapshot.hasFiles()) { // The frozen trees are gone.
       machine.tell(StateMachineActor.ReportProgress.INSTANCE);
@@ -112,11 +129,13 @@ final class SnapshotCycle {
   }
 
   Behavior<RaftPeer.Command> onNotSaved(RaftState state, RaftLog.SnapshotNotSaved notSaved) {
-    if (ReplicaSupervisor.damageIn(notSaved.cause()).isPresent()) {
+    boolean isLasting = failedSpills >= MAX_FAILED_SPILLS && replica.hasRoom().getAsBoolean();
+    if (isLasting || ReplicaSupervisor.damageIn(notSaved.cause()).isPresent()) {
       throw new IllegalStateException("%s cannot spill its records".formatted(replica), notSaved.cause());
     }
-    if (budget.records().isOnDisk()) { // The spill itself may have succeeded.
-      machine.tell(StateMachineActor.ReportProgress.INSTANCE);
+    if (budget.records().isOnDisk()) {
+      failedSpills++;
+      machine.tell(StateMachineActor.ReportProgress.INSTANCE); // The spill itself may have succeeded.
     }
     context.getLog().warn("{} t{} could not save a snapshot up to {}, and will try again", replica, state.currentTerm(),
         notSaved.lastIncludedIndex(), notSaved.cause());
@@ -135,5 +154,6 @@ final class SnapshotCycle {
   void onInstalled() {
     bytesSinceSnapshot = 0;
     bytesUnderWay = 0;
+    failedSpills = 0;
   }
 }

@@ -80,6 +80,8 @@ final class SnapshotTransfers {
 
   /** Call this before the core learns of the snapshot. From then on, no transfer of an older one begins. */
   void onSaved(RaftState state, SavedSnapshot snapshot) {
+    // Without an event in between, the store has replaced the former snapshot. Deleting that one would delete the new one.
+    saved.values().removeIf(former -> former.sequenceNr() == snapshot.sequenceNr());
     saved.put(snapshot.lastIncludedIndex(), snapshot);
     tidy(state);
   }
@@ -126,6 +128,7 @@ final class SnapshotTransfers {
    * busy leader would restart the transfer with each new snapshot, and no follower would ever catch up.
    */
   RaftLog.Needed needed(RaftState state) {
+    tidy(state); // The coming snapshot may fail, and then delete nothing.
     long logAfter = Long.MAX_VALUE;
     for (Progress progress : answeringFollowers(state)) {
       logAfter = Math.min(logAfter, progress.mode() instanceof Progress.Mode.Snapshotting(var lastIncludedIndex, _)

@@ -171,7 +171,7 @@ final class StateMachineActor {
 
   private void onTaskEnded(Optional<Throwable> failure) {
     if (failure.isPresent()) {
-      throw new IllegalStateException("%s: the state machine cannot be restored or read from the disk".formatted(replica), failure.get());
+      throw new IllegalStateException("%s: the state machine cannot be restored, or cannot use its disk".formatted(replica), failure.get());
     }
     task = Optional.empty();
     updateTimers();

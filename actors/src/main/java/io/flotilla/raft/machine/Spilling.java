@@ -23,9 +23,9 @@ public interface Spilling {
    * @param isOnDisk true from the first {@link #freeze} on, and after a snapshot with files was restored
    * @param treeBytes memory that the next spill would free
    * @param frozenBytes memory of the trees whose spill has begun, or has failed
-   * @param freesDisk whether the next spill would free space on the disk
+   * @param needsSnapshot whether a snapshot would free space on the disk, or save a restart the work of {@link #spillNow}
    */
-  record Usage(boolean maySpill, boolean isOnDisk, long treeBytes, long frozenBytes, long diskBytes, boolean freesDisk) {
+  record Usage(boolean maySpill, boolean isOnDisk, long treeBytes, long frozenBytes, long diskBytes, boolean needsSnapshot) {
     public static final Usage NONE = new Usage(false, false, 0, 0, 0, false);
   }
 
@@ -41,6 +41,12 @@ public interface Spilling {
 
   /** Freezes the tree, and begins an empty one. From now on, {@link StateMachine#snapshot} leaves out the records. */
   Spill freeze(RecordDatabases databases);
+
+  /**
+   * Writes all trees of a machine on disk to its database, on this thread and without a snapshot. Waits for a spill in
+   * progress. One that has not begun will fail, because the database is then ahead of its snapshot.
+   */
+  void spillNow(RecordDatabases databases) throws IOException;
 
   /** Gives the next {@link StateMachine#restore} the files of its snapshot. */
   void restoreWith(SnapshotFiles files);

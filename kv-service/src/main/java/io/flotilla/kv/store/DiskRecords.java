@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +37,8 @@ final class DiskRecords {
     static final Below NOTHING = new Below(List.of(), Optional.empty());
   }
 
+  /** Held while trees are written. */
+  private final Lock writing = new ReentrantLock();
   private volatile Below below;
   private boolean isClosed;
 
@@ -75,13 +79,38 @@ final class DiskRecords {
   }
 
   private SnapshotFiles spill(List<Layer> layers, RecordDatabases databases) throws IOException {
+    writing.lock();
+    try {
+      if (below.frozen.isEmpty() || !below.frozen.getFirst().equals(layers.getFirst())) {
+        throw new IOException("later changes had to be written before this snapshot could begin");
+      }
+      SnapshotFiles files = write(layers, databases).checkpoint();
+      drop(layers);
+      return files;
+    } finally {
+      writing.unlock();
+    }
+  }
+
+  /** See {@link Spilling#spillNow}. The layer must not change afterwards. */
+  void spillNow(Layer layer, RecordDatabases databases) throws IOException {
+    writing.lock();
+    try {
+      Spilling.Spill _ = freeze(layer, databases);
+      List<Layer> layers = below.frozen;
+      RecordDatabase _ = write(layers, databases);
+      drop(layers);
+    } finally {
+      writing.unlock();
+    }
+  }
+
+  private RecordDatabase write(List<Layer> layers, RecordDatabases databases) throws IOException {
     RecordDatabase database = below.database.isPresent() ? below.database.get() : use(databases.create());
     for (Layer layer : layers.reversed()) {
       write(layer, database);
     }
-    SnapshotFiles files = database.checkpoint();
-    drop(layers);
-    return files;
+    return database;
   }
 
   private synchronized RecordDatabase use(RecordDatabase created) throws IOException {

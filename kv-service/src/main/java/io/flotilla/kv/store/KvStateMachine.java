@@ -337,6 +337,11 @@ public final class KvStateMachine implements StateMachine {
     }
 
     @Override
+    public void spillNow(RecordDatabases databases) throws IOException {
+      store.records.store().spillNow(databases);
+    }
+
+    @Override
     public void restoreWith(SnapshotFiles next) {
       files = Optional.of(next);
     }

@@ -8,6 +8,7 @@ import io.flotilla.persistence.RecordDatabase;
 import io.flotilla.persistence.RecordDatabases;
 import io.flotilla.raft.machine.CopyOnWriteTree;
 import io.flotilla.raft.machine.Spilling;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -54,6 +55,7 @@ class TreeStore {
   /** The latest read below the top layer, or null. A write first reads its key, and need not use the disk twice. */
   private Found latestBelow;
   private long count;
+  private boolean hasSpilledWithoutSnapshot;
   private Observer observer = Observer.NONE;
 
   /** Replaces the observer. */
@@ -236,10 +238,21 @@ class TreeStore {
   /** See {@link Spilling#freeze}. */
   Spilling.Spill freeze(RecordDatabases databases) {
     disk = disk.or(() -> Optional.of(new DiskRecords(Optional.empty())));
-    Layer frozen = top;
+    hasSpilledWithoutSnapshot = false;
+    return disk.orElseThrow().freeze(takeTop(), databases);
+  }
+
+  /** See {@link Spilling#spillNow}. */
+  void spillNow(RecordDatabases databases) throws IOException {
+    hasSpilledWithoutSnapshot = true;
+    disk.orElseThrow().spillNow(takeTop(), databases);
+  }
+
+  private Layer takeTop() {
+    Layer taken = top;
     top = new Layer();
     latestBelow = null;
-    return disk.orElseThrow().freeze(frozen, databases);
+    return taken;
   }
 
   /** Gives an empty store the database of a snapshot, with the number of its records. */
@@ -257,7 +270,7 @@ class TreeStore {
   Spilling.Usage usage(boolean maySpill) {
     DiskRecords.Below below = below();
     return new Spilling.Usage(maySpill, isOnDisk(), top.sizeBytes(), frozenBytes(below),
-        below.database().map(RecordDatabase::sizeBytes).orElse(0L), !top.cleared().spans().isEmpty());
+        below.database().map(RecordDatabase::sizeBytes).orElse(0L), hasSpilledWithoutSnapshot || !top.cleared().spans().isEmpty());
   }
 
   /** The memory used by keys, values and the structures around them. */

@@ -70,7 +70,11 @@ class TreeStoreOnDiskTest {
       List<String> atFreeze = textOf(model);
       Spilling.Spill spill = store.freeze(disk.databases);
       change();
-      if (random.nextInt(3) > 0) {
+      if (round % 5 == 0) {
+        store.spillNow(disk.databases);
+        assertThat(store.usage(true).treeBytes() + store.usage(true).frozenBytes()).isZero();
+        assertThatThrownBy(spill::write).as("the database is ahead of this snapshot").isInstanceOf(IOException.class);
+      } else if (random.nextInt(3) > 0) {
         assertThat(recordsIn(spill.write())).isEqualTo(atFreeze);
         assertThat(store.usage(true).frozenBytes()).isZero();
       }
@@ -188,7 +192,7 @@ class TreeStoreOnDiskTest {
 
     store.removeFirst(EVERYTHING, (_, _) -> true);
     assertThat(store.sizeBytes()).as("no markers").isZero();
-    assertThat(store.usage(true).freesDisk()).isTrue();
+    assertThat(store.usage(true).needsSnapshot()).isTrue();
     assertThat(RangeSample.of(store, KeyRange.ALL).keys()).isZero();
   }
 

@@ -49,6 +49,11 @@ final class DiskReserve {
     this.freeBytes = freeBytes;
   }
 
+  /** For a folder that is only read. */
+  static DiskReserve none(Path folder) {
+    return new DiskReserve(folder.resolve("reserve"), 0, () -> 0);
+  }
+
   /** Creates the reserve of a data folder. If the disk is full, its file is deleted immediately, because a database needs some space to open. */
   static DiskReserve open(PersistenceSettings settings) {
     File folder = settings.directory().toFile();

@@ -17,6 +17,7 @@ final class IncomingFolder implements RecordDatabases.Incoming {
   private final RocksRecords records;
   private final Path folder;
   private Optional<Path> unsynced = Optional.empty();
+  private long sizeBytes;
 
   IncomingFolder(RocksRecords records, Path folder) throws IOException {
     this.records = records;
@@ -29,6 +30,8 @@ final class IncomingFolder implements RecordDatabases.Incoming {
     if (!NAME.matcher(name).matches()) {
       throw new IOException("The leader's snapshot has a file whose name no database uses");
     }
+    sizeBytes += bytes.length;
+    records.reserve().requireRoomForSnapshot(sizeBytes);
     Path file = folder.resolve(name);
     if (!unsynced.equals(Optional.of(file))) {
       syncLatest();

@@ -5,11 +5,9 @@ import io.flotilla.persistence.RecordDatabases;
 /** What the wiring of a node needs for records on disk. Thread-safe. */
 public final class RecordSpace {
   private final RocksRecords records;
-  private final DiskReserve reserve;
 
-  private RecordSpace(RocksRecords records, DiskReserve reserve) {
+  private RecordSpace(RocksRecords records) {
     this.records = records;
-    this.reserve = reserve;
   }
 
   /**
@@ -19,8 +17,8 @@ public final class RecordSpace {
    */
   public static RecordSpace of(RocksPersistence persistence, long spillBytes) {
     RocksRecords records = persistence.records();
-    persistence.reserve().alsoKeepFree(() -> workingBytes(records.sizeBytes(), spillBytes));
-    return new RecordSpace(records, persistence.reserve());
+    records.reserve().alsoKeepFree(() -> workingBytes(records.sizeBytes(), spillBytes));
+    return new RecordSpace(records);
   }
 
   /** A compaction writes files before it deletes others, and the latest snapshot keeps those until the next one. */
@@ -34,6 +32,6 @@ public final class RecordSpace {
 
   /** How much more the disk can take. Does not access the disk. */
   public long roomBytes() {
-    return reserve.roomBytes();
+    return records.reserve().roomBytes();
   }
 }

@@ -45,7 +45,7 @@ public final class RocksPersistence implements Extension {
     system.scheduler().scheduleWithFixedDelay(Duration.ZERO, LOOK_AT_DISK_EVERY, reserve::look, system.dispatchers().lookup(BLOCKING_DISPATCHER));
     writer = new GroupSyncWriter(database, system.dispatchers().lookup(WRITER_DISPATCHER));
     journal = new JournalStore(database, writer);
-    records = new RocksRecords(database.directory(), PersistenceSettings.cacheBytes(system.settings().config()), reserve::hasRoom);
+    records = new RocksRecords(database.directory(), PersistenceSettings.cacheBytes(system.settings().config()), reserve);
     system.registerOnTermination(records::close);
     snapshots = new SnapshotStore(database, reserve, writer,
         new SnapshotFolders(records, system.dispatchers().lookup(BLOCKING_DISPATCHER)));
@@ -107,10 +107,6 @@ public final class RocksPersistence implements Extension {
 
   RocksRecords records() {
     return records;
-  }
-
-  DiskReserve reserve() {
-    return reserve;
   }
 
   SnapshotStore snapshots() {

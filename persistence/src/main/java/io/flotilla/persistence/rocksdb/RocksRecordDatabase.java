@@ -99,7 +99,7 @@ final class RocksRecordDatabase implements RecordDatabase {
     List<Cleared> ranges = List.copyOf(cleared);
     cleared.clear();
     for (Cleared range : ranges) {
-      if (!node.hasRoom()) {
+      if (!node.reserve().hasRoom()) {
         rocks.compactRange(range.start, range.end);
       }
     }

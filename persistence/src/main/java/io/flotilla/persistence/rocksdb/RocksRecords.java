@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.function.BooleanSupplier;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -31,7 +30,7 @@ final class RocksRecords implements RecordDatabases, AutoCloseable {
 
   private final RecordFolders folders;
   private final long cacheBytes;
-  private final BooleanSupplier hasRoom;
+  private final DiskReserve reserve;
   /** The databases that can be written. Their folders are deleted when they are closed. */
   private final List<RocksRecordDatabase> working = new CopyOnWriteArrayList<>();
   private final List<RocksRecordDatabase> readOnly = new CopyOnWriteArrayList<>();
@@ -40,18 +39,18 @@ final class RocksRecords implements RecordDatabases, AutoCloseable {
   private Optional<RecordOptions> options = Optional.empty();
   private boolean isClosed;
 
-  RocksRecords(Path databaseFolder, long cacheBytes, BooleanSupplier hasRoom) {
+  RocksRecords(Path databaseFolder, long cacheBytes, DiskReserve reserve) {
     this.folders = new RecordFolders(databaseFolder);
     this.cacheBytes = cacheBytes;
-    this.hasRoom = hasRoom;
+    this.reserve = reserve;
   }
 
   RecordFolders folders() {
     return folders;
   }
 
-  boolean hasRoom() {
-    return hasRoom.getAsBoolean();
+  DiskReserve reserve() {
+    return reserve;
   }
 
   /** The size of all working databases. */

@@ -32,7 +32,7 @@ public final class StoppedDatabase implements AutoCloseable {
 
   private StoppedDatabase(RocksDatabase database, Serialization serialization, Optional<String> damage) {
     this.database = database;
-    this.records = new RocksRecords(database.directory(), CACHE_BYTES, () -> true);
+    this.records = new RocksRecords(database.directory(), CACHE_BYTES, DiskReserve.none(database.directory()));
     this.serialization = serialization;
     this.damage = damage;
   }

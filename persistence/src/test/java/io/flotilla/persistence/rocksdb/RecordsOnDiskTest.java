@@ -30,13 +30,13 @@ class RecordsOnDiskTest {
   private static final int KEYS = 1_000;
 
   @TempDir Path directory;
-  private boolean hasRoom = true;
+  private long freeBytes = 1 << 30;
   private RocksRecords records;
 
   @BeforeEach
   void open() {
     NativeLibrary.load(directory);
-    records = new RocksRecords(directory, 1 << 20, () -> hasRoom);
+    records = new RocksRecords(directory, 1 << 20, new DiskReserve(directory.resolve("reserve"), 1 << 20, () -> freeBytes));
   }
 
   @AfterEach
@@ -82,7 +82,8 @@ class RecordsOnDiskTest {
     SnapshotFiles _ = database.checkpoint();
     long fullBytes = database.sizeBytes();
     try (RecordDatabase.Reader reader = database.read(key(0), key(KEYS))) {
-      hasRoom = false;
+      freeBytes = 0;
+      records.reserve().look();
       database.clear(key(0), key(KEYS - 100));
       SnapshotFiles _ = database.checkpoint();
       assertThat(database.sizeBytes()).isBetween(fullBytes / 20, fullBytes / 5);
@@ -135,6 +136,13 @@ class RecordsOnDiskTest {
     SnapshotFiles received = send(files);
     assertThat(received.sizes()).isEqualTo(files.sizes());
     assertThat(received.open().get(key(7))).isEqualTo(value(7));
+  }
+
+  @Test
+  void receivedFilesLeaveRoomForTheJournal() throws IOException {
+    SnapshotFiles files = filled(records).checkpoint();
+    freeBytes = 1_000;
+    assertThatThrownBy(() -> send(files)).hasMessageContaining("Not enough space");
   }
 
   @ParameterizedTest
