@@ -35,6 +35,7 @@ import io.flotilla.simulation.scenario.raft.LeaderPitfallScenarios;
 import io.flotilla.simulation.scenario.raft.LogPitfallScenarios;
 import io.flotilla.simulation.scenario.raft.NarrowLinkScenarios;
 import io.flotilla.simulation.scenario.raft.NetworkScenarios;
+import io.flotilla.simulation.scenario.raft.QuorumPitfallScenarios;
 import io.flotilla.simulation.scenario.raft.RaftElectionScenarios;
 import io.flotilla.simulation.scenario.raft.RaftLogScenarios;
 import io.flotilla.simulation.scenario.raft.RaftPersistenceScenarios;
@@ -59,7 +60,7 @@ public final class Scenarios {
   private static final List<Scenario> ALL = Stream.of(
       NetworkScenarios.all(), KvServerScenarios.all(), LockScenarios.all(), ExactlyOnceScenarios.all(), RaftElectionScenarios.all(),
       RaftLogScenarios.all(), RaftPersistenceScenarios.all(), RaftSnapshotScenarios.all(), StateMachineScenarios.all(),
-      ReplicatedKvScenarios.all(), ReplicatedKvDirectedScenarios.all(), LeaderPitfallScenarios.all(),
+      ReplicatedKvScenarios.all(), ReplicatedKvDirectedScenarios.all(), LeaderPitfallScenarios.all(), QuorumPitfallScenarios.all(),
       SnapshotPitfallScenarios.all(), CatchUpScenarios.all(), NarrowLinkScenarios.all(), DiskPitfallScenarios.all(), FullDiskScenarios.all(), LogPitfallScenarios.all(),
       ReadPitfallScenarios.all(),
       StorePitfallScenarios.all(), SessionPitfallScenarios.all(), RouterPitfallScenarios.all(), ClusterScenarios.all(), RestScenarios.all(),
