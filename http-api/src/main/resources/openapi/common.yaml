@@ -142,5 +142,5 @@ components:
     Duration:
       type: string
       description: A whole number with one of the units `ms`, `s`, `m`, `h` and `d`.
-      pattern: '^[0-9]{1,9}(ms|s|m|h|d)$'
+      pattern: '^[0-9]{1,13}(ms|s|m|h|d)$'
       examples: [30s]

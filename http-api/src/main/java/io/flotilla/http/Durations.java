@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 
 /** Parses durations such as {@code 30s} or {@code 2h}. */
 public final class Durations {
-  private static final Pattern FORM = Pattern.compile("([0-9]{1,9})(ms|s|m|h|d)");
+  /** The thin client sends milliseconds, and a hundred years have 13 digits. */
+  private static final Pattern FORM = Pattern.compile("([0-9]{1,13})(ms|s|m|h|d)");
   private static final Map<String, TimeUnit> UNITS =
       Map.of("ms", TimeUnit.MILLISECONDS, "s", TimeUnit.SECONDS, "m", TimeUnit.MINUTES, "h", TimeUnit.HOURS, "d", TimeUnit.DAYS);
 

@@ -75,6 +75,12 @@ class TableRoutesTest {
   }
 
   @Test
+  void theLongestAgeMayBeGivenInMilliseconds() {
+    assertThat(expect(201, "PUT", "old", "{'families':{'a':{'maxAge':'3153600000000ms'}}}")).contains("'36500d'");
+    expect(400, "PUT", "old", "{'families':{'a':{'maxAge':'9999999999999d'}}}");
+  }
+
+  @Test
   void aMutationChoosesItsBranchAndReportsEachStep() {
     String checked = "{'if':[{'column':'page:state','absent':true}],'then':[{'op':'set','column':'page:state',"
         + "'value':'bmV3','timestamp':5},{'op':'delete','family':'stats'}]";
