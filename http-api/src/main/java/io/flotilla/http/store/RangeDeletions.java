@@ -29,19 +29,22 @@ final class RangeDeletions {
     return new KvRequest.DeleteRange(cursor.isEmpty() ? range : restOf(range, cursor.get()), limit);
   }
 
-  /** An empty parameter counts as missing. Otherwise an unset variable in a script would delete all keys. */
   private static KeyRange rangeOf(QueryParameters query) {
     String prefix = textOf(query, "prefix");
     String start = textOf(query, "start");
     String end = textOf(query, "end");
     if (prefix.isEmpty() && (start.isEmpty() || end.isEmpty())) {
-      throw Problem.badRequest("query: must have a prefix, or both start and end; an empty one counts as missing").refused();
+      throw Problem.badRequest("query: must have a prefix, or both start and end").refused();
     }
     return KeyRange.prefix(prefix).intersect(new KeyRange(start, end)).orElseThrow(() ->
         Problem.badRequest("query: the range is empty; start must be before end, and both must fit the prefix").refused());
   }
 
+  /** Refuses an empty parameter. Otherwise an unset variable in a script would widen the range. */
   private static String textOf(QueryParameters query, String name) {
+    if (query.string(name).filter(String::isEmpty).isPresent()) {
+      throw Problem.badRequest("query parameter %s: must not be empty in a deletion".formatted(name)).refused();
+    }
     return query.keyBytes(name).map(utf8 -> new String(utf8, StandardCharsets.UTF_8)).orElse("");
   }
 
