@@ -102,7 +102,8 @@ public final class TablesCommand implements Callable<Integer> {
       spec.commandLine().getErr().println("still in progress; Ctrl-C does not stop the node's work");
       answer = nodes.send(request);
     }
-    if (answer.status() != HTTP_NOT_FOUND) { // A drop may end between two requests.
+    boolean hasEndedMeanwhile = request.method().equals("DELETE") && answer.status() == HTTP_NOT_FOUND;
+    if (!hasEndedMeanwhile) {
       Endpoints.ok(answer);
     }
     out().println(success);

@@ -87,6 +87,13 @@ final class TableAnswers {
     return Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, detail).with(Map.of("missing", "table")));
   }
 
+  /** Unlike other writes, a drop needs no session to be repeated. */
+  static HttpResponse ofFailedDrop(Throwable failure) {
+    return failure.getCause() instanceof TableException refusal && refusal.reply() instanceof KvReply.OutcomeUnknown
+        ? Answers.problem(Problem.outcomeUnknown("the table may be partly dropped; repeat the request"))
+        : ofFailure(failure);
+  }
+
   /** Any failure other than a {@link TableException} is thrown again. */
   static HttpResponse ofFailure(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;

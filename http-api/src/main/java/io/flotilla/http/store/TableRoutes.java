@@ -89,7 +89,7 @@ public final class TableRoutes {
   private CompletionStage<HttpResponse> drop(Call call) {
     String name = nameOf(call);
     checkPlain(call);
-    return await(tables.drop(name), name, "dropped");
+    return await(tables.drop(name), name, "dropped").exceptionally(TableAnswers::ofFailedDrop);
   }
 
   private CompletionStage<HttpResponse> sweep(Call call) {

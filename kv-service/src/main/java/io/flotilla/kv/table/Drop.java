@@ -23,11 +23,22 @@ record Drop(String name, KvClient client, Definitions definitions, TableTime tim
     return definitions.read(name).thenCompose(found -> {
       Definition definition = found.orElseThrow(() -> TableException.unknown(name));
       if (definition.isDropping()) {
-        return time.after(GRACE).thenCompose(_ -> delete(definition, Optional.of(rows())));
+        return finish();
       }
       return definitions.replace(name, found, new StoredTable.DroppingTable(definition.table().families()))
-          .thenCompose(_ -> start());
+          .thenCompose(isWritten -> isWritten ? finish() : start());
     });
+  }
+
+  /** The table has changed by now, so no failure may say that the drop was not applied. */
+  private CompletionStage<Void> finish() {
+    return definitions.read(name)
+        .thenCompose(found -> found.filter(Definition::isDropping)
+            .map(dropping -> time.after(GRACE).thenCompose(_ -> delete(dropping, Optional.of(rows()))))
+            .orElseGet(() -> CompletableFuture.completedFuture(null)))
+        .exceptionally(failure -> {
+          throw TableException.unfinishedDrop(name, failure);
+        });
   }
 
   /** All keys with the prefix, except the definition. */

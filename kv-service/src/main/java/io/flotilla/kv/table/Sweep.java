@@ -13,20 +13,27 @@ final class Sweep {
   private static final RowScan ALL_ROWS = RowScan.all().withLimit(32);
 
   private final Table table;
+  private final CompletableFuture<Void> result = new CompletableFuture<>();
 
   Sweep(Table table) {
     this.table = table;
   }
 
   CompletableFuture<Void> start() {
-    return sweep(ALL_ROWS);
+    sweep(ALL_ROWS);
+    return result;
   }
 
-  private CompletableFuture<Void> sweep(RowScan scan) {
-    return table.readRows(scan, true).thenCompose(page ->
-        CompletableFuture.allOf(page.rows().stream().map(this::clean).toArray(CompletableFuture<?>[]::new))
-            .thenCompose(_ -> page.cursor().map(cursor -> sweep(scan.from(cursor)))
-                .orElseGet(() -> CompletableFuture.completedFuture(null))));
+  /** The pages' futures are not composed. Otherwise all of them would stay in the heap until the end. */
+  private void sweep(RowScan scan) {
+    CompletableFuture<Boolean> _ = table.readRows(scan, true).thenCompose(this::clean)
+        .thenAccept(page -> page.cursor().map(scan::from).ifPresentOrElse(this::sweep, () -> result.complete(null)))
+        .handle((_, failure) -> failure != null && result.completeExceptionally(failure));
+  }
+
+  private CompletableFuture<RowsRead> clean(RowsRead page) {
+    return CompletableFuture.allOf(page.rows().stream().map(this::clean).toArray(CompletableFuture<?>[]::new))
+        .thenApply(_ -> page);
   }
 
   /** The deletion of no versions is a write, so it drops the column's garbage. */

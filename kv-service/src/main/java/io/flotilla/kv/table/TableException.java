@@ -46,6 +46,14 @@ public final class TableException extends RuntimeException {
         new KvReply.NotFound());
   }
 
+  static TableException unfinishedDrop(String table, Throwable cause) {
+    TableException unfinished = new TableException(
+        "the drop of the table '%s' has begun, but may not have ended; drop it again".formatted(table),
+        new KvReply.OutcomeUnknown());
+    unfinished.initCause(cause);
+    return unfinished;
+  }
+
   /**
    * The reason: {@link KvReply.NotFound} for a table that is unknown or being dropped, {@link KvReply.Invalid} for an
    * unknown family, {@link KvReply.Conflict}, {@link KvReply.TooLarge}, or a failure that any request can have.
