@@ -155,6 +155,7 @@ class TableToolsTest {
     assertRefused("table:books", "kv:out/", "is not a RowJob");
     assertRefused("table:books/page:text", "table:counts/none:n", "has no family 'none'");
     assertRefused("table:books/page:text", "table:counts", "must name a column");
+    assertRefused("table:books/page:text", "table:books/page:text", "must not be part of the input");
   }
 
   private static void assertRefused(String input, String output, String reason) throws IOException {

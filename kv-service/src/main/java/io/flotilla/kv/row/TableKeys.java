@@ -41,6 +41,14 @@ public final class TableKeys {
     return ofRow(table, row) + column;
   }
 
+  /**
+   * The row of a column's key. A shard's border may end within the row, and gives that part of it. Empty for other keys.
+   */
+  public static Optional<String> rowAt(String key) {
+    int rowEnd = key.indexOf(ROW_END);
+    return placeOf((rowEnd < 0 ? key : key.substring(0, rowEnd)) + ROW_END + "any:").map(Place::row);
+  }
+
   /** Empty if no column has this key. */
   public static Optional<Place> placeOf(String key) {
     int tableEnd = key.indexOf("/{");

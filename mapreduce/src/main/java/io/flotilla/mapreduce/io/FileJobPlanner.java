@@ -111,8 +111,7 @@ public final class FileJobPlanner implements JobPlanner {
       if (prefix.isPresent()) {
         splits.addAll(keySplits(prefix.get(), slots));
       } else if (table.isPresent()) {
-        requireStore().requireExisting(table.get());
-        splits.addAll(TableSplits.of(table.get(), keySplits(table.get().keyPrefix(), slots)));
+        splits.addAll(tableSplits(table.get(), spec.output(), slots));
       } else {
         globs.add(input);
       }
@@ -143,6 +142,15 @@ public final class FileJobPlanner implements JobPlanner {
       }
       return TextStream.canBeCut(kind);
     }
+  }
+
+  private List<InputSplit> tableSplits(TablePlace input, String output, int slots) throws IOException, JobRefusedException {
+    requireStore().requireExisting(input);
+    if (TablePlace.of(output).filter(input::includes).isPresent()) {
+      throw JobRefusedException.invalid(
+          "the output \"%s\" must not be part of the input, because a repeated task would read it".formatted(output));
+    }
+    return TableSplits.of(input, keySplits(input.keyPrefix(), slots));
   }
 
   private List<InputSplit> keySplits(String prefix, int slots) throws IOException, JobRefusedException {

@@ -6,18 +6,15 @@ import io.flotilla.mapreduce.job.InputSplit;
 import io.flotilla.mapreduce.job.TablePlace;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Moves the cuts of {@link KeySplits} to the beginnings of rows. Otherwise two tasks would each get a part of a row. */
 final class TableSplits {
-  private static final String ANY_COLUMN = "a:";
-
   private TableSplits() {}
 
   /** Returns at least one split. {@code keySplits} cover the table's keys, in order. */
   static List<InputSplit> of(TablePlace place, List<InputSplit> keySplits) {
     List<String> cuts = keySplits.stream().flatMap(split -> split.ranges().stream())
-        .flatMap(range -> rowAt(((InputRange.KeyRange) range).firstKey()).stream()).distinct().toList();
+        .flatMap(range -> TableKeys.rowAt(((InputRange.KeyRange) range).firstKey()).stream()).distinct().toList();
     List<InputSplit> splits = new ArrayList<>();
     for (int i = 0; i <= cuts.size(); i++) {
       String first = i == 0 ? "" : cuts.get(i - 1);
@@ -25,10 +22,5 @@ final class TableSplits {
       splits.add(new InputSplit(List.of(new InputRange.TableRange(place, first, before))));
     }
     return splits;
-  }
-
-  /** The row of a column's key, or of a shard's border, which is a row's prefix. Other keys give no cut. */
-  private static Optional<String> rowAt(String key) {
-    return TableKeys.placeOf(key).or(() -> TableKeys.placeOf(key + ANY_COLUMN)).map(TableKeys.Place::row);
   }
 }

@@ -25,6 +25,11 @@ public record TablePlace(String table, Optional<String> column) {
     return TableKeys.ofTable(table);
   }
 
+  /** Whether each cell of the other place is also in this one. */
+  public boolean includes(TablePlace other) {
+    return table.equals(other.table) && (column.isEmpty() || column.equals(other.column));
+  }
+
   /** The name under which a job gets the row. */
   public String sourceOf(String row) {
     return JobSpec.TABLE + table + "/" + row;

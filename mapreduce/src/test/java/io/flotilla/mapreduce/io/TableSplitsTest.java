@@ -31,6 +31,12 @@ class TableSplitsTest {
   }
 
   @Test
+  void theShortestBorderBetweenTwoRowsGivesACut() {
+    assertThat(rangesFor(WEB.keyPrefix(), TableKeys.ofRowsFrom("web", "com.f")))
+        .containsExactly(rows("", "com.f"), rows("com.f", ""));
+  }
+
+  @Test
   void aSmallOrEmptyTableIsOneSplit() {
     assertThat(rangesFor(WEB.keyPrefix())).containsExactly(rows("", ""));
   }
