@@ -67,12 +67,14 @@ class FullNodeTest {
   @Test
   void aFurtherSessionGetsNoAnswer() throws Exception {
     RawClient first = session();
-    while (node.metric("sessions") < 3) {
-      session();
-    }
 
-    node.expectClose("too_many_sessions", () -> assertThat(node.socket().openSession()).isFalse());
+    node.expectClose("too_many_sessions", () -> {
+      for (RawClient next = node.socket(); next.openSession(); next = node.socket()) {
+        sessions.add(next);
+      }
+    });
 
+    node.awaitMetric("sessions", 3);
     assertThat(first.call(OpCode.closeSession)).isZero();
     sessions.remove(first);
     assertThat(session().exists("/")).isZero();

@@ -244,8 +244,9 @@ class LimitsTest {
     assertThat(node.ask("isro")).isEqualTo("rw");
     assertThat(node.ask("srvr")).matches("Zookeeper version: 3\\.9\\.0-flotilla-\\S+\n" + figures);
     assertThat(node.ask("stat")).matches("Zookeeper version: \\S+\nClients:\n\n" + figures);
-    assertThat(node.ask("mntr")).matches("(zk_[a-z_]+\t\\S+\n)+").contains("zk_server_state\tleader\n", "zk_synced_followers\t0\n",
-        "zk_znode_count\t" + node.metric("znodes") + "\n");
+    assertThat(node.ask("mntr")).matches("(zk_[a-z_]+\t\\S+\n)+").contains("zk_server_state\tleader\n", "zk_synced_followers\t0\n");
+    Await.until("mntr and the metrics count the same znodes",
+        () -> node.ask("mntr").contains("zk_znode_count\t" + node.metric("znodes") + "\n"));
     assertThat(node.ask("conf")).matches("(\\w+=-?\\d+\n)+").contains("clientPort=" + node.port() + "\n", "maxSessionTimeout=40000\n");
     assertThat(node.ask("envi")).startsWith("Environment:\nzookeeper.version=3.9.0-flotilla-").doesNotContain("/");
     assertThat(node.ask("dump")).isEqualTo("dump is not executed because it is not in the whitelist.\n");
