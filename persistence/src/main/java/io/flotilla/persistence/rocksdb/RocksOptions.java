@@ -110,13 +110,16 @@ final class RocksOptions implements AutoCloseable {
 
   /** Writes RocksDB's log messages to this program's log. So RocksDB creates no log file in a folder that is refused. */
   static final class Slf4jLogger extends Logger {
+    /** RocksDB logs this for the content of each snapshot. */
+    private static final String ROUTINE_WARNING = "Tail prefetch size";
+
     Slf4jLogger() {
       super(InfoLogLevel.WARN_LEVEL);
     }
 
     @Override
     protected void log(InfoLogLevel level, String message) {
-      switch (level) {
+      switch (message.contains(ROUTINE_WARNING) ? InfoLogLevel.DEBUG_LEVEL : level) {
         case WARN_LEVEL -> LOG.info(message); // mostly about reused log files, which is normal
         case ERROR_LEVEL, FATAL_LEVEL -> LOG.error(message);
         default -> LOG.debug(message);
