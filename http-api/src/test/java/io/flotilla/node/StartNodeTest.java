@@ -61,6 +61,12 @@ class StartNodeTest {
   }
 
   @Test
+  void theDefaultHeapGetsTheGoalForPausesIfG1IsNamed() throws Exception {
+    assertThat(succeed("-XX:+UseG1GC", Map.of())).contains("-XX:MaxGCPauseMillis=50 ");
+    assertThat(succeed("-Xmx256m -XX:+UseG1GC", Map.of())).doesNotContain("-XX:MaxGCPauseMillis");
+  }
+
+  @Test
   void asksForHugePagesOnlyWhereTheSystemWaitsForThat() throws Exception {
     Path mode = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
     boolean mustAsk = Files.exists(mode) && Files.readString(mode).contains("[madvise]");
