@@ -60,6 +60,8 @@ public final class RangeScenarios {
   private void repeatedAfterMove() {
     range.put(KEYS);
     story.settle();
+    // This waits until the new group has its level. Otherwise the lost reply could be a refusal.
+    story.await(story.other().deleteRange(KeyRange.only("01z")));
     story.gate.loseReplies(Gate.commands(WriteCommand.class));
     CompletionStage<KvAnswer> first = story.gated.ask(new DeleteRange(RANGE));
     story.shards.expect(() -> story.await(story.other().get("01a")) instanceof KvReply.NotFound, "the page is not applied");
