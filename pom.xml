@@ -24,6 +24,7 @@
     <module>actors</module>
     <module>cluster</module>
     <module>kv-service</module>
+    <module>file-store</module>
     <module>mapreduce</module>
     <module>zookeeper</module>
     <module>simulation</module>
@@ -72,6 +73,7 @@
     <dependency><groupId>org.apache.curator</groupId><artifactId>curator-recipes</artifactId><scope>test</scope></dependency>
     <!-- With TLS, ZooKeeper's client asks these classes whether Netty has native code. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><scope>test</scope></dependency>
     <!-- zkCli needs it. -->
     <dependency><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>

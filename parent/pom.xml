@@ -32,6 +32,7 @@
     <xz.version>1.12</xz.version>
     <zstd.version>1.5.7-28</zstd.version>
     <netty.version>4.2.21.Final</netty.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <zookeeper.version>3.9.5</zookeeper.version>
     <dropwizard-metrics.version>4.2.30</dropwizard-metrics.version>
     <snappy.version>1.1.10.7</snappy.version>
@@ -76,6 +77,7 @@
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-kv-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-mapreduce</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-zookeeper</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-file-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-benchmarks</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-http-api</artifactId><version>${project.version}</version></dependency>
@@ -106,6 +108,10 @@
       <dependency>
         <groupId>io.netty</groupId><artifactId>netty-bom</artifactId>
         <version>${netty.version}</version><type>pom</type><scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${aws-sdk.version}</version>
+        <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion></exclusions>
       </dependency>
       <dependency>
         <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>${zookeeper.version}</version>

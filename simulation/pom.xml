@@ -16,6 +16,7 @@
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-kv-service</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-mapreduce</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-zookeeper</artifactId></dependency>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-file-store</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-client</artifactId></dependency>
     <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
