@@ -12,6 +12,7 @@ import io.flotilla.cli.admin.TransactionsCommand;
 import io.flotilla.cli.admin.UpgradeCommand;
 import io.flotilla.cli.backup.BackupCommand;
 import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.files.FilesCommand;
 import io.flotilla.cli.jobs.MapReduceCommand;
 import io.flotilla.cli.local.DownCommand;
 import io.flotilla.cli.local.StatusCommand;
@@ -44,7 +45,8 @@ import picocli.CommandLine.ScopeType;
     subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class, UpgradeCommand.class, KvCommand.class, WatchCommand.class,
       LeaseCommand.class, LockCommand.class, GroupsCommand.class, NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class,
       TransactionsCommand.class, AccessCommand.class, BackupCommand.class, RestoredCommand.class, ZkCommand.class,
-      TablesCommand.class, TableCommand.class, MapReduceCommand.class, BenchCommand.class, SimulateCommand.class, CompletionCommand.class},
+      TablesCommand.class, TableCommand.class, FilesCommand.class, MapReduceCommand.class,
+      BenchCommand.class, SimulateCommand.class, CompletionCommand.class},
     footer = {"", "Exit status: 0 success, 1 failed, 2 wrong usage."})
 final class FlotillaCommand {
   private static final Set<String> BINARY_LABELS = Set.of("VALUE", "COLUMN=VALUE", "SUFFIX", "COMMAND", "TEXT");
