@@ -6,12 +6,18 @@ import java.lang.management.ManagementFactory;
 /**
  * Divides the process's limit of open files ({@code ulimit -n}). The database and the tasks have a share that no connection
  * can take. Otherwise idle clients could keep the node from opening a file, and so from writing.
+ *
+ * @param hasFileStore if so, HTTP and ZooKeeper's port give half of their shares to the S3 port and the chunks
  */
-public record OpenFiles(long limit) {
+public record OpenFiles(long limit, boolean hasFileStore) {
   /** For the JVM's own files and its jars, and for the files of tasks. */
   private static final int FIXED = 256;
   private static final int MIN_SHARE = 16;
   private static final int MAX_SHARE = 10_000_000;
+
+  public OpenFiles(long limit) {
+    this(limit, false);
+  }
 
   /** The limit of this process. The JVM has raised it to the hard limit. */
   public static OpenFiles ofProcess() {
@@ -19,21 +25,34 @@ public record OpenFiles(long limit) {
         && unix.getMaxFileDescriptorCount() > 0 ? unix.getMaxFileDescriptorCount() : Integer.MAX_VALUE);
   }
 
+  public OpenFiles withFileStore(boolean isOn) {
+    return new OpenFiles(limit, isOn);
+  }
+
   public int forDatabase() {
     return share(20);
   }
 
   public int forHttp() {
-    return share(44);
+    return shareBesideFileStore(44);
   }
 
   /** A node with ZooKeeper's port takes this from the share of HTTP. */
   public int forZooKeeper() {
-    return share(28);
+    return shareBesideFileStore(28);
   }
 
   public int forHttpBesideZooKeeper() {
-    return share(16);
+    return shareBesideFileStore(16);
+  }
+
+  public int forS3() {
+    return share(7);
+  }
+
+  /** For connections to the chunk port. As many again remain for those to other nodes, and for the files of chunks. */
+  public int forChunks() {
+    return share(5);
   }
 
   /** For connections from other nodes and Java clients. As many again remain for the connections to them. */
@@ -44,6 +63,10 @@ public record OpenFiles(long limit) {
   /** For connections that fetch map output. As many again remain for the files that they read. */
   public int forShuffle() {
     return share(4);
+  }
+
+  private int shareBesideFileStore(int percent) {
+    return share(hasFileStore ? percent / 2 : percent);
   }
 
   private int share(int percent) {

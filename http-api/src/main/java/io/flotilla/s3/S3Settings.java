@@ -1,0 +1,56 @@
+package io.flotilla.s3;
+
+import com.typesafe.config.Config;
+import io.flotilla.os.OpenFiles;
+import io.flotilla.settings.SettingsReader;
+import io.flotilla.tls.TlsSettings;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The block {@code flotilla.files.s3}, with the host and the certificate of {@code flotilla.http}.
+ *
+ * @param port 0: any free port
+ * @param silenceTimeout for a client that neither sends its request nor reads the response
+ */
+public record S3Settings(String host, int port, int maxConnections, Duration silenceTimeout, Optional<TlsSettings> tls) {
+  public static final String BLOCK = "flotilla.files.s3";
+
+  private static final Logger LOG = LoggerFactory.getLogger(S3Settings.class);
+  private static final String ENABLED = "flotilla.files.enabled";
+  private static final String MAX_CONNECTIONS = "max-connections";
+  private static final int MAX = 1_000_000;
+  /** A busy connection holds up to a third of this in direct buffers, whose limit is half the heap. */
+  private static final int HEAP_BYTES_PER_CONNECTION = 1 << 20;
+
+  /** Whether the node has the file store, and thus the port. */
+  public static boolean isOn(Config root) {
+    return root.hasPath(ENABLED) && SettingsReader.of(root).isOn(ENABLED);
+  }
+
+  /** Throws an {@link IllegalArgumentException} with the key, its value and the rule. */
+  public static S3Settings from(Config root) {
+    return from(root, Runtime.getRuntime().maxMemory(), OpenFiles.ofProcess());
+  }
+
+  static S3Settings from(Config root, long heapBytes, OpenFiles files) {
+    SettingsReader block = SettingsReader.ofBlock(root, BLOCK);
+    return new S3Settings(SettingsReader.of(root).text("flotilla.http.host"),
+        block.integer("port", 0, SettingsReader.MAX_PORT),
+        maxConnections(block, heapBytes, files),
+        block.duration("silence-timeout", Duration.ofMillis(100), Duration.ofHours(1)),
+        TlsSettings.ofHttp(root));
+  }
+
+  private static int maxConnections(SettingsReader block, long heapBytes, OpenFiles files) {
+    int wanted = block.isAuto(MAX_CONNECTIONS) ? Math.clamp(heapBytes / HEAP_BYTES_PER_CONNECTION, 1, MAX)
+        : block.integer(MAX_CONNECTIONS, 1, MAX);
+    if (wanted > files.forS3()) {
+      LOG.warn("The limit of {} open files (ulimit -n) allows only {} connections of S3 clients, instead of {}",
+          files.limit(), files.forS3(), wanted);
+    }
+    return Math.min(wanted, files.forS3());
+  }
+}

@@ -1,0 +1,2 @@
+/** The S3 interface of the file store. */
+package io.flotilla.s3;
