@@ -75,14 +75,37 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
         default: {$ref: '#/components/responses/Problem'}
 
+  /v1/access/{name}/s3-keys:
+    parameters:
+      - $ref: '#/components/parameters/Name'
+    post:
+      operationId: createS3Key
+      tags: [access]
+      summary: Create a key for S3 clients
+      description: The key is listed and revoked like a token. Only the S3 port accepts it.
+      security: [token: [admin]]
+      requestBody:
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/TokenRequest'}
+      responses:
+        '201':
+          description: The key. Its secret is shown only once.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NewS3Key'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+
   /v1/access/{name}/tokens/{token}:
     parameters:
       - $ref: '#/components/parameters/Name'
-      - {name: token, in: path, required: true, schema: {type: string}, description: The id of the token.}
+      - {name: token, in: path, required: true, schema: {type: string}, description: The id of the token or S3 key.}
     delete:
       operationId: revokeToken
       tags: [access]
-      summary: Revoke a token
+      summary: Revoke a token or an S3 key
       security: [token: [admin]]
       responses:
         '200':
@@ -186,6 +209,7 @@ components:
       properties:
         id: {type: string}
         expires: {type: [string, 'null'], format: date-time}
+        s3: {type: boolean, description: Whether it is a key for S3 clients.}
     TokenRequest:
       type: object
       properties:
@@ -196,6 +220,13 @@ components:
       properties:
         token: {type: string, description: The secret for the header `Authorization`.}
         id: {type: string}
+        expires: {type: [string, 'null'], format: date-time}
+    NewS3Key:
+      type: object
+      required: [id, secret, expires]
+      properties:
+        id: {type: string, description: The access key id.}
+        secret: {type: string, description: The secret access key.}
         expires: {type: [string, 'null'], format: date-time}
     TokenRevocation:
       type: object

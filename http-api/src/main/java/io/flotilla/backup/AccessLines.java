@@ -19,11 +19,11 @@ public final class AccessLines {
 
   AccessLines() {}
 
-  /** Returns UTF-8, with a line feed after each line. */
+  /** Returns UTF-8, with a line feed after each line. S3 keys are left out, because a backup must contain no secret. */
   public static byte[] write(AccessList access) {
     ByteArrayOutputStream lines = new ByteArrayOutputStream();
     access.names().forEach((name, permissions) -> lines.writeBytes(lineOf(name, permissions)));
-    access.tokens().forEach((hash, token) -> lines.writeBytes(lineOf(hash, token)));
+    access.withoutS3Keys().tokens().forEach((hash, token) -> lines.writeBytes(lineOf(hash, token)));
     return lines.toByteArray();
   }
 

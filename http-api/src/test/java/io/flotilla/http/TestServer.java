@@ -7,15 +7,13 @@ import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.AccessService;
-import io.flotilla.cluster.access.AccessStateMachine;
+import io.flotilla.cluster.access.S3KeyClient;
 import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.admin.Samples;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
-import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.planner.PlannerClient;
-import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.cluster.upgrade.Upgrades;
 import io.flotilla.http.access.AccessRoutes;
 import io.flotilla.http.access.Credentials;
@@ -48,8 +46,6 @@ import io.flotilla.metrics.GaugeRefresh;
 import io.flotilla.metrics.LoadMeter;
 import io.flotilla.metrics.ProcessMetrics;
 import io.flotilla.raft.actor.RaftClock;
-import io.flotilla.raft.machine.SectionedStateMachine;
-import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.zookeeper.gateway.TreeClient;
 import io.flotilla.zookeeper.transfer.ZnodeLimits;
@@ -65,7 +61,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -130,7 +125,8 @@ final class TestServer implements AutoCloseable {
     NodeActors actors = NodeActors.remote(system, "none");
     CoordinationClient client = new CoordinationClient(store, NO_GROUPS, directory, new ClientTime(system, clock),
         new Random(), (hub, name) -> system.systemActorOf(hub, name, Props.empty()));
-    AccessClient access = accessInMemory();
+    GroupClient meta = new LocalMeta(2);
+    AccessClient access = new AccessClient(meta);
     Logins logins = new Logins(settings);
     Supplier<List<String>> whyNotReady =
         () -> settings.controlsAccess() && access.copy().isEmpty() ? List.of(AccessService.NO_NAMES) : List.of();
@@ -145,7 +141,7 @@ final class TestServer implements AutoCloseable {
             Duration.ofMinutes(1), http.bodies(), Runnable::run).routes(),
         new JobRoutes(jobs, SettingsReader.of(config).absolutePaths("flotilla.mapreduce.folders"), http.bodies()).routes(),
         new BrowseRoutes(new TreeClient(tree, new ClientTime(system, clock)), tree.directory, tree::ports, http.reads()).routes(),
-        new AccessRoutes(access, settings, http.bodies()).routes(),
+        new AccessRoutes(access, new S3KeyClient(meta, access), settings, http.bodies()).routes(),
         logins.routes(),
         new ClusterRoutes(cluster, () -> cluster.standing, http.bodies()).routes(),
         new PlacementRoutes(new PlacementAdmin(NO_GROUPS, NO_PLANNER, clock), cluster, new Samples(system, directory, actors),
@@ -155,12 +151,6 @@ final class TestServer implements AutoCloseable {
         OpenApiRoutes.routes(),
         ConsoleRoutes.routes()).flatMap(List::stream).toList();
     return new HttpServer.Setup(http, routes, new Credentials(settings, access, LOCAL_TOKEN, logins), () -> cluster.standing, metrics);
-  }
-
-  private static AccessClient accessInMemory() {
-    StateMachine meta = new SectionedStateMachine(new RegistryStateMachine(), Map.of(AccessStateMachine.TAG, new AccessStateMachine()));
-    return new AccessClient(request -> CompletableFuture.completedFuture(new GroupReply.Answered(
-        request.kind() == GroupRequest.Kind.LONG_QUERY ? meta.query(request.payload()).orElseThrow() : meta.apply(1, 0, request.payload()))));
   }
 
   int port() {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints.Request;
+import io.flotilla.cli.common.S3Key;
 import io.flotilla.cli.common.Tables;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,11 +21,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code flotilla access}: names, permissions and tokens. */
-@Command(name = "access", preprocessor = AdminRequests.ShowByDefault.class, description = "Shows and changes who may use the REST API.",
+@Command(name = "access", preprocessor = AdminRequests.ShowByDefault.class, description = "Shows and changes who may use the REST API and the S3 port.",
     footer = {"", "The first administrator, on a node's machine:", "  flotilla access add NAME --admin --token --data DIR [--endpoint URL]"})
 public final class AccessCommand {
   static final class PermissionOptions {
-    @Option(names = "--read", paramLabel = "PREFIX", description = "read and watch the keys and locks with this prefix; '' for all")
+    @Option(names = "--read", paramLabel = "PREFIX", description = "read and watch the keys and locks with this prefix; '' for all. "
+        + "For files, the prefix begins with s3://")
     private List<String> read = new ArrayList<>();
 
     @Option(names = "--write", paramLabel = "PREFIX", description = "also change them")
@@ -45,8 +47,7 @@ public final class AccessCommand {
     JsonNode access = cluster.send(Request.get(path("access")));
     Tables table = new Tables("NAME", "PERMISSIONS", "TOKENS");
     access.path("names").forEach(name -> table.row(name.path("name").asText(), permissionsOf(name), name.path("tokens").valueStream()
-        .map(token -> token.path("id").asText() + (token.hasNonNull("expires") ? " until " + token.path("expires").asText() : ""))
-        .collect(Collectors.joining(", "))));
+        .map(AccessCommand::describe).collect(Collectors.joining(", "))));
     cluster.print(access, table.text() + (access.path("accessControl").asBoolean() ? "" : "\nThis node checks no names: flotilla.access is not on."));
   }
 
@@ -58,7 +59,7 @@ public final class AccessCommand {
     String summary = "The permissions of %s: %s.".formatted(name, permissionsOf(added));
     if (withToken) {
       cluster.sayProgress(summary);
-      token(cluster, name, Optional.empty());
+      token(cluster, name, Optional.empty(), false);
     } else {
       cluster.print(added, summary);
       cluster.warnIfOpen();
@@ -73,18 +74,27 @@ public final class AccessCommand {
 
   @Command(name = "token", description = "Creates a token and prints it. It cannot be shown again.")
   void token(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NAME") String name,
-      @Option(names = "--expires", paramLabel = "TIME", description = "such as 90d (default: never)") Optional<String> expires) throws IOException {
-    JsonNode created = cluster.send(Request.json("POST", path("access", name, "tokens"), expires.map(time -> Map.of("expires", time)).orElse(Map.of())));
-    cluster.print(created, created.path("token").asText());
+      @Option(names = "--expires", paramLabel = "TIME", description = "such as 90d (default: never)") Optional<String> expires,
+      @Option(names = "--s3", description = "create a key for S3 clients, and print it as an AWS credentials file") boolean s3)
+      throws IOException {
+    JsonNode created = cluster.send(Request.json("POST", path("access", name, s3 ? "s3-keys" : "tokens"),
+        expires.map(time -> Map.of("expires", time)).orElse(Map.of())));
+    cluster.print(created, s3 ? S3Key.of(created).asProfile() : created.path("token").asText());
     cluster.warnIfOpen();
   }
 
-  @Command(name = "revoke", description = "Ends a token, with its logins and watches.")
-  void revoke(@Mixin AdminRequests cluster, @Parameters(paramLabel = "TOKEN-ID", description = "the ID in flotilla_ID_SECRET") String id) throws IOException {
+  @Command(name = "revoke", description = "Ends an S3 key, or a token with its logins and watches.")
+  void revoke(@Mixin AdminRequests cluster,
+      @Parameters(paramLabel = "TOKEN-ID", description = "the ID in flotilla_ID_SECRET, or the access key id") String id) throws IOException {
     String name = cluster.send(Request.get(path("access"))).path("names").valueStream().filter(entry -> entry.findValuesAsText("id").contains(id))
         .findFirst().orElseThrow(() -> new CommandFailedException("no token has this id; 'access list' shows the ids")).path("name").asText();
     cluster.print(cluster.send(Request.of("DELETE", path("access", name, "tokens", id))), "The token %s of %s is revoked.".formatted(id, name));
     cluster.warnIfOpen();
+  }
+
+  private static String describe(JsonNode token) {
+    return token.path("id").asText() + (token.path("s3").asBoolean() ? " (S3)" : "")
+        + (token.hasNonNull("expires") ? " until " + token.path("expires").asText() : "");
   }
 
   private static String permissionsOf(JsonNode name) {

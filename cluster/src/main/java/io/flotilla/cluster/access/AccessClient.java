@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Reads and changes the access list, and keeps a copy of it. Without the copy, an outage of {@code meta} would lock out all clients. Thread-safe. */
@@ -34,10 +35,18 @@ public final class AccessClient {
 
   /** Keeps the copy up to date until the actor system stops. */
   public void follow(ClientTime time) {
+    follow(time, () -> { });
+  }
+
+  /** The same. {@code afterRead} runs after each change, and also every few seconds. */
+  void follow(ClientTime time, Runnable afterRead) {
     CompletionStage<Optional<AccessList>> read = readNewerThan(copy.map(AccessList::number).orElse(-1L));
     Background.watch("The copying of the access list", read);
     read.handle((news, failure) -> failure == null && news.isPresent() ? Duration.ZERO : ClientTime.RETRY_PAUSE)
-        .thenCompose(time::after).thenRun(() -> follow(time));
+        .thenCompose(time::after).thenRun(() -> {
+          afterRead.run();
+          follow(time, afterRead);
+        });
   }
 
   /** Empty if {@code meta} does not answer. */
@@ -51,14 +60,18 @@ public final class AccessClient {
 
   /** Applies a change to the list that was read. If another change came first, applies it to the newer list. */
   public CompletionStage<AdminReply> change(AccessList read, UnaryOperator<AccessList> change) {
-    AccessList next = change.apply(read);
+    return propose(change.apply(read), stored -> change(stored, change));
+  }
+
+  /** Stores the successor of a list. If another list is in force afterwards, continues with that one. */
+  CompletionStage<AdminReply> propose(AccessList next, Function<AccessList, CompletionStage<AdminReply>> otherwise) {
     byte[] command = AccessList.CODEC.encode(next);
     if (command.length > MAX_BYTES) {
       return new AdminReply.Conflict("names and tokens must fit into %d bytes; remove unused ones first".formatted(MAX_BYTES)).now();
     }
     // A full group must accept revocations.
     return send(GroupRequest.Kind.RECLAIMING_COMMAND, command).thenCompose(stored -> stored.isEmpty() ? AdminReply.of(Optional.empty()).now()
-        : stored.get().equals(next) ? new AdminReply.Done().now() : change(stored.get(), change));
+        : stored.get().equals(next) ? new AdminReply.Done().now() : otherwise.apply(stored.get()));
   }
 
   private CompletionStage<Optional<AccessList>> send(GroupRequest.Kind kind, byte[] payload) {

@@ -4,14 +4,17 @@ import io.flotilla.codec.RecordCodec;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
  * All names and tokens. Immutable.
  *
  * @param number grows by one with each change
- * @param tokens by their hashes. The tokens themselves are stored nowhere
+ * @param tokens by what a node looks up for a request. That is the hash of a bearer token, which itself is stored nowhere, or
+ *     the id of an S3 key, whose secret is in {@link S3Secrets}
  */
 public record AccessList(long number, SortedMap<String, Permissions> names, SortedMap<String, Token> tokens) {
   public static final RecordCodec<AccessList> CODEC = RecordCodec.of(AccessList.class);
@@ -19,7 +22,11 @@ public record AccessList(long number, SortedMap<String, Permissions> names, Sort
   public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
 
   /** {@code expiresMillis} is a time of the wall clock. */
-  public record Token(String id, String name, Optional<Long> expiresMillis) {}
+  public record Token(String id, String name, Optional<Long> expiresMillis) {
+    public boolean isValidAt(long nowMillis) {
+      return expiresMillis.orElse(Long.MAX_VALUE) > nowMillis;
+    }
+  }
 
   public AccessList withName(String name, Permissions permissions) {
     AccessList next = next();
@@ -70,6 +77,24 @@ public record AccessList(long number, SortedMap<String, Permissions> names, Sort
 
   public List<Token> tokensOf(String name) {
     return tokens.values().stream().filter(token -> token.name.equals(name)).toList();
+  }
+
+  public AccessList withS3Key(Token key) {
+    return withToken(key.id, key);
+  }
+
+  public Optional<Token> s3Key(String id) {
+    return Optional.ofNullable(tokens.get(id)).filter(token -> token.id.equals(id));
+  }
+
+  SortedSet<String> s3KeyIds() {
+    return new TreeSet<>(tokens.keySet().stream().filter(id -> s3Key(id).isPresent()).toList());
+  }
+
+  public AccessList withoutS3Keys() {
+    AccessList next = next();
+    next.tokens.keySet().removeAll(s3KeyIds());
+    return next;
   }
 
   private AccessList next() {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.AccessList;
 import io.flotilla.cluster.access.Permissions;
+import io.flotilla.cluster.access.S3KeyClient;
 import io.flotilla.cluster.access.Secrets;
 import io.flotilla.http.AdminAnswers;
 import io.flotilla.http.Answers;
@@ -39,16 +40,20 @@ public final class AccessRoutes {
 
   private record NameJson(String name, @JsonUnwrapped Permissions permissions, List<TokenJson> tokens) {}
 
-  private record TokenJson(String id, Optional<String> expires) {}
+  private record TokenJson(String id, Optional<String> expires, boolean s3) {}
 
-  private record NewToken(String token, @JsonUnwrapped TokenJson stored) {}
+  private record NewToken(String token, String id, Optional<String> expires) {}
+
+  private record NewS3Key(String id, String secret, Optional<String> expires) {}
 
   private final AccessClient access;
+  private final S3KeyClient s3Keys;
   private final HttpSettings settings;
   private final Bodies bodies;
 
-  public AccessRoutes(AccessClient access, HttpSettings settings, Bodies bodies) {
+  public AccessRoutes(AccessClient access, S3KeyClient s3Keys, HttpSettings settings, Bodies bodies) {
     this.access = access;
+    this.s3Keys = s3Keys;
     this.settings = settings;
     this.bodies = bodies;
   }
@@ -59,6 +64,7 @@ public final class AccessRoutes {
         Route.put("/v1/access/{name}", Need.ADMIN, this::put),
         Route.delete("/v1/access/{name}", Need.ADMIN, this::remove),
         Route.post("/v1/access/{name}/tokens", Need.ADMIN, this::addToken),
+        Route.post("/v1/access/{name}/s3-keys", Need.ADMIN, this::addS3Key),
         Route.delete("/v1/access/{name}/tokens/{token}", Need.ADMIN, this::revoke));
   }
 
@@ -87,12 +93,25 @@ public final class AccessRoutes {
   private CompletionStage<HttpResponse> addToken(Call call) {
     String name = name(call);
     return bodies.readOptional(call, "expires", expires -> {
-      AccessList.Token token = new AccessList.Token(Secrets.create().substring(0, ID_LENGTH), name,
-          expires.map(text -> System.currentTimeMillis() + Durations.parse("body at /expires", text, Duration.ofSeconds(1), MAX_LIFETIME).toMillis()));
+      AccessList.Token token = new AccessList.Token(Secrets.create().substring(0, ID_LENGTH), name, expires.map(AccessRoutes::endMillis));
       String secret = "flotilla_" + token.id() + "_" + Secrets.create();
       return ofExisting(name, list -> change(list, current -> current.withToken(Secrets.hash(secret), token),
-          Answers.json(new NewToken(secret, json(token))).withStatus(201)));
+          Answers.json(new NewToken(secret, token.id(), expiry(token))).withStatus(201)));
     });
+  }
+
+  private CompletionStage<HttpResponse> addS3Key(Call call) {
+    String name = name(call);
+    return bodies.readOptional(call, "expires", expires -> {
+      AccessList.Token key = new AccessList.Token(S3KeyClient.newId(), name, expires.map(AccessRoutes::endMillis));
+      String secret = S3KeyClient.newSecret();
+      HttpResponse created = Answers.json(new NewS3Key(key.id(), secret, expiry(key))).withStatus(201);
+      return ofExisting(name, list -> s3Keys.create(list, key, secret).thenApply(reply -> AdminAnswers.of(reply, created)));
+    });
+  }
+
+  private static long endMillis(String lifetime) {
+    return System.currentTimeMillis() + Durations.parse("body at /expires", lifetime, Duration.ofSeconds(1), MAX_LIFETIME).toMillis();
   }
 
   private CompletionStage<HttpResponse> revoke(Call call) {
@@ -116,7 +135,8 @@ public final class AccessRoutes {
   }
 
   private CompletionStage<HttpResponse> change(AccessList read, UnaryOperator<AccessList> change, HttpResponse done) {
-    return access.change(read, change).thenApply(reply -> AdminAnswers.of(reply, done));
+    return access.change(read, change)
+        .thenCompose(reply -> s3Keys.dropEndedSince(read).thenApply(_ -> AdminAnswers.of(reply, done)));
   }
 
   private static String name(Call call) {
@@ -137,10 +157,11 @@ public final class AccessRoutes {
   }
 
   private static NameJson json(AccessList list, String name) {
-    return new NameJson(name, list.names().get(name), list.tokensOf(name).stream().map(AccessRoutes::json).toList());
+    return new NameJson(name, list.names().get(name), list.tokensOf(name).stream()
+        .map(token -> new TokenJson(token.id(), expiry(token), list.s3Key(token.id()).isPresent())).toList());
   }
 
-  private static TokenJson json(AccessList.Token token) {
-    return new TokenJson(token.id(), token.expiresMillis().map(millis -> Instant.ofEpochMilli(millis).toString()));
+  private static Optional<String> expiry(AccessList.Token token) {
+    return token.expiresMillis().map(millis -> Instant.ofEpochMilli(millis).toString());
   }
 }

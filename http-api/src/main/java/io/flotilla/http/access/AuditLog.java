@@ -4,6 +4,7 @@ import io.flotilla.http.Call;
 import io.flotilla.http.Json;
 import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
+import io.flotilla.s3.S3Keys;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -36,10 +37,26 @@ public final class AuditLog {
     boolean isRefusal = status == Problem.Kind.UNAUTHORIZED.status || status == Problem.Kind.FORBIDDEN.status
         || status == Problem.Kind.TOO_MANY_FAILURES.status;
     if (isRefusal ? count(call, status) == 1 : isAdministrative(call) && !isRepeatedLogin(call, status)) {
-      String path = SECRET.matcher(String.join("/", call.target().segments())).replaceAll("...");
-      LOG.info("{}", new String(Json.write(new Line(Instant.now().toString(), addressOf(call.request()), call.caller().name(), call.caller().tokenId(),
-          call.route().method() + " /" + path.substring(0, Math.min(path.length(), MAX_PATH_LENGTH)), status)), StandardCharsets.UTF_8));
+      write(addressOf(call.request()), call.caller().name(), call.caller().tokenId(),
+          call.route().method() + " /" + shown(String.join("/", call.target().segments())), status);
     }
+  }
+
+  void onRefused(S3Keys.Refusal refusal) {
+    if (repeats.add(List.of(refusal.address(), refusal.name(), refusal.call(), refusal.code()).toString()) == 1) {
+      write(refusal.address(), refusal.name(), refusal.accessKeyId(),
+          "%s %s (%s)".formatted(refusal.call(), shown(refusal.resource()), refusal.code()), Problem.Kind.FORBIDDEN.status);
+    }
+  }
+
+  private static String shown(String path) {
+    String hidden = SECRET.matcher(path).replaceAll("...");
+    return hidden.substring(0, Math.min(hidden.length(), MAX_PATH_LENGTH));
+  }
+
+  private static void write(String address, String name, String token, String request, int status) {
+    Line line = new Line(Instant.now().toString(), address, name, token, request, status);
+    LOG.info("{}", new String(Json.write(line), StandardCharsets.UTF_8));
   }
 
   /** Logging in and out are the changes that any name may make. */

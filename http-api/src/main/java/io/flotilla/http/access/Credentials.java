@@ -64,7 +64,7 @@ public final class Credentials {
       return Optional.of(new Caller(LOCAL_NAME, "local", Permissions.ALL, () -> ofToken(hash)));
     }
     return access.copy().flatMap(list -> Optional.ofNullable(list.tokens().get(hash))
-        .filter(token -> token.expiresMillis().orElse(Long.MAX_VALUE) > System.currentTimeMillis())
+        .filter(token -> token.isValidAt(System.currentTimeMillis()))
         .map(token -> new Caller(token.name(), token.id(), list.names().get(token.name()), () -> ofToken(hash))));
   }
 

@@ -1,0 +1,40 @@
+package io.flotilla.http;
+
+import io.flotilla.cluster.access.AccessStateMachine;
+import io.flotilla.cluster.access.S3SecretsMachine;
+import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.client.GroupReply;
+import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.cluster.registry.RegistryStateMachine;
+import io.flotilla.raft.machine.LeveledStateMachine;
+import io.flotilla.raft.machine.SectionedStateMachine;
+import io.flotilla.raft.machine.StateMachine;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The group {@code meta} in memory, with the sections for access. */
+final class LocalMeta implements GroupClient {
+  private final StateMachine machine;
+
+  LocalMeta(int level) {
+    machine = new LeveledStateMachine(new SectionedStateMachine(new RegistryStateMachine(),
+        Map.of(AccessStateMachine.TAG, new AccessStateMachine(), S3SecretsMachine.TAG, new S3SecretsMachine())), level);
+  }
+
+  @Override
+  public synchronized CompletionStage<GroupReply> send(GroupRequest request) {
+    return CompletableFuture.completedFuture(new GroupReply.Answered(request.kind() == GroupRequest.Kind.RECLAIMING_COMMAND
+        ? machine.apply(1, 0, request.payload()) : machine.query(request.payload()).orElseThrow()));
+  }
+
+  /** Has one character for each byte. */
+  String snapshot() throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    machine.snapshot().writeTo(bytes);
+    return bytes.toString(StandardCharsets.ISO_8859_1);
+  }
+}
