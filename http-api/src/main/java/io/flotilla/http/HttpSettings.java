@@ -3,6 +3,7 @@ package io.flotilla.http;
 import com.typesafe.config.Config;
 import io.flotilla.net.Hosts;
 import io.flotilla.os.OpenFiles;
+import io.flotilla.s3.S3Settings;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.tls.TlsSettings;
 import io.flotilla.zookeeper.ZooKeeperSettings;
@@ -58,8 +59,8 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, i
     long maxBatchBytes = reader.size("flotilla.http.max-batch-size", 1, MAX_BODY_BYTES);
     long largestBody = Math.max(maxValueBytes, maxBatchBytes);
     Optional<TlsSettings> tls = TlsSettings.ofHttp(root);
-    ConnectionBudget connections = ConnectionBudget.from(reader, tls.isPresent(), Runtime.getRuntime().maxMemory(), OpenFiles.ofProcess(),
-        ZooKeeperSettings.isOn(root));
+    ConnectionBudget connections = ConnectionBudget.from(reader, tls.isPresent(), Runtime.getRuntime().maxMemory(),
+        OpenFiles.ofProcess().withFileStore(S3Settings.isOn(root)), ZooKeeperSettings.isOn(root));
     return new HttpSettings(
         reader.text("flotilla.http.host"),
         reader.integer("flotilla.http.port", 0, SettingsReader.MAX_PORT),

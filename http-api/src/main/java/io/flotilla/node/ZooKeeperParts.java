@@ -11,7 +11,9 @@ import io.flotilla.http.zookeeper.ImportRoutes;
 import io.flotilla.metrics.GaugeRefresh;
 import io.flotilla.metrics.TreeGauges;
 import io.flotilla.metrics.ZooKeeperMetrics;
+import io.flotilla.os.OpenFiles;
 import io.flotilla.raft.actor.RaftGroupSettings;
+import io.flotilla.s3.S3Settings;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.zookeeper.PortDirectory;
 import io.flotilla.zookeeper.ZooKeeperService;
@@ -55,7 +57,8 @@ final class ZooKeeperParts implements ServiceParts {
     // With access = off, TLS would only ask a client for its certificate, and also admit one without any.
     boolean needsProtection = !reader.isOn("flotilla.insecure")
         && !HttpSettings.hasAddress(reader.text(ZooKeeperSettings.HOST), InetAddress::isLoopbackAddress);
-    ZooKeeperSettings read = ZooKeeperSettings.from(config, needsProtection || HttpSettings.controlsAccess(config));
+    ZooKeeperSettings read = ZooKeeperSettings.from(config, needsProtection || HttpSettings.controlsAccess(config),
+        Runtime.getRuntime().maxMemory(), OpenFiles.ofProcess().withFileStore(S3Settings.isOn(config)));
     MessageSizes.check(reader, read.gateway(), RaftGroupSettings.from(config));
     if (needsProtection) {
       refuseIfOpen(read.port());

@@ -29,4 +29,14 @@ class ConnectionBudgetTest {
     assertThat(budget.served() + budget.watchers() + budget.spare()).isEqualTo(connections);
     assertThat(connections + files.forZooKeeper()).isLessThanOrEqualTo(files.forHttp());
   }
+
+  @ParameterizedTest
+  @CsvSource({"1024", "65536"})
+  void theFileStoreTakesItsFilesFromTheSharesOfHttpAndZooKeeper(long limit) {
+    OpenFiles files = new OpenFiles(limit).withFileStore(true);
+    int left = new OpenFiles(limit).forHttp() - files.forS3() - 3 * files.forChunks();
+
+    assertThat(files.forHttp()).isLessThanOrEqualTo(left);
+    assertThat(files.forHttpBesideZooKeeper() + files.forZooKeeper()).isLessThanOrEqualTo(left);
+  }
 }

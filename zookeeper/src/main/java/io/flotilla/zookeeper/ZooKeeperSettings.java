@@ -49,11 +49,7 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
    * @param controlsAccess what {@code flotilla.access} comes to on this node
    * @throws IllegalArgumentException with the key, its value and the rule
    */
-  public static ZooKeeperSettings from(Config root, boolean controlsAccess) {
-    return from(root, controlsAccess, Runtime.getRuntime().maxMemory(), OpenFiles.ofProcess());
-  }
-
-  static ZooKeeperSettings from(Config root, boolean controlsAccess, long heapBytes, OpenFiles files) {
+  public static ZooKeeperSettings from(Config root, boolean controlsAccess, long heapBytes, OpenFiles files) {
     SettingsReader block = SettingsReader.ofBlock(root, BLOCK);
     int maxFrameBytes = (int) block.size("max-frame-size", MIN_FRAME_BYTES, MAX_FRAME_BYTES);
     Optional<TlsSettings> tls = TlsSettings.ofServer(root, TLS);

@@ -1,0 +1,97 @@
+package io.flotilla.s3;
+
+import io.flotilla.s3.wire.S3Target;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The calls that the port knows. A request must fit one with all of its parameters. Otherwise {@code PUT ?tagging} would
+ * overwrite the object.
+ */
+enum S3Call {
+  LIST_BUCKETS("GET /", "prefix max-buckets continuation-token bucket-region"),
+
+  CREATE_BUCKET("PUT /bucket", ""),
+  HEAD_BUCKET("HEAD /bucket", ""),
+  DELETE_BUCKET("DELETE /bucket", ""),
+  GET_BUCKET_LOCATION("GET /bucket?location", ""),
+  GET_BUCKET_ACL("GET /bucket?acl", ""),
+  GET_BUCKET_VERSIONING("GET /bucket?versioning", ""),
+  GET_BUCKET_TAGGING("GET /bucket?tagging", ""),
+  GET_BUCKET_POLICY("GET /bucket?policy", ""),
+  GET_BUCKET_CORS("GET /bucket?cors", ""),
+  GET_BUCKET_LIFECYCLE("GET /bucket?lifecycle", ""),
+  GET_BUCKET_REQUEST_PAYMENT("GET /bucket?requestPayment", ""),
+  LIST_OBJECTS("GET /bucket", "prefix delimiter encoding-type max-keys marker"),
+  LIST_OBJECTS_V2("GET /bucket?list-type", "prefix delimiter encoding-type max-keys start-after continuation-token fetch-owner"),
+  LIST_OBJECT_VERSIONS("GET /bucket?versions", "prefix delimiter encoding-type max-keys key-marker version-id-marker"),
+  LIST_MULTIPART_UPLOADS("GET /bucket?uploads", "prefix delimiter encoding-type max-uploads key-marker upload-id-marker"),
+  DELETE_OBJECTS("POST /bucket?delete", ""),
+
+  GET_OBJECT("GET /bucket/key", "versionId partNumber"),
+  HEAD_OBJECT("HEAD /bucket/key", "versionId partNumber"),
+  PUT_OBJECT("PUT /bucket/key", ""),
+  COPY_OBJECT("PUT /bucket/key from source", ""),
+  DELETE_OBJECT("DELETE /bucket/key", "versionId"),
+  GET_OBJECT_ACL("GET /bucket/key?acl", "versionId"),
+  GET_OBJECT_TAGGING("GET /bucket/key?tagging", "versionId"),
+
+  CREATE_MULTIPART_UPLOAD("POST /bucket/key?uploads", ""),
+  UPLOAD_PART("PUT /bucket/key?uploadId", "partNumber"),
+  UPLOAD_PART_COPY("PUT /bucket/key from source?uploadId", "partNumber"),
+  LIST_PARTS("GET /bucket/key?uploadId", "max-parts part-number-marker"),
+  COMPLETE_MULTIPART_UPLOAD("POST /bucket/key?uploadId", ""),
+  ABORT_MULTIPART_UPLOAD("DELETE /bucket/key?uploadId", "");
+
+  private static final Map<String, List<S3Call>> BY_SHAPE = Arrays.stream(values()).collect(Collectors.groupingBy(call -> call.shape));
+
+  private final String shape;
+  /** The parameter that selects the call; empty if it has none. */
+  private final String selector;
+  @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable.
+  private final Set<String> options;
+  private final String title;
+
+  S3Call(String pattern, String options) {
+    int mark = pattern.indexOf('?');
+    shape = mark < 0 ? pattern : pattern.substring(0, mark);
+    selector = mark < 0 ? "" : pattern.substring(mark + 1);
+    this.options = Set.of(options.split(" ", -1));
+    title = Arrays.stream(name().split("_", -1)).map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+        .collect(Collectors.joining());
+  }
+
+  static Optional<S3Call> of(String method, S3Target target, boolean hasSource) {
+    String path = target.bucket().isEmpty() ? " /" : target.key().isEmpty() ? " /bucket" : " /bucket/key";
+    for (S3Call call : BY_SHAPE.getOrDefault(method + path + (hasSource && method.equals("PUT") ? " from source" : ""), List.of())) {
+      if (call.takes(target.query().keySet())) {
+        return Optional.of(call);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean takes(Set<String> parameters) {
+    for (String name : parameters) {
+      if (!name.equals(selector) && !options.contains(name) && !selectsNothing(name)) {
+        return false;
+      }
+    }
+    return selector.isEmpty() || parameters.contains(selector);
+  }
+
+  /** Such as {@code x-id}, the fields of a presigned URL, and {@code response-content-type}. */
+  private static boolean selectsNothing(String parameter) {
+    return parameter.startsWith("x-") || parameter.startsWith("X-") || parameter.startsWith("response-");
+  }
+
+  /** The name in AWS's reference, such as {@code PutObject}. */
+  String title() {
+    return title;
+  }
+}

@@ -1,0 +1,42 @@
+package io.flotilla.s3.signature;
+
+import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.S3Target;
+import io.flotilla.s3.wire.UriCoding;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Checks the signatures of requests. It caches signing keys, because deriving one takes four HMACs. Thread-safe. */
+public final class Signatures {
+  private static final int MAX_CACHED_KEYS = 1024;
+
+  private record KeyInputs(String secret, String scope) {}
+
+  private final Map<KeyInputs, SigningKey> cache = new ConcurrentHashMap<>();
+
+  /** Refuses the request unless it was signed with this secret. */
+  public SignatureChain verify(String method, S3Target target, HttpHeaders headers, Authorization authorization, String secret) {
+    SignatureChain chain = new SignatureChain(keyOf(new KeyInputs(secret, authorization.scope())), authorization);
+    String asSent = CanonicalRequest.of(method, target.rawPath(), target.query(), headers, authorization);
+    if (chain.signsRequest(asSent)) {
+      return chain;
+    }
+    // A browser or a proxy may have changed which characters are encoded. The path still means the same key.
+    String path = UriCoding.encodePath(UriCoding.decode(target.rawPath()));
+    String canonical = CanonicalRequest.of(method, path, target.query(), headers, authorization);
+    if (chain.signsRequest(canonical)) {
+      return chain;
+    }
+    throw S3Error.SIGNATURE_DOES_NOT_MATCH
+        .because("The signature does not match. Check the secret key, and that no proxy changes the path or the header Host")
+        .with("CanonicalRequest", canonical);
+  }
+
+  private SigningKey keyOf(KeyInputs inputs) {
+    if (cache.size() >= MAX_CACHED_KEYS) {
+      cache.clear();
+    }
+    return cache.computeIfAbsent(inputs, _ -> SigningKey.derive(inputs.secret, inputs.scope));
+  }
+}

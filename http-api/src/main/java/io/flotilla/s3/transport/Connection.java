@@ -1,0 +1,118 @@
+package io.flotilla.s3.transport;
+
+import io.flotilla.net.ConnectionLimit;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.ssl.SslHandler;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves the requests of one connection in turn. Its thread is never interrupted, because that would close shared files. */
+final class Connection {
+  private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
+
+  private final SocketChannel channel;
+  private final InetSocketAddress peer;
+  private final BlockingServer.Handler handler;
+  private final long silenceNanos;
+  private final Inbox inbox;
+  private final Outbox outbox;
+  private final ConnectionLimit.Place place;
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private volatile boolean isBusy;
+  private volatile boolean isStopping;
+
+  Connection(SocketChannel channel, ConnectionLimit limit, Duration silenceTimeout, BlockingServer.Handler handler) {
+    this.channel = channel;
+    this.handler = handler;
+    peer = channel.remoteAddress();
+    silenceNanos = silenceTimeout.toNanos();
+    inbox = new Inbox(channel);
+    outbox = new Outbox(channel, silenceNanos);
+    channel.pipeline().addLast(inbox);
+    place = limit.admit(peer, this::close);
+  }
+
+  /** The result completes when the connection has ended. */
+  CompletableFuture<Void> start() {
+    Thread.ofVirtual().name("flotilla-s3").start(this::run);
+    return ended;
+  }
+
+  /** Ends the connection after its current request. */
+  CompletableFuture<Void> stop() {
+    isStopping = true;
+    if (!isBusy) {
+      inbox.end();
+    }
+    return ended;
+  }
+
+  boolean isStopping() {
+    return isStopping;
+  }
+
+  InetSocketAddress peer() {
+    return peer;
+  }
+
+  void keepPlace() {
+    place.onHeard();
+  }
+
+  private void run() {
+    try (RequestReader reader = new RequestReader(inbox, silenceNanos)) {
+      serve(reader);
+    } catch (IOException broken) {
+      LOG.debug("The connection from {} has ended: {}", peer, broken.toString());
+    } catch (RuntimeException bug) {
+      LOG.error("The connection from {} has failed", peer, bug);
+    } finally {
+      outbox.finish();
+      close();
+      inbox.release();
+      place.release();
+      ended.complete(null);
+    }
+  }
+
+  private void serve(RequestReader reader) throws IOException {
+    while (!isStopping) {
+      Exchange exchange = new Exchange(this, reader.nextRequest(), reader, outbox);
+      isBusy = true;
+      handler.handle(exchange);
+      isBusy = false;
+      if (!exchange.isAnswered()) {
+        return;
+      }
+      if (!exchange.keepsAlive()) {
+        linger();
+        return;
+      }
+    }
+  }
+
+  /**
+   * Discards what the client still sends. Closing a socket with unread bytes resets it, and a client that sends its whole
+   * body before it reads would never see why it was refused (RFC 9112 §9.6).
+   */
+  private void linger() throws IOException {
+    outbox.awaitSent();
+    SslHandler tls = channel.pipeline().get(SslHandler.class);
+    var _ = tls == null ? channel.shutdownOutput() : tls.closeOutbound();
+    long deadlineNanos = System.nanoTime() + silenceNanos;
+    while (!isStopping && deadlineNanos - System.nanoTime() > 0) {
+      inbox.take(deadlineNanos).release();
+    }
+  }
+
+  private void close() {
+    inbox.end();
+    if (channel.isOpen()) {
+      var _ = channel.close();
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.flotilla.s3.wire;
+
+/** AWS's error codes, with their HTTP statuses. */
+public enum S3Error {
+  AUTHORIZATION_HEADER_MALFORMED(400, "AuthorizationHeaderMalformed"),
+  AUTHORIZATION_QUERY_PARAMETERS_ERROR(400, "AuthorizationQueryParametersError"),
+  BAD_DIGEST(400, "BadDigest"),
+  ENTITY_TOO_LARGE(400, "EntityTooLarge"),
+  ENTITY_TOO_SMALL(400, "EntityTooSmall"),
+  INCOMPLETE_BODY(400, "IncompleteBody"),
+  INVALID_ARGUMENT(400, "InvalidArgument"),
+  INVALID_BUCKET_NAME(400, "InvalidBucketName"),
+  INVALID_DIGEST(400, "InvalidDigest"),
+  INVALID_PART(400, "InvalidPart"),
+  INVALID_PART_ORDER(400, "InvalidPartOrder"),
+  INVALID_REQUEST(400, "InvalidRequest"),
+  INVALID_URI(400, "InvalidURI"),
+  KEY_TOO_LONG_ERROR(400, "KeyTooLongError"),
+  MALFORMED_TRAILER_ERROR(400, "MalformedTrailerError"),
+  MALFORMED_XML(400, "MalformedXML"),
+  METADATA_TOO_LARGE(400, "MetadataTooLarge"),
+  REQUEST_HEADER_SECTION_TOO_LARGE(400, "RequestHeaderSectionTooLarge"),
+  REQUEST_TIMEOUT(400, "RequestTimeout"),
+  X_AMZ_CONTENT_SHA256_MISMATCH(400, "XAmzContentSHA256Mismatch"),
+  ACCESS_DENIED(403, "AccessDenied"),
+  INVALID_ACCESS_KEY_ID(403, "InvalidAccessKeyId"),
+  REQUEST_TIME_TOO_SKEWED(403, "RequestTimeTooSkewed"),
+  SIGNATURE_DOES_NOT_MATCH(403, "SignatureDoesNotMatch"),
+  NO_SUCH_BUCKET(404, "NoSuchBucket"),
+  NO_SUCH_BUCKET_POLICY(404, "NoSuchBucketPolicy"),
+  NO_SUCH_CORS_CONFIGURATION(404, "NoSuchCORSConfiguration"),
+  NO_SUCH_KEY(404, "NoSuchKey"),
+  NO_SUCH_LIFECYCLE_CONFIGURATION(404, "NoSuchLifecycleConfiguration"),
+  NO_SUCH_TAG_SET(404, "NoSuchTagSet"),
+  NO_SUCH_UPLOAD(404, "NoSuchUpload"),
+  BUCKET_ALREADY_OWNED_BY_YOU(409, "BucketAlreadyOwnedByYou"),
+  BUCKET_NOT_EMPTY(409, "BucketNotEmpty"),
+  MISSING_CONTENT_LENGTH(411, "MissingContentLength"),
+  PRECONDITION_FAILED(412, "PreconditionFailed"),
+  INVALID_PART_NUMBER(416, "InvalidPartNumber"),
+  INVALID_RANGE(416, "InvalidRange"),
+  INTERNAL_ERROR(500, "InternalError"),
+  NOT_IMPLEMENTED(501, "NotImplemented"),
+  SERVICE_UNAVAILABLE(503, "ServiceUnavailable"),
+  SLOW_DOWN(503, "SlowDown"),
+  INSUFFICIENT_STORAGE(507, "InsufficientStorage");
+
+  private final int status;
+  private final String code;
+
+  S3Error(int status, String code) {
+    this.status = status;
+    this.code = code;
+  }
+
+  public int status() {
+    return status;
+  }
+
+  public String code() {
+    return code;
+  }
+
+  public S3Exception because(String message) {
+    return new S3Exception(this, message);
+  }
+
+  /** For a header, a parameter or an element whose value breaks a rule. */
+  public S3Exception forValue(String name, Object value, String rule) {
+    return because(name + " = " + value + ": must be " + rule);
+  }
+}

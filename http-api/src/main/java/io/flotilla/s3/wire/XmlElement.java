@@ -1,0 +1,98 @@
+package io.flotilla.s3.wire;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.parsers.SAXParser;
+import javax.xml.parsers.SAXParserFactory;
+import org.xml.sax.Attributes;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/** An element of a request's XML document, without its namespace and attributes. Its text is not trimmed. */
+public record XmlElement(String name, String text, List<XmlElement> children) {
+  /** Enough for 10,000 parts, each with a number, an ETag and checksums. */
+  private static final int MAX_ELEMENTS = 80_000;
+  private static final int MAX_DEPTH = 8;
+
+  /** Refuses a document that has another root, or a DTD, whose entities could read files or fill the heap. */
+  public static XmlElement parse(byte[] document, String rootName) {
+    TreeBuilder builder = new TreeBuilder();
+    try {
+      newParser().parse(new ByteArrayInputStream(document), builder);
+    } catch (SAXException | IOException malformed) {
+      throw S3Error.MALFORMED_XML.because("The body is not well-formed XML: " + malformed.getMessage());
+    }
+    if (!builder.lastEnded.name.equals(rootName)) {
+      throw S3Error.MALFORMED_XML.forValue("root element", builder.lastEnded.name, rootName);
+    }
+    return builder.lastEnded;
+  }
+
+  private static SAXParser newParser() {
+    try {
+      SAXParserFactory factory = SAXParserFactory.newDefaultNSInstance();
+      factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+      SAXParser parser = factory.newSAXParser();
+      parser.setProperty("jdk.xml.maxElementDepth", MAX_DEPTH);
+      // These limits also count each &amp; in a key.
+      parser.setProperty("jdk.xml.maxGeneralEntitySizeLimit", 0);
+      parser.setProperty("jdk.xml.totalEntitySizeLimit", 0);
+      return parser;
+    } catch (ParserConfigurationException | SAXException e) {
+      throw new IllegalStateException("the JDK's XML parser lacks a feature", e);
+    }
+  }
+
+  public List<XmlElement> all(String childName) {
+    return children.stream().filter(child -> child.name.equals(childName)).toList();
+  }
+
+  /** The text of the only child with this name. */
+  public Optional<String> find(String childName) {
+    List<XmlElement> found = all(childName);
+    if (found.size() > 1 || found.stream().anyMatch(child -> !child.children.isEmpty())) {
+      throw S3Error.MALFORMED_XML.because("Each %s may have only one %s, which must be a text".formatted(name, childName));
+    }
+    return found.stream().findFirst().map(XmlElement::text);
+  }
+
+  public String require(String childName) {
+    return find(childName)
+        .orElseThrow(() -> S3Error.MALFORMED_XML.because("Each %s must have the element %s".formatted(name, childName)));
+  }
+
+  private static final class TreeBuilder extends DefaultHandler {
+    private final ArrayDeque<List<XmlElement>> childrenOfOpen = new ArrayDeque<>();
+    private final StringBuilder text = new StringBuilder();
+    private XmlElement lastEnded;
+    private int elements;
+
+    @Override
+    public void startElement(String namespace, String name, String qualifiedName, Attributes attributes) throws SAXException {
+      if (++elements > MAX_ELEMENTS) {
+        throw new SAXException("it may have at most " + MAX_ELEMENTS + " elements");
+      }
+      childrenOfOpen.push(new ArrayList<>());
+      text.setLength(0);
+    }
+
+    @Override
+    public void characters(char[] characters, int offset, int length) {
+      text.append(characters, offset, length);
+    }
+
+    @Override
+    public void endElement(String namespace, String name, String qualifiedName) {
+      lastEnded = new XmlElement(name, text.toString(), List.copyOf(childrenOfOpen.pop()));
+      text.setLength(0);
+      if (!childrenOfOpen.isEmpty()) {
+        childrenOfOpen.peek().add(lastEnded);
+      }
+    }
+  }
+}
