@@ -1,6 +1,7 @@
 package io.flotilla.bench;
 
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.bench.s3.S3Target;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.terminal.Interruption;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -26,6 +28,7 @@ import picocli.CommandLine.Spec;
     footer = {"", "Without --rate, each connection starts its next operation when the last one ends (closed loop). With --rate, operations",
       "start at fixed times (open loop), and latency counts from the time at which an operation should have started.",
       "With access control, set FLOTILLA_ACCESS_TOKEN to a token that may write the prefix bench-.",
+      "With --s3, endpoints and key are found as by 'flotilla files'. The objects stay in the bucket.",
       "Exit status: 0 success, 1 no operation succeeded in a measurement, 2 wrong usage."})
 public final class BenchCommand implements Callable<Integer> {
   /** The client that sends the operations. */
@@ -47,6 +50,7 @@ public final class BenchCommand implements Callable<Integer> {
   private static final int MAX_CONNECTIONS = 20_000;
   private static final int MAX_RATE = 10_000_000;
   private static final int MAX_KEYS = 1_000_000_000;
+  private static final int MAX_OBJECT_BYTES = 256 << 20;
 
   @Spec
   private CommandSpec spec;
@@ -64,6 +68,17 @@ public final class BenchCommand implements Callable<Integer> {
   @Option(names = "--api", defaultValue = "flotilla",
       description = "with --client http: ${COMPLETION-CANDIDATES} (its JSON gateway, for comparison) (default: ${DEFAULT-VALUE})")
   private Api api;
+
+  @Option(names = "--s3", description = "put and get objects of --value-size bytes, in the file store or any other S3 server")
+  private boolean s3;
+
+  @Option(names = "--bucket", defaultValue = "flotilla-bench", paramLabel = "NAME",
+      description = "with --s3: the bucket, which is created if it is missing (default: ${DEFAULT-VALUE})")
+  private String bucket;
+
+  @Option(names = "--server-pids", split = ",", paramLabel = "PID",
+      description = "with --json: also print the processor time that these processes use for an operation")
+  private List<Long> serverPids = List.of();
 
   @Option(names = "--connections", split = ",", defaultValue = "64", paramLabel = "N",
       description = "number of concurrent operations, over HTTP each on its own connection; a list gives one measurement for each "
@@ -118,6 +133,9 @@ public final class BenchCommand implements Callable<Integer> {
   }
 
   private int run() throws IOException, InterruptedException {
+    if (s3) {
+      return measure(s3Engine());
+    }
     List<URI> nodes = cluster.urls();
     return switch (client) {
       case http -> measure(httpEngine(nodes));
@@ -142,6 +160,13 @@ public final class BenchCommand implements Callable<Integer> {
     require(valueSizeBytes >= 0, "--value-size = %d: must not be negative", valueSizeBytes);
     require(client == ClientKind.http || api == Api.flotilla, "--api etcd needs --client http");
     require(write == WriteKind.put || api == Api.flotilla, "--write add needs --api flotilla");
+    require(!s3 || valueSizeBytes <= MAX_OBJECT_BYTES, "--value-size = %d: must be at most %d", valueSizeBytes, MAX_OBJECT_BYTES);
+    for (String option : List.of("--client", "--target", "--api", "--write")) {
+      require(!s3 || !spec.commandLine().getParseResult().hasMatchedOption(option), "--s3 cannot be combined with %s", option);
+    }
+    require(bucket.matches("[a-z0-9.-]{3,63}"), "--bucket = %s: must have 3 to 63 lowercase letters, digits, dots and hyphens", bucket);
+    require(json || serverPids.isEmpty(), "--server-pids needs --json");
+    serverPids.forEach(pid -> require(ProcessHandle.of(pid).isPresent(), "--server-pids = %d: must be a running process", pid));
   }
 
   private void require(boolean holds, String rule, Object... values) {
@@ -157,13 +182,24 @@ public final class BenchCommand implements Callable<Integer> {
       case flotilla -> write == WriteKind.add ? new Dialect.Counters() : new Dialect.Flotilla(values, valueSizeBytes);
       case etcd -> new Dialect.Etcd(values);
     };
-    return new HttpEngine(used.stream().map(url -> new InetSocketAddress(url.getHost(), url.getPort())).toList(), dialect);
+    return engineFor(used, dialect);
+  }
+
+  private LoadEngine s3Engine() throws IOException, InterruptedException {
+    S3Target store = cluster.s3();
+    S3Dialect dialect = new S3Dialect(store, bucket, valueSizeBytes);
+    dialect.createBucket(timeout);
+    return engineFor(store.endpoints(), dialect);
+  }
+
+  private static LoadEngine engineFor(List<URI> urls, Dialect dialect) {
+    return new HttpEngine(urls.stream().map(url -> new InetSocketAddress(url.getHost(), url.getPort())).toList(), dialect);
   }
 
   private int measure(LoadEngine engine) throws InterruptedException {
-    Meter meter = new Meter();
+    Meter meter = new Meter(serverPids.stream().flatMap(pid -> ProcessHandle.of(pid).stream()).toList());
     Progress progress = new Progress(!json);
-    Report report = new Report(spec.commandLine().getOut(), json, api == Api.etcd ? "etcd-http" : client.name(), write);
+    Report report = new Report(spec.commandLine().getOut(), json, clientName(), write);
     prepare(engine, meter, progress);
     boolean allSucceeded = true;
     for (double readShare : readShares) {
@@ -176,6 +212,13 @@ public final class BenchCommand implements Callable<Integer> {
     return allSucceeded ? 0 : 1;
   }
 
+  private String clientName() {
+    if (s3) {
+      return "s3";
+    }
+    return api == Api.etcd ? "etcd-http" : client.name();
+  }
+
   private Workload workload(int outstanding, double readShare) {
     return new Workload(outstanding, readShare, keys, valueSizeBytes, timeout);
   }
@@ -185,12 +228,13 @@ public final class BenchCommand implements Callable<Integer> {
    * has run.
    */
   private void prepare(LoadEngine engine, Meter meter, Progress progress) throws InterruptedException {
+    int atOnce = s3 ? Collections.max(connections) : 64; // 64 large objects at once could time out.
     if (readShares.stream().anyMatch(share -> share > 0)) {
-      engine.start(workload(64, 0), new Pace.Times(keys), meter).awaitEnd();
+      engine.start(workload(atOnce, 0), new Pace.Times(keys), meter).awaitEnd();
     }
     if (prime.isPositive()) {
-      pass(engine, workload(64, 0), meter, progress, "priming with writes", prime.multipliedBy(3).dividedBy(4));
-      pass(engine, workload(64, 1), meter, progress, "priming with reads", prime.dividedBy(4));
+      pass(engine, workload(atOnce, 0), meter, progress, "priming with writes", prime.multipliedBy(3).dividedBy(4));
+      pass(engine, workload(atOnce, 1), meter, progress, "priming with reads", prime.dividedBy(4));
     }
   }
 

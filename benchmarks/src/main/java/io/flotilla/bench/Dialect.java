@@ -7,13 +7,18 @@ import java.util.Base64;
 /** Encodes operations as HTTP/1.1 requests of one store. Used by one thread. */
 interface Dialect {
   /** Enough space for the output of {@link #writeHead}. */
-  int MAX_HEAD_BYTES = 512;
+  int MAX_HEAD_BYTES = 1024;
 
   /** Writes the request up to the point where {@link #body} continues it. */
   void writeHead(Operation operation, ByteBuffer target);
 
   /** The rest of the request, at position 0. The buffer is shared, so callers must duplicate it before use. */
   ByteBuffer body(Operation operation);
+
+  /** The size of each connection's buffer. Response heads and lines must fit into it. Bodies need not. */
+  default int readBufferBytes() {
+    return 8 << 10;
+  }
 
   ByteBuffer NO_BODY = ByteBuffer.allocateDirect(0);
 

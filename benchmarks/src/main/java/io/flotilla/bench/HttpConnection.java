@@ -12,9 +12,6 @@ import java.util.Locale;
 
 /** One keep-alive connection. It is opened at its first use, and again after each failure. Only the selector's thread uses it. */
 final class HttpConnection {
-  /** Response heads and lines must fit into this buffer. Bodies need not. */
-  private static final int READ_BUFFER_BYTES = 8 << 10;
-
   /** Called once at the end of each request. */
   interface Listener {
     void onResponse(HttpConnection connection, Operation operation, long intendedNanos, int status);
@@ -27,7 +24,7 @@ final class HttpConnection {
   private final Dialect dialect;
   private final Listener listener;
   private final ByteBuffer head = ByteBuffer.allocateDirect(Dialect.MAX_HEAD_BYTES);
-  private final ByteBuffer incoming = ByteBuffer.allocateDirect(READ_BUFFER_BYTES);
+  private final ByteBuffer incoming;
   private final ByteBuffer[] outgoing = {head, Dialect.NO_BODY};
   private ResponseReader responses = new ResponseReader();
   private SocketChannel channel;
@@ -42,6 +39,7 @@ final class HttpConnection {
     this.selector = selector;
     this.dialect = dialect;
     this.listener = listener;
+    incoming = ByteBuffer.allocateDirect(dialect.readBufferBytes());
   }
 
   long restingUntil() {

@@ -1,6 +1,8 @@
 package io.flotilla.bench;
 
+import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,9 +16,13 @@ final class Meter {
   private final Map<Operation.Kind, Recorder> latencies = new EnumMap<>(Operation.Kind.class);
   private final Map<String, LongAdder> errors = new ConcurrentHashMap<>();
   private final LongAdder succeeded = new LongAdder();
+  private final List<ProcessHandle> servers;
   private long beganNanos = System.nanoTime();
+  private Duration serverTimeBefore = Duration.ZERO;
 
-  Meter() {
+  /** Also measures the processor time of these processes. */
+  Meter(List<ProcessHandle> servers) {
+    this.servers = List.copyOf(servers);
     for (Operation.Kind kind : Operation.Kind.values()) {
       latencies.put(kind, new Recorder(SIGNIFICANT_DIGITS));
     }
@@ -50,11 +56,18 @@ final class Meter {
       }
     });
     return new Interval(seconds, latencies.get(Operation.Kind.READ).getIntervalHistogram(),
-        latencies.get(Operation.Kind.WRITE).getIntervalHistogram(), errorCounts);
+        latencies.get(Operation.Kind.WRITE).getIntervalHistogram(), errorCounts, turnServerTime());
+  }
+
+  private Duration turnServerTime() {
+    Duration before = serverTimeBefore;
+    serverTimeBefore = servers.stream().flatMap(server -> server.info().totalCpuDuration().stream())
+        .reduce(Duration.ZERO, Duration::plus);
+    return serverTimeBefore.minus(before);
   }
 
   /** The results of one interval. Latencies are in nanoseconds. */
-  record Interval(double seconds, Histogram reads, Histogram writes, Map<String, Long> errors) {
+  record Interval(double seconds, Histogram reads, Histogram writes, Map<String, Long> errors, Duration serverTime) {
     Histogram all() {
       Histogram all = reads.copy();
       all.add(writes);

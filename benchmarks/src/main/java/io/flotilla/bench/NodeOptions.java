@@ -1,9 +1,11 @@
 package io.flotilla.bench;
 
+import io.flotilla.bench.s3.S3Target;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -20,6 +22,15 @@ final class NodeOptions {
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
+
+  S3Target s3() throws IOException {
+    S3Target target = new S3Target.Search(Objects.requireNonNullElse(endpoints, List.of()), data,
+        spec.commandLine().getParseResult().hasMatchedOption("--data"), System.getenv()).find();
+    if (target.endpoints().stream().anyMatch(url -> url.getScheme().equals("https"))) {
+      throw new IOException(target.endpoints() + ": must be http URLs, because the benchmarks work only without TLS");
+    }
+    return target;
+  }
 
   List<URI> urls() throws IOException {
     boolean namesLocalCluster = spec.commandLine().getParseResult().hasMatchedOption("--data");

@@ -53,6 +53,11 @@ final class Report {
       addLatencies(line.putObject("reads"), interval.reads(), interval.seconds());
       addLatencies(line.putObject("writes"), interval.writes(), interval.seconds());
     }
+    long operations = interval.all().getTotalCount();
+    line.put("bytesPerSecond", Math.round(operations / interval.seconds() * workload.valueSizeBytes()));
+    if (interval.serverTime().isPositive() && operations > 0) {
+      line.put("serverMicrosPerOperation", interval.serverTime().toNanos() / operations / 1_000);
+    }
     ObjectNode errors = line.putObject("errors");
     interval.errors().forEach(errors::put);
     return line;
