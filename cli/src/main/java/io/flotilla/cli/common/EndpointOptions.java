@@ -26,7 +26,7 @@ public final class EndpointOptions {
   private static final int MAX_SECONDS = 3600;
 
   /** Reads a time limit in seconds. */
-  static final class Seconds implements ITypeConverter<Duration> {
+  public static final class Seconds implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String value) {
       if (!value.matches("[0-9]{1,4}") || Integer.parseInt(value) < 1 || Integer.parseInt(value) > MAX_SECONDS) {

@@ -3,5 +3,6 @@ package io.flotilla.cli.files;
 import picocli.CommandLine.Command;
 
 /** {@code flotilla files}: lists its subcommands. */
-@Command(name = "files", description = "Lists, copies and deletes the objects of the file store.")
+@Command(name = "files", description = "Lists, copies and deletes the objects of the file store.",
+    subcommands = {LsCommand.class, CpCommand.class, RmCommand.class, MbCommand.class, RbCommand.class})
 public final class FilesCommand {}

@@ -1,0 +1,108 @@
+package io.flotilla.cli.files;
+
+import io.flotilla.cli.files.StoreCalls.ListedObject;
+import io.flotilla.text.Printable;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.UUID;
+import java.util.function.LongConsumer;
+
+/** Reads an object in ranges. So a failed node costs only one range, and the next node continues with the same version. */
+record Downloader(StoreCalls store, ListedObject object, LongConsumer progress) {
+  private static final int RANGE_BYTES = 8 << 20;
+
+  private interface Sink {
+    void write(byte[] bytes) throws IOException, InterruptedException;
+  }
+
+  /** For a target that the user has named: standard output, a device, a pipe, a link or a file. */
+  void toNamed(Path target) throws IOException, InterruptedException {
+    if (target.toString().equals("-")) {
+      toPipe(System.out);
+    } else if (!Files.exists(target)) {
+      toFile(target);
+    } else if (Files.isRegularFile(target)) {
+      toFile(target.toRealPath());
+    } else {
+      try (OutputStream out = ParallelTasks.interruptibly(() -> new FileOutputStream(target.toFile()))) {
+        toPipe(out);
+      }
+    }
+  }
+
+  /** The file gets its name only when it is whole and durable. It replaces a link with that name, and does not follow it. */
+  void toFile(Path target) throws IOException, InterruptedException {
+    TargetFolder.create(target.toAbsolutePath().getParent());
+    Path partial = target.resolveSibling(".flotilla-" + UUID.randomUUID() + ".partial");
+    try (FileOutputStream out = new FileOutputStream(Files.createFile(partial).toFile())) {
+      if (Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) {
+        Files.setPosixFilePermissions(partial, Files.getPosixFilePermissions(target));
+      }
+      read(bytes -> write(out, bytes, target));
+      out.getFD().sync();
+      Files.setLastModifiedTime(partial, FileTime.from(object.modified()));
+      Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
+    } catch (AccessDeniedException _) {
+      throw new AccessDeniedException(target.toString());
+    } catch (FileSystemException refused) {
+      throw new FileSystemException(target.toString(), null, refused.getReason());
+    } finally {
+      Files.deleteIfExists(partial);
+    }
+  }
+
+  private static void write(OutputStream out, byte[] bytes, Path target) throws IOException {
+    try {
+      out.write(bytes);
+    } catch (IOException e) {
+      throw new IOException("cannot write %s: %s".formatted(Printable.line(target.toString()), e.getMessage()), e);
+    }
+  }
+
+  private void toPipe(OutputStream out) throws IOException, InterruptedException {
+    read(bytes -> ParallelTasks.interruptibly(() -> {
+      out.write(bytes);
+      return null;
+    }));
+  }
+
+  private void read(Sink sink) throws IOException, InterruptedException {
+    MessageDigest md5 = newMd5();
+    boolean isEtagMd5 = object.size() > 0 && object.etag().matches("[0-9a-f]{32}");
+    for (long from = 0; from < object.size(); from += RANGE_BYTES) {
+      int length = (int) Math.min(RANGE_BYTES, object.size() - from);
+      StoreResponse range = store.read(object, from, length);
+      if (range.body().length != length) {
+        throw new IOException("%s: the server sent %s bytes instead of %s".formatted(object.url(), range.body().length, length));
+      }
+      isEtagMd5 &= range.headers().firstValue("x-amz-server-side-encryption").isEmpty();
+      if (isEtagMd5) {
+        md5.update(range.body());
+      }
+      sink.write(range.body());
+      progress.accept(length);
+    }
+    if (isEtagMd5 && !HexFormat.of().formatHex(md5.digest()).equals(object.etag())) {
+      throw new IOException(object.url() + ": the received bytes are damaged, because their MD5 differs from the ETag");
+    }
+  }
+
+  private static MessageDigest newMd5() {
+    try {
+      return MessageDigest.getInstance("MD5");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has MD5", e);
+    }
+  }
+}

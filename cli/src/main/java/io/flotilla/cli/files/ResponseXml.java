@@ -1,0 +1,41 @@
+package io.flotilla.cli.files;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Node;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/** An element of a response. */
+record ResponseXml(Node element) {
+  /** Empty unless the bytes are XML with this root and without a DTD. */
+  static Optional<ResponseXml> parse(byte[] bytes, String root) {
+    try {
+      DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
+      factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+      DocumentBuilder parser = factory.newDocumentBuilder();
+      parser.setErrorHandler(new DefaultHandler()); // Otherwise the parser prints its errors.
+      return new ResponseXml(parser.parse(new ByteArrayInputStream(bytes))).children(root).findFirst();
+    } catch (SAXException | IOException _) {
+      return Optional.empty();
+    } catch (ParserConfigurationException e) {
+      throw new IllegalStateException("the JDK's parser can refuse DTDs", e);
+    }
+  }
+
+  Stream<ResponseXml> children(String name) {
+    return Stream.iterate(element.getFirstChild(), Objects::nonNull, Node::getNextSibling)
+        .filter(child -> child.getNodeName().equals(name)).map(ResponseXml::new);
+  }
+
+  /** The text of the first child with this name, or an empty text. */
+  String text(String name) {
+    return children(name).findFirst().map(child -> child.element().getTextContent()).orElse("");
+  }
+}

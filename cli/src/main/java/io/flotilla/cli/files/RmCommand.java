@@ -1,0 +1,52 @@
+package io.flotilla.cli.files;
+
+import io.flotilla.cli.common.ProgressDisplay;
+import io.flotilla.cli.common.Quantities;
+import io.flotilla.cli.files.StoreCalls.ListedObject;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code flotilla files rm}. */
+@Command(name = "rm", description = "Deletes an object, or all objects in a folder.")
+final class RmCommand implements Callable<Integer> {
+  private static final int AT_ONCE = 32;
+
+  @Parameters(paramLabel = "s3://BUCKET/KEY", converter = S3Url.Converter.class, description = "the object or folder")
+  private S3Url url;
+
+  @Option(names = {"-r", "--recursive"}, description = "delete all objects in this folder or bucket")
+  private boolean isRecursive;
+
+  @Mixin
+  private S3Options options;
+
+  @Spec
+  private CommandSpec spec;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    PrintWriter err = spec.commandLine().getErr();
+    return options.run(store -> deleteAll(store, isRecursive ? store.objectsIn(url, err) : List.of(store.describe(url)), err));
+  }
+
+  /** Sends a request for each object, because the XML of DeleteObjects cannot carry every key. */
+  static void deleteAll(StoreCalls store, List<ListedObject> objects, PrintWriter err) throws IOException, InterruptedException {
+    try (ProgressDisplay progress = new ProgressDisplay(err, "deleting", ProgressDisplay.Unit.KEYS, objects.size());
+        ParallelTasks tasks = new ParallelTasks(AT_ONCE)) {
+      for (ListedObject object : objects) {
+        tasks.start(() -> store.delete(object.url()));
+        progress.advance(1);
+      }
+      tasks.awaitAll();
+    }
+    err.println("deleted " + Quantities.count(objects.size(), "object"));
+  }
+}

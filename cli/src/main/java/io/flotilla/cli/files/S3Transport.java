@@ -1,0 +1,137 @@
+package io.flotilla.cli.files;
+
+import io.flotilla.bench.s3.RequestSigner;
+import io.flotilla.bench.s3.S3Target;
+import io.flotilla.cli.common.Retries;
+import io.flotilla.terminal.Pause;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+
+/**
+ * Signs and sends requests, and repeats them at the next node after a failure. The signature covers the SHA-256 of each
+ * body, so the server refuses damaged bytes. Any thread may use it.
+ */
+final class S3Transport implements AutoCloseable {
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration PAUSE = Duration.ofMillis(500);
+  private static final Duration BRIEF_SILENCE = Duration.ofSeconds(3);
+
+  private final List<URI> nodes;
+  private final RequestSigner signer;
+  private final HttpClient http;
+  private final Duration timeout;
+  private final PrintWriter err;
+  private final AtomicBoolean hasReportedRetry = new AtomicBoolean();
+  private volatile boolean hasReachedNode;
+  private volatile int lastGoodNode;
+
+  S3Transport(S3Target target, Optional<SSLContext> trusted, Duration timeout, PrintWriter err) {
+    this.timeout = timeout;
+    this.err = err;
+    nodes = target.endpoints();
+    signer = new RequestSigner(target.key(), target.region());
+    HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
+    trusted.ifPresent(builder::sslContext);
+    http = builder.build();
+  }
+
+  /**
+   * Returns a successful response. Tries for a minute, but only once at each node until some node has answered, because
+   * the address is then probably wrong.
+   */
+  StoreResponse send(StoreRequest request) throws IOException, InterruptedException {
+    Attempts attempts = new Attempts(request, timeout);
+    Optional<StoreResponse> response = attempts.tryEachNode();
+    long deadline = System.nanoTime() + Retries.USUAL_LIMIT.toNanos();
+    while (response.isEmpty() && hasReachedNode && System.nanoTime() - deadline < 0) {
+      if (!hasReportedRetry.getAndSet(true)) {
+        err.println("trying again for up to a minute: " + attempts.problem);
+      }
+      Pause.of(PAUSE);
+      response = attempts.tryEachNode();
+    }
+    return response.orElseThrow(attempts::failure);
+  }
+
+  /** For cleaning up while the user waits for the command's end. */
+  void sendBriefly(StoreRequest request) throws IOException, InterruptedException {
+    Attempts attempts = new Attempts(request, BRIEF_SILENCE);
+    if (attempts.tryEachNode().isEmpty()) {
+      throw attempts.failure();
+    }
+  }
+
+  @Override
+  public void close() {
+    http.shutdownNow();
+  }
+
+  /** The attempts at one request. */
+  private final class Attempts {
+    private final StoreRequest request;
+    private final String bodyHash;
+    private final Duration maxSilence;
+    private String problem = "";
+    private boolean mayBeApplied;
+
+    Attempts(StoreRequest request, Duration maxSilence) {
+      this.request = request;
+      this.maxSilence = maxSilence;
+      bodyHash = RequestSigner.hashOf(request.body());
+    }
+
+    Optional<StoreResponse> tryEachNode() throws StoreRefusal, InterruptedException {
+      int first = lastGoodNode;
+      for (int i = 0; i < nodes.size(); i++) {
+        int node = (first + i) % nodes.size();
+        Optional<StoreResponse> response = tryAt(nodes.get(node));
+        if (response.isPresent()) {
+          lastGoodNode = node;
+          if (!response.get().isOk()) {
+            throw new StoreRefusal(request.url(), response.get(), mayBeApplied);
+          }
+          return response;
+        }
+      }
+      return Optional.empty();
+    }
+
+    /** Empty after a failure that is worth a retry. */
+    private Optional<StoreResponse> tryAt(URI node) throws InterruptedException {
+      HttpRequest.Builder signed = signer.newRequest(request.method(), node, request.resource(), request.headers(), bodyHash);
+      try {
+        StoreResponse response = new WatchedExchange().run(http, signed, request, maxSilence);
+        hasReachedNode = true;
+        if (!response.isTemporary()) {
+          return Optional.of(response);
+        }
+        problem = response.problem();
+        mayBeApplied |= !response.code().equals("SlowDown");
+      } catch (ConnectException | HttpConnectTimeoutException _) {
+        problem = node + " does not answer";
+      } catch (SSLHandshakeException e) {
+        problem = "%s: no secure connection (%s); --cacert names the certificates to trust".formatted(node, e.getMessage());
+      } catch (IOException e) {
+        problem = node + ": " + e.getMessage();
+        mayBeApplied = true;
+      }
+      return Optional.empty();
+    }
+
+    IOException failure() {
+      String outcome = mayBeApplied && request.isChange() ? "; the change may have been applied" : "";
+      return new IOException(request.url() + ": " + problem + outcome);
+    }
+  }
+}

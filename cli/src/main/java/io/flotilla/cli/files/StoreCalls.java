@@ -1,0 +1,156 @@
+package io.flotilla.cli.files;
+
+import io.flotilla.cli.common.ProgressDisplay;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.StringJoiner;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The S3 calls that the commands use. */
+final class StoreCalls {
+  /** A row of a listing. */
+  sealed interface Listed {
+    S3Url url();
+  }
+
+  /** {@code etag} is without its quotes. */
+  record ListedObject(S3Url url, long size, Instant modified, String etag) implements Listed {}
+
+  record ListedFolder(S3Url url) implements Listed {}
+
+  record ListedBucket(S3Url url, Instant created) implements Listed {}
+
+  private final S3Transport transport;
+
+  StoreCalls(S3Transport transport) {
+    this.transport = transport;
+  }
+
+  List<ListedBucket> buckets() throws IOException, InterruptedException {
+    return transport.send(StoreRequest.of("GET", new S3Url("", ""))).xml("ListAllMyBucketsResult")
+        .children("Buckets").flatMap(all -> all.children("Bucket"))
+        .map(bucket -> new ListedBucket(new S3Url(bucket.text("Name"), ""), Instant.parse(bucket.text("CreationDate"))))
+        .toList();
+  }
+
+  void createBucket(S3Url bucket) throws IOException, InterruptedException {
+    sendChange(StoreRequest.of("PUT", bucket), "BucketAlreadyOwnedByYou");
+  }
+
+  void deleteBucket(S3Url bucket) throws IOException, InterruptedException {
+    sendChange(StoreRequest.of("DELETE", bucket), "NoSuchBucket");
+  }
+
+  /** Passes on everything with this prefix, page by page. Returns the number of rows. */
+  long list(S3Url prefix, boolean isRecursive, Consumer<Listed> reader) throws IOException, InterruptedException {
+    StoreRequest request = isRecursive ? listing(prefix) : listing(prefix).withQuery("delimiter", "/");
+    long count = 0;
+    while (true) {
+      ResponseXml page = transport.send(request).xml("ListBucketResult");
+      List<Listed> rows = rowsOf(page, prefix);
+      rows.forEach(reader);
+      count += rows.size();
+      if (!page.text("IsTruncated").equals("true")) {
+        return count;
+      }
+      request = request.withQuery("continuation-token", page.text("NextContinuationToken"));
+    }
+  }
+
+  List<ListedObject> objectsIn(S3Url folder, PrintWriter err) throws IOException, InterruptedException {
+    List<ListedObject> objects = new ArrayList<>();
+    try (ProgressDisplay progress = new ProgressDisplay(err, "listing", ProgressDisplay.Unit.KEYS, ProgressDisplay.UNKNOWN)) {
+      list(folder.asFolder(), true, row -> {
+        if (row instanceof ListedObject object) {
+          objects.add(object);
+          progress.advance(1);
+        }
+      });
+    }
+    return objects;
+  }
+
+  /** Uses a listing, because the response to a refused HEAD request has no reason. */
+  ListedObject describe(S3Url url) throws IOException, InterruptedException {
+    for (Listed row : rowsOf(transport.send(listing(url).withQuery("max-keys", "1")).xml("ListBucketResult"), url)) {
+      if (row instanceof ListedObject object && object.url().equals(url)) {
+        return object;
+      }
+    }
+    throw new IOException(url + ": there is no such object. For a folder, use --recursive");
+  }
+
+  /** Reads a range of exactly this version. */
+  StoreResponse read(ListedObject object, long from, int length) throws IOException, InterruptedException {
+    return transport.send(StoreRequest.of("GET", object.url()).withHeader("if-match", '"' + object.etag() + '"')
+        .withHeader("range", "bytes=" + from + "-" + (from + length - 1)));
+  }
+
+  void put(S3Url url, String contentType, byte[] bytes) throws IOException, InterruptedException {
+    transport.send(StoreRequest.of("PUT", url).withHeader("content-type", contentType).withBody(bytes));
+  }
+
+  void copy(S3Url source, S3Url target) throws IOException, InterruptedException {
+    transport.send(StoreRequest.of("PUT", target).withHeader("x-amz-copy-source", source.path())).xml("CopyObjectResult");
+  }
+
+  void delete(S3Url url) throws IOException, InterruptedException {
+    transport.send(StoreRequest.of("DELETE", url));
+  }
+
+  /** Returns the id of a new multipart upload. */
+  String beginUpload(S3Url url, String contentType) throws IOException, InterruptedException {
+    return transport.send(StoreRequest.of("POST", url).withQuery("uploads", "").withHeader("content-type", contentType))
+        .xml("InitiateMultipartUploadResult").text("UploadId");
+  }
+
+  /** Returns the part's ETag. */
+  String putPart(S3Url url, String upload, int number, byte[] bytes) throws IOException, InterruptedException {
+    return transport.send(StoreRequest.of("PUT", url).withQuery("uploadId", upload)
+        .withQuery("partNumber", Integer.toString(number)).withBody(bytes)).header("ETag");
+  }
+
+  void completeUpload(S3Url url, String upload, SortedMap<Integer, String> etags) throws IOException, InterruptedException {
+    StringJoiner parts = new StringJoiner("", "<CompleteMultipartUpload>", "</CompleteMultipartUpload>");
+    etags.forEach((number, etag) -> parts.add("<Part><PartNumber>%s</PartNumber><ETag>%s</ETag></Part>".formatted(number, etag)));
+    transport.send(StoreRequest.of("POST", url).withQuery("uploadId", upload)
+        .withBody(parts.toString().getBytes(StandardCharsets.UTF_8))).xml("CompleteMultipartUploadResult");
+  }
+
+  void abortUpload(S3Url url, String upload) throws IOException, InterruptedException {
+    transport.sendBriefly(StoreRequest.of("DELETE", url).withQuery("uploadId", upload));
+  }
+
+  /** {@code codeIfDone} is the refusal that a retry gets if the first attempt was applied. */
+  private void sendChange(StoreRequest request, String codeIfDone) throws IOException, InterruptedException {
+    try {
+      transport.send(request);
+    } catch (StoreRefusal refusal) {
+      if (!refusal.wasRepeated() || !refusal.hasCode(codeIfDone)) {
+        throw refusal;
+      }
+    }
+  }
+
+  private static StoreRequest listing(S3Url prefix) {
+    return StoreRequest.of("GET", prefix.withKey("")).withQuery("list-type", "2").withQuery("encoding-type", "url")
+        .withQuery("prefix", prefix.key());
+  }
+
+  private static List<Listed> rowsOf(ResponseXml page, S3Url prefix) {
+    boolean isEncoded = page.text("EncodingType").equals("url");
+    Function<String, S3Url> urlOf = key -> prefix.withKey(isEncoded ? URLDecoder.decode(key, StandardCharsets.UTF_8) : key);
+    Stream<Listed> folders = page.children("CommonPrefixes").map(row -> new ListedFolder(urlOf.apply(row.text("Prefix"))));
+    Stream<Listed> objects = page.children("Contents").map(row -> new ListedObject(urlOf.apply(row.text("Key")),
+        Long.parseLong(row.text("Size")), Instant.parse(row.text("LastModified")), row.text("ETag").replace("\"", "")));
+    return Stream.concat(folders, objects).toList();
+  }
+}

@@ -1,0 +1,46 @@
+package io.flotilla.cli.files;
+
+import io.flotilla.bench.s3.RequestSigner;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+
+/**
+ * An S3 request, without its node and its signature. It can be sent more than once.
+ *
+ * @param headers by name in lower case
+ */
+record StoreRequest(String method, S3Url url, Map<String, String> query, Map<String, String> headers, byte[] body) {
+  static StoreRequest of(String method, S3Url url) {
+    return new StoreRequest(method, url, Map.of(), Map.of(), new byte[0]);
+  }
+
+  StoreRequest withQuery(String name, String value) {
+    return new StoreRequest(method, url, with(query, name, value), headers, body);
+  }
+
+  StoreRequest withHeader(String name, String value) {
+    return new StoreRequest(method, url, query, with(headers, name, value), body);
+  }
+
+  StoreRequest withBody(byte[] bytes) {
+    return new StoreRequest(method, url, query, headers, bytes);
+  }
+
+  boolean isChange() {
+    return !method.equals("GET") && !method.equals("HEAD");
+  }
+
+  /** Path and query, in the form that is signed. */
+  String resource() {
+    StringJoiner parameters = new StringJoiner("&", "?", "").setEmptyValue("");
+    query.forEach((name, value) -> parameters.add(name + "=" + RequestSigner.encode(value)));
+    return url.path() + parameters;
+  }
+
+  private static Map<String, String> with(Map<String, String> old, String name, String value) {
+    Map<String, String> sorted = new TreeMap<>(old);
+    sorted.put(name, value);
+    return sorted;
+  }
+}
