@@ -205,7 +205,8 @@ public final class BenchCommand implements Callable<Integer> {
     for (double readShare : readShares) {
       for (int outstanding : connections) {
         Workload workload = workload(outstanding, readShare);
-        Meter.Interval measured = measure(engine, workload, meter, progress, report);
+        Meter.Interval measured = s3 && rate == 0 ? measureWholeOperations(engine, workload, meter, progress, report)
+            : measure(engine, workload, meter, progress, report);
         allSucceeded &= measured.all().getTotalCount() > 0;
       }
     }
@@ -243,6 +244,26 @@ public final class BenchCommand implements Callable<Integer> {
     LoadEngine.Run run = engine.start(workload, new Pace.ClosedLoop(), meter);
     progress.pass(what, time, meter);
     run.stop();
+  }
+
+  /**
+   * Begins and ends with no operation in progress. A large object takes seconds, so the rate would otherwise depend on where the
+   * measurement cuts the operations.
+   */
+  private Meter.Interval measureWholeOperations(LoadEngine engine, Workload workload, Meter meter, Progress progress, Report report)
+      throws InterruptedException {
+    if (warmup.isPositive()) {
+      pass(engine, workload, meter, progress, "warming up", warmup);
+    }
+    meter.turn();
+    Meter.Interval measured;
+    try {
+      pass(engine, workload, meter, progress, "measuring", duration);
+    } finally {
+      measured = meter.turn();
+      report.print(workload, rate, measured);
+    }
+    return measured;
   }
 
   /** Makes one measurement and prints it, even if it is interrupted. */
