@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
-/** Sends commands and queries to the group of an application's machine. Results complete on the router's thread. Thread-safe. */
+/** Sends commands and queries to the group of a {@link SessionMachine}. Results complete on the router's thread. Thread-safe. */
 public final class MachineClient {
   /** How a command or a query has ended. */
   public sealed interface Result {
@@ -23,7 +23,12 @@ public final class MachineClient {
 
     record Thrown(String detail) implements Result {}
 
-    record NotApplied(String detail) implements Result {}
+    /** {@code isFull}: the group's state or its disks have reached their limit. */
+    record NotApplied(String detail, boolean isFull) implements Result {
+      public NotApplied(String detail) {
+        this(detail, false);
+      }
+    }
 
     /** Not applied, and the same holds for each repetition. */
     record TooLarge(String detail) implements Result {}
@@ -39,7 +44,7 @@ public final class MachineClient {
   private final NavigableSet<Long> outstanding = new TreeSet<>();
   private long nextSequence;
 
-  MachineClient(String name, GroupClient groups, ClusterDirectory directory, UUID sessionId) {
+  public MachineClient(String name, GroupClient groups, ClusterDirectory directory, UUID sessionId) {
     this.name = name;
     this.groupId = GroupKinds.firstGroupOf(name);
     this.groups = groups;
@@ -49,8 +54,12 @@ public final class MachineClient {
 
   /** Repeats the command in this client's own session until it has a result, or until the time limit. */
   public CompletionStage<Result> propose(byte[] command, Duration limit) {
+    return propose(GroupRequest.Kind.COMMAND, command, limit);
+  }
+
+  private CompletionStage<Result> propose(GroupRequest.Kind kind, byte[] command, Duration limit) {
     Stamped stamped = stamp(command);
-    return send(stamped, limit).whenComplete((_, _) -> settle(stamped.sequence()));
+    return send(kind, MachineCommand.CODEC.encode(stamped), limit).whenComplete((_, _) -> settle(stamped.sequence()));
   }
 
   /**
@@ -59,8 +68,13 @@ public final class MachineClient {
    */
   public CompletionStage<Result> propose(UUID session, long sequence, byte[] command, Duration limit) {
     return send(new Stamped(session, sequence, sequence, command), limit).thenApply(result ->
-        result instanceof Result.NotApplied(var detail)
+        result instanceof Result.NotApplied(var detail, _)
             ? new Result.Unknown(detail + "; another call with this stamp may have been applied") : result);
+  }
+
+  /** Like {@link #propose(byte[], Duration)}, for a command that a full group still accepts. */
+  public CompletionStage<Result> proposeReclaiming(byte[] command, Duration limit) {
+    return propose(GroupRequest.Kind.RECLAIMING_COMMAND, command, limit);
   }
 
   /** A linearizable query. It waits while the machine answers "not yet". */
@@ -85,7 +99,8 @@ public final class MachineClient {
   private CompletionStage<Result> send(GroupRequest.Kind kind, byte[] payload, Duration limit) {
     return groups.send(new GroupRequest(groupId, kind, payload, limit, false)).thenApply(reply -> switch (reply) {
       case GroupReply.Answered(var bytes) -> resultOf(MachineReply.CODEC.decodeTrusted(bytes));
-      case GroupReply.NotApplied(var reason) -> new Result.NotApplied(describe(reason, limit));
+      case GroupReply.NotApplied(var reason) -> new Result.NotApplied(describe(reason, limit),
+          reason == GroupReply.Reason.STATE_FULL || reason == GroupReply.Reason.DISKS_FULL);
       case GroupReply.TooLarge(var maxBytes) -> new Result.TooLarge(
           "the request to %s has %d bytes with its header, and must have at most %d".formatted(name, payload.length, maxBytes));
       case GroupReply.Failed _ -> new Result.Thrown("%s has failed; the log of its leader has the reason".formatted(groupId));

@@ -5,6 +5,7 @@ import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.raft.machine.StateMachine;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -17,8 +18,8 @@ import java.util.random.RandomGenerator;
 public final class MachineService implements Service {
   /** Later services of Flotilla take their kinds from here, so that they clash with no application. */
   private static final String RESERVED = "flotilla";
-  /** The kind of ZooKeeper's tree, which every node has. */
-  private static final String TREE = "zk";
+  /** The kinds of ZooKeeper's tree and of the file store's table, which every node has. */
+  private static final Set<String> BUILT_IN = Set.of("zk", "files");
 
   private final NodeContext node;
   private final UUID sessionId;
@@ -35,9 +36,9 @@ public final class MachineService implements Service {
 
   /** Returns the name, or throws an {@link IllegalArgumentException} with the rule. */
   public static String checked(String name) {
-    if (!GroupKinds.isOfService(GroupKinds.firstGroupOf(name)) || name.startsWith(RESERVED) || name.equals(TREE)) {
+    if (!GroupKinds.isOfService(GroupKinds.firstGroupOf(name)) || name.startsWith(RESERVED) || BUILT_IN.contains(name)) {
       throw new IllegalArgumentException(("machine '%s': a name must be 1 to 27 lower-case letters, digits and hyphens, a letter "
-          + "first. It must not be kv, meta or zk, or begin with %s").formatted(name, RESERVED));
+          + "first. It must not be kv, meta, zk or files, or begin with %s").formatted(name, RESERVED));
     }
     return name;
   }

@@ -74,7 +74,7 @@ public final class MachineGroup {
   private static byte[] replyIn(Result result) {
     return switch (result) {
       case Result.Replied(var reply) -> reply;
-      case Result.NotApplied(var detail) -> throw new MachineException(Outcome.NOT_APPLIED, detail);
+      case Result.NotApplied(var detail, _) -> throw new MachineException(Outcome.NOT_APPLIED, detail);
       case Result.TooLarge(var detail) -> throw new MachineException(Outcome.NOT_APPLIED, detail);
       case Result.Unknown(var detail) -> throw new MachineException(Outcome.UNKNOWN, detail);
       case Result.Thrown(var detail) -> throw new MachineException(Outcome.THROWN, detail);
