@@ -1,0 +1,156 @@
+package io.flotilla.files.table;
+
+import io.flotilla.files.table.Rows.Row;
+import io.flotilla.files.table.TableReply.ListedObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The buckets, and the commands and queries for their objects. */
+final class Buckets {
+  private static final int BUCKET_BYTES = 24;
+  /** A reader asks for further chunks when it reaches them. */
+  private static final int CHUNKS_WITH_OBJECT = 16;
+  private static final int SEARCHED_PER_PAGE = 5_000;
+
+  record StoredBucket(long folder, long createdMillis) {}
+
+  final Rows<StoredBucket> rows = new Rows<>(_ -> BUCKET_BYTES, _ -> Rows.NEVER);
+  private final Names names;
+  private final Chunks chunks;
+
+  Buckets(Names names, Chunks chunks) {
+    this.names = names;
+    this.chunks = chunks;
+  }
+
+  TableReply create(TableCommand.CreateBucket create, Moment now) {
+    byte[] key = KeyBytes.of(create.bucket());
+    if (rows.get(key).isPresent()) {
+      throw Refusal.BUCKET_EXISTS.because("the bucket %s already exists", create.bucket());
+    }
+    if (rows.count() >= create.maxBuckets()) {
+      throw Refusal.TOO_MANY_BUCKETS.because("there are already %s buckets, which is the maximum", rows.count());
+    }
+    rows.put(key, new StoredBucket(names.newFolderId(), now.wallMillis()));
+    return new TableReply.Done();
+  }
+
+  void remove(String bucket) {
+    if (!names.isEmpty(folderOf(bucket))) {
+      throw Refusal.BUCKET_NOT_EMPTY.because("the bucket %s still has objects", bucket);
+    }
+    rows.remove(KeyBytes.of(bucket));
+  }
+
+  TableReply.Bucket describe(String bucket) {
+    return new TableReply.Bucket(bucket, existing(bucket).createdMillis);
+  }
+
+  TableReply all() {
+    return new TableReply.BucketList(rows.allWith(KeyBytes.NONE).stream().map(row -> describe(KeyBytes.text(row.key()))).toList());
+  }
+
+  long folderOf(String bucket) {
+    return existing(bucket).folder;
+  }
+
+  private StoredBucket existing(String bucket) {
+    return rows.get(KeyBytes.of(bucket)).orElseThrow(() -> Refusal.NO_SUCH_BUCKET.because("the bucket %s does not exist", bucket));
+  }
+
+  TableReply.Written put(TableCommand.Put put, Moment now) {
+    long folder = folderOf(put.name().bucket());
+    check(put.name(), put.condition());
+    Content content = put.content();
+    chunks.name(content.pieces(), now);
+    ObjectInfo info =
+        new ObjectInfo(now.index(), content.sizeBytes(), now.wallMillis(), content.etag(), content.checksum(), put.headers());
+    names.put(folder, put.name().key(), new StoredObject(info, content.pieces()))
+        .ifPresent(former -> chunks.unname(former.pieces(), now));
+    return new TableReply.Written(info);
+  }
+
+  TableReply copy(TableCommand.Copy copy, Moment now) {
+    StoredObject source = object(copy.source());
+    if (source.info().version() != copy.sourceVersion() || !source.info().etag().equals(copy.sourceEtag())) {
+      throw Refusal.SOURCE_CHANGED.because("%s has changed", copy.source());
+    }
+    Content content = new Content(source.pieces(), source.info().etag(), source.info().checksum());
+    return put(new TableCommand.Put(copy.target(), content, copy.headers(), copy.condition()), now);
+  }
+
+  TableReply delete(List<TableCommand.Deletion> deletions, Moment now) {
+    deletions.forEach(deletion -> existing(deletion.name().bucket()));
+    List<Optional<Refusal>> refusals = new ArrayList<>();
+    for (TableCommand.Deletion deletion : deletions) {
+      ObjectName name = deletion.name();
+      refusals.add(refusalOf(name, deletion.condition()));
+      if (refusals.getLast().isEmpty()) {
+        names.remove(folderOf(name.bucket()), name.key()).ifPresent(former -> chunks.unname(former.pieces(), now));
+      }
+    }
+    return new TableReply.Deleted(refusals);
+  }
+
+  private void check(ObjectName name, Condition condition) {
+    refusalOf(name, condition).ifPresent(refusal -> {
+      throw refusal == Refusal.NO_SUCH_KEY ? missing(name) : refusal.because("%s does not meet the request's condition", name);
+    });
+  }
+
+  private Optional<Refusal> refusalOf(ObjectName name, Condition condition) {
+    return condition.equals(Condition.NONE) ? Optional.empty() : Condition.refusalOf(condition, find(name).map(StoredObject::info));
+  }
+
+  private Optional<StoredObject> find(ObjectName name) {
+    return names.find(folderOf(name.bucket()), name.key());
+  }
+
+  private StoredObject object(ObjectName name) {
+    return find(name).orElseThrow(() -> missing(name));
+  }
+
+  private static StoreException missing(ObjectName name) {
+    return Refusal.NO_SUCH_KEY.because("%s does not exist", name);
+  }
+
+  TableReply get(ObjectName name) {
+    StoredObject object = object(name);
+    return new TableReply.Found(object,
+        object.pieces().stream().map(Piece::chunk).distinct().limit(CHUNKS_WITH_OBJECT).flatMap(id -> chunks.find(id).stream()).toList());
+  }
+
+  TableReply list(Listing listing) {
+    long folder = folderOf(listing.bucket());
+    Page<ListedObject> page =
+        Page.of(listing, KeyBytes.after(KeyBytes.of(listing.after())), from -> names.ceiling(folder, from).map(Buckets::itemOf));
+    return new TableReply.ObjectPage(page.items(), page.commonPrefixes(), page.next());
+  }
+
+  /** Pieces do not know their names, so this reads all objects, a page at a time. */
+  TableReply owners(TableQuery.ListOwners query) {
+    long folder = folderOf(query.bucket());
+    Set<Piece> wanted = Set.copyOf(query.pieces());
+    List<ListedObject> owners = new ArrayList<>();
+    byte[] last = KeyBytes.of(query.after());
+    for (int searched = 0; searched < SEARCHED_PER_PAGE && owners.size() < Page.MAX_KEY_BYTES / ObjectName.MAX_KEY_BYTES; searched++) {
+      Optional<Row<StoredObject>> row = names.ceiling(folder, KeyBytes.after(last));
+      if (row.isEmpty()) {
+        return new TableReply.ObjectPage(owners, List.of(), Optional.empty());
+      }
+      if (row.get().value().pieces().stream().anyMatch(wanted::contains)) {
+        owners.add(itemOf(row.get()).value());
+      }
+      last = row.get().key();
+    }
+    return new TableReply.ObjectPage(owners, List.of(), Optional.of(KeyBytes.text(last)));
+  }
+
+  private static Page.Item<ListedObject> itemOf(Row<StoredObject> row) {
+    String key = KeyBytes.text(row.key());
+    ObjectInfo info = row.value().info();
+    return new Page.Item<>(row.key(), key, new ListedObject(key, info.version(), info.sizeBytes(), info.modifiedMillis(), info.etag()));
+  }
+}

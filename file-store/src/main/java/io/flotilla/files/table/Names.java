@@ -1,0 +1,139 @@
+package io.flotilla.files.table;
+
+import io.flotilla.codec.RecordCodec;
+import io.flotilla.files.table.Rows.Row;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The tree of names. A key is cut after each slash, and an entry's key is the id of its folder followed by one segment. So a walk
+ * gives the byte order of whole keys: {@code a}, {@code a-b}, {@code a/x}, {@code a0}. The key {@code a/} is an object with an
+ * empty name in the folder {@code a/}. A folder exists while it has entries.
+ *
+ * <p>Each method takes the id of a top folder, such as a bucket. Entries stay encoded, which halves their memory. No method is
+ * recursive, because a key may have a thousand segments.
+ */
+final class Names {
+  private static final int ARRAY_BYTES = 16;
+
+  record Folder(long id) {
+    static final RecordCodec<Folder> CODEC = RecordCodec.of(Folder.class);
+  }
+
+  /** One segment of a key in its folder. {@code start} is its position in the key. */
+  private record Step(long folder, int start, byte[] entryKey) {
+
+    static Step of(long folder, byte[] key, int start) {
+      int end = start;
+      while (end < key.length && key[end] != '/') {
+        end++;
+      }
+      byte[] segment = Arrays.copyOfRange(key, start, Math.min(end + 1, key.length));
+      return new Step(folder, start, KeyBytes.join(KeyBytes.of(folder), segment));
+    }
+
+    Step into(Folder child, byte[] key) {
+      return of(child.id, key, start + entryKey.length - Long.BYTES);
+    }
+  }
+
+  final Rows<byte[]> entries = new Rows<>(value -> ARRAY_BYTES + value.length, _ -> Rows.NEVER);
+  long lastFolderId;
+  long objects;
+  long objectBytes;
+
+  long newFolderId() {
+    return ++lastFolderId;
+  }
+
+  boolean isEmpty(long folder) {
+    return firstIn(folder).isEmpty();
+  }
+
+  Optional<StoredObject> find(long top, String key) {
+    return entries.get(walk(top, KeyBytes.of(key)).getLast().entryKey).map(StoredObject.CODEC::decodeTrusted);
+  }
+
+  /** Returns the object that had the name. */
+  Optional<StoredObject> put(long top, String key, StoredObject object) {
+    byte[] bytes = KeyBytes.of(key);
+    Step step = walk(top, bytes).getLast();
+    while (isFolder(step.entryKey)) {
+      Folder folder = new Folder(newFolderId());
+      entries.put(step.entryKey, Folder.CODEC.encode(folder));
+      step = step.into(folder, bytes);
+    }
+    objects++;
+    objectBytes += object.info().sizeBytes();
+    return entries.put(step.entryKey, StoredObject.CODEC.encode(object)).map(this::discount);
+  }
+
+  Optional<StoredObject> remove(long top, String key) {
+    List<Step> steps = walk(top, KeyBytes.of(key));
+    Optional<StoredObject> former = entries.remove(steps.getLast().entryKey).map(this::discount);
+    for (int i = steps.size() - 1; i > 0 && isEmpty(steps.get(i).folder); i--) {
+      entries.remove(steps.get(i - 1).entryKey);
+    }
+    return former;
+  }
+
+  private StoredObject discount(byte[] entry) {
+    StoredObject object = StoredObject.CODEC.decodeTrusted(entry);
+    objects--;
+    objectBytes -= object.info().sizeBytes();
+    return object;
+  }
+
+  /** The first object whose key is not below this one, with its whole key. */
+  Optional<Row<StoredObject>> ceiling(long top, byte[] key) {
+    boolean isDeepest = true;
+    for (Step step : walk(top, key).reversed()) {
+      byte[] from = isDeepest ? step.entryKey : KeyBytes.after(step.entryKey);
+      Optional<Row<byte[]>> entry = entries.first(KeyBytes.of(step.folder), from);
+      if (entry.isPresent()) {
+        return Optional.of(firstObjectOf(entry.get(), Arrays.copyOf(key, step.start)));
+      }
+      isDeepest = false;
+    }
+    return Optional.empty();
+  }
+
+  private Row<StoredObject> firstObjectOf(Row<byte[]> start, byte[] path) {
+    ByteArrayOutputStream key = new ByteArrayOutputStream();
+    key.writeBytes(path);
+    for (Row<byte[]> entry = start; ; entry = firstIn(Folder.CODEC.decodeTrusted(entry.value()).id).orElseThrow()) {
+      key.write(entry.key(), Long.BYTES, entry.key().length - Long.BYTES);
+      if (!isFolder(entry.key())) {
+        return new Row<>(key.toByteArray(), StoredObject.CODEC.decodeTrusted(entry.value()));
+      }
+    }
+  }
+
+  private Optional<Row<byte[]>> firstIn(long folder) {
+    byte[] prefix = KeyBytes.of(folder);
+    return entries.first(prefix, prefix);
+  }
+
+  /** Follows the key as far as its folders exist. The last step is that of the object, or of the first missing folder. */
+  private List<Step> walk(long top, byte[] key) {
+    List<Step> steps = new ArrayList<>();
+    Optional<Step> next = Optional.of(Step.of(top, key, 0));
+    while (next.isPresent()) {
+      Step step = next.get();
+      steps.add(step);
+      next = folderAt(step).map(folder -> step.into(folder, key));
+    }
+    return steps;
+  }
+
+  private Optional<Folder> folderAt(Step step) {
+    return isFolder(step.entryKey) ? entries.get(step.entryKey).map(Folder.CODEC::decodeTrusted) : Optional.empty();
+  }
+
+  private static boolean isFolder(byte[] entryKey) {
+    return entryKey.length > Long.BYTES && entryKey[entryKey.length - 1] == '/';
+  }
+}

@@ -1,0 +1,9 @@
+package io.flotilla.files.table;
+
+import io.flotilla.codec.RecordCodec;
+import java.util.List;
+
+/** An object in the tree of names. */
+public record StoredObject(ObjectInfo info, List<Piece> pieces) {
+  static final RecordCodec<StoredObject> CODEC = RecordCodec.of(StoredObject.class);
+}
