@@ -1,0 +1,68 @@
+package io.flotilla.files.chunk;
+
+import static io.flotilla.files.table.Piece.BLOCK_BYTES;
+import static io.flotilla.files.table.Piece.BLOCK_HEADER_BYTES;
+
+import io.flotilla.files.table.Piece;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
+
+/**
+ * The format of a piece, on disk and between nodes. Each block has the length of its data and a CRC-32C as four bytes each, and then
+ * the data. The checksum also covers the chunk's id and the block's offset, so a hole or a misplaced block fails the check.
+ *
+ * <p>Pieces are written and read in <em>runs</em> of a few blocks.
+ */
+public final class Blocks {
+  /** The most data in a run. Its buffer stays below half of the smallest region of the collector G1. */
+  public static final int RUN_BYTES = 4 * BLOCK_BYTES;
+
+  private Blocks() {}
+
+  public static byte[] newRunBuffer() {
+    return new byte[Piece.storedBytes(RUN_BYTES)];
+  }
+
+  public static List<Piece> runsOf(Piece piece) {
+    return IntStream.range(0, Math.ceilDiv(piece.length(), RUN_BYTES)).mapToObj(i -> piece.slice(i * RUN_BYTES, RUN_BYTES)).toList();
+  }
+
+  /** Where a run's buffer has this byte of its data. */
+  public static int positionOf(int dataIndex) {
+    return dataIndex + BLOCK_HEADER_BYTES * (dataIndex / BLOCK_BYTES + 1);
+  }
+
+  /** How many bytes a full block has from this byte of the data on. */
+  public static int restOfBlock(int dataIndex) {
+    return BLOCK_BYTES - dataIndex % BLOCK_BYTES;
+  }
+
+  /** Writes the headers into a buffer that already has the data. */
+  public static void addHeaders(Piece run, byte[] buffer) {
+    for (int done = 0; done < run.length(); done += BLOCK_BYTES) {
+      int at = Piece.storedBytes(done);
+      ByteBuffer.wrap(buffer).putLong(at, headerOf(run.slice(done, BLOCK_BYTES), buffer, at));
+    }
+  }
+
+  /** The length of the data before the first bad block. The buffer has {@code available} bytes of the run, from {@code start} on. */
+  public static int goodLength(Piece run, byte[] buffer, int start, int available) {
+    for (int done = 0; done < run.length(); done += BLOCK_BYTES) {
+      Piece block = run.slice(done, BLOCK_BYTES);
+      int at = start + Piece.storedBytes(done);
+      if (at + block.storedBytes() > start + available || ByteBuffer.wrap(buffer).getLong(at) != headerOf(block, buffer, at)) {
+        return done;
+      }
+    }
+    return run.length();
+  }
+
+  private static long headerOf(Piece block, byte[] buffer, int at) {
+    CRC32C checksum = new CRC32C();
+    checksum.update(ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(block.chunk()).putInt(block.offset()).array());
+    checksum.update(buffer, at + BLOCK_HEADER_BYTES, block.length());
+    return ((long) block.length() << Integer.SIZE) | checksum.getValue();
+  }
+}

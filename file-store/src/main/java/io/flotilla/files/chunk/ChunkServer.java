@@ -1,0 +1,119 @@
+package io.flotilla.files.chunk;
+
+import io.flotilla.codec.MalformedException;
+import io.flotilla.files.platform.Link;
+import io.flotilla.files.table.Piece;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves the connections of the chunk port. Thread-safe. */
+public final class ChunkServer {
+  static final Duration IDLE_LIMIT = Duration.ofSeconds(30);
+
+  private static final Logger LOG = LoggerFactory.getLogger(ChunkServer.class);
+  private static final Duration HELLO_LIMIT = Duration.ofSeconds(10);
+
+  private final Chains chains;
+  private final Function<Frame.Probe, NodeStatus> probes;
+
+  public ChunkServer(Chains chains, Function<Frame.Probe, NodeStatus> probes) {
+    this.chains = chains;
+    this.probes = probes;
+  }
+
+  public void serve(Link connection) {
+    try (FrameLink link = new FrameLink(connection)) {
+      link.setTimeout(HELLO_LIMIT);
+      if (link.beginsWith(chains.platform().secret())) {
+        link.setTimeout(IDLE_LIMIT);
+        new Connection(link).serve();
+      }
+    } catch (IOException ended) {
+      LOG.debug("A connection of the chunk port has ended: {}", ended.toString());
+    }
+  }
+
+  private final class Connection {
+    private final FrameLink link;
+    private byte[] buffer = {};
+
+    Connection(FrameLink link) {
+      this.link = link;
+    }
+
+    void serve() throws IOException {
+      while (true) {
+        Frame frame = link.receive();
+        switch (frame) {
+          case Frame.Read(var run) -> onRead(run);
+          case Frame.Probe probe -> link.send(new Frame.Status(probes.apply(probe)));
+          case Frame.Begin begin -> onBegin(begin);
+          case Frame.Hello _, Frame.Write _, Frame.Sync _, Frame.Confirmed _, Frame.Failed _, Frame.Good _, Frame.Status _ ->
+              throw FrameLink.unexpected(frame);
+        }
+      }
+    }
+
+    private void onRead(Piece run) throws IOException {
+      int good = chains.local().read(run, bufferFor(run), 0);
+      link.send(new Frame.Good(good));
+      link.sendBlocks(buffer, good);
+    }
+
+    /**
+     * A failure is reported as the answer to the next sync. If this member closed the connection instead, its predecessor would
+     * report this member, whichever has failed.
+     */
+    private void onBegin(Frame.Begin begin) throws IOException {
+      link.setTimeout(Chains.MAX_AGE.multipliedBy(2));
+      boolean isSyncing = false;
+      try (Chain chain = chains.beginHere(begin.chunk(), begin.successors())) {
+        while (true) {
+          isSyncing = false;
+          writeUntilSync(chain);
+          isSyncing = true;
+          chain.sync().await();
+          link.send(new Frame.Confirmed());
+        }
+      } catch (MemberFailure failure) {
+        while (!isSyncing) {
+          isSyncing = nextWrite().isEmpty();
+        }
+        link.send(new Frame.Failed(failure.node(), failure.getMessage()));
+      }
+    }
+
+    private void writeUntilSync(Chain chain) throws IOException, MemberFailure {
+      for (Optional<Piece> run = nextWrite(); run.isPresent(); run = nextWrite()) {
+        chain.write(run.get(), buffer);
+      }
+    }
+
+    /** Reads and checks the blocks of the next write. Empty at a sync. */
+    private Optional<Piece> nextWrite() throws IOException {
+      Frame frame = link.receive();
+      if (frame instanceof Frame.Sync) {
+        return Optional.empty();
+      }
+      if (!(frame instanceof Frame.Write(var run))) {
+        throw FrameLink.unexpected(frame);
+      }
+      if (link.receiveBlocks(run, run.length(), bufferFor(run), 0) < run.length()) {
+        throw new MalformedException("a block of chunk %d was damaged on its way".formatted(run.chunk()));
+      }
+      return Optional.of(run);
+    }
+
+    private byte[] bufferFor(Piece run) throws MalformedException {
+      FrameLink.checkLength("a run", run.length(), Blocks.RUN_BYTES);
+      if (buffer.length < run.storedBytes()) {
+        buffer = new byte[run.storedBytes()];
+      }
+      return buffer;
+    }
+  }
+}

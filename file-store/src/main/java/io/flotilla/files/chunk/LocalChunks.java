@@ -1,0 +1,68 @@
+package io.flotilla.files.chunk;
+
+import io.flotilla.files.platform.ChunkDisk;
+import io.flotilla.files.table.Piece;
+import java.io.IOException;
+import java.util.NavigableSet;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads this node's files with their checksums, and remembers which ones a round must rebuild. Thread-safe. */
+public final class LocalChunks {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalChunks.class);
+
+  private final ChunkDisk disk;
+  private final long reserveBytes;
+  private final NavigableSet<Long> suspects = new ConcurrentSkipListSet<>();
+
+  public LocalChunks(ChunkDisk disk, long reserveBytes) {
+    this.disk = disk;
+    this.reserveBytes = reserveBytes;
+  }
+
+  /** Reads a run into the buffer from {@code start} on. Returns the length of its data before the first bad block. */
+  public int read(Piece run, byte[] buffer, int start) {
+    int good = 0;
+    try {
+      good = Blocks.goodLength(run, buffer, start, disk.read(run.chunk(), run.offset(), buffer, start, run.storedBytes()));
+    } catch (IOException unreadable) {
+      LOG.debug("Cannot read chunk {}", run.chunk(), unreadable);
+    }
+    if (good < run.length()) {
+      suspects.add(run.chunk());
+    }
+    return good;
+  }
+
+  /** The size of the pieces in the chunk's file, dead ones included. Empty if the file is missing, or its header is damaged. */
+  public OptionalLong storedBytes(long chunk) {
+    try {
+      byte[] bytes = new byte[ChunkHeader.BYTES];
+      var _ = disk.read(chunk, 0, bytes, 0, bytes.length);
+      long length = disk.length(chunk) - ChunkHeader.BYTES;
+      return ChunkHeader.decode(chunk, bytes).stream()
+          .mapToLong(header -> header.storedBytes() == ChunkHeader.ALL ? length : header.storedBytes()).findAny();
+    } catch (IOException _) {
+      return OptionalLong.empty();
+    }
+  }
+
+  /** The chunks in which a read has failed. The round removes those that it has dealt with. */
+  public NavigableSet<Long> suspects() {
+    return suspects;
+  }
+
+  /** A full node takes no new chunks, so that Raft keeps its room. */
+  public boolean isFull() throws IOException {
+    return disk.freeBytes() < reserveBytes;
+  }
+
+  ChunkDisk.NewFile create(long chunk) throws IOException {
+    if (isFull()) {
+      throw new IOException("its disk is full");
+    }
+    return disk.create(chunk);
+  }
+}

@@ -1,0 +1,23 @@
+package io.flotilla.files.platform;
+
+import io.flotilla.files.table.ChunkPort;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** The node's chunk port, and its connections to those of others. Thread-safe. */
+public interface ChunkNetwork {
+
+  /** The host at which other nodes reach the port. */
+  String host();
+
+  int port();
+
+  /** From now on, runs the handler for each new connection, in a thread of its own. */
+  void serve(Consumer<Link> handler);
+
+  Link connect(ChunkPort port, Duration limit) throws IOException;
+
+  /** Closes the port and all connections. */
+  void close();
+}
