@@ -1,0 +1,105 @@
+package io.flotilla.files;
+
+import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.machines.SessionMachine;
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.Service;
+import io.flotilla.files.chunk.ChunkServer;
+import io.flotilla.files.node.FileNode;
+import io.flotilla.files.node.FileSettings;
+import io.flotilla.files.node.TableClient;
+import io.flotilla.files.platform.FilePlatform;
+import io.flotilla.files.round.Rounds;
+import io.flotilla.files.round.Scrubber;
+import io.flotilla.files.stream.Streams;
+import io.flotilla.files.table.TableMachine;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+
+/** The file store on a node. It uses only its {@link NodeContext} and its {@link FilePlatform}, so it also runs in the simulation. */
+public final class FileService implements Service {
+  /** A node without the file store must have these too, because it may get a replica of the table. */
+  public static final Map<String, MachineFactory> KINDS =
+      Map.of(TableClient.KIND, (_, _) -> new SessionMachine(TableClient.KIND, new TableMachine()));
+
+  private static final Duration START_PAUSE = Duration.ofMillis(200);
+
+  private final NodeContext context;
+  private final FileNode node;
+  private final Streams streams;
+  private final Rounds rounds;
+  private final Scrubber scrubber;
+  private final ObjectStore objects;
+  private final FileAdmin admin;
+
+  private FileService(NodeContext context, FileNode node) {
+    this.context = context;
+    this.node = node;
+    streams = new Streams(node, context.newRandom());
+    rounds = new Rounds(node);
+    scrubber = new Scrubber(node);
+    objects = new ObjectStore(node, streams);
+    admin = new FileAdmin(node, streams, rounds, scrubber);
+  }
+
+  /** {@code groups} is the node's own client, unless a simulation wants to delay commands. The service closes the platform. */
+  public static FileService start(NodeContext context, GroupClient groups, FilePlatform platform, FileSettings settings) {
+    FileService service = new FileService(context, FileNode.of(context, groups, platform, settings));
+    platform.threads().start("start", service::becomeReady);
+    return service;
+  }
+
+  /** Nothing reads, writes or deletes a chunk until the node knows that its folder belongs to the table. */
+  private void becomeReady() {
+    while (node.presence().whyNotReady().isPresent()) {
+      node.threads().sleep(START_PAUSE);
+      if (context.directory().latest().members().containsKey(TableClient.GROUP)) {
+        FileNode.attempt("announcement", node.presence()::refresh);
+      }
+    }
+    node.platform().network().serve(new ChunkServer(node.chains(), admin::onProbe)::serve);
+    node.repeat("announcement", node.presence()::refresh);
+    node.repeat("renewal of holds", streams::renewHolds);
+    node.repeat("round", rounds::runOne);
+    node.repeat("scrubbing", scrubber::maybeScrub);
+    node.repeat("probing", () -> {
+      node.client().closeOld();
+      node.avoided().probe(node.presence().roster(), node.client());
+    });
+  }
+
+  public ObjectStore objects() {
+    return objects;
+  }
+
+  public FileAdmin admin() {
+    return admin;
+  }
+
+  @Override
+  public Map<String, MachineFactory> kinds() {
+    return KINDS;
+  }
+
+  @Override
+  public SortedSet<String> wantedGroups() {
+    return new TreeSet<>(Set.of(TableClient.GROUP));
+  }
+
+  @Override
+  public List<String> whyNotReady() {
+    return node.presence().whyNotReady().stream().toList();
+  }
+
+  @Override
+  public CompletionStage<?> stop() {
+    CompletionStage<?> stopped = node.threads().stop();
+    node.platform().network().close();
+    return stopped;
+  }
+}

@@ -1,0 +1,166 @@
+package io.flotilla.files;
+
+import io.flotilla.files.node.FileNode;
+import io.flotilla.files.node.TableClient;
+import io.flotilla.files.stream.Draft;
+import io.flotilla.files.stream.ObjectStream;
+import io.flotilla.files.stream.Streams;
+import io.flotilla.files.table.Checksum;
+import io.flotilla.files.table.Condition;
+import io.flotilla.files.table.Content;
+import io.flotilla.files.table.Listing;
+import io.flotilla.files.table.ObjectInfo;
+import io.flotilla.files.table.ObjectName;
+import io.flotilla.files.table.Refusal;
+import io.flotilla.files.table.TableCommand;
+import io.flotilla.files.table.TableCommand.Deletion;
+import io.flotilla.files.table.TableCommand.PartTag;
+import io.flotilla.files.table.TableQuery;
+import io.flotilla.files.table.TableReply;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.regex.Pattern;
+
+/**
+ * The calls of the file store on one node. Each is linearizable across all nodes. Each blocks its thread, and throws a
+ * {@link StoreException} unless it succeeds. While the node stops, a call may also throw a {@link CancellationException}, and has then
+ * changed nothing. Permissions, and the limits of S3 that are not named here, are the caller's business. Thread-safe.
+ *
+ * {@snippet :
+ * try (Draft draft = store.draft(length)) {
+ *   draft.readFrom(body);
+ *   store.put(name, draft, Optional.empty(), headers, Condition.NONE);
+ * }
+ * }
+ */
+public final class ObjectStore {
+  public static final int MAX_BUCKETS = 10_000;
+  public static final TableCommand.UploadLimits UPLOAD_LIMITS = new TableCommand.UploadLimits(5 << 20, 1L << 40, 30_000, Duration.ofHours(1));
+
+  private static final Pattern MD5 = Pattern.compile("[0-9a-f]{32}");
+
+  private final FileNode node;
+  private final Streams streams;
+
+  ObjectStore(FileNode node, Streams streams) {
+    this.node = node;
+    this.streams = streams;
+  }
+
+  // Buckets
+
+  public void createBucket(String bucket) {
+    table().execute(new TableCommand.CreateBucket(bucket, MAX_BUCKETS), TableReply.Done.class);
+  }
+
+  public void deleteBucket(String bucket) {
+    table().execute(new TableCommand.DeleteBucket(bucket), TableReply.Done.class);
+  }
+
+  public TableReply.Bucket bucket(String bucket) {
+    return table().ask(new TableQuery.GetBucket(bucket), TableReply.Bucket.class);
+  }
+
+  public List<TableReply.Bucket> buckets() {
+    return table().ask(new TableQuery.ListBuckets(), TableReply.BucketList.class).buckets();
+  }
+
+  /** Each page shows one moment. */
+  public TableReply.ObjectPage list(Listing listing) {
+    return table().ask(new TableQuery.ListObjects(listing), TableReply.ObjectPage.class);
+  }
+
+  // Objects
+
+  /** Begins to write at most this many bytes. An exact size saves memory. */
+  public Draft draft(long maxBytes) {
+    return streams.write(Math.min(maxBytes, UPLOAD_LIMITS.maxObjectBytes()));
+  }
+
+  public ObjectInfo put(ObjectName name, Draft draft, Optional<Checksum> checksum, SortedMap<String, String> headers,
+      Condition condition) {
+    return draft.name(checksum, content -> write(new TableCommand.Put(name, withinLimit(name, content), headers, condition)));
+  }
+
+  private static Content withinLimit(ObjectName name, Content content) {
+    if (content.pieces().size() > UPLOAD_LIMITS.maxPieces()) {
+      throw Refusal.TOO_LARGE.because("%s would have more than %d pieces", name, UPLOAD_LIMITS.maxPieces());
+    }
+    return content;
+  }
+
+  /** The current version. Begin to {@link #read} it within a few seconds. */
+  public TableReply.Found find(ObjectName name) {
+    return table().ask(new TableQuery.GetObject(name), TableReply.Found.class);
+  }
+
+  /** The range must lie within the object. */
+  public ObjectStream read(TableReply.Found found, long from, long length) {
+    return streams.read(found, from, length);
+  }
+
+  /** Moves no bytes. If the source is no longer as it was {@code found}, the refusal is {@link Refusal#SOURCE_CHANGED}. */
+  public ObjectInfo copy(ObjectName source, ObjectInfo found, ObjectName target, SortedMap<String, String> headers, Condition condition) {
+    return write(new TableCommand.Copy(source, found.version(), found.etag(), target, headers, condition));
+  }
+
+  /** Deletes up to 1,000 objects in one step. Returns for each why its condition does not hold. Without one, a missing key is no error. */
+  public List<Optional<Refusal>> delete(List<Deletion> deletions) {
+    return table().execute(new TableCommand.Delete(deletions), TableReply.Deleted.class).refusals();
+  }
+
+  // Uploads in parts
+
+  public TableReply.UploadInfo createUpload(ObjectName name, SortedMap<String, String> headers) {
+    return table().execute(new TableCommand.CreateUpload(name, headers, node.settings().uploadLifetime()), TableReply.UploadInfo.class);
+  }
+
+  public TableReply.PartInfo putPart(ObjectName name, long uploadId, int number, Draft draft, Optional<Checksum> checksum) {
+    return draft.name(checksum,
+        content -> table().execute(new TableCommand.PutPart(name, uploadId, number, content), TableReply.PartInfo.class));
+  }
+
+  /** The ETags of the parts are without quotation marks. */
+  public ObjectInfo completeUpload(ObjectName name, long uploadId, List<PartTag> parts, Condition condition) {
+    return write(new TableCommand.CompleteUpload(name, uploadId, parts, etagOf(parts), condition, UPLOAD_LIMITS));
+  }
+
+  /** As at AWS: the MD5 of the parts' MD5s, and their number. */
+  private static String etagOf(List<PartTag> parts) {
+    MessageDigest md5 = Draft.newMd5();
+    for (PartTag part : parts) {
+      if (!MD5.matcher(part.etag()).matches()) {
+        throw Refusal.INVALID_PART.because("the ETag of part %d must have 32 hexadecimal digits", part.number());
+      }
+      md5.update(HexFormat.of().parseHex(part.etag()));
+    }
+    return HexFormat.of().formatHex(md5.digest()) + "-" + parts.size();
+  }
+
+  public void abortUpload(ObjectName name, long uploadId) {
+    table().execute(new TableCommand.AbortUpload(name, uploadId), TableReply.Done.class);
+  }
+
+  public TableReply.PartPage listParts(ObjectName name, long uploadId, int afterNumber, int maxItems) {
+    return table().ask(new TableQuery.ListParts(name, uploadId, afterNumber, maxItems), TableReply.PartPage.class);
+  }
+
+  /** With {@code afterId}, the page begins with the later uploads of the key {@code listing.after}. */
+  public TableReply.UploadPage listUploads(Listing listing, Optional<Long> afterId) {
+    return table().ask(new TableQuery.ListUploads(listing, afterId), TableReply.UploadPage.class);
+  }
+
+  private ObjectInfo write(TableCommand command) {
+    return table().execute(command, TableReply.Written.class).info();
+  }
+
+  /** A node that is not ready serves nothing. Its files may belong to another table. */
+  private TableClient table() {
+    var _ = node.presence().roster();
+    return node.table();
+  }
+}

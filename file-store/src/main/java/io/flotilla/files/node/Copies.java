@@ -1,0 +1,67 @@
+package io.flotilla.files.node;
+
+import io.flotilla.files.table.Chunk;
+import io.flotilla.files.table.ChunkPort;
+import io.flotilla.files.table.Piece;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.OptionalInt;
+
+/**
+ * Reads from the copies of one chunk. Each block may come from another node, and each is checked. A node that has not answered is
+ * not asked again. One thread uses it.
+ */
+public final class Copies {
+  private final FileNode node;
+  private final Roster roster;
+  private final List<String> sources;
+
+  /** This node's own file comes first, and avoided nodes come last. The order of the others spreads the load. */
+  public Copies(FileNode node, Roster roster, Chunk chunk) {
+    this.node = node;
+    this.roster = roster;
+    List<String> avoided = node.avoided().all().stream().map(ChunkPort::node).toList();
+    sources = new ArrayList<>(chunk.chain());
+    Collections.rotate(sources, node.self().hashCode());
+    sources.sort(Comparator.comparing((String member) -> !member.equals(node.self())).thenComparing(avoided::contains));
+  }
+
+  /** Fills the buffer with the run's blocks after the first {@code known} bytes of data. Returns whether each has a good copy. */
+  public boolean read(Piece run, int known, byte[] buffer) {
+    int good = known;
+    for (int before = -1; before < good && good < run.length(); ) {
+      before = good;
+      for (Iterator<String> next = sources.iterator(); next.hasNext() && good < run.length(); ) {
+        OptionalInt more = readFrom(next.next(), run.slice(good, run.length()), buffer, Piece.storedBytes(good));
+        good += more.orElse(0);
+        if (more.isEmpty()) {
+          next.remove();
+        }
+      }
+    }
+    return good == run.length();
+  }
+
+  private OptionalInt readFrom(String member, Piece rest, byte[] buffer, int start) {
+    if (member.equals(node.self())) {
+      return OptionalInt.of(node.local().read(rest, buffer, start));
+    }
+    return roster.portOf(member).map(port -> ask(port, rest, buffer, start)).orElse(OptionalInt.empty());
+  }
+
+  private OptionalInt ask(ChunkPort port, Piece rest, byte[] buffer, int start) {
+    node.remoteReads().acquire(1);
+    try {
+      return OptionalInt.of(node.client().read(port, rest, buffer, start));
+    } catch (IOException failure) {
+      node.avoided().add(port, failure.toString());
+      return OptionalInt.empty();
+    } finally {
+      node.remoteReads().release(1);
+    }
+  }
+}

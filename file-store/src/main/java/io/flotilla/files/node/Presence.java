@@ -1,0 +1,118 @@
+package io.flotilla.files.node;
+
+import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.registry.RegistryClient;
+import io.flotilla.files.chunk.Chains;
+import io.flotilla.files.platform.ChunkDisk;
+import io.flotilla.files.platform.FilePlatform;
+import io.flotilla.files.table.Announcement;
+import io.flotilla.files.table.ChunkPort;
+import io.flotilla.files.table.Refusal;
+import io.flotilla.files.table.StoreException;
+import io.flotilla.files.table.TableCommand;
+import io.flotilla.files.table.TableQuery;
+import io.flotilla.files.table.TableReply;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Announces this node, and keeps its {@link Roster}. The node has a roster only once its files are known to belong to the table.
+ * Otherwise an empty new table would make its rounds delete all data. Thread-safe.
+ */
+public final class Presence {
+  private static final String TABLE_ID = "table-id";
+  /** The roster keeps its former registry after this time, because files must work while {@code meta} has no leader. */
+  private static final Duration REGISTRY_LIMIT = Duration.ofSeconds(2);
+  private static final Logger LOG = LoggerFactory.getLogger(Presence.class);
+
+  private final Chains chains;
+  private final ChunkDisk disk;
+  private final TableClient table;
+  private final RegistryClient registries;
+  private final FileSettings settings;
+  private final UUID tableIdIfFirst;
+  private final ChunkPort port;
+
+  /** Read only once, because the size of some file systems varies with their use, and each change would move chunks. */
+  private long capacityBytes;
+  private boolean ownsFolder;
+  private Registry registry = Registry.EMPTY;
+  private volatile Optional<Roster> roster = Optional.empty();
+  private volatile String obstacle = "the node has not announced its chunk port to %s yet".formatted(TableClient.GROUP);
+
+  Presence(Chains chains, TableClient table, RegistryClient registries, FileSettings settings, UUID tableIdIfFirst) {
+    FilePlatform platform = chains.platform();
+    this.chains = chains;
+    this.disk = platform.disk();
+    this.table = table;
+    this.registries = registries;
+    this.settings = settings;
+    this.tableIdIfFirst = tableIdIfFirst;
+    this.port = new ChunkPort(chains.self(), platform.network().host(), platform.network().port(), platform.secret());
+  }
+
+  public Roster roster() {
+    return roster.orElseThrow(() -> new StoreException(Refusal.UNAVAILABLE, obstacle));
+  }
+
+  public Optional<String> whyNotReady() {
+    return roster.isPresent() ? Optional.empty() : Optional.of(obstacle);
+  }
+
+  /** Brings the table's entry of this node and the roster up to date. Only one thread may call this. */
+  public void refresh() throws IOException {
+    TableReply.Nodes nodes = readNodes();
+    if (!ownsFolder && !mayOwnFolder(nodes.tableId())) {
+      return;
+    }
+    capacityBytes = capacityBytes == 0 ? disk.capacityBytes() : capacityBytes;
+    Announcement own = new Announcement(port, capacityBytes, chains.local().isFull());
+    if (!own.equals(nodes.nodes().get(port.node()))) {
+      nodes = table.execute(new TableCommand.Announce(own, tableIdIfFirst), TableReply.Nodes.class);
+    }
+    if (disk.readNote(TABLE_ID).isEmpty()) {
+      disk.writeNote(TABLE_ID, nodes.tableId().orElseThrow().toString());
+    }
+    ownsFolder = true;
+    CompletableFuture<Optional<Registry>> newer = registries.read(REGISTRY_LIMIT).toCompletableFuture();
+    use(nodes, chains.platform().threads().await(newer, REGISTRY_LIMIT) ? newer.join() : Optional.empty());
+  }
+
+  /** The roster with the latest announcements. A node that has just restarted has a new port. */
+  public Roster withLatestPorts() {
+    var _ = roster();
+    use(readNodes(), Optional.empty());
+    return roster();
+  }
+
+  private TableReply.Nodes readNodes() {
+    return table.ask(new TableQuery.GetNodes(), TableReply.Nodes.class);
+  }
+
+  private synchronized void use(TableReply.Nodes nodes, Optional<Registry> newer) {
+    registry = newer.orElse(registry);
+    if (registry.nodes().containsKey(port.node())) {
+      roster = Optional.of(Roster.of(nodes.nodes().values(), registry, settings));
+    }
+  }
+
+  private boolean mayOwnFolder(Optional<UUID> tableId) throws IOException {
+    Optional<String> stored = disk.readNote(TABLE_ID);
+    if (stored.isEmpty() ? disk.list().isEmpty() : stored.equals(tableId.map(UUID::toString))) {
+      return true;
+    }
+    String reason = ("the chunks in the folder files belong to %s, but %s has %s. The node serves and deletes no files until "
+        + "the folder is moved away").formatted(stored.map(id -> "the table " + id).orElse("an unknown table (no file %s)".formatted(TABLE_ID)),
+        TableClient.GROUP, tableId.map(id -> "the table " + id).orElse("a new table"));
+    if (!reason.equals(obstacle)) {
+      LOG.error("The file store cannot start: {}", reason);
+    }
+    obstacle = reason;
+    return false;
+  }
+}

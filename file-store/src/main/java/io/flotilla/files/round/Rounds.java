@@ -1,0 +1,170 @@
+package io.flotilla.files.round;
+
+import io.flotilla.files.chunk.NodeStatus;
+import io.flotilla.files.node.FileNode;
+import io.flotilla.files.node.Roster;
+import io.flotilla.files.table.Chunk;
+import io.flotilla.files.table.Piece;
+import io.flotilla.files.table.TableCommand;
+import io.flotilla.files.table.TableQuery;
+import io.flotilla.files.table.TableReply;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Brings this node's files in line with the table. One thread calls {@link #runOne}, so a chunk has one task at a time. */
+public final class Rounds {
+  private static final Logger LOG = LoggerFactory.getLogger(Rounds.class);
+  /** After this time a round ends, so that the next one finds tasks that have become more urgent. */
+  private static final Duration LONGEST_ROUND = Duration.ofSeconds(30);
+  private static final int PAUSES_AFTER_SETBACK = 10;
+
+  /** A task that has failed. It is not repeated in each round, because each try may copy the whole chunk. */
+  private record Setback(long atNanos, List<Piece> unreadable) {}
+
+  private final FileNode node;
+  private final OwnFiles files;
+  private final Rebuilder rebuilder;
+  private final SortedMap<Long, Setback> setbacks = new ConcurrentSkipListMap<>();
+  private final SortedMap<Long, Task> tasks = new ConcurrentSkipListMap<>();
+  private volatile long fileCount;
+  private volatile long storedBytes;
+  private volatile long endedNanos;
+
+  public Rounds(FileNode node) {
+    this.node = node;
+    this.files = new OwnFiles(node);
+    this.rebuilder = new Rebuilder(node);
+    this.endedNanos = node.threads().nanos();
+  }
+
+  public void runOne() throws IOException {
+    survey();
+    long startNanos = node.threads().nanos();
+    for (long id : tasks.entrySet().stream().sorted(Map.Entry.comparingByValue()).map(Map.Entry::getKey).toList()) {
+      if (isDue(id) && !node.threads().hasPassed(LONGEST_ROUND, startNanos)) {
+        attempt(id);
+      }
+    }
+    endedNanos = node.threads().nanos();
+  }
+
+  /** Finds the tasks, and deletes the files of chunks that have left the table. */
+  private void survey() throws IOException {
+    Roster roster = node.presence().roster();
+    NavigableSet<Long> garbage = files.list();
+    Set<Long> harmless = new TreeSet<>(node.local().suspects());
+    Map<Long, Task> found = new TreeMap<>();
+    long bytes = 0;
+    TableReply.ChunkPage page = new TableReply.ChunkPage(List.of(), 0, true);
+    while (page.hasMore()) {
+      page = node.table().ask(new TableQuery.ListChunks(page.upToId()), TableReply.ChunkPage.class);
+      for (Chunk chunk : page.chunks()) {
+        garbage.remove(chunk.id());
+        Task.OwnFile file = files.of(chunk);
+        bytes += file.storedBytes();
+        Task.of(node.self(), chunk, file, roster).ifPresent(task -> found.put(chunk.id(), task));
+      }
+    }
+    tasks.putAll(found);
+    tasks.keySet().retainAll(found.keySet());
+    setbacks.keySet().retainAll(found.keySet());
+    harmless.removeAll(found.keySet());
+    node.local().suspects().removeAll(harmless);
+    for (long id : garbage.headSet(page.upToId(), true)) {
+      FileNode.attempt("deletion of chunk " + id, () -> files.delete(id));
+    }
+    fileCount = files.count();
+    storedBytes = bytes;
+  }
+
+  private boolean isDue(long id) {
+    Setback setback = setbacks.get(id);
+    return setback == null || node.threads().hasPassed(node.settings().roundPause().multipliedBy(PAUSES_AFTER_SETBACK), setback.atNanos);
+  }
+
+  /** Decides again, because earlier tasks may have taken long. */
+  private void attempt(long id) {
+    try {
+      Optional<Chunk> chunk = node.table().chunk(id);
+      Roster roster = node.presence().roster();
+      Optional<Task> task = chunk.flatMap(latest -> Task.of(node.self(), latest, files.latestOf(latest), roster));
+      if (task.isEmpty() || carryOut(task.get(), chunk.get(), roster)) {
+        tasks.remove(id);
+        setbacks.remove(id);
+      }
+    } catch (IOException failure) {
+      LOG.warn("Cannot rebuild or delete chunk {}, and will try again: {}", id, failure.toString());
+      setbacks.put(id, new Setback(node.threads().nanos(), List.of()));
+    }
+  }
+
+  /** Returns whether the task is done. */
+  private boolean carryOut(Task task, Chunk chunk, Roster roster) throws IOException {
+    return switch (task) {
+      case DISCARD -> discard(chunk.id());
+      case REPAIR, COMPACT -> {
+        // The writer of an open chunk could add pieces that the new file would lack.
+        Optional<Chunk> sealed = chunk.isOpen() ? node.table().seal(chunk.id()) : Optional.of(chunk);
+        yield sealed.isEmpty() || rebuild(sealed.get());
+      }
+      case JOIN_SHORT, JOIN -> rebuild(chunk) && join(chunk, roster);
+    };
+  }
+
+  /**
+   * This node may have sent a {@code Join} before it crashed. If that arrived after the deletion, it would replace a good copy by
+   * none. {@code Seal} raises the epoch, so that it fails.
+   */
+  private boolean discard(long id) throws IOException {
+    boolean isMember = node.table().seal(id).filter(chunk -> chunk.chain().contains(node.self())).isPresent();
+    if (!isMember) {
+      files.delete(id);
+    }
+    return !isMember;
+  }
+
+  private boolean join(Chunk chunk, Roster roster) {
+    TableCommand join = new TableCommand.Join(chunk.id(), chunk.epoch(), node.self(), Task.replacedIn(chunk, roster), roster.chainSize());
+    return node.table().execute(join, TableReply.ChunkState.class).chunk().stream().allMatch(after -> after.chain().contains(node.self()));
+  }
+
+  private boolean rebuild(Chunk chunk) throws IOException {
+    Task.OwnFile file = files.of(chunk);
+    // A full node may use its reserve for a moment, but only for a file that replaces one of at least the same size.
+    if (node.disk().freeBytes() < chunk.liveBytes() || (file.storedBytes() < chunk.liveBytes() && node.local().isFull())) {
+      throw new IOException("the disk is full");
+    }
+    List<Piece> unreadable = rebuilder.rebuild(chunk, file.exists());
+    if (unreadable.isEmpty()) {
+      files.onRebuilt(chunk.id());
+    } else if (node.table().chunk(chunk.id()).equals(Optional.of(chunk))) { // Otherwise the pieces may have died or moved.
+      LOG.error("No node that answers has a good copy of {} pieces of chunk {}; its members are {}", unreadable.size(), chunk.id(), chunk.chain());
+      setbacks.put(chunk.id(), new Setback(node.threads().nanos(), unreadable));
+    }
+    return unreadable.isEmpty();
+  }
+
+  /** Whether a read has failed in a chunk that no round has tried to rebuild since. Thread-safe. */
+  public boolean hasUntriedSuspects() {
+    return !setbacks.keySet().containsAll(node.local().suspects());
+  }
+
+  /** Thread-safe. */
+  public NodeStatus.Repairs status() {
+    List<Piece> unreadable = setbacks.values().stream().flatMap(setback -> setback.unreadable.stream()).toList();
+    long pending = tasks.values().stream().filter(task -> task != Task.DISCARD).count();
+    return new NodeStatus.Repairs(fileCount, storedBytes, pending, rebuilder.copiedBytes.sum(), rebuilder.damagedBlocks.sum(),
+        unreadable.size(), unreadable.stream().limit(NodeStatus.MAX_LISTED_PIECES).toList(), node.threads().since(endedNanos));
+  }
+}

@@ -1,0 +1,147 @@
+package io.flotilla.files.stream;
+
+import io.flotilla.files.chunk.Blocks;
+import io.flotilla.files.node.Copies;
+import io.flotilla.files.node.FileNode;
+import io.flotilla.files.table.Chunk;
+import io.flotilla.files.table.Piece;
+import io.flotilla.files.table.Refusal;
+import io.flotilla.files.table.TableReply;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A range of one version of an object. It stays readable until it is closed, even if the object is replaced or deleted. Methods
+ * throw a {@link StoreException} rather than return a damaged byte. One thread uses it.
+ */
+public final class ObjectStream extends InputStream {
+  private final Streams streams;
+  private final List<Piece> pieces;
+  private final List<Chunk> knownChunks;
+  private final Holds.Holder holder = this::remainingPieces;
+  private final byte[] buffer;
+
+  private volatile int pieceIndex;
+  /** The next byte of the piece that is not in the buffer. */
+  private long positionInPiece;
+  private long remainingBytes;
+  /** The unread data of the buffer's run. */
+  private int next;
+  private int end;
+  private long chunkOfCopies;
+  private Optional<Copies> copies = Optional.empty();
+  private boolean isClosed;
+
+  ObjectStream(Streams streams, TableReply.Found found, long from, long length) {
+    Objects.checkFromToIndex(from, from + length, found.object().info().sizeBytes());
+    this.streams = streams;
+    this.pieces = found.object().pieces();
+    this.knownChunks = found.chunks();
+    this.positionInPiece = from;
+    this.remainingBytes = length;
+    this.buffer = streams.buffers.take(found.object().info().sizeBytes());
+    streams.holds.add(holder);
+  }
+
+  private List<Piece> remainingPieces() {
+    return pieces.subList(pieceIndex, pieces.size());
+  }
+
+  /** Reads and checks the first blocks, so that a server can still answer with an error. */
+  public void prefetch() {
+    var _ = stretch();
+  }
+
+  @Override
+  public int read() {
+    return stretch() == 0 ? -1 : Byte.toUnsignedInt(buffer[consume(1)]);
+  }
+
+  @Override
+  public int read(byte[] into, int offset, int length) {
+    int count = Math.min(stretch(), length);
+    if (count == 0) {
+      return length == 0 ? 0 : -1;
+    }
+    System.arraycopy(buffer, consume(count), into, offset, count);
+    return count;
+  }
+
+  /** Writes directly from the buffer, a block at a time. */
+  @Override
+  public long transferTo(OutputStream out) throws IOException {
+    long total = remainingBytes;
+    for (int count = stretch(); count > 0; count = stretch()) {
+      out.write(buffer, consume(count), count);
+    }
+    return total;
+  }
+
+  /** Returns where these bytes are in the buffer. */
+  private int consume(int count) {
+    int position = Blocks.positionOf(next);
+    next += count;
+    remainingBytes -= count;
+    return position;
+  }
+
+  /** How many of the next bytes are adjacent in the buffer. 0 at the end. */
+  private int stretch() {
+    if (isClosed) {
+      throw new IllegalStateException("the stream is closed");
+    }
+    if (next == end && remainingBytes > 0) {
+      readNextRun();
+    }
+    return Math.min(end - next, Blocks.restOfBlock(next));
+  }
+
+  private void readNextRun() {
+    int index = pieceIndex;
+    while (positionInPiece >= pieces.get(index).length()) {
+      positionInPiece -= pieces.get(index++).length();
+    }
+    pieceIndex = index;
+    int unwanted = (int) positionInPiece % Piece.BLOCK_BYTES;
+    int wantedEnd = (int) Math.min(unwanted + remainingBytes, Blocks.RUN_BYTES);
+    Piece run = pieces.get(index).slice((int) positionInPiece - unwanted, Math.ceilDiv(wantedEnd, Piece.BLOCK_BYTES) * Piece.BLOCK_BYTES);
+    fetch(run);
+    next = unwanted;
+    end = Math.min(wantedEnd, run.length());
+    positionInPiece += end - next;
+    streams.bytesOut.add(end - next);
+  }
+
+  /** If no known copy is good, the chunk may have moved, or its members may have restarted. */
+  private void fetch(Piece run) {
+    FileNode node = streams.node;
+    if (chunkOfCopies != run.chunk()) {
+      copies = knownChunks.stream().filter(chunk -> chunk.id() == run.chunk()).findAny().or(() -> node.table().chunk(run.chunk()))
+          .map(chunk -> new Copies(node, node.presence().roster(), chunk));
+      chunkOfCopies = run.chunk();
+    }
+    if (!tryCopies(run)) {
+      copies = node.table().chunk(run.chunk()).map(chunk -> new Copies(node, node.presence().withLatestPorts(), chunk));
+      if (!tryCopies(run)) {
+        throw Refusal.UNREADABLE.because("no node that answers has a good copy of chunk %d at offset %d", run.chunk(), run.offset());
+      }
+    }
+  }
+
+  private boolean tryCopies(Piece run) {
+    return copies.isPresent() && copies.get().read(run, 0, buffer);
+  }
+
+  @Override
+  public void close() {
+    if (!isClosed) {
+      isClosed = true;
+      streams.holds.remove(holder);
+      streams.buffers.giveBack(buffer);
+    }
+  }
+}

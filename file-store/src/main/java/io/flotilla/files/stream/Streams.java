@@ -1,0 +1,46 @@
+package io.flotilla.files.stream;
+
+import io.flotilla.files.node.FileNode;
+import io.flotilla.files.table.TableReply;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.random.RandomGenerator;
+
+/** Begins a node's writes and reads, and has what they share. Thread-safe. */
+public final class Streams {
+  final FileNode node;
+  final Buffers buffers;
+  final ChunkPool pool;
+  final Holds holds;
+  final LongAdder bytesIn = new LongAdder();
+  final LongAdder bytesOut = new LongAdder();
+
+  /** {@code random} gives the seeds of chunks. */
+  public Streams(FileNode node, RandomGenerator random) {
+    this.node = node;
+    this.buffers = new Buffers(node);
+    this.pool = new ChunkPool(node, random);
+    this.holds = new Holds(node, pool);
+  }
+
+  public Draft write(long maxBytes) {
+    return new Draft(this, maxBytes);
+  }
+
+  public ObjectStream read(TableReply.Found found, long from, long length) {
+    return new ObjectStream(this, found, from, length);
+  }
+
+  /** Renews the holds when it is time, and seals the chunks that the node has left. Only one thread may call this. */
+  public void renewHolds() {
+    holds.renew();
+  }
+
+  /** The data that this node has written for clients since its start. */
+  public long bytesIn() {
+    return bytesIn.sum();
+  }
+
+  public long bytesOut() {
+    return bytesOut.sum();
+  }
+}
