@@ -1,6 +1,7 @@
 package io.flotilla.s3;
 
 import io.flotilla.cluster.access.Permissions;
+import io.flotilla.files.table.ObjectName;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -9,7 +10,7 @@ import java.util.stream.Stream;
  * write all keys of the key-value store gives no files. A bucket's name must not contain a slash.
  */
 public record S3Permissions(Permissions permissions) {
-  public static final String SCHEME = "s3://";
+  public static final String SCHEME = ObjectName.SCHEME;
 
   public static String urlOf(String bucket, String key) {
     return SCHEME + bucket + "/" + key;

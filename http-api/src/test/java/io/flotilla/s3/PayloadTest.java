@@ -39,7 +39,9 @@ class PayloadTest {
   private static String read(String body, HttpHeaders headers, SignatureChain chain) throws IOException {
     InputStream bytes = new ByteArrayInputStream(body.replace("*", "a".repeat(1024)).getBytes(ISO_8859_1));
     Payload payload = new Payload(bytes, headers, headers.get("x-amz-content-sha256", "UNSIGNED-PAYLOAD"), chain);
-    return new String(payload.readNBytes((int) payload.length()), ISO_8859_1);
+    byte[] received = payload.readNBytes((int) payload.length());
+    payload.verifyMd5(ChecksumKind.MD5.newDigest().digest(received));
+    return new String(received, ISO_8859_1);
   }
 
   private static String readSigned(String body, boolean hasTrailer) throws IOException {

@@ -1,12 +1,12 @@
 package io.flotilla.s3.body;
 
+import io.flotilla.files.table.Checksum;
 import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.signature.Authorization;
 import io.flotilla.s3.wire.S3Error;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /** A hash that the client has stated, and the one of the bytes so far. */
@@ -70,12 +70,16 @@ final class ExpectedHash {
   }
 
   void verify() {
-    if (!MessageDigest.isEqual(expected.get(), digest.digest())) {
+    compareWith(digest.digest());
+  }
+
+  void compareWith(byte[] actual) {
+    if (!MessageDigest.isEqual(expected.get(), actual)) {
       throw mismatch.because("The received bytes do not match " + header);
     }
   }
 
-  Map<String, String> asHeader() {
-    return Map.of(header, Base64.getEncoder().encodeToString(expected.get()));
+  Checksum asChecksum() {
+    return new Checksum(ChecksumKind.ofHeader(header).orElseThrow().name(), Base64.getEncoder().encodeToString(expected.get()));
   }
 }

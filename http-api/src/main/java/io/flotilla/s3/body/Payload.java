@@ -1,5 +1,6 @@
 package io.flotilla.s3.body;
 
+import io.flotilla.files.table.Checksum;
 import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.signature.Authorization;
 import io.flotilla.s3.signature.SignatureChain;
@@ -12,12 +13,11 @@ import java.io.InputStream;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
  * The bytes of a request, in any of the five forms of {@code x-amz-content-sha256}. The read that would return the last byte
- * first checks the whole body. Every fault of the client is an {@link S3Exception}.
+ * first checks the length, the signatures and the checksum. Every fault of the client is an {@link S3Exception}.
  */
 public final class Payload extends BlockInputStream {
   private static final String SIGNED_CHUNKS = "STREAMING-AWS4-HMAC-SHA256-PAYLOAD";
@@ -29,6 +29,7 @@ public final class Payload extends BlockInputStream {
   private final List<ExpectedHash> hashes = new ArrayList<>();
   private final InputStream source;
   private final long length;
+  private final Optional<ExpectedHash> md5;
   private Optional<ExpectedHash> checksum = Optional.empty();
   private long receivedBytes;
   private boolean isVerified;
@@ -49,7 +50,7 @@ public final class Payload extends BlockInputStream {
       }
     };
     length = lengthIn(headers, source instanceof AwsChunks ? "x-amz-decoded-content-length" : "Content-Length");
-    Optional.ofNullable(headers.get("content-md5")).map(ExpectedHash::ofContentMd5).ifPresent(hashes::add);
+    md5 = Optional.ofNullable(headers.get("content-md5")).map(ExpectedHash::ofContentMd5);
     for (ChecksumKind kind : KINDS) {
       if (headers.contains(kind.header())) {
         expectChecksum(ExpectedHash.ofChecksum(kind, headers.get(kind.header())));
@@ -85,9 +86,14 @@ public final class Payload extends BlockInputStream {
     return length;
   }
 
-  /** The client's checksum as a header, if it has sent one. Known once all bytes are read. */
-  public Map<String, String> checksumHeader() {
-    return checksum.map(ExpectedHash::asHeader).orElse(Map.of());
+  /** The client's checksum, if it has sent one. Known once all bytes are read. */
+  public Optional<Checksum> checksum() {
+    return checksum.map(ExpectedHash::asChecksum);
+  }
+
+  /** Checks {@code Content-MD5}. The stream does not compute this slow hash, because the store needs it anyway. */
+  public void verifyMd5(byte[] actual) {
+    md5.ifPresent(expected -> expected.compareWith(actual));
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +19,7 @@ final class Connection {
   private final InetSocketAddress peer;
   private final BlockingServer.Handler handler;
   private final long silenceNanos;
+  private final Optional<SslHandler> tls;
   private final Inbox inbox;
   private final Outbox outbox;
   private final ConnectionLimit.Place place;
@@ -30,6 +32,7 @@ final class Connection {
     this.handler = handler;
     peer = channel.remoteAddress();
     silenceNanos = silenceTimeout.toNanos();
+    tls = Optional.ofNullable(channel.pipeline().get(SslHandler.class));
     inbox = new Inbox(channel);
     outbox = new Outbox(channel, silenceNanos);
     channel.pipeline().addLast(inbox);
@@ -53,6 +56,10 @@ final class Connection {
 
   boolean isStopping() {
     return isStopping;
+  }
+
+  boolean hasTls() {
+    return tls.isPresent();
   }
 
   InetSocketAddress peer() {
@@ -101,8 +108,7 @@ final class Connection {
    */
   private void linger() throws IOException {
     outbox.awaitSent();
-    SslHandler tls = channel.pipeline().get(SslHandler.class);
-    var _ = tls == null ? channel.shutdownOutput() : tls.closeOutbound();
+    var _ = tls.isPresent() ? tls.get().closeOutbound() : channel.shutdownOutput();
     long deadlineNanos = System.nanoTime() + silenceNanos;
     while (!isStopping && deadlineNanos - System.nanoTime() > 0) {
       inbox.take(deadlineNanos).release();

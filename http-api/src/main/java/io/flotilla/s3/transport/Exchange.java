@@ -48,6 +48,11 @@ public final class Exchange {
     return request.headers();
   }
 
+  /** The scheme and the host that the client has used. */
+  public String origin() {
+    return (connection.hasTls() ? "https://" : "http://") + headers().get("host", "");
+  }
+
   public String clientAddress() {
     return connection.peer().getAddress().getHostAddress();
   }
@@ -84,7 +89,7 @@ public final class Exchange {
     }
   }
 
-  public boolean isHead() {
+  private boolean isHead() {
     return method().equals("HEAD");
   }
 

@@ -1,11 +1,25 @@
 package io.flotilla.s3.wire;
 
+import java.util.Arrays;
+import java.util.List;
+
 /** Responses have ETags in quotes. Clients send them with or without. */
 public final class Etags {
+  private static final int MAX_LISTED = 100;
+
   private Etags() {}
 
   public static String quote(String etag) {
     return '"' + etag + '"';
+  }
+
+  /** The ETags of a condition, which has commas between them. */
+  public static List<String> listOf(String text) {
+    String[] etags = text.split(",", MAX_LISTED + 1);
+    if (etags.length > MAX_LISTED) {
+      throw S3Error.INVALID_ARGUMENT.because("A condition may have at most " + MAX_LISTED + " ETags");
+    }
+    return Arrays.stream(etags).map(Etags::unquote).toList();
   }
 
   public static String unquote(String text) {

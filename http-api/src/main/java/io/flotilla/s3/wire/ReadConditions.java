@@ -1,7 +1,6 @@
 package io.flotilla.s3.wire;
 
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -29,6 +28,6 @@ public record ReadConditions(Optional<String> ifMatch, Optional<String> ifNoneMa
   }
 
   private static boolean contains(String list, String etag) {
-    return list.equals("*") || Arrays.stream(list.split(",", -1)).map(Etags::unquote).anyMatch(etag::equals);
+    return list.equals("*") || Etags.listOf(list).contains(etag);
   }
 }

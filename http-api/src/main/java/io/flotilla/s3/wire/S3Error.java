@@ -21,6 +21,7 @@ public enum S3Error {
   METADATA_TOO_LARGE(400, "MetadataTooLarge"),
   REQUEST_HEADER_SECTION_TOO_LARGE(400, "RequestHeaderSectionTooLarge"),
   REQUEST_TIMEOUT(400, "RequestTimeout"),
+  TOO_MANY_BUCKETS(400, "TooManyBuckets"),
   X_AMZ_CONTENT_SHA256_MISMATCH(400, "XAmzContentSHA256Mismatch"),
   ACCESS_DENIED(403, "AccessDenied"),
   INVALID_ACCESS_KEY_ID(403, "InvalidAccessKeyId"),

@@ -25,9 +25,13 @@ public final class S3Exception extends RuntimeException {
   }
 
   /** Control characters are escaped, because clients cannot parse them in XML, and print the message in terminals. */
-  public byte[] toXml(String requestId) {
-    XmlWriter xml = XmlWriter.withoutNamespace("Error").add("Code", error.code()).add("Message", Printable.line(getMessage()));
+  public XmlWriter addTo(XmlWriter xml) {
+    xml.add("Code", error.code()).add("Message", Printable.line(getMessage()));
     details.forEach((element, text) -> xml.add(element, Printable.lines(text)));
-    return xml.add("RequestId", requestId).toBytes();
+    return xml;
+  }
+
+  public byte[] toXml(String requestId) {
+    return addTo(XmlWriter.withoutNamespace("Error")).add("RequestId", requestId).toBytes();
   }
 }

@@ -48,7 +48,15 @@ public record XmlElement(String name, String text, List<XmlElement> children) {
     }
   }
 
-  public List<XmlElement> all(String childName) {
+  public List<XmlElement> requireAll(String childName, int most) {
+    List<XmlElement> found = all(childName);
+    if (found.isEmpty() || found.size() > most) {
+      throw S3Error.MALFORMED_XML.forValue("number of elements " + childName, found.size(), "from 1 to " + most);
+    }
+    return found;
+  }
+
+  private List<XmlElement> all(String childName) {
     return children.stream().filter(child -> child.name.equals(childName)).toList();
   }
 

@@ -1,0 +1,52 @@
+package io.flotilla.s3;
+
+import io.flotilla.files.ObjectStore;
+import io.flotilla.files.table.TableReply;
+import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.S3Exception;
+import io.flotilla.s3.wire.XmlWriter;
+import java.io.IOException;
+import java.util.List;
+
+/** The calls for buckets themselves. */
+record BucketCalls(ObjectStore store) {
+  XmlWriter list(S3Request request) {
+    int most = Math.max(1, request.reservePage("max-buckets", ObjectStore.MAX_BUCKETS));
+    String prefix = request.parameter("prefix");
+    String after = request.parameter("continuation-token");
+    List<TableReply.Bucket> visible = store.buckets().stream()
+        .filter(bucket -> bucket.name().startsWith(prefix) && bucket.name().compareTo(after) > 0)
+        .filter(bucket -> request.access().permissions().maySee(bucket.name())).toList();
+    XmlWriter xml = Elements.addOwner(XmlWriter.of("ListAllMyBucketsResult")).begin("Buckets");
+    visible.stream().limit(most).forEach(bucket ->
+        xml.begin("Bucket").add("Name", bucket.name()).add("CreationDate", Elements.time(bucket.createdMillis())).end());
+    return visible.size() > most ? xml.end().add("ContinuationToken", visible.get(most - 1).name()) : xml;
+  }
+
+  void create(S3Request request, S3Reply reply) throws IOException {
+    String bucket = request.access().writableBucket();
+    if (request.body().isPresent()) {
+      var _ = request.body().xml("CreateBucketConfiguration"); // Any region is accepted.
+    }
+    store.createBucket(bucket);
+    reply.send(reply.head(S3Reply.OK).with("Location", "/" + bucket));
+  }
+
+  void head(S3Request request, S3Reply reply) throws IOException {
+    reply.send(ifExists(request, reply.head(S3Reply.OK).with("x-amz-bucket-region", "us-east-1")));
+  }
+
+  void delete(S3Request request, S3Reply reply) throws IOException {
+    store.deleteBucket(request.access().writableBucket());
+    reply.noContent();
+  }
+
+  <T> T ifExists(S3Request request, T answer) {
+    var _ = store.bucket(request.access().visibleBucket());
+    return answer;
+  }
+
+  S3Exception lacks(S3Request request, String feature, S3Error error) {
+    return ifExists(request, error.because("The bucket has no " + feature));
+  }
+}

@@ -1,0 +1,41 @@
+package io.flotilla.s3;
+
+import io.flotilla.files.ObjectStore;
+import io.flotilla.files.table.ObjectInfo;
+import io.flotilla.files.table.ObjectName;
+import io.flotilla.files.table.TableReply;
+import io.flotilla.s3.wire.ReadConditions;
+import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.S3Target;
+import java.time.Instant;
+import java.util.Set;
+
+/** The version that a copy reads. */
+record CopySource(ObjectName name, TableReply.Found found) {
+  static final String HEADER = "x-amz-copy-source";
+
+  /** Checks the permission and the conditions for the source. */
+  static CopySource find(S3Request request, ObjectStore store) {
+    String path = request.headers().get(HEADER).orElseThrow();
+    S3Target source = S3Target.parse(path.startsWith("/") ? path : "/" + path);
+    // Otherwise the source "a?b", with its question mark not encoded, would copy the object "a".
+    if (source.key().isEmpty() || (path.contains("?") && !source.query().keySet().equals(Set.of("versionId")))) {
+      throw S3Error.INVALID_ARGUMENT.forValue(HEADER, path, "bucket/key, percent-encoded");
+    }
+    ObjectName name = request.access().readableObject(source);
+    CopySource found = new CopySource(name, store.find(name));
+    found.check(ReadConditions.from(condition -> request.headers().get(HEADER + "-" + condition)));
+    return found;
+  }
+
+  ObjectInfo info() {
+    return found.object().info();
+  }
+
+  private void check(ReadConditions conditions) {
+    Instant modified = Instant.ofEpochMilli(info().modifiedMillis());
+    if (conditions.fails(info().etag(), modified) || conditions.isNotModified(info().etag(), modified)) {
+      throw S3Error.PRECONDITION_FAILED.because("The source " + name + " does not meet the request's condition");
+    }
+  }
+}

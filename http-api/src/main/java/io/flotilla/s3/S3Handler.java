@@ -1,0 +1,134 @@
+package io.flotilla.s3;
+
+import io.flotilla.files.table.StoreException;
+import io.flotilla.s3.signature.Authorization;
+import io.flotilla.s3.signature.SignatureChain;
+import io.flotilla.s3.signature.Signatures;
+import io.flotilla.s3.transport.BlockingServer;
+import io.flotilla.s3.transport.Exchange;
+import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.S3Exception;
+import io.flotilla.s3.wire.S3Target;
+import io.flotilla.text.Printable;
+import io.netty.handler.codec.TooLongFrameException;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The steps that all requests have in common. Thread-safe. */
+final class S3Handler implements BlockingServer.Handler {
+  private static final Logger LOG = LoggerFactory.getLogger(S3Handler.class);
+
+  private final Signatures signatures = new Signatures();
+  private final DocumentBudget budget = new DocumentBudget(Runtime.getRuntime().maxMemory());
+  private final Calls calls;
+  private final S3Keys keys;
+  private final S3Events events;
+
+  S3Handler(Calls calls, S3Keys keys, S3Events events) {
+    this.calls = calls;
+    this.keys = keys;
+    this.events = events;
+  }
+
+  @Override
+  public void handle(Exchange exchange) throws IOException {
+    new Run(exchange).run();
+  }
+
+  private static S3Target targetOf(Exchange exchange) {
+    exchange.malformation().ifPresent(cause -> {
+      S3Error error = cause instanceof TooLongFrameException ? S3Error.REQUEST_HEADER_SECTION_TOO_LARGE : S3Error.INVALID_REQUEST;
+      throw error.because("The request is not valid HTTP/1.1: " + cause.getMessage());
+    });
+    return S3Target.parse(exchange.target());
+  }
+
+  private S3Keys.Key keyOf(Authorization authorization) {
+    try {
+      return keys.find(authorization.accessKeyId())
+          .orElseThrow(() -> S3Error.INVALID_ACCESS_KEY_ID.because("The access key is unknown, revoked or expired"));
+    } catch (IOException unavailable) {
+      throw S3Error.SLOW_DOWN.because("The access key cannot be checked now: " + unavailable.getMessage());
+    }
+  }
+
+  /** One request. The fields have what is known of it so far, for metrics and the audit log. */
+  private final class Run {
+    private final Exchange exchange;
+    private final S3Reply reply;
+    private String title = "Unknown";
+    private String resource = "";
+    private String name = "";
+    private String accessKeyId = "";
+    private boolean isBrokenOff;
+
+    Run(Exchange exchange) {
+      this.exchange = exchange;
+      reply = new S3Reply(exchange);
+    }
+
+    void run() throws IOException {
+      long startNanos = System.nanoTime();
+      try (DocumentBudget.Share memory = budget.newShare()) {
+        serve(targetOf(exchange), memory);
+      } catch (S3Exception refusal) {
+        refuse(refusal);
+      } catch (StoreException refusal) {
+        refuse(StoreErrors.of(refusal));
+      } catch (CancellationException _) {
+        refuse(S3Error.SLOW_DOWN.because("The node is stopping"));
+      } catch (RuntimeException bug) {
+        LOG.error("{} of {} has failed, request {}", title, Printable.line(resource), reply.requestId(), bug);
+        refuse(S3Error.INTERNAL_ERROR.because("The node's log has the reason. A write may have happened"));
+      } finally {
+        events.onFinished(title, isBrokenOff ? S3Error.INTERNAL_ERROR.status() : exchange.status(), System.nanoTime() - startNanos);
+      }
+    }
+
+    private void serve(S3Target target, DocumentBudget.Share memory) throws IOException {
+      S3Headers headers = new S3Headers(exchange.headers(), target.query());
+      Optional<S3Call> call = S3Call.of(exchange.method(), target, headers.get(CopySource.HEADER).isPresent());
+      title = call.map(S3Call::title).orElse(title);
+      resource = S3Permissions.urlOf(target.bucket(), target.key());
+      S3Request request = authenticate(target, headers, memory);
+      headers.amz().forEach(UnsupportedHeaders::refuse);
+      calls.serve(call.orElseThrow(() -> S3Error.NOT_IMPLEMENTED.because("Flotilla has no call %s %s with the parameters %s"
+          .formatted(exchange.method(), target.rawPath(), target.query().keySet()))), request, reply);
+    }
+
+    private S3Request authenticate(S3Target target, S3Headers headers, DocumentBudget.Share memory) {
+      Authorization authorization = Authorization.of(target, exchange.headers());
+      authorization.checkTime(Instant.now());
+      S3Keys.Key key = keyOf(authorization);
+      SignatureChain chain = signatures.verify(exchange.method(), target, exchange.headers(), authorization, key.secret());
+      name = key.name();
+      accessKeyId = authorization.accessKeyId();
+      exchange.trust();
+      RequestAccess access = new RequestAccess(name, new S3Permissions(key.permissions()), target, this::audit);
+      S3Body body = new S3Body(exchange, authorization.payloadHash(), chain, memory);
+      return new S3Request(exchange.origin(), target, headers, access, body, memory);
+    }
+
+    private void refuse(S3Exception refusal) throws IOException {
+      // Once the name is known, RequestAccess reports each denial with the resource that it concerns.
+      boolean isReported = refusal.error() == S3Error.ACCESS_DENIED && !name.isEmpty();
+      if (refusal.error().status() == S3Error.ACCESS_DENIED.status() && !isReported) {
+        audit(resource, refusal.error());
+      }
+      if (exchange.canRespond()) {
+        reply.error(refusal);
+      } else {
+        isBrokenOff = true;
+        LOG.warn("{} of {} is broken off: {}", title, Printable.line(resource), Printable.line(refusal.getMessage()));
+      }
+    }
+
+    private void audit(String refusedResource, S3Error error) {
+      keys.onRefused(new S3Keys.Refusal(exchange.clientAddress(), name, accessKeyId, title, refusedResource, error.code()));
+    }
+  }
+}

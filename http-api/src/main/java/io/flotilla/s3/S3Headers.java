@@ -1,0 +1,111 @@
+package io.flotilla.s3;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.flotilla.files.table.Condition;
+import io.flotilla.s3.wire.Etags;
+import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.UriCoding;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The headers of a request, by their names in lower case. Each character of a value stands for one byte. */
+final class S3Headers {
+  private static final String AMZ = "x-amz-";
+  private static final String USER_PREFIX = "x-amz-meta-";
+  private static final String CONTENT_ENCODING = "content-encoding";
+  private static final String AWS_CHUNKED = "aws-chunked";
+  private static final int MAX_STORED_BYTES = 8 << 10;
+
+  /** The headers that an object keeps, besides the user's own. */
+  static final List<String> STANDARD =
+      List.of("content-type", CONTENT_ENCODING, "content-language", "content-disposition", "cache-control", "expires");
+
+  private final HttpHeaders headers;
+  private final Map<String, String> amz = new HashMap<>();
+
+  /** Some SDKs move the {@code x-amz-} headers of a presigned URL into its query. */
+  S3Headers(HttpHeaders headers, Map<String, String> query) {
+    this.headers = headers;
+    headers.forEach(header -> {
+      if (isAmz(header.getKey())) {
+        amz.merge(header.getKey().toLowerCase(Locale.ROOT), header.getValue(), (first, second) -> first + "," + second);
+      }
+    });
+    query.forEach((name, value) -> {
+      if (isAmz(name)) {
+        amz.putIfAbsent(UriCoding.encode(name).toLowerCase(Locale.ROOT), valueOf(name, value));
+      }
+    });
+  }
+
+  private static boolean isAmz(String name) {
+    return name.regionMatches(true, 0, AMZ, 0, AMZ.length());
+  }
+
+  /** Turns the text of a parameter into the value of a header. */
+  static String valueOf(String parameter, String text) {
+    if (text.chars().anyMatch(Character::isISOControl)) {
+      throw S3Error.INVALID_ARGUMENT.forValue(parameter, text, "free of control characters");
+    }
+    return new String(text.getBytes(UTF_8), ISO_8859_1);
+  }
+
+  Map<String, String> amz() {
+    return amz;
+  }
+
+  Optional<String> get(String name) {
+    if (name.startsWith(AMZ)) {
+      return Optional.ofNullable(amz.get(name));
+    }
+    return headers.contains(name) ? Optional.of(String.join(",", headers.getAll(name))) : Optional.empty();
+  }
+
+  /** Those that the new object keeps. */
+  SortedMap<String, String> toStore() {
+    SortedMap<String, String> stored = new TreeMap<>();
+    STANDARD.forEach(name -> get(name).ifPresent(value -> stored.put(name, value)));
+    stored.computeIfPresent(CONTENT_ENCODING, (_, value) -> withoutAwsChunked(value).orElse(null));
+    amz.forEach((name, value) -> {
+      if (name.startsWith(USER_PREFIX)) {
+        stored.put(name, value);
+      }
+    });
+    int bytes = stored.entrySet().stream().mapToInt(header -> header.getKey().length() + header.getValue().length()).sum();
+    if (bytes > MAX_STORED_BYTES) {
+      throw S3Error.METADATA_TOO_LARGE.forValue("bytes of stored headers", bytes, "at most " + MAX_STORED_BYTES);
+    }
+    return stored;
+  }
+
+  private static Optional<String> withoutAwsChunked(String encodings) {
+    return Arrays.stream(encodings.split(",", -1)).filter(encoding -> !encoding.trim().equalsIgnoreCase(AWS_CHUNKED))
+        .reduce((first, second) -> first + "," + second).map(String::trim);
+  }
+
+  /** What a write expects of the object that it replaces or deletes. */
+  Condition condition() {
+    Optional<String> match = get("if-match");
+    Optional<String> noneMatch = get("if-none-match");
+    if (noneMatch.isEmpty()) {
+      return match.map(S3Headers::ifMatch).orElse(Condition.NONE);
+    }
+    if (match.isPresent() || !Etags.unquote(noneMatch.get()).equals("*")) {
+      throw S3Error.NOT_IMPLEMENTED.forValue("If-None-Match", noneMatch.get(), "* for a write, and without If-Match");
+    }
+    return new Condition.IfAbsent();
+  }
+
+  static Condition ifMatch(String etags) {
+    return etags.equals("*") ? new Condition.IfPresent() : new Condition.IfMatch(Etags.listOf(etags));
+  }
+}

@@ -1,0 +1,43 @@
+package io.flotilla.s3;
+
+import io.flotilla.cluster.node.Service;
+import io.flotilla.files.ObjectStore;
+import io.flotilla.net.ConnectionLimit;
+import io.flotilla.s3.transport.BlockingServer;
+import io.flotilla.tls.TlsFiles;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Listens for S3 clients. It is a service only so that it is stopped with the node. Thread-safe. */
+public final class S3Port implements Service {
+  private static final Logger LOG = LoggerFactory.getLogger(S3Port.class);
+
+  private final BlockingServer server;
+
+  /** Throws an {@link IllegalArgumentException} if the port or a file of TLS cannot be used. */
+  public S3Port(S3Settings settings, ObjectStore store, S3Keys keys, S3Events events) {
+    ConnectionLimit limit = new ConnectionLimit(S3Settings.BLOCK + ".max-connections", settings::maxConnections, System::nanoTime);
+    try {
+      server = new BlockingServer(new InetSocketAddress(settings.host(), settings.port()), settings.tls().map(TlsFiles::new), limit,
+          settings.silenceTimeout(), new S3Handler(new Calls(store), keys, events));
+    } catch (IOException unusable) {
+      throw new IllegalArgumentException("port %d of %s, for S3 clients, cannot be used: %s"
+          .formatted(settings.port(), settings.host(), unusable.getMessage()), unusable);
+    }
+    LOG.info("Serving S3 clients at {}:{}{}", settings.host(), port(), settings.tls().isPresent() ? " with TLS" : "");
+  }
+
+  /** The real number, also if the settings have 0. */
+  public int port() {
+    return server.port();
+  }
+
+  /** Running requests get a few seconds to finish. So stop the port before the store. */
+  @Override
+  public CompletionStage<?> stop() {
+    return server.stop();
+  }
+}

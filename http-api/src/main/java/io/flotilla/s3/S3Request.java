@@ -1,0 +1,23 @@
+package io.flotilla.s3;
+
+import io.flotilla.files.table.Listing;
+import io.flotilla.s3.wire.Digits;
+import io.flotilla.s3.wire.S3Target;
+
+/** A request whose signature is right. {@code origin} is the URL of the port, as the client knows it. */
+record S3Request(String origin, S3Target target, S3Headers headers, RequestAccess access, S3Body body, DocumentBudget.Share memory) {
+  /** An entry of a listing is in the heap as a record, as text and as bytes. */
+  private static final int BYTES_PER_ENTRY = 4096;
+
+  /** Empty if the parameter is missing. */
+  String parameter(String name) {
+    return target.query().getOrDefault(name, "");
+  }
+
+  /** Reads a parameter such as {@code max-keys}, and reserves the memory for such a page. */
+  int reservePage(String name, int most) {
+    int entries = Math.clamp(target.parameter(name).map(text -> Digits.require(name, text)).orElse((long) most), 0, most);
+    memory.reserve((long) BYTES_PER_ENTRY * Math.min(entries, Listing.MAX_ITEMS));
+    return entries;
+  }
+}

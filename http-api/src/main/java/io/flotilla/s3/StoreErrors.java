@@ -1,0 +1,36 @@
+package io.flotilla.s3;
+
+import io.flotilla.files.table.Refusal;
+import io.flotilla.files.table.StoreException;
+import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.S3Exception;
+
+/** Gives each refusal of the store its error code. */
+final class StoreErrors {
+  private StoreErrors() {}
+
+  static S3Exception of(StoreException failure) {
+    String warning = failure.refusal() == Refusal.OUTCOME_UNKNOWN ? "The write may have happened: " : "";
+    return of(failure.refusal()).because(warning + failure.getMessage());
+  }
+
+  static S3Error of(Refusal refusal) {
+    return switch (refusal) {
+      case NO_SUCH_BUCKET -> S3Error.NO_SUCH_BUCKET;
+      case BUCKET_EXISTS -> S3Error.BUCKET_ALREADY_OWNED_BY_YOU;
+      case BUCKET_NOT_EMPTY -> S3Error.BUCKET_NOT_EMPTY;
+      case TOO_MANY_BUCKETS -> S3Error.TOO_MANY_BUCKETS;
+      case NO_SUCH_KEY -> S3Error.NO_SUCH_KEY;
+      case CONDITION_FAILED -> S3Error.PRECONDITION_FAILED;
+      case NO_SUCH_UPLOAD -> S3Error.NO_SUCH_UPLOAD;
+      case INVALID_PART -> S3Error.INVALID_PART;
+      case INVALID_PART_ORDER -> S3Error.INVALID_PART_ORDER;
+      case PART_TOO_SMALL -> S3Error.ENTITY_TOO_SMALL;
+      case TOO_LARGE -> S3Error.ENTITY_TOO_LARGE;
+      case SOURCE_CHANGED, CHUNK_SEALED, UNAVAILABLE -> S3Error.SLOW_DOWN;
+      case FULL -> S3Error.INSUFFICIENT_STORAGE;
+      case UNREADABLE -> S3Error.INTERNAL_ERROR;
+      case OUTCOME_UNKNOWN -> S3Error.SERVICE_UNAVAILABLE;
+    };
+  }
+}

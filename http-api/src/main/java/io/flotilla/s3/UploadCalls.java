@@ -1,0 +1,112 @@
+package io.flotilla.s3;
+
+import io.flotilla.files.ObjectStore;
+import io.flotilla.files.stream.Draft;
+import io.flotilla.files.stream.ObjectStream;
+import io.flotilla.files.table.Condition;
+import io.flotilla.files.table.Listing;
+import io.flotilla.files.table.ObjectInfo;
+import io.flotilla.files.table.ObjectName;
+import io.flotilla.files.table.TableCommand.PartTag;
+import io.flotilla.files.table.TableReply;
+import io.flotilla.s3.wire.ByteRange;
+import io.flotilla.s3.wire.Digits;
+import io.flotilla.s3.wire.Etags;
+import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.UriCoding;
+import io.flotilla.s3.wire.XmlWriter;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** The calls of one multipart upload. All of them need the permission to write its key. */
+record UploadCalls(ObjectStore store) {
+  private static final int MAX_PARTS = 10_000;
+
+  XmlWriter create(S3Request request) {
+    ObjectName name = request.access().writableObject();
+    return resultOf("InitiateMultipartUploadResult", name).add("UploadId", store.createUpload(name, request.headers().toStore()).id());
+  }
+
+  void putPart(S3Request request, S3Reply reply) throws IOException {
+    ObjectName name = request.access().writableObject();
+    int number = partNumber(request.parameter("partNumber"));
+    long id = idOf(request);
+    TableReply.PartInfo part = request.body().store(store, () -> requireUpload(name, id),
+        (draft, checksum) -> store.putPart(name, id, number, draft, checksum));
+    reply.stored(part.etag(), part.checksum());
+  }
+
+  XmlWriter copyPart(S3Request request) throws IOException {
+    ObjectName name = request.access().writableObject();
+    int number = partNumber(request.parameter("partNumber"));
+    long id = idOf(request);
+    requireUpload(name, id);
+    CopySource source = CopySource.find(request, store);
+    long size = source.info().sizeBytes();
+    ByteRange range = request.headers().get(CopySource.HEADER + "-range").map(header -> ByteRange.parseForCopy(header, size))
+        .orElse(new ByteRange(0, size));
+    S3Body.checkWriteSize(range.length());
+    try (ObjectStream bytes = store.read(source.found(), range.first(), range.length()); Draft draft = store.draft(range.length())) {
+      bytes.transferTo(draft);
+      TableReply.PartInfo part = store.putPart(name, id, number, draft, Optional.empty());
+      return Elements.addVersion(XmlWriter.of("CopyPartResult"), part.modifiedMillis(), part.etag());
+    }
+  }
+
+  XmlWriter listParts(S3Request request) {
+    ObjectName name = request.access().writableObject();
+    String marker = request.parameter("part-number-marker");
+    int after = marker.isEmpty() ? 0 : Math.clamp(Digits.require("part-number-marker", marker), 0, MAX_PARTS);
+    int size = request.reservePage("max-parts", Listing.MAX_ITEMS);
+    TableReply.PartPage page = store.listParts(name, idOf(request), after, size);
+    XmlWriter xml = Elements.addUploadFacts(resultOf("ListPartsResult", name).add("UploadId", idOf(request)))
+        .add("PartNumberMarker", after).add("NextPartNumberMarker", page.parts().isEmpty() ? after : page.parts().getLast().number())
+        .add("MaxParts", size).add("IsTruncated", page.hasMore() && size > 0);
+    for (TableReply.PartInfo part : page.parts()) {
+      Elements.addVersion(xml.begin("Part").add("PartNumber", part.number()), part.modifiedMillis(), part.etag());
+      Elements.addChecksum(xml.add("Size", part.sizeBytes()), part.checksum()).end();
+    }
+    return xml;
+  }
+
+  XmlWriter complete(S3Request request) throws IOException {
+    ObjectName name = request.access().writableObject();
+    Condition condition = request.headers().condition();
+    long id = idOf(request);
+    List<PartTag> parts = request.body().xmlOfCompletion().requireAll("Part", MAX_PARTS).stream()
+        .map(part -> new PartTag(partNumber(part.require("PartNumber").strip()), Etags.unquote(part.require("ETag")))).toList();
+    ObjectInfo info = store.completeUpload(name, id, parts, condition);
+    return resultOf("CompleteMultipartUploadResult", name).add("ETag", Etags.quote(info.etag()))
+        .add("Location", request.origin() + "/" + name.bucket() + "/" + UriCoding.encodePath(name.key()));
+  }
+
+  void abort(S3Request request, S3Reply reply) throws IOException {
+    store.abortUpload(request.access().writableObject(), idOf(request));
+    reply.noContent();
+  }
+
+  private void requireUpload(ObjectName name, long id) {
+    var _ = store.listParts(name, id, 0, 0);
+  }
+
+  private static XmlWriter resultOf(String root, ObjectName name) {
+    return XmlWriter.of(root).add("Bucket", name.bucket()).add("Key", name.key());
+  }
+
+  private static long idOf(S3Request request) {
+    long id = Digits.parse(request.parameter("uploadId"));
+    if (id == Digits.MALFORMED) {
+      throw S3Error.NO_SUCH_UPLOAD.forValue("uploadId", request.parameter("uploadId"), "the id of an upload");
+    }
+    return id;
+  }
+
+  private static int partNumber(String text) {
+    long number = Digits.parse(text);
+    if (number < 1 || number > MAX_PARTS) {
+      throw S3Error.INVALID_ARGUMENT.forValue("part number", text, "from 1 to " + MAX_PARTS);
+    }
+    return (int) number;
+  }
+}
