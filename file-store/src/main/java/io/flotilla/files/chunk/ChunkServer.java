@@ -74,32 +74,32 @@ public final class ChunkServer {
       try (Chain chain = chains.beginHere(begin.chunk(), begin.successors())) {
         while (true) {
           isSyncing = false;
-          writeUntilSync(chain);
+          writeUntilSync(begin.chunk(), chain);
           isSyncing = true;
           chain.sync().await();
           link.send(new Frame.Confirmed());
         }
       } catch (MemberFailure failure) {
         while (!isSyncing) {
-          isSyncing = nextWrite().isEmpty();
+          isSyncing = nextWrite(begin.chunk()).isEmpty();
         }
         link.send(new Frame.Failed(failure.node(), failure.getMessage()));
       }
     }
 
-    private void writeUntilSync(Chain chain) throws IOException, MemberFailure {
-      for (Optional<Piece> run = nextWrite(); run.isPresent(); run = nextWrite()) {
+    private void writeUntilSync(long chunk, Chain chain) throws IOException, MemberFailure {
+      for (Optional<Piece> run = nextWrite(chunk); run.isPresent(); run = nextWrite(chunk)) {
         chain.write(run.get(), buffer);
       }
     }
 
     /** Reads and checks the blocks of the next write. Empty at a sync. */
-    private Optional<Piece> nextWrite() throws IOException {
+    private Optional<Piece> nextWrite(long chunk) throws IOException {
       Frame frame = link.receive();
       if (frame instanceof Frame.Sync) {
         return Optional.empty();
       }
-      if (!(frame instanceof Frame.Write(var run))) {
+      if (!(frame instanceof Frame.Write(var run)) || run.chunk() != chunk) {
         throw FrameLink.unexpected(frame);
       }
       if (link.receiveBlocks(run, run.length(), bufferFor(run), 0) < run.length()) {
