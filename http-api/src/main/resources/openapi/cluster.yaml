@@ -579,6 +579,10 @@ components:
         expendable: {type: boolean, description: Whether `neededBy` is empty.}
         neededBy: {type: array, items: {type: string}, description: The groups that have no majority without the node.}
         reachable: {type: boolean}
+        chunks:
+          type: [integer, 'null']
+          format: int64
+          description: How many chunks of files it has. Null if the file store does not answer.
     NodeOrNote:
       anyOf: [$ref: '#/components/schemas/Node', $ref: '#/components/schemas/Note']
     Heap:

@@ -4,7 +4,9 @@ import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.machines.SessionMachine;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
+import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.files.chunk.ChunkServer;
+import io.flotilla.files.chunk.NodeStatus;
 import io.flotilla.files.node.FileNode;
 import io.flotilla.files.node.FileSettings;
 import io.flotilla.files.node.TableClient;
@@ -16,10 +18,13 @@ import io.flotilla.files.table.TableMachine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /** The file store on a node. It uses only its {@link NodeContext} and its {@link FilePlatform}, so it also runs in the simulation. */
 public final class FileService implements Service {
@@ -89,6 +94,17 @@ public final class FileService implements Service {
   @Override
   public SortedSet<String> wantedGroups() {
     return new TreeSet<>(Set.of(TableClient.GROUP));
+  }
+
+  @Override
+  public Optional<ChunkMeter> chunkMeter() {
+    return Optional.of(new TableMeter(context, node.settings(), this::askNodes));
+  }
+
+  /** Empty while this node cannot ask. */
+  private CompletionStage<Map<String, NodeStatus>> askNodes() {
+    Executor thread = question -> node.threads().start("survey", question);
+    return CompletableFuture.<Map<String, NodeStatus>>supplyAsync(() -> admin.status().nodes(), thread).exceptionally(_ -> Map.of());
   }
 
   @Override

@@ -61,7 +61,7 @@ final class NodeParts {
     credentials = access.credentials();
     add(access.started());
     settings.services().forEach(parts -> add(parts.start(node, http, metrics)));
-    running = core.start(new PlacementGauges(metrics, core.reachability())::show);
+    running = core.start(new PlacementGauges(metrics, core.reachability(), core.chunkMeter().orElseThrow())::show);
 
     routes = allRoutes(startSamples(node));
     node.directory().follow(new ReachabilityGauge(metrics, core.reachability())::show);

@@ -50,7 +50,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   static final String REMOTING_TLS = "flotilla.remoting.tls";
 
   /** The services of every node, in the order of their start. */
-  private static final List<ServiceParts.Factory> SERVICES = List.of(KvParts::new, JobParts::read, ZooKeeperParts::new);
+  private static final List<ServiceParts.Factory> SERVICES = List.of(KvParts::new, JobParts::read, ZooKeeperParts::new, FileParts::new);
 
   private static final String NODE_CONFIG = "flotilla-node.conf";
   private static final String ID = "flotilla.node.id";

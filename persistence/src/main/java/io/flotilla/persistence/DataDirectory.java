@@ -33,7 +33,7 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
   static final String LOCK_FILE = "LOCK";
   /** What a node creates, replaces and deletes in its folder, apart from the database. */
-  private static final List<String> OWN_NAMES = List.of("reserve", "spool", "mapreduce", "mapreduce-jobs", "access-token");
+  private static final List<String> OWN_NAMES = List.of("reserve", "spool", "mapreduce", "mapreduce-jobs", "access-token", "files");
   private static final int MAX_HOLDER_BYTES = 64;
   /** The real paths of the folders that this JVM has locked. Closing a second channel to a lock file would release its lock. */
   private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
@@ -78,6 +78,11 @@ public final class DataDirectory implements AutoCloseable, FolderLevel {
     } catch (IOException e) {
       throw new UncheckedIOException("The data folder " + path + " cannot be used: " + e, e);
     }
+  }
+
+  /** The level of a folder, even while its node runs. Empty if no node has used the folder. */
+  public static Optional<Integer> levelOf(Path path) throws IOException {
+    return Files.exists(path.resolve(FormatFile.NAME)) ? Optional.of(FormatFile.read(path).level()) : Optional.empty();
   }
 
   public Path path() {

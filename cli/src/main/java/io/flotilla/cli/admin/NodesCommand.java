@@ -35,7 +35,7 @@ public final class NodesCommand {
     cluster.print(nodes, table.text());
   }
 
-  @Command(name = "drain", description = "Moves all replicas away from a node. After Ctrl-C, the drain continues; 'resume' ends it.")
+  @Command(name = "drain", description = "Moves all replicas and chunks away from a node. After Ctrl-C, the drain continues; 'resume' ends it.")
   void drain(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NODE") String id,
       @Option(names = "--detach", description = "return as soon as the drain has begun") boolean detach) throws IOException, InterruptedException {
     cluster.begin(Request.of("POST", path("nodes", id, "drain") + "?wait=0s"));
@@ -43,7 +43,7 @@ public final class NodesCommand {
     int total = node.path("replicas").asInt();
     String said = "";
     while (!detach && node.path("state").asText().equals("draining")) {
-      String progress = "%s: %s of %d replicas left%s".formatted(id, node.path("replicas"), total,
+      String progress = "%s: %s of %d replicas left%s%s".formatted(id, node.path("replicas"), total, chunksLeft(node.path("chunks")),
           node.path("waiting").isEmpty() ? "" : "; " + node.path("waiting").path(0).asText());
       if (!progress.equals(said)) {
         cluster.sayProgress(progress);
@@ -58,6 +58,13 @@ public final class NodesCommand {
     printState(cluster, node);
   }
 
+  private static String chunksLeft(JsonNode chunks) {
+    if (chunks.isNull()) {
+      return "; the file store does not answer, so its chunks are unknown";
+    }
+    return chunks.asLong() == 0 ? "" : ", and %s chunks of files".formatted(chunks);
+  }
+
   @Command(name = "pause", description = "Keeps a node's replicas even if it is silent, for example during maintenance.")
   void pause(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NODE") String id,
       @Option(names = "--for", required = true, paramLabel = "TIME", description = "how long, such as 30m or 2h") String time) throws IOException {
@@ -69,7 +76,7 @@ public final class NodesCommand {
     printState(cluster, cluster.begin(Request.of("POST", path("nodes", id, "resume"))));
   }
 
-  @Command(name = "remove", description = "Removes a node without replicas from the cluster.")
+  @Command(name = "remove", description = "Removes a node without replicas and chunks from the cluster.")
   void remove(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NODE") String id) throws IOException {
     cluster.print(cluster.send(Request.of("DELETE", path("nodes", id))), id + " is removed. You can stop it and delete its data folder.");
   }

@@ -1,26 +1,37 @@
 package io.flotilla.cluster.admin;
 
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
+import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.placement.ChunkSurvey;
 import io.flotilla.cluster.placement.Plan;
+import io.flotilla.cluster.placement.Survey;
+import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.cluster.planner.Overview;
 import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
-import io.flotilla.raft.actor.RaftClock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Tells the planner what operators want, and shows what it does, from any node. Thread-safe. */
 public final class PlacementAdmin {
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
+  private static final ChunkMeter NO_CHUNKS = _ -> CompletableFuture.completedFuture(ChunkSurvey.NONE);
+
   private final RegistryChanges changes;
   private final PlannerClient planner;
+  private final Optional<ChunkMeter> meter;
+  private final ClientTime time;
 
-  public PlacementAdmin(GroupClient groups, PlannerClient planner, RaftClock clock) {
-    this.changes = new RegistryChanges(groups, clock);
+  public PlacementAdmin(GroupClient groups, PlannerClient planner, Optional<ChunkMeter> meter, ClientTime time) {
+    this.changes = new RegistryChanges(groups, time.clock());
     this.planner = planner;
+    this.meter = meter;
+    this.time = time;
   }
 
   /** See {@link PlannerClient#overview}. */
@@ -28,21 +39,51 @@ public final class PlacementAdmin {
     return planner.overview();
   }
 
-  /** Moves all replicas away from a node. Refuses at once if the other nodes cannot take them, because the drain would never end. */
+  /** See {@link ChunkMeter#measure}. */
+  public CompletionStage<ChunkSurvey> chunks(Registry registry) {
+    return meter.orElse(NO_CHUNKS).measure(registry);
+  }
+
+  /** Moves all replicas and chunks away from a node. Refuses at once if the others cannot take them, because the drain would never end. */
   public CompletionStage<AdminReply> drain(String node, Duration wait) {
-    return RegistryChanges.with(planner.overview(), overview -> Plan.obstacleToDrain(overview.survey(), node)
-        .filter(_ -> !overview.survey().isIn(node, NodeState.DRAINING))
-        .map(obstacle -> new AdminReply.Conflict("%s cannot be drained: %s".formatted(node, obstacle)).now())
-        .orElseGet(() -> changes.execute(new RegistryCommand.SetNodeState(node, NodeState.DRAINING), wait, registry -> drained(registry, node))));
+    long untilNanos = time.nanos() + wait.toNanos();
+    return RegistryChanges.with(planner.overview(), overview -> meter.orElse(NO_CHUNKS).measureRoom(overview.survey().registry())
+        .thenCompose(chunks -> obstacleToDrain(overview.survey(), chunks, node)
+            .map(obstacle -> new AdminReply.Conflict("%s cannot be drained: %s".formatted(node, obstacle)).now())
+            .orElseGet(() -> startDrain(node, wait, untilNanos))));
+  }
+
+  private static Optional<String> obstacleToDrain(Survey survey, ChunkSurvey chunks, String node) {
+    return Plan.obstacleToDrain(survey, node).or(() -> chunks.obstacleToDrain(survey, node))
+        .filter(_ -> !survey.isIn(node, NodeState.DRAINING));
+  }
+
+  private CompletionStage<AdminReply> startDrain(String node, Duration wait, long untilNanos) {
+    return changes.execute(new RegistryCommand.SetNodeState(node, NodeState.DRAINING), wait, registry -> drained(registry, node))
+        .thenCompose(reply -> reply instanceof AdminReply.Done && meter.isPresent() ? awaitChunks(node, untilNanos) : reply.now());
+  }
+
+  /** Polls, because the registry does not change when a chunk moves. */
+  private CompletionStage<AdminReply> awaitChunks(String node, long untilNanos) {
+    return changes.read().thenCompose(read -> read.map(registry -> chunksDrained(registry, node))
+            .orElseGet(new AdminReply.InProgress("the group meta does not answer", "nodes/" + node)::now))
+        .thenCompose(reply -> reply instanceof AdminReply.InProgress && time.until(untilNanos).isPositive()
+            ? time.after(LOOK_AGAIN).thenCompose(_ -> awaitChunks(node, untilNanos)) : reply.now());
+  }
+
+  private CompletionStage<AdminReply> chunksDrained(Registry registry, String node) {
+    return chunks(registry).thenApply(chunks ->
+        chunks.remainderOn(node).map(left -> unfinished(registry, node, left)).orElseGet(AdminReply.Done::new));
   }
 
   private static AdminReply drained(Registry registry, String node) {
     int left = registry.groupsOn(node).size();
-    if (left == 0) {
-      return new AdminReply.Done();
-    }
+    return left == 0 ? new AdminReply.Done() : unfinished(registry, node, "%s has %d replicas left".formatted(node, left));
+  }
+
+  private static AdminReply unfinished(Registry registry, String node, String left) {
     return registry.nodes().get(node).state() == NodeState.DRAINING
-        ? new AdminReply.InProgress("%s has %d replicas left".formatted(node, left), "nodes/" + node)
+        ? new AdminReply.InProgress(left, "nodes/" + node)
         : new AdminReply.Conflict("%s was resumed in the meantime".formatted(node));
   }
 
@@ -56,9 +97,16 @@ public final class PlacementAdmin {
     return changes.execute(new RegistryCommand.SetNodeState(node, NodeState.PAUSED, time));
   }
 
-  /** Removes a node without replicas. */
+  /** Removes a node without replicas and chunks. The registry itself checks only the replicas. */
   public CompletionStage<AdminReply> remove(String node) {
-    return changes.execute(new RegistryCommand.SetNodeState(node, NodeState.REMOVED));
+    RegistryCommand removal = new RegistryCommand.SetNodeState(node, NodeState.REMOVED);
+    if (meter.isEmpty()) {
+      return changes.execute(removal);
+    }
+    return RegistryChanges.with(changes.read(), registry -> chunks(registry).thenCompose(chunks -> chunks.remainderOn(node)
+        .filter(_ -> registry.currentNodes().stream().anyMatch(current -> current.id().equals(node)))
+        .map(left -> new AdminReply.Conflict("%s cannot be removed before it is drained: %s".formatted(node, left)).now())
+        .orElseGet(() -> changes.execute(removal))));
   }
 
   /** Lets the planner choose the group's members again. */

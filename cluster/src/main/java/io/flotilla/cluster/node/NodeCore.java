@@ -19,6 +19,7 @@ import io.flotilla.cluster.host.Standing;
 import io.flotilla.cluster.host.StoredNode;
 import io.flotilla.cluster.host.Views;
 import io.flotilla.cluster.placement.PlacementSettings;
+import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.cluster.planner.Overview;
 import io.flotilla.cluster.planner.Planner;
 import io.flotilla.cluster.planner.Reporter;
@@ -143,7 +144,8 @@ public final class NodeCore {
     add(new WantedGroups(node, services.wantedGroups())).start();
     ClusterAdmin admin = new RegistryAdmin(node.system(), node.directory(), node.actors(), node.groups(), node.self().id(),
         manager, reachability, node.clock());
-    return new Running(manager, admin, new PlacementAdmin(node.groups(), node.planner(), node.clock()), startUpgrader());
+    PlacementAdmin placement = new PlacementAdmin(node.groups(), node.planner(), services.chunkMeter(), node.time());
+    return new Running(manager, admin, placement, startUpgrader());
   }
 
   private List<StoredNode.Replica> storedReplicas() {
@@ -213,6 +215,11 @@ public final class NodeCore {
   /** What the node knows about its place in a cluster. */
   public Standing standing() {
     return gate.standing();
+  }
+
+  /** That of the services that were added. */
+  public Optional<ChunkMeter> chunkMeter() {
+    return services.chunkMeter();
   }
 
   public Reachability reachability() {

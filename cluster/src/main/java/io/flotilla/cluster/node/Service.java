@@ -1,5 +1,6 @@
 package io.flotilla.cluster.node;
 
+import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.cluster.planner.ShardMeter;
 import io.flotilla.raft.machine.StateMachine;
 import java.util.Collections;
@@ -44,6 +45,11 @@ public interface Service {
 
   /** Measures shards for the planner. Only the service whose groups serve shards has a meter. */
   default Optional<ShardMeter> shardMeter() {
+    return Optional.empty();
+  }
+
+  /** Counts the chunks that a drain must wait for. Only the file store has a meter, even while it is off. */
+  default Optional<ChunkMeter> chunkMeter() {
     return Optional.empty();
   }
 

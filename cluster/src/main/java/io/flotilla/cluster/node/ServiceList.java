@@ -1,6 +1,7 @@
 package io.flotilla.cluster.node;
 
 import io.flotilla.cluster.Background;
+import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.cluster.planner.ShardMeter;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.registry.Registry;
@@ -11,6 +12,7 @@ import io.flotilla.raft.machine.UnknownEntryException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -74,6 +76,10 @@ final class ServiceList {
 
   ShardMeter shardMeter() {
     return services.stream().flatMap(service -> service.shardMeter().stream()).findFirst().orElse(NO_SHARDS);
+  }
+
+  Optional<ChunkMeter> chunkMeter() {
+    return services.stream().flatMap(service -> service.chunkMeter().stream()).findFirst();
   }
 
   List<String> whyNotReady() {

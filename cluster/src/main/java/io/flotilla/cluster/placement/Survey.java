@@ -74,8 +74,8 @@ public record Survey(PlacementSettings settings, Registry registry, SortedMap<St
   }
 
   /** The state for operators: {@code active}, {@code silent}, {@code paused}, {@code draining}, {@code drained} or {@code lost}. */
-  public String labelOf(NodeEntry node, boolean isReachable) {
-    if (node.state() == NodeState.DRAINING && registry.groupsOn(node.id()).isEmpty()) {
+  public String labelOf(NodeEntry node, boolean isReachable, ChunkSurvey chunks) {
+    if (node.state() == NodeState.DRAINING && registry.groupsOn(node.id()).isEmpty() && chunks.remainderOn(node.id()).isEmpty()) {
       return "drained";
     }
     return node.state() == NodeState.ACTIVE && !isReachable ? "silent" : node.state().label();

@@ -19,6 +19,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,17 @@ class FlotillaNodeTest {
     }
     assertThat(ListeningPorts.isFree("127.0.0.1", clientPort)).isTrue();
     assertThat(Thread.getAllStackTraces().keySet()).filteredOn(thread -> thread.getName().startsWith("flotilla-zookeeper"))
+        .allSatisfy(thread -> assertThat(thread.join(Nodes.LIMIT)).isTrue());
+  }
+
+  @Test
+  void theFileStoresPortsOpenAndCloseWithTheNode() {
+    List<Integer> ports = List.of(Nodes.freePort(), Nodes.freePort());
+    try (FlotillaNode _ = Nodes.withCounter(config("files { enabled = on, s3.port = %d, chunks.port = %d }".formatted(ports.toArray())))) {
+      assertThat(ports).noneMatch(number -> ListeningPorts.isFree("127.0.0.1", number));
+    }
+    assertThat(ports).allMatch(number -> ListeningPorts.isFree("127.0.0.1", number));
+    assertThat(Thread.getAllStackTraces().keySet()).filteredOn(thread -> thread.getName().startsWith("files: "))
         .allSatisfy(thread -> assertThat(thread.join(Nodes.LIMIT)).isTrue());
   }
 

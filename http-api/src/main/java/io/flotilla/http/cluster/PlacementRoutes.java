@@ -4,10 +4,12 @@ import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.admin.RegistryChanges;
 import io.flotilla.cluster.admin.Samples;
+import io.flotilla.cluster.placement.ChunkSurvey;
 import io.flotilla.cluster.placement.NodeReport;
 import io.flotilla.cluster.placement.Survey;
 import io.flotilla.cluster.planner.Overview;
 import io.flotilla.cluster.registry.NodeEntry;
+import io.flotilla.cluster.registry.Registry;
 import io.flotilla.http.AdminAnswers;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Bodies;
@@ -35,7 +37,8 @@ public final class PlacementRoutes {
   private record Nodes(List<NodeJson> nodes) {}
 
   private record NodeJson(String id, String zone, String state, int replicas, long leaders, Optional<Long> freeBytes, List<String> waiting,
-      Optional<Samples.Heap> heap, Optional<Samples.Disk> disk, boolean expendable, List<String> neededBy, boolean reachable) {}
+      Optional<Samples.Heap> heap, Optional<Samples.Disk> disk, boolean expendable, List<String> neededBy, boolean reachable,
+      Optional<Long> chunks) {}
 
   private record BalanceJson(boolean enabled, List<StepJson> planned, List<StepJson> waiting) {}
 
@@ -135,23 +138,28 @@ public final class PlacementRoutes {
   }
 
   private CompletionStage<HttpResponse> showNodes(Function<List<NodeJson>, HttpResponse> show) {
-    return AdminAnswers.show(admin.overview(), overview -> cluster.nodes().thenCombine(samples.after(0), (views, sampled) ->
-        show.apply(overview.survey().registry().currentNodes().stream().map(node -> json(node, overview, views, sampled)).toList())));
+    return AdminAnswers.show(admin.overview(), overview -> {
+      Registry registry = overview.survey().registry();
+      return admin.chunks(registry).thenCompose(chunks -> cluster.nodes().thenCombine(samples.after(0), (views, sampled) ->
+          show.apply(registry.currentNodes().stream().map(node -> json(node, overview, chunks, views, sampled)).toList())));
+    });
   }
 
-  private static NodeJson json(NodeEntry node, Overview overview, List<ClusterAdmin.NodeView> views, List<Samples.OfNode> sampled) {
+  private static NodeJson json(NodeEntry node, Overview overview, ChunkSurvey chunks, List<ClusterAdmin.NodeView> views,
+      List<Samples.OfNode> sampled) {
     Survey survey = overview.survey();
     String id = node.id();
     List<String> neededBy = views.stream().filter(view -> view.id().equals(id)).flatMap(view -> view.neededBy().stream()).toList();
     Optional<Samples.Sample> latest = sampled.stream().filter(of -> of.id().equals(id) && of.answered())
         .flatMap(of -> of.samples().reversed().stream()).findFirst();
     boolean isReachable = views.stream().anyMatch(view -> view.id().equals(id) && view.state().equals("up"));
-    return new NodeJson(id, node.zone(), survey.labelOf(node, isReachable), survey.registry().groupsOn(id).size(),
+    return new NodeJson(id, node.zone(), survey.labelOf(node, isReachable, chunks), survey.registry().groupsOn(id).size(),
         survey.registry().groups().values().stream().flatMap(group -> survey.leaderOf(group).stream()).filter(id::equals).count(),
         Optional.ofNullable(survey.reports().get(id)).map(NodeReport::freeBytes),
         overview.plan().steps().stream().filter(step -> step.nodes().contains(id))
             .flatMap(step -> step.waitingFor().map(reason -> "%s (%s)".formatted(step.change(), reason)).stream()).toList(),
-        latest.map(Samples.Sample::heap), latest.map(Samples.Sample::disk), neededBy.isEmpty(), neededBy, isReachable);
+        latest.map(Samples.Sample::heap), latest.map(Samples.Sample::disk), neededBy.isEmpty(), neededBy, isReachable,
+        chunks.chunksOn(id));
   }
 
   private static List<StepJson> stepsOf(Overview overview, boolean waiting) {

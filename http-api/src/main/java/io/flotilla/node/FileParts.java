@@ -1,0 +1,118 @@
+package io.flotilla.node;
+
+import com.typesafe.config.Config;
+import io.flotilla.cluster.Background;
+import io.flotilla.cluster.Contact;
+import io.flotilla.cluster.access.AccessClient;
+import io.flotilla.cluster.access.S3KeyClient;
+import io.flotilla.cluster.access.Secrets;
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.files.FileService;
+import io.flotilla.files.FilesOff;
+import io.flotilla.files.node.FileSettings;
+import io.flotilla.files.platform.FilePlatform;
+import io.flotilla.files.process.ChunkFolder;
+import io.flotilla.files.process.ProcessThreads;
+import io.flotilla.files.process.SocketNetwork;
+import io.flotilla.http.HttpContext;
+import io.flotilla.http.HttpSettings;
+import io.flotilla.http.access.S3Access;
+import io.flotilla.os.OpenFiles;
+import io.flotilla.persistence.rocksdb.PersistenceSettings;
+import io.flotilla.s3.S3Events;
+import io.flotilla.s3.S3Keys;
+import io.flotilla.s3.S3Port;
+import io.flotilla.s3.S3Settings;
+import io.flotilla.settings.SettingsReader;
+import io.flotilla.tls.TlsFiles;
+import io.flotilla.tls.TlsSettings;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/** The file store on a real node: its folder, the chunk port beside that of remoting, and the S3 port beside that of HTTP. */
+final class FileParts implements ServiceParts {
+  private static final String FOLDER = "files";
+  private static final String CHUNKS = FileSettings.BLOCK + ".chunks";
+  /** A busy connection of the chunk port holds up to a third of this. */
+  private static final int HEAP_BYTES_PER_CONNECTION = 1 << 20;
+
+  private final FileSettings settings;
+  /** Empty if the files are off. */
+  private final Optional<S3Settings> s3;
+  private final Port chunkPort;
+  private final Optional<TlsSettings> chunkTls;
+  private final Path folder;
+
+  FileParts(Config config) {
+    SettingsReader reader = SettingsReader.of(config);
+    settings = FileSettings.from(config);
+    s3 = FileSettings.isOn(config) ? Optional.of(S3Settings.from(config)) : Optional.empty();
+    s3.ifPresent(on -> portOf(on).refuseIfOpen(config, "flotilla.http.host")); // This holds even if HTTP is off.
+    chunkPort = new Port("chunks (%s)".formatted(CHUNKS), CHUNKS, chunkBindHost(reader),
+        reader.integer(CHUNKS + ".port", 0, SettingsReader.MAX_PORT), Optional.of(NodeSettings.REMOTING_TLS));
+    chunkTls = TlsSettings.ofRemoting(config);
+    folder = PersistenceSettings.from(config).directory().resolve(FOLDER);
+  }
+
+  /** Only Pekko understands a value such as {@code <getHostAddress>}. */
+  private static String chunkBindHost(SettingsReader reader) {
+    return HttpSettings.remotingBindHost(reader).filter(host -> !host.startsWith("<")).orElse(reader.text("flotilla.remoting.host"));
+  }
+
+  private static Port portOf(S3Settings s3) {
+    return new Port("S3 clients (%s)".formatted(S3Settings.BLOCK), S3Settings.BLOCK, s3.host(), s3.port(), Optional.of("flotilla.http.tls"));
+  }
+
+  @Override
+  public List<Port> ports() {
+    return s3.map(on -> List.of(portOf(on), chunkPort)).orElse(List.of());
+  }
+
+  @Override
+  public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
+    if (s3.isEmpty()) {
+      return new Started(List.of(new FilesOff(node, settings)), List.of());
+    }
+    S3KeyClient keys = new S3KeyClient(node.groups(), new AccessClient(node.groups()));
+    keys.follow(node.time());
+    S3Access access = new S3Access(keys);
+    FileService files = FileService.start(node, node.groups(), openPlatform(node.self()), settings);
+    return new Started(List.of(files, access, openS3Port(files, access, (_, _, _) -> { })), List.of());
+  }
+
+  /** The node stops only the services that it has received. Without this stop, the store would live on in an application's JVM. */
+  private S3Port openS3Port(FileService files, S3Keys keys, S3Events events) {
+    try {
+      return new S3Port(s3.orElseThrow(), files.objects(), keys, events);
+    } catch (RuntimeException unusable) {
+      Background.watch("The stop of the file store", files.stop());
+      throw unusable;
+    }
+  }
+
+  private FilePlatform openPlatform(Contact self) {
+    int maxConnections = Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_CONNECTION, 1, OpenFiles.ofProcess().forChunks());
+    SocketNetwork.Settings network =
+        new SocketNetwork.Settings(self.host(), chunkPort.host(), chunkPort.number(), chunkTls.map(TlsFiles::new), maxConnections);
+    ChunkFolder disk = openFolder();
+    ProcessThreads threads = new ProcessThreads();
+    try {
+      return new FilePlatform(threads, disk, SocketNetwork.listen(network, threads), InstantSource.system(), Secrets.create());
+    } catch (IOException e) {
+      throw new UncheckedIOException(ListeningPorts.refusal(chunkPort.purpose(), chunkPort.host(), chunkPort.number(), e.getMessage()), e);
+    }
+  }
+
+  private ChunkFolder openFolder() {
+    try {
+      return ChunkFolder.open(folder);
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot store files in %s: %s".formatted(folder, e), e);
+    }
+  }
+}
