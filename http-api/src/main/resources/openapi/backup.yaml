@@ -25,6 +25,10 @@ paths:
       responses:
         '200':
           description: The file. If the backup fails later, the connection breaks.
+          headers:
+            Flotilla-Left-Out:
+              description: '`files` if the cluster has a file store. The backup lacks its objects and the S3 keys.'
+              schema: {type: string}
           content:
             application/gzip:
               schema: {type: string, format: binary}

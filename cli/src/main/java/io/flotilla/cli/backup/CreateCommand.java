@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -58,7 +59,8 @@ final class CreateCommand implements Callable<Integer> {
     Endpoints.Request request = Endpoints.Request.get("/v1/backup?id=" + UUID.randomUUID() + (keysOnly ? "&keys-only=true" : "")
         + (withoutTree ? "&without-tree=true" : ""));
     for (int attempt = 1;; attempt++) {
-      try (NewBackupFile target = NewBackupFile.create(file); InputStream body = nodes.download(request)) {
+      try (NewBackupFile target = NewBackupFile.create(file);
+          InputStream body = nodes.download(request, headers -> sayWhatIsLeftOut(headers, err))) {
         try {
           copy(body, target, err);
           return target.commit(err);
@@ -71,6 +73,13 @@ final class CreateCommand implements Callable<Integer> {
           err.flush();
         }
       }
+    }
+  }
+
+  private static void sayWhatIsLeftOut(Map<String, String> headers, PrintWriter err) {
+    if (headers.getOrDefault("flotilla-left-out", "").contains("files")) {
+      err.println("The backup leaves out the files and the S3 keys. Copy the files with an S3 client, such as 'rclone sync'.");
+      err.flush();
     }
   }
 

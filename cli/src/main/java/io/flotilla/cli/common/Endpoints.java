@@ -224,11 +224,17 @@ public final class Endpoints {
    * @throws CommandFailedException the response reports a problem
    */
   public InputStream download(Request request) throws IOException {
+    return download(request, _ -> { });
+  }
+
+  /** The same. {@code onHeaders} gets the headers of a successful response, by their names in lower case. */
+  public InputStream download(Request request, Consumer<Map<String, String>> onHeaders) throws IOException {
     AtomicReference<InputStream> body = new AtomicReference<>();
     Answer answer = skippingOlder(() -> send(request, Optional.of(body::set)));
     if (!answer.isOk()) {
       throw new CommandFailedException(answer.problem());
     }
+    onHeaders.accept(answer.headers());
     return body.get();
   }
 

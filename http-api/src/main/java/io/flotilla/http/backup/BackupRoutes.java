@@ -5,6 +5,7 @@ import io.flotilla.cluster.Background;
 import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.AccessList;
 import io.flotilla.cluster.registry.GroupKinds;
+import io.flotilla.files.node.TableClient;
 import io.flotilla.http.AdminAnswers;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.http.Call;
@@ -34,6 +35,7 @@ import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.MediaTypes;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
@@ -76,7 +78,8 @@ public final class BackupRoutes {
   private CompletionStage<HttpResponse> backup(Call call) {
     QueryParameters query = call.query("id", "keys-only", "without-tree");
     boolean wantsTree = !isTrue(query, "without-tree");
-    List<String> lacking = groupIds.get().stream().filter(id -> GroupKinds.isOfService(id) && !isTree(id)).toList();
+    List<String> lacking = groupIds.get().stream()
+        .filter(id -> GroupKinds.isOfService(id) && !isTree(id) && !id.equals(TableClient.GROUP)).toList();
     if (!isTrue(query, "keys-only") && !lacking.isEmpty()) {
       throw Problem.of(Problem.Kind.CONFLICT, ("a backup cannot contain the state of %s; to save the keys and names without it, "
           + "add --keys-only, or keys-only=true in a URL").formatted(String.join(", ", lacking))).refused();
@@ -126,7 +129,8 @@ public final class BackupRoutes {
     return value.equals("true");
   }
 
-  private static HttpResponse fileOf(Source<ByteString, ?> bytes) {
-    return HttpResponse.create().withEntity(HttpEntities.createChunked(GZIP, bytes));
+  private HttpResponse fileOf(Source<ByteString, ?> bytes) {
+    HttpResponse file = HttpResponse.create().withEntity(HttpEntities.createChunked(GZIP, bytes));
+    return groupIds.get().contains(TableClient.GROUP) ? file.addHeader(RawHeader.create("Flotilla-Left-Out", "files")) : file;
   }
 }
