@@ -9,15 +9,20 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Reads AWS's credentials file: a line {@code [profile]}, followed by lines {@code name = value}. */
-final class CredentialsFile {
+/** Reads and writes AWS's credentials file: a line {@code [profile]}, followed by lines {@code name = value}. */
+public final class CredentialsFile {
   private static final String ID = "aws_access_key_id";
   private static final String SECRET = "aws_secret_access_key";
   private static final Pattern COMMENT = Pattern.compile("(^|\\s)[#;].*");
 
   private CredentialsFile() {}
 
-  static ClientKey read(Path file, String profile) throws IOException {
+  /** The text of a file whose default profile has this key. */
+  public static String textOf(ClientKey key) {
+    return "[default]\n%s = %s\n%s = %s\n".formatted(ID, key.id(), SECRET, key.secret());
+  }
+
+  public static ClientKey read(Path file, String profile) throws IOException {
     return parse(file.toString(), TextFile.read(file), profile);
   }
 

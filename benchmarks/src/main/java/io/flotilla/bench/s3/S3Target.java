@@ -16,7 +16,8 @@ import picocli.CommandLine.TypeConversionException;
 /** The endpoints of an S3 store, and what a client needs to sign for them. There is no default host. */
 public record S3Target(List<URI> endpoints, ClientKey key, String region) {
   private static final String NODES = "nodes.json";
-  private static final String CREDENTIALS = "s3-credentials";
+  /** The file with the key, in the folder of a local cluster. */
+  public static final String CREDENTIALS = "s3-credentials";
   private static final String DEFAULT_PROFILE = "default";
   private static final String DEFAULT_REGION = "us-east-1";
   private static final String ID_VARIABLE = "AWS_ACCESS_KEY_ID";

@@ -3,10 +3,11 @@ package io.flotilla.cli.admin;
 import static io.flotilla.cli.common.AdminRequests.path;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.bench.s3.ClientKey;
+import io.flotilla.bench.s3.CredentialsFile;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints.Request;
-import io.flotilla.cli.common.S3Key;
 import io.flotilla.cli.common.Tables;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -79,7 +80,7 @@ public final class AccessCommand {
       throws IOException {
     JsonNode created = cluster.send(Request.json("POST", path("access", name, s3 ? "s3-keys" : "tokens"),
         expires.map(time -> Map.of("expires", time)).orElse(Map.of())));
-    cluster.print(created, s3 ? S3Key.of(created).asProfile() : created.path("token").asText());
+    cluster.print(created, s3 ? profileOf(created) : created.path("token").asText());
     cluster.warnIfOpen();
   }
 
@@ -90,6 +91,10 @@ public final class AccessCommand {
         .findFirst().orElseThrow(() -> new CommandFailedException("no token has this id; 'access list' shows the ids")).path("name").asText();
     cluster.print(cluster.send(Request.of("DELETE", path("access", name, "tokens", id))), "The token %s of %s is revoked.".formatted(id, name));
     cluster.warnIfOpen();
+  }
+
+  private static String profileOf(JsonNode key) {
+    return CredentialsFile.textOf(new ClientKey(key.path("id").asText(), key.path("secret").asText())).strip();
   }
 
   private static String describe(JsonNode token) {

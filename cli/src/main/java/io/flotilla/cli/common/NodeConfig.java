@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import io.flotilla.node.NodeMain;
 import io.flotilla.node.NodeSettings;
+import io.flotilla.s3.S3Settings;
 import io.flotilla.text.RawText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 public final class NodeConfig {
   /** Where nodes started by {@code up} listen. */
   public static final String HOST = "127.0.0.1";
+  public static final String S3_PORT = S3Settings.BLOCK + ".port";
 
   private static final String HEADER = "# Written by 'flotilla up'";
   private static final String ID = "flotilla.node.id";
@@ -35,8 +37,8 @@ public final class NodeConfig {
   private static final Set<String> PLANNED =
       Set.of(ID, ZONE, DIRECTORY, HTTP_PORT, REMOTING_PORT, GROUPS, BOOTSTRAP, INITIAL_NODES, CONTACTS);
   /** By default these limits follow from the heap. That of this process would cause a warning that is wrong for the nodes. */
-  private static final Config FEW_CONNECTIONS =
-      ConfigFactory.parseString("flotilla { http { max-connections = 1, max-watchers = 1 }, zookeeper.max-connections = 1 }");
+  private static final Config FEW_CONNECTIONS = ConfigFactory.parseString(
+      "flotilla { http { max-connections = 1, max-watchers = 1 }, zookeeper.max-connections = 1, files.s3.max-connections = 1 }");
 
   private NodeConfig() {}
 

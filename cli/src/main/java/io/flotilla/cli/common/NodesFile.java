@@ -46,6 +46,13 @@ public final class NodesFile {
     public String zookeeper() {
       return ports.containsKey(ZooKeeperSettings.PORT) ? NodeConfig.HOST + ":" + ports.get(ZooKeeperSettings.PORT) : "";
     }
+
+    /** The URL for S3 clients. Empty if the node does not serve them. */
+    @JsonProperty
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public String s3() {
+      return ports.containsKey(NodeConfig.S3_PORT) ? "http://" + NodeConfig.HOST + ":" + ports.get(NodeConfig.S3_PORT) : "";
+    }
   }
 
   private NodesFile() {}

@@ -19,6 +19,12 @@ final class Ports {
   private static final int REMOTING_OFFSET = 10_000;
   private static final int ATTEMPTS = 1_000;
 
+  /** A service's port, with the option of {@code up} that chooses it. */
+  record Choice(String key, String purpose, String option) {
+    static final Choice ZOOKEEPER = new Choice(ZooKeeperSettings.PORT, "ZooKeeper's clients", "--zookeeper-port");
+    static final Choice S3 = new Choice(NodeConfig.S3_PORT, "S3 clients", "--s3-port");
+  }
+
   private Ports() {}
 
   /** Whether no program is listening on this port. */
@@ -39,14 +45,18 @@ final class Ports {
     return ports;
   }
 
-  /** A real ZooKeeper often has the usual port. The plan must not remember that port, or each later start would fail too. */
-  static void requireFreeForZooKeeper(Path folder, ClusterPlan plan, List<ClusterPlan.Node> nodes, List<LocalNode> running) {
+  /** A real ZooKeeper or MinIO often has the usual port. The plan must not remember that port, or each later start would fail too. */
+  static void requireFree(Choice choice, Path folder, ClusterPlan plan, List<ClusterPlan.Node> nodes, List<LocalNode> running) {
     List<Integer> own = running.stream().flatMap(node -> node.entry().ports().values().stream()).toList();
     for (ClusterPlan.Node node : nodes) {
-      Integer port = ofServices(folder, plan, node).get(ZooKeeperSettings.PORT);
-      if (port != null && !own.contains(port) && !isFree(port)) {
-        throw new CommandFailedException(("port %d, for ZooKeeper's clients on %s, is in use by another program; "
-            + "choose other ports with --zookeeper-port").formatted(port, node.id()));
+      Integer port = ofServices(folder, plan, node).get(choice.key);
+      if (port == null) {
+        continue;
+      }
+      boolean isPlanned = nodes.stream().anyMatch(other -> other.httpPort() == port || other.remotingPort() == port);
+      if (isPlanned || (!own.contains(port) && !isFree(port))) {
+        throw new CommandFailedException("port %d, for %s on %s, is %s; choose other ports with %s".formatted(port, choice.purpose,
+            node.id(), isPlanned ? "a node's port for HTTP or remoting" : "in use by another program", choice.option));
       }
     }
   }

@@ -10,6 +10,7 @@ import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.LocalNode;
+import io.flotilla.cli.common.NodesFile;
 import io.flotilla.cli.common.Tables;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -34,8 +35,8 @@ import picocli.CommandLine.Spec;
 public final class StatusCommand implements Callable<Integer> {
   private static final Endpoints.Request CLUSTER = Endpoints.Request.get("/v1/cluster");
 
-  /** Only a node that {@code up} has started has a known pid. */
-  private record Row(String id, boolean isRunning, Optional<Long> pid, String url) {}
+  /** Only a node that {@code up} has started has a known pid and a known URL for S3. */
+  private record Row(String id, boolean isRunning, Optional<Long> pid, String url, Optional<String> s3) {}
 
   @Spec
   private CommandSpec spec;
@@ -59,22 +60,23 @@ public final class StatusCommand implements Callable<Integer> {
   private int showLocal(LocalCluster local) throws IOException {
     ClusterPlan plan = ClusterPlan.read(local.folder()).orElseThrow(() ->
         new CommandFailedException("there is no cluster in %s; --endpoint names any other cluster".formatted(local.folder())));
-    Map<String, Long> pids = local.running().stream().collect(Collectors.toMap(LocalNode::id, node -> node.entry().pid()));
+    Map<String, NodesFile.Entry> started = local.running().stream().collect(Collectors.toMap(LocalNode::id, LocalNode::entry));
     List<ClusterPlan.Node> planned = plan.nodesWithout(RemovedNodes.read(local.folder()));
-    List<ClusterPlan.Node> listening = planned.stream().filter(node -> pids.containsKey(node.id()) || !Ports.isFree(node.httpPort())).toList();
+    List<ClusterPlan.Node> listening = planned.stream().filter(node -> started.containsKey(node.id()) || !Ports.isFree(node.httpPort())).toList();
     Optional<String> obstacle = FolderConversion.obstacle(local.folder());
     // Another program may use the port of a node that is down, so only nodes with a known process are asked.
     Optional<JsonNode> cluster = obstacle.isPresent() ? Optional.empty()
-        : ask(planned.stream().filter(node -> pids.containsKey(node.id())).toList());
+        : ask(planned.stream().filter(node -> started.containsKey(node.id())).toList());
     Map<String, Row> rows = new TreeMap<>(ClusterPlan.BY_NUMBER);
     cluster.map(StatusCommand::reportedIn).orElse(List.of()).forEach(row -> rows.put(row.id, row));
     boolean knowsMembers = cluster.filter(found -> !found.path("groups").isEmpty()).isPresent();
     for (ClusterPlan.Node node : planned) {
-      Optional<Long> pid = Optional.ofNullable(pids.get(node.id()));
+      Optional<NodesFile.Entry> entry = Optional.ofNullable(started.get(node.id()));
       Row reported = rows.get(node.id());
       boolean runsByHand = reported != null && reported.isRunning && (listening.contains(node) || !reported.url.equals(node.url()));
-      if (pid.isPresent() || (!runsByHand && (reported != null || !knowsMembers))) {
-        rows.put(node.id(), new Row(node.id(), pid.isPresent(), pid, node.url()));
+      if (entry.isPresent() || (!runsByHand && (reported != null || !knowsMembers))) {
+        rows.put(node.id(), new Row(node.id(), entry.isPresent(), entry.map(NodesFile.Entry::pid), node.url(),
+            entry.map(NodesFile.Entry::s3).filter(url -> !url.isEmpty())));
       }
     }
     int status = show(List.copyOf(rows.values()), cluster, obstacle.isEmpty());
@@ -92,7 +94,8 @@ public final class StatusCommand implements Callable<Integer> {
 
   private static List<Row> reportedIn(JsonNode cluster) {
     return cluster.path("nodes").valueStream()
-        .map(node -> new Row(node.path("id").asText(), node.path("state").asText().equals("up"), Optional.empty(), node.path("http").asText("-")))
+        .map(node -> new Row(node.path("id").asText(), node.path("state").asText().equals("up"), Optional.empty(),
+            node.path("http").asText("-"), Optional.empty()))
         .sorted(Comparator.comparing(Row::id, ClusterPlan.BY_NUMBER)).toList();
   }
 
@@ -104,6 +107,7 @@ public final class StatusCommand implements Callable<Integer> {
       Tables table = new Tables("NODE", "STATE", "PID", "URL");
       nodes.forEach(node -> table.row(node.id, node.isRunning ? "runs" : "down", node.pid.map(Object::toString).orElse("-"), node.url));
       table.print(out);
+      FileStoreStart.describe(nodes.stream().flatMap(node -> node.s3.stream()).toList()).ifPresent(out::println);
       if (withGroups) {
         printGroups(cluster);
       }
@@ -130,6 +134,7 @@ public final class StatusCommand implements Callable<Integer> {
     for (Row row : rows) {
       ObjectNode entry = nodes.addObject().put("id", row.id).put("http", row.url).put("running", row.isRunning);
       row.pid.ifPresent(pid -> entry.put("pid", pid));
+      row.s3.ifPresent(url -> entry.put("s3", url));
     }
     all.set("groups", groups.map(found -> found.path("groups")).orElseGet(JSON::createArrayNode));
     return all;

@@ -33,6 +33,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -44,6 +45,7 @@ import picocli.CommandLine.Spec;
       "ports, heap and settings as before. Without --detach, Ctrl-C stops all nodes.",
       "DIR contains nodes.json (the running nodes), cluster.json (all nodes, with ports, heap and settings), conf/ and logs/",
       "with files for each node, and a data folder for each node. A node that was removed from the cluster is not started.",
+      "With --files, DIR also has s3-credentials, an AWS credentials file with a key for all buckets.",
       "If a setting fixes the port of a service, the first node gets that port, and the others the next ones.",
       "The environment variable FLOTILLA_NODE_OPTIONS adds JVM options for the nodes. The variables of configuration",
       "keys are only for 'flotilla node'; use -D here."})
@@ -52,6 +54,9 @@ public final class UpCommand implements Callable<Integer> {
   private static final int DEFAULT_ZOOKEEPER_PORT = 2181;
   private static final long MIN_HEAP_MIB = 64;
   private static final Duration LONG = Duration.ofDays(1);
+
+  /** {@code forS3} has the lines that tell how S3 clients connect. */
+  private record Ready(List<LocalNode> nodes, List<String> forS3) {}
 
   @Spec
   private CommandSpec spec;
@@ -75,6 +80,9 @@ public final class UpCommand implements Callable<Integer> {
       description = "like --zookeeper, with this port for the first node and the next ports for the others; 0: off "
           + "(default: as before in DIR, otherwise " + DEFAULT_ZOOKEEPER_PORT + ")")
   private Integer zookeeperPort;
+
+  @Mixin
+  private FileOptions files;
 
   @Option(names = "--groups", paramLabel = "N", defaultValue = "1",
       description = "number of Raft groups g1 to gN of a new cluster, in addition to meta; see 'flotilla shards' (default: 1)")
@@ -109,13 +117,13 @@ public final class UpCommand implements Callable<Integer> {
     LocalCluster cluster = new LocalCluster(data);
     List<LocalNode> toStop = new ArrayList<>();
     try {
-      List<LocalNode> all = cluster.alone(() -> bringUp(cluster, toStop::add));
-      print(all);
+      Ready ready = cluster.alone(() -> bringUp(cluster, toStop::add));
+      print(ready);
       if (!detach) {
         toStop.clear();
-        toStop.addAll(all);
+        toStop.addAll(ready.nodes);
         say("Ctrl-C stops all nodes.");
-        awaitEnds(cluster, all);
+        awaitEnds(cluster, ready.nodes);
       }
       return 0;
     } catch (InterruptedException | ClosedByInterruptException e) {
@@ -132,6 +140,7 @@ public final class UpCommand implements Callable<Integer> {
         httpPort, SettingsReader.MAX_PORT - MAX_NODES);
     require(zookeeperPort == null || (zookeeperPort >= 0 && zookeeperPort <= SettingsReader.MAX_PORT - MAX_NODES),
         "--zookeeper-port = %d: must be from 0 to %d", zookeeperPort, SettingsReader.MAX_PORT - MAX_NODES);
+    files.validate(spec.commandLine(), settings);
     for (String key : settings.keySet()) {
       NodeMain.requireKey(spec.commandLine(), key);
       require(!NodeConfig.isPlanned(key), "-D%s: 'up' sets this key itself, from its other options", key);
@@ -159,7 +168,7 @@ public final class UpCommand implements Callable<Integer> {
     }
   }
 
-  private List<LocalNode> bringUp(LocalCluster cluster, Consumer<LocalNode> onStarted) throws IOException, InterruptedException {
+  private Ready bringUp(LocalCluster cluster, Consumer<LocalNode> onStarted) throws IOException, InterruptedException {
     FolderConversion.obstacle(cluster.folder()).ifPresent(obstacle -> {
       throw new CommandFailedException(obstacle);
     });
@@ -168,6 +177,7 @@ public final class UpCommand implements Callable<Integer> {
       cluster.refuseForeignFiles();
     }
     addZooKeeperPort(before);
+    files.addTo(settings, before);
     List<LocalNode> running = cluster.running();
     running.forEach(node -> say("%s is already running (pid %d, %s)".formatted(node.id(), node.entry().pid(), node.entry().http())));
     SortedSet<String> removed = RemovedNodes.read(cluster.folder());
@@ -175,7 +185,14 @@ public final class UpCommand implements Callable<Integer> {
     checkSettings(cluster.folder(), plan);
     refuseTlsForSome(before, plan, running);
     if (settings.containsKey(ZooKeeperSettings.PORT)) {
-      Ports.requireFreeForZooKeeper(cluster.folder(), plan, plan.nodesWithout(removed), running);
+      Ports.requireFree(Ports.Choice.ZOOKEEPER, cluster.folder(), plan, plan.nodesWithout(removed), running);
+    }
+    boolean hasFiles = FileOptions.areOn(plan);
+    if (hasFiles && before.filter(FileOptions::areOn).isEmpty()) {
+      FileOptions.requireLevel(cluster.folder(), plan);
+    }
+    if (hasFiles) {
+      Ports.requireFree(Ports.Choice.S3, cluster.folder(), plan, plan.nodesWithout(removed), running);
     }
     plan.write(cluster.folder());
     RemovedNodes.write(cluster.folder(), removed);
@@ -192,7 +209,7 @@ public final class UpCommand implements Callable<Integer> {
     List<LocalNode> all = new ClusterStart(cluster, plan, removed, onStarted, spec.commandLine().getErr()).run(running, inDoubt);
     plan.whenFormed().write(cluster.folder());
     requireAccessControl(cluster.folder(), plan, all);
-    return all;
+    return new Ready(all, hasFiles ? new FileStoreStart(cluster.folder(), all, this::say).finish(files.areAskedFor(settings)) : List.of());
   }
 
   /** The plan remembers the port like any other setting. */
@@ -233,7 +250,8 @@ public final class UpCommand implements Callable<Integer> {
     }
   }
 
-  private void print(List<LocalNode> all) throws IOException {
+  private void print(Ready ready) throws IOException {
+    List<LocalNode> all = ready.nodes;
     PrintWriter out = spec.commandLine().getOut();
     if (json) {
       out.println(JSON.writeValueAsString(all.stream().map(LocalNode::entry).toList()));
@@ -247,8 +265,9 @@ public final class UpCommand implements Callable<Integer> {
         .map(node -> node.entry().zookeeper()).filter(address -> !address.isEmpty()).toList();
     if (!addresses.isEmpty()) {
       out.println("ZooKeeper's clients connect to " + String.join(",", addresses));
-      out.flush();
     }
+    ready.forS3.forEach(out::println);
+    out.flush();
     say("Open %s in a browser to see the cluster. Each node serves this console.".formatted(all.getFirst().entry().http()));
   }
 
