@@ -52,7 +52,7 @@ public record Caller(String name, String tokenId, Permissions permissions, Suppl
     return name.isEmpty() ? chosen : UUID.nameUUIDFromBytes((chosen + name).getBytes(StandardCharsets.UTF_8));
   }
 
-  private RefusedException forbidden(String place, String permission) {
+  public RefusedException forbidden(String place, String permission) {
     return Problem.of(Problem.Kind.FORBIDDEN, "%s: %s lacks the permission %s".formatted(place, name, permission)).refused();
   }
 }

@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
 /** The table in {@code access.csv}, and the rules for credentials. */
 @Isolated("all servers of a JVM share the audit log")
 class AccessTest {
-  private static final Map<String, String> ROLES = Map.of("r", "{'read':['a/','tables/a/']}",
-      "w", "{'write':['a/','tables/a/']}", "o", "{'operate':true}", "j", "{'jobs':true}",
+  private static final Map<String, String> ROLES = Map.of("r", "{'read':['a/','tables/a/','s3://b/a/']}",
+      "w", "{'write':['a/','tables/a/','s3://b/a/']}", "o", "{'operate':true}", "j", "{'jobs':true}",
       "J", "{'jobs':true,'write':['a/']}", "admin", "{'admin':true}");
 
   private record Row(String allowed, String method, String path, String body) {}

@@ -25,6 +25,8 @@ import io.flotilla.http.cluster.ConsoleRoutes;
 import io.flotilla.http.cluster.OperationsRoutes;
 import io.flotilla.http.cluster.PlacementRoutes;
 import io.flotilla.http.cluster.UpgradeRoutes;
+import io.flotilla.http.files.BucketRoutes;
+import io.flotilla.http.files.FileStatusRoutes;
 import io.flotilla.http.jobs.JobRoutes;
 import io.flotilla.http.openapi.OpenApiRoutes;
 import io.flotilla.http.server.HttpServer;
@@ -141,6 +143,8 @@ final class TestServer implements AutoCloseable {
             Duration.ofMinutes(1), http.bodies(), Runnable::run).routes(),
         new JobRoutes(jobs, SettingsReader.of(config).absolutePaths("flotilla.mapreduce.folders"), http.bodies()).routes(),
         new BrowseRoutes(new TreeClient(tree, new ClientTime(system, clock)), tree.directory, tree::ports, http.reads()).routes(),
+        new FileStatusRoutes(Optional.empty(), http.reads()).routes(),
+        new BucketRoutes(Optional.empty(), http.reads()).routes(),
         new AccessRoutes(access, new S3KeyClient(meta, access), settings, http.bodies()).routes(),
         logins.routes(),
         new ClusterRoutes(cluster, () -> cluster.standing, http.bodies()).routes(),

@@ -23,7 +23,7 @@ public final class ProgressDisplay implements AutoCloseable {
   private static final long MEBIBYTE = 1 << 20;
 
   /** What a step counts. */
-  public enum Unit { BYTES, KEYS, ZNODES }
+  public enum Unit { BYTES, KEYS, ZNODES, CHUNKS }
 
   private final PrintWriter err;
   private final String step;
@@ -82,7 +82,12 @@ public final class ProgressDisplay implements AutoCloseable {
   }
 
   private String noun() {
-    return unit == Unit.ZNODES ? "znode" : "key";
+    return switch (unit) {
+      case BYTES  -> "byte";
+      case KEYS   -> "key";
+      case ZNODES -> "znode";
+      case CHUNKS -> "chunk";
+    };
   }
 
   private void show() {

@@ -3,6 +3,7 @@ package io.flotilla.cli.files;
 import picocli.CommandLine.Command;
 
 /** {@code flotilla files}: lists its subcommands. */
-@Command(name = "files", description = "Lists, copies and deletes the objects of the file store.",
-    subcommands = {LsCommand.class, CpCommand.class, RmCommand.class, MbCommand.class, RbCommand.class})
+@Command(name = "files", description = "Lists, copies, deletes and checks the objects of the file store.",
+    subcommands = {LsCommand.class, CpCommand.class, RmCommand.class, MbCommand.class, RbCommand.class,
+        StatusCommand.class, CheckCommand.class})
 public final class FilesCommand {}

@@ -1,0 +1,67 @@
+package io.flotilla.cli.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.cli.common.AdminRequests;
+import io.flotilla.cli.common.Endpoints;
+import io.flotilla.cli.common.Endpoints.Request;
+import io.flotilla.cli.common.Quantities;
+import io.flotilla.cli.common.Tables;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code flotilla files status}: the file store in numbers, and each node's part. */
+@Command(name = "status", description = "Shows the objects, and each node's chunks, space, pending copies and scrubbing.")
+final class StatusCommand implements Callable<Integer> {
+  @Mixin
+  private AdminRequests cluster;
+
+  @Override
+  public Integer call() throws IOException {
+    JsonNode status = Endpoints.ok(cluster.sendToNewer(Request.get("/v1/files")));
+    List<String> lines = new ArrayList<>(List.of(namesOf(status), chunksOf(status), "", nodesOf(status).text()));
+    if (CheckResult.sum(status, "unreadablePieces") > 0) {
+      lines.addAll(List.of("", "Some bytes have no good copy on any node that answers. 'flotilla files check' names their objects."));
+    }
+    cluster.print(status, String.join(System.lineSeparator(), lines));
+    return 0;
+  }
+
+  private static String namesOf(JsonNode status) {
+    return "%s with %s in %s; %s".formatted(Quantities.count(status.path("objects").asLong(), "object"),
+        Tables.size(status.path("objectBytes")), Quantities.count(status.path("buckets").asLong(), "bucket"),
+        Quantities.count(status.path("uploads").asLong(), "unfinished upload"));
+  }
+
+  private static String chunksOf(JsonNode status) {
+    return "%s with %s of live data; %s (fewer than %s)".formatted(Quantities.count(status.path("chunks").asLong(), "chunk"),
+        Tables.size(status.path("liveBytes")), Quantities.count(status.path("shortChains").asLong(), "short chain"),
+        Quantities.count(status.path("chainSize").asLong(), "copy", "copies"));
+  }
+
+  private static Tables nodesOf(JsonNode status) {
+    Tables table = new Tables("NODE", "STATE", "CHUNKS", "LIVE", "STORED", "FREE", "PENDING COPIES", "DAMAGED BLOCKS", "SCRUBBING");
+    for (JsonNode node : status.path("nodes")) {
+      JsonNode report = node.path("report");
+      String state = node.path("state").asText() + (node.path("full").asBoolean() ? ", full" : "");
+      table.row(node.path("id").asText(), report.isObject() ? state : state + ", no answer", node.path("chunks"),
+          Tables.size(node.path("liveBytes")), Tables.size(report.path("storedBytes")), Tables.size(report.path("freeBytes")),
+          report.path("pendingCopies").asText("?"), report.path("damagedBlocks").asText("?"),
+          report.isObject() ? scrubbingOf(report) : "?");
+    }
+    return table;
+  }
+
+  private static String scrubbingOf(JsonNode report) {
+    long left = report.path("chunksToScrub").asLong();
+    if (left > 0) {
+      return Quantities.count(left, "chunk") + " left";
+    }
+    return report.path("checking").asBoolean() ? "checking"
+        : Quantities.time(Duration.ofMillis(report.path("sinceScrubMillis").asLong())) + " ago";
+  }
+}

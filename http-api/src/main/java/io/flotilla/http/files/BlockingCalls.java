@@ -1,0 +1,56 @@
+package io.flotilla.http.files;
+
+import io.flotilla.files.table.Refusal;
+import io.flotilla.files.table.StoreException;
+import io.flotilla.http.Answers;
+import io.flotilla.http.Problem;
+import io.flotilla.http.ReadAnswers;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** Runs a limited number of calls of one part of the file store, each on a virtual thread. Thread-safe. */
+final class BlockingCalls<T> {
+  static final int MAX_CALLS = 16;
+
+  private static final Executor THREADS = call -> Thread.ofVirtual().name("files-route").start(call);
+
+  private final Optional<T> part;
+  private final ReadAnswers reads;
+  private final Semaphore permits = new Semaphore(MAX_CALLS);
+
+  BlockingCalls(Optional<T> part, ReadAnswers reads) {
+    this.part = part;
+    this.reads = reads;
+  }
+
+  /** Answers with the call's result as JSON. */
+  CompletionStage<HttpResponse> answer(Function<T, Object> call) {
+    T target = part.orElseThrow(() -> Problem.of(Problem.Kind.NOT_FOUND, "the file store is off on this node; set "
+        + "flotilla.files.enabled = on, or start a local cluster with 'flotilla up --files'").refused());
+    if (!permits.tryAcquire()) {
+      throw Problem.unavailable("overloaded: %d such requests are in progress".formatted(MAX_CALLS), 1).refused();
+    }
+    return CompletableFuture.supplyAsync(() -> {
+      try {
+        return reads.counted(Answers.json(call.apply(target)));
+      } catch (StoreException refused) {
+        return Answers.problem(problemOf(refused));
+      } catch (CancellationException _) {
+        return Answers.problem(Problem.unavailable("the node is stopping", 1));
+      } finally {
+        permits.release();
+      }
+    }, THREADS);
+  }
+
+  private static Problem problemOf(StoreException refused) {
+    boolean isMissing = refused.refusal() == Refusal.NO_SUCH_BUCKET || refused.refusal() == Refusal.NO_SUCH_KEY;
+    return isMissing ? Problem.of(Problem.Kind.NOT_FOUND, refused.getMessage()) : Problem.unavailable(refused.getMessage(), 1);
+  }
+}

@@ -1,0 +1,106 @@
+package io.flotilla.http.files;
+
+import io.flotilla.files.ObjectStore;
+import io.flotilla.files.table.Listing;
+import io.flotilla.files.table.ObjectInfo;
+import io.flotilla.files.table.ObjectName;
+import io.flotilla.files.table.StoredObject;
+import io.flotilla.files.table.TableReply;
+import io.flotilla.http.Call;
+import io.flotilla.http.Need;
+import io.flotilla.http.Problem;
+import io.flotilla.http.QueryParameters;
+import io.flotilla.http.ReadAnswers;
+import io.flotilla.http.Route;
+import io.flotilla.s3.S3Permissions;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** Shows buckets, folders and the details of objects, by the same permissions as the S3 port. */
+public final class BucketRoutes {
+  private static final int DEFAULT_ITEMS = 100;
+
+  private record BucketJson(String name, long createdMillis) {}
+
+  private record BucketsJson(List<BucketJson> buckets) {}
+
+  private record ListedJson(String key, long sizeBytes, long modifiedMillis) {}
+
+  private record FolderJson(List<String> folders, List<ListedJson> objects, Optional<String> next) {}
+
+  private record ObjectJson(String key, long sizeBytes, long modifiedMillis, String etag, int pieces,
+      Map<String, String> checksums, Map<String, String> headers) {}
+
+  private final BlockingCalls<ObjectStore> calls;
+
+  /** {@code store} is empty if the file store is off. */
+  public BucketRoutes(Optional<ObjectStore> store, ReadAnswers reads) {
+    calls = new BlockingCalls<>(store, reads);
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.get("/v1/files/buckets", Need.READ, this::buckets),
+        Route.get("/v1/files/buckets/{bucket}", Need.READ, this::folder),
+        Route.get("/v1/files/buckets/{bucket}/object", Need.READ, this::object));
+  }
+
+  private CompletionStage<HttpResponse> buckets(Call call) {
+    call.query();
+    S3Permissions permissions = new S3Permissions(call.caller().permissions());
+    return calls.answer(store -> new BucketsJson(store.buckets().stream().filter(bucket -> permissions.maySee(bucket.name()))
+        .map(bucket -> new BucketJson(bucket.name(), bucket.createdMillis())).toList()));
+  }
+
+  private CompletionStage<HttpResponse> folder(Call call) {
+    QueryParameters query = call.query("prefix", "after", "limit");
+    String prefix = keyIn(query, "prefix");
+    Listing listing = new Listing(readableBucket(call, prefix), prefix, "/", keyIn(query, "after"),
+        (int) query.number("limit", 1, Listing.MAX_ITEMS).orElse(DEFAULT_ITEMS));
+    return calls.answer(store -> {
+      TableReply.ObjectPage page = store.list(listing);
+      List<ListedJson> objects = page.objects().stream()
+          .map(object -> new ListedJson(object.key(), object.sizeBytes(), object.modifiedMillis())).toList();
+      return new FolderJson(page.commonPrefixes(), objects, page.next());
+    });
+  }
+
+  private CompletionStage<HttpResponse> object(Call call) {
+    String key = keyIn(call.query("key"), "key");
+    if (key.isEmpty()) {
+      throw Problem.badRequest("query parameter key: must be given, and not be empty").refused();
+    }
+    ObjectName name = new ObjectName(readableBucket(call, key), key);
+    return calls.answer(store -> {
+      StoredObject object = store.find(name).object();
+      ObjectInfo info = object.info();
+      return new ObjectJson(key, info.sizeBytes(), info.modifiedMillis(), info.etag(), object.pieces().size(),
+          info.checksum().map(sum -> Map.of(sum.algorithm(), sum.value())).orElse(Map.of()), info.headers());
+    });
+  }
+
+  /** The bucket of the path. Refuses the request unless the caller may read this prefix in it. */
+  private static String readableBucket(Call call, String prefix) {
+    String bucket = call.text("bucket");
+    if (bucket.isEmpty() || bucket.contains("/")) {
+      throw Problem.badRequest("bucket: must be a name without a slash, not '%s'".formatted(bucket)).refused();
+    }
+    if (!new S3Permissions(call.caller().permissions()).mayRead(bucket, prefix)) {
+      throw call.caller().forbidden("bucket", "read for '%s'".formatted(S3Permissions.urlOf(bucket, prefix)));
+    }
+    return bucket;
+  }
+
+  private static String keyIn(QueryParameters query, String name) {
+    String key = query.string(name).orElse("");
+    if (key.indexOf('\0') >= 0 || key.getBytes(StandardCharsets.UTF_8).length > ObjectName.MAX_KEY_BYTES) {
+      throw Problem.badRequest("query parameter %s: must have at most %d bytes of UTF-8, and no NUL"
+          .formatted(name, ObjectName.MAX_KEY_BYTES)).refused();
+    }
+    return key;
+  }
+}

@@ -1,0 +1,57 @@
+package io.flotilla.http.files;
+
+import io.flotilla.files.FileAdmin;
+import io.flotilla.files.chunk.NodeStatus;
+import io.flotilla.http.Call;
+import io.flotilla.http.Need;
+import io.flotilla.http.ReadAnswers;
+import io.flotilla.http.Route;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** Shows the state of the file store on all nodes, and starts a check of all copies. */
+public final class FileStatusRoutes {
+  private static final int MAX_DAMAGED_OBJECTS = 1_000;
+
+  private record NameJson(String bucket, String key) {}
+
+  private record DamagedJson(List<NameJson> objects, boolean more) {}
+
+  private final BlockingCalls<FileAdmin> calls;
+
+  /** {@code admin} is empty if the file store is off. */
+  public FileStatusRoutes(Optional<FileAdmin> admin, ReadAnswers reads) {
+    calls = new BlockingCalls<>(admin, reads);
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.get("/v1/files", Need.OPERATE, this::status),
+        Route.postWithoutBody("/v1/files/check", Need.OPERATE, this::beginCheck),
+        Route.get("/v1/files/damaged", Need.OPERATE, this::damaged));
+  }
+
+  private CompletionStage<HttpResponse> status(Call call) {
+    call.query();
+    return calls.answer(admin -> StatusJson.of(admin.status()));
+  }
+
+  private CompletionStage<HttpResponse> beginCheck(Call call) {
+    call.query();
+    return calls.answer(admin -> StatusJson.of(admin.beginCheck()));
+  }
+
+  private CompletionStage<HttpResponse> damaged(Call call) {
+    call.query();
+    return calls.answer(admin -> {
+      FileAdmin.Status status = admin.status();
+      List<NameJson> names = admin.damagedObjects(status, MAX_DAMAGED_OBJECTS + 1).stream()
+          .map(name -> new NameJson(name.bucket(), name.key())).toList();
+      long pieces = status.nodes().values().stream().mapToLong(node -> node.repairs().unreadablePieces()).sum();
+      return new DamagedJson(names.stream().limit(MAX_DAMAGED_OBJECTS).toList(),
+          names.size() > MAX_DAMAGED_OBJECTS || pieces > NodeStatus.MAX_LISTED_PIECES);
+    });
+  }
+}

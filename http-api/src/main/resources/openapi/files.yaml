@@ -1,0 +1,239 @@
+tags:
+  - name: files
+    description: The state of the file store, and the names in it. Bytes travel only through the S3 port.
+
+paths:
+  /v1/files:
+    get:
+      operationId: getFileStatus
+      tags: [files]
+      summary: Show the file store on all nodes
+      security: [token: [operate]]
+      responses:
+        '200':
+          description: The totals, and the part of each node.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FileStatus'}
+        '404':
+          $ref: '#/components/responses/NotFound'
+          description: The file store is off on this node.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/files/check:
+    post:
+      operationId: beginFileCheck
+      tags: [files]
+      summary: Let all nodes read and repair their copies now
+      description: The check has ended when no report in `GET /v1/files` says `checking`.
+      security: [token: [operate]]
+      responses:
+        '200':
+          description: Each node with a report has begun.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FileStatus'}
+        '404':
+          $ref: '#/components/responses/NotFound'
+          description: The file store is off on this node.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/files/damaged:
+    get:
+      operationId: listDamagedObjects
+      tags: [files]
+      summary: Name the objects that have lost bytes
+      description: It has only the damage that reads, scrubbing or a check have found.
+      security: [token: [operate]]
+      responses:
+        '200':
+          description: The first 1,000 objects.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DamagedObjects'}
+        '404':
+          $ref: '#/components/responses/NotFound'
+          description: The file store is off on this node.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/files/buckets:
+    get:
+      operationId: listBuckets
+      tags: [files]
+      summary: List the buckets in which the caller has a permission
+      security: [token: [read]]
+      responses:
+        '200':
+          description: The buckets, by name.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BucketList'}
+        '404':
+          $ref: '#/components/responses/NotFound'
+          description: The file store is off on this node.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/files/buckets/{bucket}:
+    get:
+      operationId: listBucketFolder
+      tags: [files]
+      summary: List a folder of a bucket
+      security: [token: [read]]
+      parameters:
+        - $ref: '#/components/parameters/Bucket'
+        - name: prefix
+          in: query
+          description: The beginning of the keys. The caller must be permitted to read all of them.
+          schema: {type: string}
+        - name: after
+          in: query
+          description: The `next` of the page before.
+          schema: {type: string}
+        - name: limit
+          in: query
+          description: The most folders and objects of the page.
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+      responses:
+        '200':
+          description: One page, in the order of UTF-8 bytes.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BucketFolder'}
+        '404':
+          $ref: '#/components/responses/NotFound'
+          description: The bucket does not exist, or the file store is off.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/files/buckets/{bucket}/object:
+    get:
+      operationId: getObjectDetails
+      tags: [files]
+      summary: Show the size, ETag and headers of an object
+      security: [token: [read]]
+      parameters:
+        - $ref: '#/components/parameters/Bucket'
+        - name: key
+          in: query
+          required: true
+          description: At most 1,024 bytes of UTF-8.
+          schema: {type: string}
+      responses:
+        '200':
+          description: The object, without its bytes.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ObjectDetails'}
+        '404':
+          $ref: '#/components/responses/NotFound'
+          description: The object does not exist, or the file store is off.
+        default: {$ref: '#/components/responses/Problem'}
+
+components:
+  parameters:
+    Bucket:
+      name: bucket
+      in: path
+      required: true
+      description: The name of the bucket.
+      schema: {type: string}
+
+  schemas:
+    FileStatus:
+      type: object
+      required: [buckets, objects, objectBytes, uploads, chunks, liveBytes, chainSize, shortChains, nodes]
+      properties:
+        buckets: {type: integer, format: int64}
+        objects: {type: integer, format: int64}
+        objectBytes: {type: integer, format: int64, description: The sum of the sizes of all objects.}
+        uploads: {type: integer, format: int64, description: Multipart uploads in progress.}
+        chunks: {type: integer, format: int64}
+        liveBytes: {type: integer, format: int64, description: Bytes that are named or held. Shared bytes count once.}
+        chainSize: {type: integer, description: The copies that a chunk should have.}
+        shortChains: {type: integer, format: int64, description: Chunks with fewer members. A silent node is still a member.}
+        nodes:
+          type: array
+          items: {$ref: '#/components/schemas/FileNode'}
+    FileNode:
+      type: object
+      required: [id, state, incarnation, chunks, liveBytes, capacityBytes, full, report]
+      properties:
+        id: {type: string}
+        state: {type: string, description: 'One of active, paused, draining and lost.'}
+        incarnation: {type: string, description: It changes with each start of the node.}
+        chunks: {type: integer, format: int64, description: The chunks in whose chain the node is.}
+        liveBytes: {type: integer, format: int64}
+        capacityBytes: {type: integer, format: int64, description: The size of its disk.}
+        full: {type: boolean, description: Whether it refuses new chunks.}
+        report: {$ref: '#/components/schemas/FileNodeReport'}
+    FileNodeReport:
+      type: [object, 'null']
+      description: Null if the node has not answered.
+      required: [knownPorts, freeBytes, files, storedBytes, pendingCopies, copiedBytes, damagedBlocks, unreadablePieces,
+        sinceRoundMillis, checking, chunksToScrub, sinceScrubMillis]
+      properties:
+        knownPorts: {type: array, items: {type: string}, description: The nodes whose chunk ports it knows.}
+        freeBytes: {type: integer, format: int64}
+        files: {type: integer, format: int64, description: The chunks on its disk.}
+        storedBytes: {type: integer, format: int64, description: 'Their size, with dead pieces.'}
+        pendingCopies: {type: integer, format: int64, description: The chunks that it must still rebuild.}
+        copiedBytes: {type: integer, format: int64, description: Written to rebuild chunks since its start.}
+        damagedBlocks: {type: integer, format: int64, description: Found on its disk since its start.}
+        unreadablePieces: {type: integer, format: int64, description: Pieces for which it finds no good copy.}
+        sinceRoundMillis: {type: integer, format: int64, description: Since its last round ended.}
+        checking: {type: boolean, description: 'Whether a check is running, or damage awaits its first repair.'}
+        chunksToScrub: {type: integer, format: int64, description: What the current pass must still read.}
+        sinceScrubMillis: {type: integer, format: int64, description: Since its last pass ended.}
+    DamagedObjects:
+      type: object
+      required: [objects, more]
+      properties:
+        objects:
+          type: array
+          items: {$ref: '#/components/schemas/DamagedObject'}
+        more: {type: boolean, description: Whether the list may be incomplete.}
+    DamagedObject:
+      type: object
+      required: [bucket, key]
+      properties:
+        bucket: {type: string}
+        key: {type: string}
+    BucketList:
+      type: object
+      required: [buckets]
+      properties:
+        buckets:
+          type: array
+          items: {$ref: '#/components/schemas/BucketInfo'}
+    BucketInfo:
+      type: object
+      required: [name, createdMillis]
+      properties:
+        name: {type: string}
+        createdMillis: {type: integer, format: int64, description: Since 1970.}
+    BucketFolder:
+      type: object
+      required: [folders, objects, next]
+      properties:
+        folders: {type: array, items: {type: string}, description: Whole prefixes that end with a slash.}
+        objects:
+          type: array
+          items: {$ref: '#/components/schemas/ListedObject'}
+        next: {type: [string, 'null'], description: Null on the last page.}
+    ListedObject:
+      type: object
+      required: [key, sizeBytes, modifiedMillis]
+      properties:
+        key: {type: string}
+        sizeBytes: {type: integer, format: int64}
+        modifiedMillis: {type: integer, format: int64, description: Since 1970.}
+    ObjectDetails:
+      type: object
+      required: [key, sizeBytes, modifiedMillis, etag, pieces, checksums, headers]
+      properties:
+        key: {type: string}
+        sizeBytes: {type: integer, format: int64}
+        modifiedMillis: {type: integer, format: int64, description: Since 1970.}
+        etag: {type: string, description: Without quotation marks.}
+        pieces: {type: integer}
+        checksums: {type: object, additionalProperties: {type: string}, description: By algorithm.}
+        headers: {type: object, additionalProperties: {type: string}, description: The stored headers.}
