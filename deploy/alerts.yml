@@ -41,3 +41,27 @@ groups:
         for: 3h
         labels: { severity: warning }
         annotations: { summary: "A change has been waiting for hours. 'flotilla balance' shows the reason." }
+      - alert: FlotillaFilesHaveTooFewCopies
+        expr: max(flotilla_files_short_chains) > 0
+        for: 1h
+        labels: { severity: warning }
+        annotations: { summary: "Some chunks have had too few copies for an hour. See 'flotilla files status'." }
+      - alert: FlotillaDiskDamagesFiles
+        expr: increase(flotilla_files_damaged_blocks_total[1h]) > 0
+        labels: { severity: warning }
+        annotations: { summary: "{{ $labels.instance }} has found damaged blocks. Check its disk, and run 'flotilla files check'." }
+      - alert: FlotillaFilesAreUnreadable
+        expr: max(flotilla_files_unreadable_pieces) > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations: { summary: "Some bytes have no good copy on any node that answers. 'flotilla files check' names their objects." }
+      - alert: FlotillaFileRepairsAreStuck
+        expr: flotilla_files_round_age_seconds > 600
+        for: 5m
+        labels: { severity: warning }
+        annotations: { summary: "{{ $labels.instance }} neither repairs chunks nor reclaims space. See its log and its /readyz." }
+      - alert: FlotillaScrubbingIsLate
+        expr: flotilla_files_scrub_age_seconds > 28 * 24 * 3600
+        for: 1h
+        labels: { severity: warning }
+        annotations: { summary: "{{ $labels.instance }} has not read all its chunks for 28 days. See its log, and run 'flotilla files check'." }
