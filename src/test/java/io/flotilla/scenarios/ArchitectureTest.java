@@ -33,6 +33,8 @@ class ArchitectureTest {
       .layer("simulation").definedBy("io.flotilla.simulation..")
       .layer("mapreduce").definedBy("io.flotilla.mapreduce..")
       .layer("zookeeper").definedBy("io.flotilla.zookeeper..")
+      .layer("s3").definedBy("io.flotilla.s3..")
+      .layer("file-store").definedBy("io.flotilla.files..")
       .layer("kv-service").definedBy("io.flotilla.kv..")
       .layer("cluster").definedBy("io.flotilla.cluster..")
       .layer("actors").definedBy("io.flotilla.raft..")
@@ -47,12 +49,14 @@ class ArchitectureTest {
       .whereLayer("simulation").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("mapreduce").mayOnlyBeAccessedByLayers("http-api", "simulation")
       .whereLayer("zookeeper").mayOnlyBeAccessedByLayers("cli", "convert", "http-api", "backup", "simulation")
+      .whereLayer("s3").mayOnlyBeAccessedByLayers("cli", "http-api")
+      .whereLayer("file-store").mayOnlyBeAccessedByLayers("cli", "http-api", "s3", "simulation")
       .whereLayer("kv-service").mayOnlyBeAccessedByLayers("cli", "convert", "http-api", "backup", "benchmarks", "simulation", "mapreduce",
           "embedded")
       .whereLayer("cluster").mayOnlyBeAccessedByLayers("convert", "http-api", "backup", "simulation", "mapreduce", "kv-service", "embedded",
-          "zookeeper")
+          "zookeeper", "file-store", "s3")
       .whereLayer("actors").mayOnlyBeAccessedByLayers("convert", "http-api", "simulation", "mapreduce", "kv-service", "cluster", "embedded",
-          "zookeeper");
+          "zookeeper", "file-store");
 
   @ArchTest
   static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.flotilla.(**)").should().beFreeOfCycles()

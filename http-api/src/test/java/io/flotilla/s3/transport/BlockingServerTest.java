@@ -4,11 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.net.ConnectionLimit;
+import io.flotilla.node.Authority;
+import io.flotilla.tls.TlsFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,9 +20,11 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import javax.net.SocketFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,10 +37,11 @@ class BlockingServerTest {
 
   private final List<Socket> sockets = new ArrayList<>();
   private final CompletableFuture<IOException> failure = new CompletableFuture<>();
+  private Optional<TlsFiles> tls = Optional.empty();
   private BlockingServer server;
 
   private void start(Duration silenceTimeout) throws IOException {
-    server = new BlockingServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(),
+    server = new BlockingServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), tls,
         new ConnectionLimit("test", () -> 2, System::nanoTime), silenceTimeout, exchange -> {
           try {
             handle(exchange);
@@ -68,7 +74,8 @@ class BlockingServerTest {
   }
 
   private Socket connect(String text) throws IOException {
-    sockets.add(new Socket(InetAddress.getLoopbackAddress(), server.port()));
+    SocketFactory factory = tls.isPresent() ? tls.get().context().getSocketFactory() : SocketFactory.getDefault();
+    sockets.add(factory.createSocket(InetAddress.getLoopbackAddress(), server.port()));
     return send(sockets.getLast(), text);
   }
 
@@ -113,6 +120,11 @@ class BlockingServerTest {
   @Test
   void aLargeBodyPassesInBothDirections() throws IOException {
     start(LONG);
+
+    echoLargeBody();
+  }
+
+  private void echoLargeBody() throws IOException {
     byte[] bytes = new byte[20_000_001];
     new SplittableRandom(1).nextBytes(bytes);
     Socket socket = connect("PUT / HTTP/1.1\nContent-Length: 20000001\n\n");
@@ -125,12 +137,26 @@ class BlockingServerTest {
   @Test
   void aRefusalComesWithoutContinueAndSurvivesTheUnreadBody() throws IOException {
     start(LONG);
+
+    sendRefusedBody();
+  }
+
+  private void sendRefusedBody() throws IOException {
     Socket socket = connect("PUT /refuse HTTP/1.1\nExpect: 100-continue\nContent-Length: " + (32 << 20) + "\n\n");
     for (int sent = 0; sent < 32; sent++) {
       socket.getOutputStream().write(MEBIBYTE);
     }
 
     expectRefusal(socket);
+  }
+
+  @Test
+  void tlsCarriesLargeBodiesAndEarlyRefusals(@TempDir Path folder) throws Exception {
+    tls = Optional.of(new TlsFiles(Authority.create(folder).issue("node", "node")));
+    start(LONG);
+
+    echoLargeBody();
+    sendRefusedBody();
   }
 
   static Stream<String> malformedHeaders() {

@@ -1,0 +1,83 @@
+package io.flotilla.scenarios.files;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.HexFormat;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import software.amazon.awssdk.core.ResponseBytes;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.EncodingType;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.model.S3Object;
+import software.amazon.awssdk.utils.Md5Utils;
+
+/** Gives each test an empty bucket, and clients of two nodes. {@link S3Test} runs the subclasses. */
+abstract class BucketFixture {
+  static final int MIN_PART_BYTES = 5 << 20;
+
+  private static final AtomicInteger BUCKETS = new AtomicInteger();
+
+  final FilesCluster cluster;
+  final String bucket = "bucket-" + BUCKETS.incrementAndGet();
+  final S3Client s3;
+  /** Reads go to another node than writes. */
+  final S3Client other;
+
+  BucketFixture(FilesCluster cluster) {
+    this.cluster = cluster;
+    s3 = cluster.client("n1");
+    other = cluster.client("n2");
+  }
+
+  @BeforeEach
+  void createBucket() {
+    s3.createBucket(request -> request.bucket(bucket));
+  }
+
+  @AfterEach
+  void closeClients() {
+    s3.close();
+    other.close();
+  }
+
+  /** Returns the ETag. */
+  String put(String key, String text) {
+    return s3.putObject(request -> request.bucket(bucket).key(key), RequestBody.fromString(text)).eTag();
+  }
+
+  ResponseBytes<GetObjectResponse> get(String key) {
+    return other.getObjectAsBytes(request -> request.bucket(bucket).key(key));
+  }
+
+  String text(String key) {
+    return get(key).asUtf8String();
+  }
+
+  List<String> keys() {
+    return other.listObjectsV2Paginator(request -> request.bucket(bucket).encodingType(EncodingType.URL))
+        .contents().stream().map(S3Object::key).toList();
+  }
+
+  static byte[] randomBytes(int length) {
+    byte[] bytes = new byte[length];
+    new SplittableRandom(length).nextBytes(bytes);
+    return bytes;
+  }
+
+  static String md5(byte[] bytes) {
+    return HexFormat.of().formatHex(Md5Utils.computeMD5Hash(bytes));
+  }
+
+  /** {@code expected} is the status, and the code if the response has a body. */
+  static void assertRefused(String expected, Runnable call) {
+    assertThatThrownBy(call::run).isInstanceOfSatisfying(S3Exception.class,
+        refusal -> assertThat(refusal.statusCode() + " " + refusal.awsErrorDetails().errorCode()).as("%s", refusal).startsWith(expected));
+  }
+}

@@ -1,0 +1,69 @@
+package io.flotilla.scenarios.files;
+
+import io.flotilla.scenarios.cluster.LocalCluster;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The S3 interface on one cluster of three nodes, which all groups of cases share. */
+@Tag("slow")
+class S3Test {
+  @TempDir
+  static Path folder;
+  private static FilesCluster shared;
+
+  @BeforeAll
+  static void start() {
+    shared = FilesCluster.start(folder.resolve("data"), 3, LocalCluster.PATIENT, "flotilla.files.s3.silence-timeout=8 s");
+  }
+
+  @AfterAll
+  static void stop() {
+    shared.close();
+  }
+
+  @Nested
+  class SingleObjects extends ObjectCases {
+    SingleObjects() {
+      super(shared);
+    }
+  }
+
+  @Nested
+  class Listings extends ListingCases {
+    Listings() {
+      super(shared);
+    }
+  }
+
+  @Nested
+  class Uploads extends UploadCases {
+    Uploads() {
+      super(shared);
+    }
+  }
+
+  @Nested
+  class Access extends AccessCases {
+    Access() {
+      super(shared);
+    }
+  }
+
+  @Nested
+  class BadInput extends BadInputCases {
+    BadInput() {
+      super(shared);
+    }
+  }
+
+  @Nested
+  class Tours extends TourCases {
+    Tours() {
+      super(shared);
+    }
+  }
+}

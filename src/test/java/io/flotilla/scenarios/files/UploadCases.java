@@ -1,0 +1,97 @@
+package io.flotilla.scenarios.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.CommonPrefix;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+
+/** Multipart uploads, through the AWS SDK. */
+abstract class UploadCases extends BucketFixture {
+  UploadCases(FilesCluster cluster) {
+    super(cluster);
+  }
+
+  @Test
+  void partsFromAnyNodeAndFromCopiesFormOneObject() {
+    byte[] first = randomBytes(MIN_PART_BYTES);
+    byte[] last = "234".getBytes(UTF_8);
+    put("source", "0123456789");
+    String id = begin("a");
+    String copied = s3.uploadPartCopy(request -> request.sourceBucket(bucket).sourceKey("source").copySourceRange("bytes=2-4")
+        .destinationBucket(bucket).destinationKey("a").uploadId(id).partNumber(10_000)).copyPartResult().eTag();
+    upload(id, 1, randomBytes(3));
+    upload(id, 2, randomBytes(4));
+    List<CompletedPart> parts = List.of(upload(id, 1, first), part(10_000, copied));
+    assertThat(s3.listPartsPaginator(request -> request.bucket(bucket).key("a").uploadId(id).maxParts(2)).parts())
+        .map(part -> part.size().intValue()).containsExactly(MIN_PART_BYTES, 4, 3);
+
+    String etag = complete(id, parts);
+
+    assertThat(etag).isEqualTo("\"%s-2\"", md5(HexFormat.of().parseHex(md5(first) + md5(last))));
+    assertThat(complete(id, parts)).as("a repeated completion").isEqualTo(etag);
+    assertThat(get("a").asByteArray()).isEqualTo(ByteBuffer.allocate(MIN_PART_BYTES + 3).put(first).put(last).array());
+    assertThat(get("a").response().contentType()).isEqualTo("video/mp4");
+  }
+
+  @Test
+  void aRefusedCompletionLeavesTheUploadAndTheObject() {
+    put("a", "old");
+    String id = begin("a");
+    CompletedPart one = upload(id, 1, randomBytes(MIN_PART_BYTES - 1));
+    CompletedPart two = upload(id, 2, "new".getBytes(UTF_8));
+
+    assertRefused("400 EntityTooSmall", () -> complete(id, List.of(one, two)));
+    assertRefused("400 InvalidPartOrder", () -> complete(id, List.of(two, one)));
+    assertRefused("400 InvalidPart", () -> complete(id, List.of(part(1, two.eTag()))));
+    assertRefused("400 InvalidPart", () -> complete(id, List.of(part(3, "no ETag"))));
+    assertRefused("400 MalformedXML", () -> complete(id, List.of()));
+    assertRefused("400 InvalidArgument", () -> upload(id, 10_001, randomBytes(1)));
+    assertRefused("412", () -> s3.completeMultipartUpload(request -> request.bucket(bucket).key("a").uploadId(id).ifNoneMatch("*")
+        .multipartUpload(upload -> upload.parts(two))));
+
+    assertThat(text("a")).isEqualTo("old");
+    complete(id, List.of(two));
+    assertThat(text("a")).isEqualTo("new");
+  }
+
+  @Test
+  void uploadsAreListedUntilTheyAreAborted() {
+    List<String> ids = Stream.of("a", "a", "a", "b/1", "b/2", "c").map(this::begin).toList();
+
+    s3.abortMultipartUpload(request -> request.bucket(bucket).key("a").uploadId(ids.getFirst()));
+
+    assertThat(other.listMultipartUploadsPaginator(request -> request.bucket(bucket).maxUploads(1)).uploads())
+        .map(upload -> upload.uploadId()).isEqualTo(ids.subList(1, ids.size()));
+    var grouped = other.listMultipartUploadsPaginator(request -> request.bucket(bucket).delimiter("/").maxUploads(1));
+    assertThat(grouped.uploads()).map(upload -> upload.key()).containsExactly("a", "a", "c");
+    assertThat(grouped.commonPrefixes()).map(CommonPrefix::prefix).containsExactly("b/");
+    for (String id : List.of(ids.getFirst(), ids.getLast(), "nonsense")) {
+      assertRefused("404 NoSuchUpload", () -> upload(id, 1, randomBytes(1)));
+    }
+  }
+
+  private String begin(String key) {
+    return s3.createMultipartUpload(request -> request.bucket(bucket).key(key).contentType("video/mp4")).uploadId();
+  }
+
+  private CompletedPart upload(String id, int number, byte[] bytes) {
+    return part(number,
+        other.uploadPart(request -> request.bucket(bucket).key("a").uploadId(id).partNumber(number), RequestBody.fromBytes(bytes)).eTag());
+  }
+
+  private static CompletedPart part(int number, String etag) {
+    return CompletedPart.builder().partNumber(number).eTag(etag).build();
+  }
+
+  private String complete(String id, List<CompletedPart> parts) {
+    return s3.completeMultipartUpload(request -> request.bucket(bucket).key("a").uploadId(id).multipartUpload(upload -> upload.parts(parts)))
+        .eTag();
+  }
+}
