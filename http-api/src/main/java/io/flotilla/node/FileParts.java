@@ -16,7 +16,12 @@ import io.flotilla.files.process.ProcessThreads;
 import io.flotilla.files.process.SocketNetwork;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.HttpSettings;
+import io.flotilla.http.Route;
 import io.flotilla.http.access.S3Access;
+import io.flotilla.http.files.BucketRoutes;
+import io.flotilla.http.files.FileStatusRoutes;
+import io.flotilla.metrics.FileGauges;
+import io.flotilla.metrics.S3Metrics;
 import io.flotilla.os.OpenFiles;
 import io.flotilla.persistence.rocksdb.PersistenceSettings;
 import io.flotilla.s3.S3Events;
@@ -33,6 +38,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The file store on a real node: its folder, the chunk port beside that of remoting, and the S3 port beside that of HTTP. */
 final class FileParts implements ServiceParts {
@@ -76,13 +82,21 @@ final class FileParts implements ServiceParts {
   @Override
   public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
     if (s3.isEmpty()) {
-      return new Started(List.of(new FilesOff(node, settings)), List.of());
+      return new Started(List.of(new FilesOff(node, settings)), routesOf(Optional.empty(), http));
     }
     S3KeyClient keys = new S3KeyClient(node.groups(), new AccessClient(node.groups()));
     keys.follow(node.time());
     S3Access access = new S3Access(keys);
     FileService files = FileService.start(node, node.groups(), openPlatform(node.self()), settings);
-    return new Started(List.of(files, access, openS3Port(files, access, (_, _, _) -> { })), List.of());
+    S3Port port = openS3Port(files, access, new S3Metrics(metrics));
+    return new Started(List.of(files, access, port), routesOf(Optional.of(files), http), new FileGauges(metrics, files.admin()));
+  }
+
+  /** Without the store, the routes say how to turn it on. */
+  private static List<Route> routesOf(Optional<FileService> files, HttpContext http) {
+    return Stream.of(
+        new FileStatusRoutes(files.map(FileService::admin), http.reads()).routes(),
+        new BucketRoutes(files.map(FileService::objects), http.reads()).routes()).flatMap(List::stream).toList();
   }
 
   /** The node stops only the services that it has received. Without this stop, the store would live on in an application's JVM. */
