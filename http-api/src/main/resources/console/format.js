@@ -38,6 +38,7 @@ export function millisOf(time) {
 
 /** The local time of day, such as 14:05:09. */
 export const timeOfDay = millis => new Date(millis).toLocaleTimeString('en-GB');
+export const dateAndTime = millis => new Date(millis).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'medium' });
 
 /** Orders ids by their numbers, so that n2 comes before n10. */
 export const byNumber = new Intl.Collator('en', { numeric: true }).compare;

@@ -6,13 +6,14 @@
 import { get, send } from './api.js';
 import { button } from './controls.js';
 import { html, show } from './dom.js';
+import { files } from './files.js';
 import { sortedById } from './format.js';
 import { jobs } from './jobs.js';
 import { keys } from './keys.js';
 import { locks } from './locks.js';
 import { login } from './login.js';
 import { overview } from './overview.js';
-import { isAdmin, mayOperate, mayReadKeys, mayReadTables, mayRunJobs } from './rights.js';
+import { isAdmin, mayOperate, mayReadFiles, mayReadKeys, mayReadTables, mayRunJobs } from './rights.js';
 import { shards } from './shards.js';
 import { tables } from './tables.js';
 import { theatre } from './theatre.js';
@@ -25,6 +26,7 @@ const SCREENS = [
   { name: 'overview', title: 'Overview', open: overview, isFor: () => true },
   { name: 'keys', title: 'Keys', open: keys, isFor: mayReadKeys },
   { name: 'tables', title: 'Tables', open: tables, isFor: mayReadTables },
+  { name: 'files', title: 'Files', open: files, isFor: session => mayReadFiles(session) || mayOperate(session) },
   { name: 'shards', title: 'Shards', open: shards, isFor: mayOperate },
   { name: 'jobs', title: 'Jobs', open: jobs, isFor: mayRunJobs },
   { name: 'locks', title: 'Locks', open: locks, isFor: session => mayReadKeys(session) || mayOperate(session) },

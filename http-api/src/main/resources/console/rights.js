@@ -21,6 +21,10 @@ export const mayReadKeys = session => readablePrefixes(session).length > 0;
 export const namedTables = session =>
   readablePrefixes(session).flatMap(prefix => prefix.match(/^tables\/([a-z0-9_-]{1,64})\/?$/)?.[1] ?? []);
 export const mayReadTables = session => mayRead(session, 'tables/') || namedTables(session).length > 0;
+/** Only prefixes that begin with s3:// count for files. @type {(session: Session) => string[]} */
+export const filePrefixes = session => session.admin ? ['s3://']
+  : [...new Set([...session.read, ...session.write])].filter(prefix => prefix.startsWith('s3://')).sort();
+export const mayReadFiles = session => filePrefixes(session).length > 0;
 export const mayOperate = session => session.admin || session.operate;
 export const mayRunJobs = session => session.admin || session.jobs;
 export const isAdmin = session => session.admin;

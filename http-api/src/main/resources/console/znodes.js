@@ -3,7 +3,7 @@
 import { get, link, query, request, unlessMissing } from './api.js';
 import { button, field, form } from './controls.js';
 import { html } from './dom.js';
-import { bytes, count, duration, textOf } from './format.js';
+import { bytes, count, dateAndTime, duration, textOf } from './format.js';
 import { icon } from './icons.js';
 import { preview, viewsOf } from './value.js';
 import { badge, card, empty, facts, keyText, long, marked, note, numeric, orProblem, table } from './widgets.js';
@@ -100,10 +100,9 @@ function znodePanel(path, refresh) {
 
 /** With the names that zkCli prints. */
 function statCard({ kind, stat }) {
-  const time = millis => new Date(millis).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'medium' });
   const owner = marked('key', stat.ephemeralOwner);
   return card({ title: 'Stat' },
-    facts({ ctime: time(stat.ctime), mtime: time(stat.mtime) }),
+    facts({ ctime: dateAndTime(stat.ctime), mtime: dateAndTime(stat.mtime) }),
     facts({
       cZxid: marked('key', stat.czxid),
       mZxid: marked('key', stat.mzxid),

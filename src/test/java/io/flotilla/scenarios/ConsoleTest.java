@@ -200,7 +200,9 @@ class ConsoleTest {
 
   @Test
   @Order(4)
-  void theScreenOfZooKeeperSaysHowToTurnItOn() throws IOException {
+  void theScreensOfServicesSayHowToTurnThemOn() throws IOException {
+    open("files");
+    browser.awaitText("The file store is off on this node Set flotilla.files.enabled = on");
     open("zookeeper");
     browser.awaitText("flotilla.zookeeper.port = 2181");
     browser.check("zookeeper-off");
@@ -236,6 +238,7 @@ class ConsoleTest {
       browser.check("few-rights");
       Map.of("overview", "Nodes by zone", "locks", "No lock is held", "keys?prefix=", "You may not read all keys",
           "jobs", "Jobs The name shop has no permission", "shards", "Shards The name shop has no permission",
+          "files", "Files The name shop has no permission",
           "zookeeper", "ZooKeeper The name shop has no permission").forEach((screen, text) -> {
             open(screen);
             browser.awaitText(text);

@@ -10,6 +10,8 @@ import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.scenarios.cluster.Await;
+import io.flotilla.scenarios.cluster.LocalCluster;
+import io.flotilla.scenarios.files.FilesCluster;
 import io.flotilla.scenarios.zookeeper.ZooKeeperCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,10 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
-/** The screen for ZooKeeper in a real browser. {@link ConsoleTest} has it without the port, and without permission. */
+/** The screens for ZooKeeper and files in a real browser. {@link ConsoleTest} has them turned off, and without permission. */
 @Timeout(600)
 @Tag("slow")
-class ZooKeeperConsoleTest {
+class ServicesConsoleTest {
   private static final String STRANGE_NAME = "<img src=x>#?&+%\u202e" + "k".repeat(300);
 
   @AutoClose
@@ -37,7 +39,8 @@ class ZooKeeperConsoleTest {
 
   @Test
   void anAdministratorFindsWhatAClientHasStored(@TempDir Path folder) throws Exception {
-    try (ZooKeeperCluster cluster = ZooKeeperCluster.start(folder.resolve(".flotilla"), 2)) {
+    String s3Port = "--s3-port=" + LocalCluster.freePorts(2);
+    try (ZooKeeperCluster cluster = ZooKeeperCluster.start(folder.resolve(".flotilla"), 2, "--files", s3Port)) {
       ZooKeeper client = cluster.connect();
       try {
         fill(client);
@@ -50,6 +53,8 @@ class ZooKeeperConsoleTest {
       } finally {
         client.close();
       }
+      new FilesScreenTour(browser, new FilesCluster(cluster.nodes())).run();
+      browser.press("ZooKeeper");
       browser.press("Sessions");
       browser.awaitText("No sessions");
       cluster.nodes().kill("n2");
