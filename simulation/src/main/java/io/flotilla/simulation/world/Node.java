@@ -10,6 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -38,6 +39,8 @@ public final class Node {
   private final IdentityHashMap<ActorRef<?>, ActorRef<Object>> returnPaths = new IdentityHashMap<>();
   private MessageGate gate = MessageGate.OPEN;
   private BiPredicate<Node, Object> behindGate = (_, _) -> true;
+  private final List<Runnable> crashActions = new ArrayList<>();
+  private CompletableFuture<Void> resumed = CompletableFuture.completedFuture(null);
   private boolean up;
   private int incarnation;
   private int messagesToCrash = NEVER;
@@ -153,6 +156,14 @@ public final class Node {
     }
     services.clear();
     returnPaths.clear();
+    resumed.complete(null);
+    crashActions.forEach(Runnable::run);
+    crashActions.clear();
+  }
+
+  /** Runs the action at the next crash. For the parts of a program that are no actors. */
+  public void onCrash(Runnable action) {
+    crashActions.add(action);
   }
 
   private void startAgain() {
@@ -174,11 +185,22 @@ public final class Node {
   public void pause() {
     world.event("pause %s", this);
     world.kernel().pause(roots);
+    if (up && resumed.isDone()) {
+      resumed = new CompletableFuture<>();
+    }
   }
 
   public void resume() {
     world.event("resume %s", this);
     world.kernel().resume(roots);
+    resumed.complete(null);
+  }
+
+  /** Lets the calling fiber wait while the node is paused. */
+  public void awaitResume() {
+    while (!resumed.isDone()) {
+      world.kernel().await(resumed);
+    }
   }
 
   // Network

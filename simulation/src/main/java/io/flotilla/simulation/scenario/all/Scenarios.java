@@ -16,6 +16,7 @@ import io.flotilla.simulation.scenario.cluster.RestScenarios;
 import io.flotilla.simulation.scenario.cluster.ShardScenarios;
 import io.flotilla.simulation.scenario.cluster.UpgradeScenarios;
 import io.flotilla.simulation.scenario.coordination.CoordinationScenarios;
+import io.flotilla.simulation.scenario.files.FileScenarios;
 import io.flotilla.simulation.scenario.kv.ExactlyOnceScenarios;
 import io.flotilla.simulation.scenario.kv.FullDiskScenarios;
 import io.flotilla.simulation.scenario.kv.KvServerScenarios;
@@ -72,7 +73,7 @@ public final class Scenarios {
       SpillScenarios.all(), ClusterSpillScenarios.all(),
       BackupScenarios.all(), RestoreScenarios.all(),
       List.of(AccessScenario.scenario(), Playground.scenario(), SalvageScenario.scenario()), AddScenarios.all(),
-      CacheScenarios.all(), ZooKeeperScenarios.all(), TableScenarios.all())
+      CacheScenarios.all(), ZooKeeperScenarios.all(), TableScenarios.all(), FileScenarios.all())
       .flatMap(List::stream).toList();
 
   private Scenarios() {}

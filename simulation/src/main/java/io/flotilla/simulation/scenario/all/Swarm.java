@@ -11,6 +11,7 @@ import io.flotilla.simulation.scenario.cache.CacheSwarm;
 import io.flotilla.simulation.scenario.cluster.PlacementSwarm;
 import io.flotilla.simulation.scenario.cluster.ShardSwarm;
 import io.flotilla.simulation.scenario.coordination.CoordinationScenarios;
+import io.flotilla.simulation.scenario.files.FileScenarios;
 import io.flotilla.simulation.scenario.table.TableScenarios;
 import io.flotilla.simulation.scenario.transaction.AddSwarm;
 import io.flotilla.simulation.scenario.transaction.RangeSwarm;
@@ -50,7 +51,7 @@ public final class Swarm {
   private static List<Scenario> inMemory() {
     return List.of(raft(), store(), shards(), PlacementSwarm.scenario(), CoordinationScenarios.swarm(), TransactionSwarm.scenario(),
         BackupSwarm.backups(), BackupSwarm.restores(), AddSwarm.scenario(), CacheSwarm.scenario(), ZooKeeperScenarios.swarm(),
-        RangeSwarm.scenario(), TableScenarios.swarm());
+        RangeSwarm.scenario(), TableScenarios.swarm(), FileScenarios.swarm());
   }
 
   /** A Raft group with clients that propose and read. */

@@ -3,6 +3,7 @@ package io.flotilla.simulation.scenario.zookeeper;
 import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.simulation.cluster.MachineSnapshots;
 import io.flotilla.simulation.cluster.ObservedMachine;
 import io.flotilla.simulation.law.LawBroken;
 import io.flotilla.simulation.world.World;
@@ -10,10 +11,6 @@ import io.flotilla.zookeeper.tree.TreeCommand;
 import io.flotilla.zookeeper.tree.TreeQuery;
 import io.flotilla.zookeeper.tree.TreeReply;
 import io.flotilla.zookeeper.tree.TreeStateMachine;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -72,25 +69,11 @@ final class ObservedTree extends ObservedMachine {
 
   private StateMachine restoredCopy() {
     StateMachine copy = new TreeStateMachine(0);
-    try {
-      copy.restore(new ByteArrayInputStream(snapshotOf(this)));
-    } catch (IOException malformed) {
-      throw new UncheckedIOException(malformed);
-    }
+    MachineSnapshots.copy(this, copy);
     return copy;
   }
 
   private static State stateOf(StateMachine tree) {
-    return new State(Arrays.hashCode(snapshotOf(tree)), tree.sizeBytes(), tree.alarm().map(StateMachine.Alarm::timeMillis));
-  }
-
-  private static byte[] snapshotOf(StateMachine tree) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try {
-      tree.snapshot().writeTo(bytes);
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-    return bytes.toByteArray();
+    return new State(Arrays.hashCode(MachineSnapshots.of(tree)), tree.sizeBytes(), tree.alarm().map(StateMachine.Alarm::timeMillis));
   }
 }

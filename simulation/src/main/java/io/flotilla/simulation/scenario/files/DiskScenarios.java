@@ -1,0 +1,89 @@
+package io.flotilla.simulation.scenario.files;
+
+import static io.flotilla.simulation.law.LawBroken.require;
+
+import io.flotilla.files.table.Piece;
+import io.flotilla.files.table.Refusal;
+import io.flotilla.simulation.world.Node;
+import io.flotilla.simulation.world.World;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+
+/** Disks that rot, fill up, or belong to another cluster. */
+final class DiskScenarios {
+  private static final String TABLE_ID = "table-id";
+
+  private DiskScenarios() {}
+
+  /** Each member of an open chunk loses another piece. Readers or the scrubbing find that. In some runs, a piece then loses all copies. */
+  static void blocksRot(World world) {
+    boolean isScrubbing = world.random().nextBoolean();
+    FileStory story = new FileStory(world, new FileStory.Stage(3, 0, isScrubbing ? "flotilla.files.scrub-interval = 1 s" : ""));
+    Node writer = story.anyNode();
+    List<Piece> pieces = story.running().stream().map(node -> story.put(writer, node.id(), 100)).toList();
+    for (int i = 0; i < pieces.size(); i++) {
+      story.disk(story.running().get(i)).rot(pieces.get(i));
+    }
+    if (!isScrubbing) {
+      story.running().forEach(story::readAll);
+    }
+    story.end();
+    story.answerOf(story.begin(writer, story.newPut("later", 100))); // The writer may not know yet that the repair has sealed its chunk.
+    if (story.variant(4) == 0) {
+      loseAllCopies(story, "n1", pieces.getFirst());
+    }
+    story.end();
+  }
+
+  private static void loseAllCopies(FileStory story, String key, Piece piece) {
+    story.running().forEach(node -> story.disk(node).rot(piece));
+    story.expectRefusal(story.begin(story.anyNode(), new Call.Get(key, 0)), Refusal.UNREADABLE);
+    story.expect(() -> story.on(story.anyNode(), service -> service.admin().damagedObjects(service.admin().status(), 10))
+        .equals(List.of(Call.nameOf(key))), "the damaged object is not reported");
+    story.delete(key);
+  }
+
+  /** Writes go on with two members, and are refused with one. A full node still serves reads, and reclaims space. */
+  static void disksFill(World world) {
+    FileStory story = new FileStory(world);
+    List<Node> nodes = new ArrayList<>(story.running());
+    Collections.shuffle(nodes, world.random());
+    story.put(nodes.getLast(), "kept", 100);
+    Piece dead = story.put(nodes.getLast(), "dead", FileStory.CHUNK_BYTES);
+    story.delete("dead");
+    story.disk(nodes.get(0)).become(SimulatedDisk.State.FULL);
+    story.put(story.anyNode(), "two copies", FileStory.CHUNK_BYTES);
+    SimulatedDisk nearlyFull = story.disk(nodes.get(1));
+    nearlyFull.become(SimulatedDisk.State.NEARLY_FULL);
+    story.expectRefusal(story.begin(story.anyNode(), story.newPut("refused", 100)), Refusal.FULL);
+    story.readAll(nodes.get(0));
+    story.expect(() -> !nearlyFull.hasDurably(dead), "a full node does not reclaim space");
+    nodes.forEach(node -> story.disk(node).become(SimulatedDisk.State.HEALTHY));
+    story.end();
+  }
+
+  /** A node's folder has the id of another table, and a file that this table would call garbage. */
+  static void foreignFolder(World world) {
+    FileStory story = new FileStory(world);
+    Node node = story.anyNode();
+    SimulatedDisk disk = story.disk(node);
+    story.put(node, "kept", FileStory.CHUNK_BYTES);
+    Piece dead = story.put(node, "dead", FileStory.CHUNK_BYTES);
+    story.delete("dead");
+    node.crash();
+    String ownId = disk.readNote(TABLE_ID).orElseThrow();
+    disk.writeNote(TABLE_ID, new UUID(0, 0).toString());
+    story.expect(() -> story.laws.chunks().size() == 1, "a chunk without live pieces stays in the table");
+    node.start();
+    story.expect(() -> !disk.hasDurably(dead) || story.service(node).whyNotReady().toString().contains(ownId), "the node gives no reason");
+    world.advance(Duration.ofSeconds(1));
+    require(disk.hasDurably(dead), "Foreign files stay", "%s has deleted a file of another table", node);
+    story.expectRefusal(story.begin(node, new Call.Get("kept", 0)), Refusal.UNAVAILABLE);
+    story.expectRefusal(story.begin(node, story.newPut("refused", 100)), Refusal.UNAVAILABLE);
+    disk.writeNote(TABLE_ID, ownId);
+    story.end();
+  }
+}

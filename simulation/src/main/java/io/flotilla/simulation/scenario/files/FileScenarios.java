@@ -1,0 +1,27 @@
+package io.flotilla.simulation.scenario.files;
+
+import io.flotilla.simulation.scenario.Scenario;
+import java.util.List;
+
+/** The scenarios of the file store. */
+public final class FileScenarios {
+  private FileScenarios() {}
+
+  public static List<Scenario> all() {
+    return List.of(
+        new Scenario("FS1", "FailureInPut", WriteScenarios::failureInPut),
+        new Scenario("FS2", "PutAfterSeal", WriteScenarios::putAfterSeal),
+        new Scenario("FS3", "SlowReadOfDeletedObject", WriteScenarios::slowRead),
+        new Scenario("FS4", "UploadsAndConditions", WriteScenarios::uploadsAndConditions),
+        new Scenario("FS5", "LateJoinOfChain", ChainScenarios::lateJoin),
+        new Scenario("FS6", "WipeDuringDrain", ChainScenarios::wipeDuringDrain),
+        new Scenario("FS7", "ChunksAfterJoinAndLoss", ChainScenarios::joinAndLoss),
+        new Scenario("FS8", "BlocksRot", DiskScenarios::blocksRot),
+        new Scenario("FS9", "ChunkDisksFill", DiskScenarios::disksFill),
+        new Scenario("FS10", "ForeignChunkFolder", DiskScenarios::foreignFolder));
+  }
+
+  public static Scenario swarm() {
+    return new Scenario("SWARM14", "Files", world -> new FileSwarm(world).play());
+  }
+}

@@ -1,0 +1,270 @@
+package io.flotilla.simulation.scenario.files;
+
+import static io.flotilla.simulation.law.LawBroken.require;
+
+import com.typesafe.config.ConfigFactory;
+import io.flotilla.cluster.admin.ClusterAdmin;
+import io.flotilla.cluster.admin.PlacementAdmin;
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.Service;
+import io.flotilla.cluster.planner.ChunkMeter;
+import io.flotilla.files.FileService;
+import io.flotilla.files.node.FileSettings;
+import io.flotilla.files.node.Roster;
+import io.flotilla.files.node.TableClient;
+import io.flotilla.files.platform.FilePlatform;
+import io.flotilla.files.table.Condition;
+import io.flotilla.files.table.Listing;
+import io.flotilla.files.table.Piece;
+import io.flotilla.files.table.Refusal;
+import io.flotilla.files.table.TableCommand;
+import io.flotilla.files.table.TableReply;
+import io.flotilla.simulation.cluster.ClusterSimulation;
+import io.flotilla.simulation.world.Node;
+import io.flotilla.simulation.world.World;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** A cluster whose nodes all have the file store, with its clients and its laws. The nodes n1 to n3 found it, and it has one bucket. */
+final class FileStory {
+  static final String PROGRESS = "Progress";
+  static final int CHUNK_BYTES = 1024;
+  static final Duration HOLD_TIME = Duration.ofSeconds(3);
+  static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final int FOUNDERS = 3;
+  private static final Duration POLL = Duration.ofMillis(50);
+  private static final String CONFIG = """
+      flotilla.files { chunk-size = %d, hold-time = %d s, reserve = %d, buffer-size = 4 MiB }
+      flotilla.files { member-timeout = 300 ms, request-timeout = 5 s, upload-lifetime = 2 s }
+      flotilla.raft.heartbeat-interval = 100 ms
+      """.formatted(CHUNK_BYTES, HOLD_TIME.toSeconds(), SimulatedDisk.RESERVE_BYTES);
+
+  /** {@code spares} are not started. {@code config} has lines of {@code application.conf}. The nodes get the zones in turn. */
+  record Stage(int nodes, int spares, String config, List<String> zones) {
+    Stage(int nodes, int spares, String config) {
+      this(nodes, spares, config, List.of(""));
+    }
+  }
+
+  /** A node since its latest start. */
+  private record Started(SimulatedThreads threads, SimulatedPort port, FileService service) {}
+
+  final World world;
+  final ClusterSimulation cluster;
+  final ChunkLaws laws;
+  final History history;
+  final LateCommands late;
+  private final LatestTable table;
+  private final SortedMap<String, SimulatedDisk> disks = new TreeMap<>();
+  private final Map<String, Started> started = new HashMap<>();
+
+  FileStory(World world) {
+    this(world, new Stage(FOUNDERS, 0, ""));
+  }
+
+  FileStory(World world, Stage stage) {
+    this.world = world;
+    history = new History(world);
+    table = new LatestTable(world, this::onApplied);
+    laws = new ChunkLaws(world, table, disks);
+    String config = CONFIG + stage.config;
+    FileSettings settings = FileSettings.from(ConfigFactory.parseString(config).withFallback(world.kernel().system().settings().config()));
+    cluster = ClusterSimulation.of(world, FOUNDERS, stage.nodes + stage.spares - FOUNDERS).config(config)
+        .zones(stage.zones.toArray(String[]::new)).with(context -> startService(context, settings));
+    late = new LateCommands(() -> cluster.groups(anyNode().id()));
+    world.nodes().forEach(node -> disks.put(node.id(), new SimulatedDisk(node, chunk -> laws.checkCopy(node.id(), chunk))));
+    world.nodes().stream().limit(stage.nodes).forEach(Node::start);
+    awaitReady();
+    on(anyNode(), service -> {
+      service.objects().createBucket(Call.BUCKET);
+      return Call.BUCKET;
+    });
+  }
+
+  private Service startService(NodeContext context, FileSettings settings) {
+    Node node = world.node(context.self().id());
+    SimulatedThreads threads = new SimulatedThreads(node);
+    SimulatedPort port = new SimulatedPort(threads, host -> started.get(host).port);
+    FilePlatform platform =
+        new FilePlatform(threads, disk(node), port, () -> Instant.ofEpochMilli(node.clock().millis()), node + "." + node.incarnation());
+    FileService service = FileService.start(context, late.before(context.groups()), platform, settings);
+    node.onCrash(disk(node)::losePower);
+    started.put(node.id(), new Started(threads, port, service));
+    return new ObservedService(service, table);
+  }
+
+  private record ObservedService(FileService real, LatestTable table) implements Service {
+    @Override
+    public Map<String, MachineFactory> kinds() {
+      return Map.of(TableClient.KIND, (_, _) -> table.newReplica());
+    }
+
+    @Override
+    public SortedSet<String> wantedGroups() {
+      return real.wantedGroups();
+    }
+
+    @Override
+    public Optional<ChunkMeter> chunkMeter() {
+      return real.chunkMeter();
+    }
+  }
+
+  private void onApplied(TableCommand command, TableReply reply) {
+    if (history.onApplied(command, reply)) {
+      laws.onNamesChanged(history.model().keySet());
+    }
+    laws.onApplied();
+  }
+
+  // Nodes
+
+  List<Node> running() {
+    return world.nodes().stream().filter(Node::isUp).toList();
+  }
+
+  Node anyNode() {
+    return anyOf(running());
+  }
+
+  <T> T anyOf(List<T> all) {
+    return all.get(world.random().nextInt(all.size()));
+  }
+
+  /** Consecutive seeds take the variants in turn. Seed 1 takes variant 0. */
+  int variant(int count) {
+    return Math.floorMod(world.seed() - 1, count);
+  }
+
+  SimulatedDisk disk(Node node) {
+    return disks.get(node.id());
+  }
+
+  FileService service(Node node) {
+    return started.get(node.id()).service;
+  }
+
+  void resetLinks(Node node) {
+    world.event("reset the chunk connections of %s", node);
+    started.get(node.id()).port.close();
+  }
+
+  boolean isMember(Node node) {
+    return laws.chunks().stream().anyMatch(chunk -> chunk.chain().contains(node.id()));
+  }
+
+  /** Repeats an operator's request until it is done. */
+  void operate(Function<PlacementAdmin, CompletionStage<ClusterAdmin.AdminReply>> request) {
+    cluster.expectDone(LIMIT, () -> request.apply(cluster.placement(anyNode().id())));
+  }
+
+  /** Runs blocking code in a thread of the node, and waits for it. */
+  <T> T on(Node node, Function<FileService, T> work) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    started.get(node.id()).threads.start("operator", () -> result.complete(work.apply(service(node))));
+    return world.kernel().await(result);
+  }
+
+  // Calls
+
+  Call.Put newPut(String key, int length) {
+    return new Call.Put(key, Body.random(world.random(), length), Condition.NONE);
+  }
+
+  /** The client waits for {@code delay} in the middle of its call. If the node crashes, the outcome is unknown. */
+  History.Entry begin(Node node, Call call, Duration delay) {
+    History.Entry entry = history.begin(call);
+    SimulatedThreads threads = started.get(node.id()).threads;
+    Call.Client client = new Call.Client(service(node).objects(), entry.tag, () -> threads.sleep(delay));
+    threads.start(entry.tag, () -> entry.end(Answer.of(() -> call.run(client))));
+    node.onCrash(() -> entry.end(Answer.UNKNOWN));
+    return entry;
+  }
+
+  History.Entry begin(Node node, Call call) {
+    return begin(node, call, Duration.ZERO);
+  }
+
+  Answer answerOf(History.Entry entry) {
+    require(world.kernel().until(entry.answer::isDone, LIMIT), PROGRESS, "%s does not end", entry.call);
+    return entry.answer.join();
+  }
+
+  void expectSuccess(History.Entry entry) {
+    require(answerOf(entry) instanceof Answer.Returned, PROGRESS, "%s ends with %s", entry.call, answerOf(entry));
+  }
+
+  void expectRefusal(History.Entry entry, Refusal refusal) {
+    require(answerOf(entry).equals(new Answer.Refused(refusal)), PROGRESS, "%s ends with %s, not %s", entry.call, answerOf(entry), refusal);
+  }
+
+  void call(Node node, Call call) {
+    expectSuccess(begin(node, call));
+  }
+
+  /** Returns the object's first piece. */
+  Piece put(Node node, String key, int length) {
+    call(node, newPut(key, length));
+    return table.piecesOf(key).getFirst();
+  }
+
+  void delete(String key) {
+    call(anyNode(), new Call.Delete(key, Condition.NONE));
+  }
+
+  void readAll(Node node) {
+    call(node, new Call.ListPage(new Listing(Call.BUCKET, "", "", "", Listing.MAX_ITEMS)));
+    history.model().keySet().forEach(key -> call(node, new Call.Get(key, 0)));
+  }
+
+  // Time
+
+  void expect(BooleanSupplier condition, String otherwise) {
+    awaitNo(() -> condition.getAsBoolean() ? Optional.empty() : Optional.of(otherwise), PROGRESS);
+  }
+
+  private void awaitNo(Supplier<Optional<String>> obstacle, String law) {
+    long untilNanos = world.nowNanos() + LIMIT.toNanos();
+    for (Optional<String> found = obstacle.get(); found.isPresent(); found = obstacle.get()) {
+      require(world.nowNanos() < untilNanos, law, "%s", found.get());
+      world.advance(POLL);
+    }
+  }
+
+  /** Waits until all running nodes are ready, and have the same roster. */
+  void awaitReady() {
+    expect(() -> rosterOf(running().getFirst()).isPresent() && running().stream().map(this::rosterOf).distinct().count() == 1,
+        "the nodes do not become ready");
+  }
+
+  Optional<Roster> rosterOf(Node node) {
+    return service(node).admin().roster();
+  }
+
+  /** Call this when the faults have ended. The rounds must put everything in order, and each object must be readable. */
+  void end() {
+    expect(history::isIdle, "a call does not end");
+    awaitReady();
+    Node witness = anyNode();
+    awaitNo(() -> rosterOf(witness).filter(this::isCurrent).map(laws::remainingWork).orElse(Optional.of("the roster is outdated")),
+        "Tidy at rest");
+    readAll(witness);
+  }
+
+  private boolean isCurrent(Roster roster) {
+    return roster.sites().values().stream()
+        .allMatch(site -> !site.announcement().isFull() && site.state() == cluster.registry().nodes().get(site.node()).state());
+  }
+}

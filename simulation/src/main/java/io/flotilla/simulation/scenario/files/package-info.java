@@ -1,0 +1,8 @@
+/**
+ * The file store in the simulation. Its real blocking code runs in fibers, on {@code SimulatedThreads}, {@code SimulatedDisk} and
+ * {@code SimulatedPort}.
+ *
+ * <p>Begin with {@code FileStory}, which builds the cluster. {@code LatestTable} follows the log. {@code ChunkLaws} compares it with
+ * the disks, and {@code History} compares each {@code Call} with a sorted map. A new kind of call needs only a new record there.
+ */
+package io.flotilla.simulation.scenario.files;
