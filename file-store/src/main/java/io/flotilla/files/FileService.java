@@ -64,7 +64,7 @@ public final class FileService implements Service {
     while (node.presence().whyNotReady().isPresent()) {
       node.threads().sleep(START_PAUSE);
       if (context.directory().latest().members().containsKey(TableClient.GROUP)) {
-        FileNode.attempt("announcement", node.presence()::refresh);
+        node.attempt("announcement", node.presence()::refresh);
       }
     }
     node.platform().network().serve(new ChunkServer(node.chains(), admin::onProbe)::serve);

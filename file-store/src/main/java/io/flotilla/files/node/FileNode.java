@@ -76,7 +76,7 @@ public record FileNode(FileSettings settings, Chains chains, TableClient table, 
   }
 
   /** Logs a failure instead of throwing it. */
-  public static void attempt(String name, Chore chore) {
+  public void attempt(String name, Chore chore) {
     try {
       chore.run();
     } catch (CancellationException stopping) {
@@ -86,7 +86,7 @@ public record FileNode(FileSettings settings, Chains chains, TableClient table, 
     } catch (IOException failure) {
       LOG.warn("The file store's {} failed, and will be repeated: {}", name, failure.toString());
     } catch (RuntimeException bug) {
-      LOG.error("The file store's {} failed", name, bug);
+      threads().reportBug(name, bug);
     }
   }
 }

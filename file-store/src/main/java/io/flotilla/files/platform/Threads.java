@@ -17,6 +17,9 @@ public interface Threads {
     var _ = await(new CompletableFuture<>(), time);
   }
 
+  /** A process logs the bug and goes on. A simulation ends its run. */
+  void reportBug(String work, RuntimeException bug);
+
   /** A monotonic clock. */
   long nanos();
 

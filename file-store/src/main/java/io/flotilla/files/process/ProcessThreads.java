@@ -29,15 +29,20 @@ public final class ProcessThreads implements Threads {
     }
   }
 
-  private static void run(String name, Runnable work) {
+  private void run(String name, Runnable work) {
     Thread.currentThread().setName("files: " + name);
     try {
       work.run();
     } catch (CancellationException _) {
       // The node is stopping.
     } catch (RuntimeException bug) {
-      LOG.error("The file store's thread '{}' failed", name, bug);
+      reportBug("thread '%s'".formatted(name), bug);
     }
+  }
+
+  @Override
+  public void reportBug(String work, RuntimeException bug) {
+    LOG.error("The file store's {} failed", work, bug);
   }
 
   @Override

@@ -82,7 +82,7 @@ public final class Rounds {
     harmless.removeAll(found.keySet());
     node.local().suspects().removeAll(harmless);
     for (long id : garbage.headSet(page.upToId(), true)) {
-      FileNode.attempt("deletion of chunk " + id, () -> files.delete(id));
+      node.attempt("deletion of chunk " + id, () -> files.delete(id));
     }
     fileCount = files.count();
     storedBytes = bytes;

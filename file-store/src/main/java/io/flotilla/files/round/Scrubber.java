@@ -96,7 +96,7 @@ public final class Scrubber {
   /** A full disk does not stop the pass. */
   private void moveTo(ScrubPosition next) {
     position = Optional.of(next);
-    FileNode.attempt("note of the scrubbing's position", () -> next.write(node.disk()));
+    node.attempt("note of the scrubbing's position", () -> next.write(node.disk()));
   }
 
   private boolean isCheckRequested() {

@@ -51,6 +51,11 @@ final class SimulatedThreads implements Threads {
   }
 
   @Override
+  public void reportBug(String work, RuntimeException bug) {
+    node.world().fail(bug);
+  }
+
+  @Override
   public long nanos() {
     return kernel.nowNanos();
   }
