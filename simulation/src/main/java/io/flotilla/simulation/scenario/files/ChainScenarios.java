@@ -21,8 +21,8 @@ final class ChainScenarios {
    * its {@code Seal}, or just before. Then the node gets room, and is wanted again.
    */
   static void lateJoin(World world) {
-    FileStory story = new FileStory(world, new FileStory.Stage(3, 1, ""));
-    Piece piece = story.put(story.anyNode(), "a", FileStory.CHUNK_BYTES);
+    FileStory story = new FileStory(world, Stage.SINGLE_TABLE.withSpare().withConfig("flotilla.cluster.balance = on"));
+    Piece piece = story.put(story.anyNode(), "a", Stage.CHUNK_BYTES);
     Node joiner = world.node("n4");
     SimulatedDisk disk = story.disk(joiner);
     story.late.hold(TableCommand.Join.class);
@@ -38,21 +38,21 @@ final class ChainScenarios {
     (story.variant(2) == 0 ? order : order.reversed()).forEach(type -> world.kernel().await(story.late.release(type)));
     disk.become(SimulatedDisk.State.HEALTHY);
     story.end();
-    world.advance(Duration.ofSeconds(1)); // A deletion that was put off would now destroy a member's copy.
+    world.advance(story.settings.roundPause().multipliedBy(3)); // A deletion that was put off would now destroy a member's copy.
   }
 
   /** The wiped disk is that of the draining node, of another member, or of a node that is joining. */
   static void wipeDuringDrain(World world) {
-    FileStory story = new FileStory(world, new FileStory.Stage(4, 0, "flotilla.files.repair-rate = 2 KiB"));
+    FileStory story = new FileStory(world, Stage.SINGLE_TABLE.withNodes(4).withConfig("flotilla.files.repair-rate = 8 KiB"));
     fill(story);
-    Node leaving = story.anyNode();
+    Node leaving = world.node("n4");
     Node wiped = story.anyNode();
     story.cluster.placement(leaving.id()).drain(leaving.id(), Duration.ZERO);
-    world.advance(Duration.ofMillis(world.random().nextInt(1_500)));
+    world.advance(Duration.ofMillis(world.random().nextInt(400)));
     wiped.crash();
     story.disk(wiped).wipe();
     wiped.start();
-    story.operate(admin -> admin.drain(leaving.id(), FileStory.HOLD_TIME));
+    story.operate(admin -> admin.drain(leaving.id(), story.settings.holdTime()));
     require(!story.isMember(leaving), "Drained nodes are in no chain", "%s is drained, but the chunks are %s", leaving, story.laws.chunks());
     story.end();
   }
@@ -60,14 +60,14 @@ final class ChainScenarios {
   /** Without balancing, a new node gets chunks only once the other node of its zone is lost. With it, the node gets them at once. */
   static void joinAndLoss(World world) {
     FileStory story = new FileStory(world,
-        new FileStory.Stage(3, 1, "flotilla.cluster { balance = off, repair-after = 2 s }", List.of("a", "b", "c")));
+        Stage.SINGLE_TABLE.withSpare().withZones(List.of("a", "b", "c", "b")).withConfig("flotilla.cluster.repair-after = 1 s"));
     fill(story);
-    Node old = world.node("n1");
+    Node old = world.node("n2");
     Node joiner = world.node("n4");
     story.disk(joiner).becomeHuge();
     joiner.start();
     story.awaitReady();
-    world.advance(Duration.ofSeconds(1));
+    world.advance(story.settings.roundPause().multipliedBy(3));
     require(!story.isMember(joiner), PLACEMENT, "chunks move although the balancing is off");
     if (story.variant(2) == 0) {
       old.crash();
@@ -77,10 +77,10 @@ final class ChainScenarios {
     }
     story.end();
     story.laws.chunks().forEach(chunk ->
-        require(Set.copyOf(chunk.chain()).equals(Set.of("n2", "n3", "n4")), PLACEMENT, "%s is not in all zones", chunk));
+        require(Set.copyOf(chunk.chain()).equals(Set.of("n1", "n3", "n4")), PLACEMENT, "%s is not in all zones", chunk));
   }
 
   private static void fill(FileStory story) {
-    List.of("a", "b", "c", "d").forEach(key -> story.put(story.anyNode(), key, FileStory.CHUNK_BYTES));
+    List.of("a", "b", "c", "d").forEach(key -> story.put(story.anyNode(), key, Stage.CHUNK_BYTES));
   }
 }

@@ -6,7 +6,6 @@ import io.flotilla.files.table.Piece;
 import io.flotilla.files.table.Refusal;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,7 +20,7 @@ final class DiskScenarios {
   /** Each member of an open chunk loses another piece. Readers or the scrubbing find that. In some runs, a piece then loses all copies. */
   static void blocksRot(World world) {
     boolean isScrubbing = world.random().nextBoolean();
-    FileStory story = new FileStory(world, new FileStory.Stage(3, 0, isScrubbing ? "flotilla.files.scrub-interval = 1 s" : ""));
+    FileStory story = new FileStory(world, Stage.SINGLE_TABLE.withConfig(isScrubbing ? "flotilla.files.scrub-interval = 1 s" : ""));
     Node writer = story.anyNode();
     List<Piece> pieces = story.running().stream().map(node -> story.put(writer, node.id(), 100)).toList();
     for (int i = 0; i < pieces.size(); i++) {
@@ -48,14 +47,14 @@ final class DiskScenarios {
 
   /** Writes go on with two members, and are refused with one. A full node still serves reads, and reclaims space. */
   static void disksFill(World world) {
-    FileStory story = new FileStory(world);
+    FileStory story = new FileStory(world, Stage.SINGLE_TABLE);
     List<Node> nodes = new ArrayList<>(story.running());
     Collections.shuffle(nodes, world.random());
     story.put(nodes.getLast(), "kept", 100);
-    Piece dead = story.put(nodes.getLast(), "dead", FileStory.CHUNK_BYTES);
+    Piece dead = story.put(nodes.getLast(), "dead", Stage.CHUNK_BYTES);
     story.delete("dead");
     story.disk(nodes.get(0)).become(SimulatedDisk.State.FULL);
-    story.put(story.anyNode(), "two copies", FileStory.CHUNK_BYTES);
+    story.put(story.anyNode(), "two copies", Stage.CHUNK_BYTES);
     SimulatedDisk nearlyFull = story.disk(nodes.get(1));
     nearlyFull.become(SimulatedDisk.State.NEARLY_FULL);
     story.expectRefusal(story.begin(story.anyNode(), story.newPut("refused", 100)), Refusal.FULL);
@@ -67,11 +66,11 @@ final class DiskScenarios {
 
   /** A node's folder has the id of another table, and a file that this table would call garbage. */
   static void foreignFolder(World world) {
-    FileStory story = new FileStory(world);
-    Node node = story.anyNode();
+    FileStory story = new FileStory(world, Stage.SINGLE_TABLE);
+    Node node = world.node("n2");
     SimulatedDisk disk = story.disk(node);
-    story.put(node, "kept", FileStory.CHUNK_BYTES);
-    Piece dead = story.put(node, "dead", FileStory.CHUNK_BYTES);
+    story.put(node, "kept", Stage.CHUNK_BYTES);
+    Piece dead = story.put(node, "dead", Stage.CHUNK_BYTES);
     story.delete("dead");
     node.crash();
     String ownId = disk.readNote(TABLE_ID).orElseThrow();
@@ -79,7 +78,7 @@ final class DiskScenarios {
     story.expect(() -> story.laws.chunks().size() == 1, "a chunk without live pieces stays in the table");
     node.start();
     story.expect(() -> !disk.hasDurably(dead) || story.service(node).whyNotReady().toString().contains(ownId), "the node gives no reason");
-    world.advance(Duration.ofSeconds(1));
+    world.advance(story.settings.roundPause().multipliedBy(2));
     require(disk.hasDurably(dead), "Foreign files stay", "%s has deleted a file of another table", node);
     story.expectRefusal(story.begin(node, new Call.Get("kept", 0)), Refusal.UNAVAILABLE);
     story.expectRefusal(story.begin(node, story.newPut("refused", 100)), Refusal.UNAVAILABLE);

@@ -37,32 +37,18 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** A cluster whose nodes all have the file store, with its clients and its laws. The nodes n1 to n3 found it, and it has one bucket. */
+/** A cluster whose nodes all have the file store, with its clients and its laws. It has one bucket. */
 final class FileStory {
   static final String PROGRESS = "Progress";
-  static final int CHUNK_BYTES = 1024;
-  static final Duration HOLD_TIME = Duration.ofSeconds(3);
   static final Duration LIMIT = Duration.ofSeconds(90);
-  private static final int FOUNDERS = 3;
   private static final Duration POLL = Duration.ofMillis(50);
-  private static final String CONFIG = """
-      flotilla.files { chunk-size = %d, hold-time = %d s, reserve = %d, buffer-size = 4 MiB }
-      flotilla.files { member-timeout = 300 ms, request-timeout = 5 s, upload-lifetime = 2 s }
-      flotilla.raft.heartbeat-interval = 100 ms
-      """.formatted(CHUNK_BYTES, HOLD_TIME.toSeconds(), SimulatedDisk.RESERVE_BYTES);
-
-  /** {@code spares} are not started. {@code config} has lines of {@code application.conf}. The nodes get the zones in turn. */
-  record Stage(int nodes, int spares, String config, List<String> zones) {
-    Stage(int nodes, int spares, String config) {
-      this(nodes, spares, config, List.of(""));
-    }
-  }
 
   /** A node since its latest start. */
   private record Started(SimulatedThreads threads, SimulatedPort port, FileService service) {}
 
   final World world;
   final ClusterSimulation cluster;
+  final FileSettings settings;
   final ChunkLaws laws;
   final History history;
   final LateCommands late;
@@ -70,22 +56,19 @@ final class FileStory {
   private final SortedMap<String, SimulatedDisk> disks = new TreeMap<>();
   private final Map<String, Started> started = new HashMap<>();
 
-  FileStory(World world) {
-    this(world, new Stage(FOUNDERS, 0, ""));
-  }
-
   FileStory(World world, Stage stage) {
     this.world = world;
     history = new History(world);
     table = new LatestTable(world, this::onApplied);
     laws = new ChunkLaws(world, table, disks);
-    String config = CONFIG + stage.config;
-    FileSettings settings = FileSettings.from(ConfigFactory.parseString(config).withFallback(world.kernel().system().settings().config()));
-    cluster = ClusterSimulation.of(world, FOUNDERS, stage.nodes + stage.spares - FOUNDERS).config(config)
-        .zones(stage.zones.toArray(String[]::new)).with(context -> startService(context, settings));
+    settings = FileSettings.from(ConfigFactory.parseString(stage.config()).withFallback(world.kernel().system().settings().config()));
+    cluster = ClusterSimulation.of(world, stage.replicas(), stage.nodes() + stage.spares() - stage.replicas()).config(stage.config())
+        .zones(stage.zones().toArray(String[]::new)).with(this::startService);
     late = new LateCommands(() -> cluster.groups(anyNode().id()));
     world.nodes().forEach(node -> disks.put(node.id(), new SimulatedDisk(node, chunk -> laws.checkCopy(node.id(), chunk))));
-    world.nodes().stream().limit(stage.nodes).forEach(Node::start);
+    world.nodes().stream().limit(stage.replicas()).forEach(Node::start);
+    expect(() -> cluster.registry().groups().containsKey(TableClient.GROUP), "the table gets no group");
+    world.nodes().stream().limit(stage.nodes()).skip(stage.replicas()).forEach(Node::start);
     awaitReady();
     on(anyNode(), service -> {
       service.objects().createBucket(Call.BUCKET);
@@ -93,7 +76,7 @@ final class FileStory {
     });
   }
 
-  private Service startService(NodeContext context, FileSettings settings) {
+  private Service startService(NodeContext context) {
     Node node = world.node(context.self().id());
     SimulatedThreads threads = new SimulatedThreads(node);
     SimulatedPort port = new SimulatedPort(threads, host -> started.get(host).port);

@@ -39,7 +39,8 @@ final class FileSwarm {
     random = world.newRandom();
     String config = "flotilla.raft { snapshot-after-entries = %d, retain-log-size = 0 }, flotilla.files.chunk-size = %d KiB"
         .formatted(10 + random.nextInt(100), random.nextInt(4) == 0 ? 400 : 1);
-    story = new FileStory(world, new FileStory.Stage(3 + random.nextInt(3), 0, config, List.of("a", "b", "c").subList(random.nextInt(3), 3)));
+    List<String> zones = List.of("a", "b", "c").subList(random.nextInt(3), 3);
+    story = new FileStory(world, Stage.REPLICATED.withNodes(3 + random.nextInt(3)).withZones(zones).withConfig(config));
     unlucky = story.anyNode();
     keys = KEYS.subList(0, 2 + random.nextInt(KEYS.size() - 1));
   }
@@ -82,7 +83,7 @@ final class FileSwarm {
     return switch (random.nextInt(40)) {
       case 0 -> 0;
       case 1 -> Piece.BLOCK_BYTES * random.nextInt(1, 10) + random.nextInt(-1, 2);
-      default -> random.nextInt(FileStory.CHUNK_BYTES);
+      default -> random.nextInt(Stage.CHUNK_BYTES);
     };
   }
 
@@ -151,6 +152,6 @@ final class FileSwarm {
 
   /** Sometimes longer than a hold. */
   private Duration anyTime() {
-    return Duration.ofMillis(random.nextLong(random.nextInt(4) == 0 ? FileStory.HOLD_TIME.plusSeconds(2).toMillis() : 1_000));
+    return Duration.ofMillis(random.nextLong(random.nextInt(4) == 0 ? story.settings.holdTime().plusSeconds(2).toMillis() : 1_000));
   }
 }

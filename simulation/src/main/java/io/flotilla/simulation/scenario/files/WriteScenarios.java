@@ -26,7 +26,8 @@ final class WriteScenarios {
 
   /** The fault comes before, between or during the syncs of two runs. Unless it stops the writer, the client must not notice it. */
   static void failureInPut(World world) {
-    FileStory story = new FileStory(world, new FileStory.Stage(3 + world.random().nextInt(2), 0, "flotilla.files.chunk-size = 1 MiB"));
+    FileStory story = new FileStory(world,
+        Stage.REPLICATED.withNodes(3 + world.random().nextInt(2)).withConfig("flotilla.files.chunk-size = 1 MiB"));
     Node writer = story.anyNode();
     History.Entry put = story.begin(writer, story.newPut("large", Blocks.RUN_BYTES + 100), Duration.ofMillis(30));
     require(world.kernel().until(() -> !story.laws.chunks().isEmpty(), FileStory.LIMIT), FileStory.PROGRESS, "no chunk is opened");
@@ -66,7 +67,7 @@ final class WriteScenarios {
 
   /** One late {@code Put} finds its chunk sealed. The chunk of the other has even left the table. */
   static void putAfterSeal(World world) {
-    FileStory story = new FileStory(world);
+    FileStory story = new FileStory(world, Stage.SINGLE_TABLE);
     Node writer = world.node("n1");
     Piece earlier = story.put(writer, "earlier", 100);
     story.late.hold(TableCommand.Put.class);
@@ -83,13 +84,13 @@ final class WriteScenarios {
 
   /** A read outlasts its object, the hold of the deletion, and the compaction of its chunk. A copy outlasts its source. */
   static void slowRead(World world) {
-    FileStory story = new FileStory(world);
+    FileStory story = new FileStory(world, Stage.SINGLE_TABLE);
     Node writer = story.anyNode();
     story.put(writer, "read", 100);
     story.put(writer, "source", 100);
-    Piece filler = story.put(writer, "filler", FileStory.CHUNK_BYTES);
+    Piece filler = story.put(writer, "filler", Stage.CHUNK_BYTES);
     story.call(story.anyNode(), new Call.Copy("source", "copy", Condition.NONE));
-    History.Entry read = story.begin(story.anyNode(), new Call.Get("read", 0), FileStory.HOLD_TIME.plusSeconds(2));
+    History.Entry read = story.begin(story.anyNode(), new Call.Get("read", 0), story.settings.holdTime().plusSeconds(1));
     story.readAll(writer);
     List.of("filler", "source", "read").forEach(story::delete);
     story.expectSuccess(read);
@@ -100,7 +101,7 @@ final class WriteScenarios {
 
   /** Conditional writes race, uploads end or are abandoned, and then all nodes restart from snapshots. */
   static void uploadsAndConditions(World world) {
-    FileStory story = new FileStory(world, new FileStory.Stage(3, 0, "flotilla.raft.snapshot-after-entries = 10"));
+    FileStory story = new FileStory(world, Stage.REPLICATED.withConfig("flotilla.raft.snapshot-after-entries = 10"));
     IntFunction<Body> body = length -> Body.random(world.random(), length);
     story.running().stream().map(node -> story.begin(node, new Call.Put("a", body.apply(50), new Condition.IfAbsent()))).toList()
         .forEach(story::answerOf);
