@@ -1,16 +1,19 @@
 package io.flotilla.http.files;
 
+import io.flotilla.files.node.TableClient;
 import io.flotilla.files.table.Refusal;
 import io.flotilla.files.table.StoreException;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Problem;
 import io.flotilla.http.ReadAnswers;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -18,6 +21,8 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 final class BlockingCalls<T> {
   static final int MAX_CALLS = 16;
 
+  /** Below the console's limit. Otherwise it would report a silent node while only the table has no leader. */
+  private static final Duration USUAL_LIMIT = Duration.ofSeconds(10);
   private static final Executor THREADS = call -> Thread.ofVirtual().name("files-route").start(call);
 
   private final Optional<T> part;
@@ -31,22 +36,32 @@ final class BlockingCalls<T> {
 
   /** Answers with the call's result as JSON. */
   CompletionStage<HttpResponse> answer(Function<T, Object> call) {
+    return answer(USUAL_LIMIT, call);
+  }
+
+  /** A call that is late gets 503, but counts until it ends. */
+  CompletionStage<HttpResponse> answer(Duration limit, Function<T, Object> call) {
     T target = part.orElseThrow(() -> Problem.of(Problem.Kind.NOT_FOUND, "the file store is off on this node; set "
         + "flotilla.files.enabled = on, or start a local cluster with 'flotilla up --files'").refused());
     if (!permits.tryAcquire()) {
       throw Problem.unavailable("overloaded: %d such requests are in progress".formatted(MAX_CALLS), 1).refused();
     }
-    return CompletableFuture.supplyAsync(() -> {
-      try {
-        return reads.counted(Answers.json(call.apply(target)));
-      } catch (StoreException refused) {
-        return Answers.problem(problemOf(refused));
-      } catch (CancellationException _) {
-        return Answers.problem(Problem.unavailable("the node is stopping", 1));
-      } finally {
-        permits.release();
-      }
-    }, THREADS);
+    Problem late = Problem.unavailable("the file store has not answered within %d s; see whether the group %s has a leader"
+        .formatted(limit.toSeconds(), TableClient.GROUP), 1);
+    return CompletableFuture.supplyAsync(() -> run(call, target), THREADS).copy()
+        .completeOnTimeout(Answers.problem(late), limit.toMillis(), TimeUnit.MILLISECONDS).thenApply(reads::counted);
+  }
+
+  private HttpResponse run(Function<T, Object> call, T target) {
+    try {
+      return Answers.json(call.apply(target));
+    } catch (StoreException refused) {
+      return Answers.problem(problemOf(refused));
+    } catch (CancellationException _) {
+      return Answers.problem(Problem.unavailable("the node is stopping", 1));
+    } finally {
+      permits.release();
+    }
   }
 
   private static Problem problemOf(StoreException refused) {

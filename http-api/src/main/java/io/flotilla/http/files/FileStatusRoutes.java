@@ -6,6 +6,7 @@ import io.flotilla.http.Call;
 import io.flotilla.http.Need;
 import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.Route;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -14,6 +15,8 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 /** Shows the state of the file store on all nodes, and starts a check of all copies. */
 public final class FileStatusRoutes {
   private static final int MAX_DAMAGED_OBJECTS = 1_000;
+  /** Less than the time after which an idle connection is closed. */
+  private static final Duration SEARCH_LIMIT = Duration.ofSeconds(50);
 
   private record NameJson(String bucket, String key) {}
 
@@ -45,7 +48,7 @@ public final class FileStatusRoutes {
 
   private CompletionStage<HttpResponse> damaged(Call call) {
     call.query();
-    return calls.answer(admin -> {
+    return calls.answer(SEARCH_LIMIT, admin -> {
       FileAdmin.Status status = admin.status();
       List<NameJson> names = admin.damagedObjects(status, MAX_DAMAGED_OBJECTS + 1).stream()
           .map(name -> new NameJson(name.bucket(), name.key())).toList();

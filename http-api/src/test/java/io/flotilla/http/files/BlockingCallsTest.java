@@ -6,20 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.flotilla.files.table.Refusal;
 import io.flotilla.http.ByteBudget;
 import io.flotilla.http.ReadAnswers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.junit.jupiter.api.Test;
 
 class BlockingCallsTest {
+  private final CompletableFuture<Refusal> reply = new CompletableFuture<>();
+  private final BlockingCalls<String> calls = new BlockingCalls<>(Optional.of("store"), new ReadAnswers(new ByteBudget(1 << 20)));
 
   @Test
   void callsBeyondTheLimitAreRefusedAndFailedCallsMakeRoom() {
-    CompletableFuture<Refusal> reply = new CompletableFuture<>();
-    BlockingCalls<String> calls = new BlockingCalls<>(Optional.of("store"), new ReadAnswers(new ByteBudget(1 << 20)));
     List<CompletionStage<HttpResponse>> waiting = Stream.generate(() -> calls.answer(_ -> {
       throw reply.join().because("no leader");
     })).limit(BlockingCalls.MAX_CALLS).toList();
@@ -28,6 +30,13 @@ class BlockingCallsTest {
     reply.complete(Refusal.UNAVAILABLE);
     assertThat(waiting).map(BlockingCallsTest::statusOf).containsOnly(503);
     assertThat(statusOf(calls.answer(store -> store))).isEqualTo(200);
+  }
+
+  @Test
+  void aLateCallNamesTheGroup() {
+    assertThat(calls.answer(Duration.ZERO, _ -> reply.join()).toCompletableFuture().join().entity())
+        .isInstanceOfSatisfying(HttpEntity.Strict.class, body -> assertThat(body.getData().utf8String()).contains("files_1"));
+    reply.complete(Refusal.UNAVAILABLE);
   }
 
   private static int statusOf(CompletionStage<HttpResponse> answer) {
