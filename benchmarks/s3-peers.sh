@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Starts other S3 servers on loopback, for benchmarks/files. Neither sends telemetry or looks for updates.
 
 PEER_KEY=benchkey PEER_SECRET=benchsecret
