@@ -1,5 +1,6 @@
 package io.flotilla.files;
 
+import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.files.chunk.Frame;
 import io.flotilla.files.chunk.NodeStatus;
 import io.flotilla.files.node.FileNode;
@@ -56,7 +57,9 @@ public final class FileAdmin {
   }
 
   public TableReply.Summary summary() {
-    return node.table().ask(new TableQuery.Summarize(), TableReply.Summary.class);
+    List<String> lost = node.presence().roster().sites().values().stream()
+        .filter(site -> site.state() == NodeState.LOST).map(Roster.Site::node).toList();
+    return node.table().ask(new TableQuery.Summarize(lost), TableReply.Summary.class);
   }
 
   private Status askAll(Frame.Probe probe) {

@@ -40,7 +40,7 @@ final class Table {
   TableReply answer(TableQuery query) {
     return switch (query) {
       case TableQuery.GetNodes _               -> nodes;
-      case TableQuery.Summarize _              -> summary();
+      case TableQuery.Summarize(var lost)      -> summary(lost);
       case TableQuery.GetChunk(long id)        -> chunks.state(id);
       case TableQuery.ListChunks(long afterId) -> chunks.chunksAfter(afterId);
       case TableQuery.ListPieces list          -> chunks.piecesOf(list.chunk(), list.fromOffset());
@@ -74,12 +74,12 @@ final class Table {
     return new TableReply.Done();
   }
 
-  private TableReply summary() {
+  private TableReply summary(List<String> lost) {
     SortedMap<String, Share> byNode = new TreeMap<>();
     SortedMap<Integer, Long> byChainSize = new TreeMap<>();
     chunks.sharesByChain().forEach((chain, share) -> {
       chain.forEach(node -> byNode.merge(node, share, Share::plus));
-      byChainSize.merge(chain.size(), share.chunks(), Long::sum);
+      byChainSize.merge((int) chain.stream().filter(node -> !lost.contains(node)).count(), share.chunks(), Long::sum);
     });
     Share all = chunks.sharesByChain().values().stream().reduce(Share.NONE, Share::plus);
     return new TableReply.Summary(buckets.rows.count(), names.objects, names.objectBytes, uploads.open.count(), all, byNode, byChainSize);

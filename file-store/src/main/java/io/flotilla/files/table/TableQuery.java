@@ -10,7 +10,12 @@ public sealed interface TableQuery {
 
   record GetNodes() implements TableQuery {}
 
-  record Summarize() implements TableQuery {}
+  /** The {@code lost} nodes do not count for the size of a chain. */
+  record Summarize(List<String> lost) implements TableQuery {
+    public Summarize() {
+      this(List.of());
+    }
+  }
 
   record GetChunk(long id) implements TableQuery {}
 

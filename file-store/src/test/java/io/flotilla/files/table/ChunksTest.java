@@ -59,6 +59,12 @@ class ChunksTest {
     assertThat(join(3, "n5", 4)).containsExactly("n2", "n3", "n4", "n5");
   }
 
+  @Test
+  void aLostMemberMakesAChainShort() {
+    assertThat(((TableReply.Summary) table.ask(new TableQuery.Summarize(List.of("n4")))).shortChains(3)).isZero();
+    assertThat(((TableReply.Summary) table.ask(new TableQuery.Summarize(List.of("n3")))).shortChains(3)).isOne();
+  }
+
   private List<String> join(long epoch, String node, int chainSize) {
     table.execute(new TableCommand.Join(chunk, epoch, node, Optional.of("n1"), chainSize));
     return table.chunk(chunk).orElseThrow().chain();
