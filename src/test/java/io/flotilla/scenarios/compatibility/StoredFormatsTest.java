@@ -114,6 +114,8 @@ class StoredFormatsTest {
           + "depend on the group's level. " + MORE_STATE;
       case "id" -> "Clients keep these ids across upgrades. Keep reading and writing this form, and give a new form a new "
           + "first byte.";
+      case "chunk" -> "Chunks stay on the disks, and nodes of two versions must want them in the same places. Give a new form "
+          + "a new version in ChunkHeader.";
       case "shuffle" -> "During an upgrade, tasks of two versions work on one job. Keep this form, and give a new one "
           + "a new version in SegmentProtocol.MAGIC.";
       default -> throw new AssertionError("formats.txt has a line of an unknown kind: " + line.subject());

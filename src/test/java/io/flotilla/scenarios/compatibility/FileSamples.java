@@ -1,0 +1,86 @@
+package io.flotilla.scenarios.compatibility;
+
+import io.flotilla.cluster.registry.NodeState;
+import io.flotilla.files.chunk.Blocks;
+import io.flotilla.files.chunk.ChunkHeader;
+import io.flotilla.files.node.Roster;
+import io.flotilla.files.table.Announcement;
+import io.flotilla.files.table.Checksum;
+import io.flotilla.files.table.Chunk;
+import io.flotilla.files.table.ChunkPort;
+import io.flotilla.files.table.Condition;
+import io.flotilla.files.table.Content;
+import io.flotilla.files.table.ObjectName;
+import io.flotilla.files.table.Piece;
+import io.flotilla.files.table.Proposal;
+import io.flotilla.files.table.TableCommand;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Samples of the file store. Their results are recorded, so they never change. */
+final class FileSamples {
+  private static final SortedMap<String, String> HEADERS = new TreeMap<>(Map.of("content-type", "text/plain"));
+  private static final Duration HOUR = Duration.ofHours(1);
+
+  private FileSamples() {}
+
+  /** Leaves each kind of row in the snapshot, with a second between the entries. */
+  static List<byte[]> log() {
+    return Stream.of(
+        new TableCommand.Announce(announcement(1), new UUID(1, 2)),
+        new TableCommand.CreateBucket("b", 10),
+        new TableCommand.Open(7, List.of("n1", "n2")),
+        new TableCommand.Put(name("a/x"), content(1), HEADERS, new Condition.IfAbsent()),
+        new TableCommand.Copy(name("a/x"), 4, "e1", name("a/y/"), HEADERS, Condition.NONE),
+        new TableCommand.CreateUpload(name("done"), HEADERS, HOUR),
+        new TableCommand.CreateUpload(name("open"), HEADERS, HOUR),
+        new TableCommand.PutPart(name("done"), 6, 1, content(2)),
+        new TableCommand.PutPart(name("open"), 7, 1, content(3)),
+        new TableCommand.CompleteUpload(name("done"), 6, List.of(new TableCommand.PartTag(1, "e2")), "e-1", Condition.NONE,
+            new TableCommand.UploadLimits(5, 100, 10, HOUR)),
+        new TableCommand.Expire(),
+        new TableCommand.Put(name("late"), content(4), HEADERS, Condition.NONE),
+        new TableCommand.Join(1, 1, "n3", Optional.of("n1"), 3),
+        new TableCommand.Delete(List.of(new TableCommand.Deletion(name("done"), Condition.NONE))))
+        .map(command -> Proposal.CODEC.encode(new Proposal(5_000, 1_800_000_000_000L, command))).toList();
+  }
+
+  private static ObjectName name(String key) {
+    return new ObjectName("b", key);
+  }
+
+  private static Content content(int number) {
+    return new Content(List.of(new Piece(1, 100 * number, 10)), "e" + number, Optional.of(new Checksum("crc32", "AAAAAA==")));
+  }
+
+  private static Announcement announcement(int number) {
+    return new Announcement(new ChunkPort("n" + number, "127.0.0.1", 7400, "secret"), 1_000L * number, false);
+  }
+
+  static byte[] chunk() {
+    Piece piece = new Piece(7, ChunkHeader.BYTES, 2);
+    byte[] block = new byte[piece.storedBytes()];
+    block[Blocks.positionOf(0)] = 42;
+    Blocks.addHeaders(piece, block);
+    return ByteBuffer.allocate(ChunkHeader.BYTES + block.length).put(new ChunkHeader(7, block.length).encode()).put(block).array();
+  }
+
+  static String placement() {
+    SortedMap<String, Roster.Site> sites = new TreeMap<>();
+    for (int number = 1; number <= 6; number++) {
+      sites.put("n" + number, new Roster.Site(announcement(number), "z" + number % 2, NodeState.ACTIVE));
+    }
+    Roster roster = new Roster(sites, 3, 6, true);
+    return new Random(1).longs(8).mapToObj(seed -> String.join(",", roster.wanted(new Chunk(1, seed, List.of(), 1, 0, 1))))
+        .collect(Collectors.joining(" "));
+  }
+}
