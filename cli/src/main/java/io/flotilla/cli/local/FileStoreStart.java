@@ -64,6 +64,9 @@ final class FileStoreStart {
       reportOthers(isAskedFor);
       return List.of();
     }
+    for (LocalNode node : serving) {
+      repeat(() -> statusWithAllPorts(node));
+    }
     List<String> lines = new ArrayList<>();
     describe(serving.stream().map(node -> node.entry().s3()).toList()).ifPresent(lines::add);
     provideKey(isAskedFor).ifPresent(key -> lines.addAll(List.of("  access key id:     " + key.id(),
@@ -78,6 +81,22 @@ final class FileStoreStart {
       throw new CommandFailedException(text);
     }
     tell.accept(text);
+  }
+
+  /**
+   * A node that lacks the chunk port of another would store the first objects with too few copies. Each node is asked itself,
+   * because it then reads the latest ports, and tries each of them.
+   */
+  private JsonNode statusWithAllPorts(LocalNode asked) throws IOException {
+    JsonNode status = ask(List.of(asked), Request.get(AdminRequests.path("files")));
+    List<String> reached = status.path("nodes").valueStream().filter(node -> node.hasNonNull("report"))
+        .map(node -> node.path("id").asText()).toList();
+    for (LocalNode other : serving) {
+      if (!reached.contains(other.id())) {
+        throw new IOException("%s has not reached the chunk port of %s yet".formatted(asked.id(), other.id()));
+      }
+    }
+    return status;
   }
 
   private Optional<ClientKey> provideKey(boolean mayReplace) throws IOException, InterruptedException {
@@ -101,17 +120,17 @@ final class FileStoreStart {
   /** An existing name keeps its permissions, because an operator may have chosen them. */
   private ClientKey createKey() throws IOException {
     String path = AdminRequests.path("access", NAME);
-    if (ask(Request.get(AdminRequests.path("access"))).findValuesAsText("name").contains(NAME)) {
+    if (ask(serving, Request.get(AdminRequests.path("access"))).findValuesAsText("name").contains(NAME)) {
       tell.accept("The name %s gets a new key. It keeps its permissions and its other keys; 'access list' shows them.".formatted(NAME));
     } else {
-      ask(Request.json("PUT", path, Map.of("write", List.of("s3://"))));
+      ask(serving, Request.json("PUT", path, Map.of("write", List.of("s3://"))));
     }
-    JsonNode created = ask(Request.json("POST", path + "/s3-keys", Map.of()));
+    JsonNode created = ask(serving, Request.json("POST", path + "/s3-keys", Map.of()));
     return new ClientKey(created.path("id").asText(), created.path("secret").asText());
   }
 
-  private JsonNode ask(Request request) throws IOException {
-    Endpoints.Answer answer = Endpoints.ofLocal(serving, ANSWER_LIMIT, folder).send(request);
+  private JsonNode ask(List<LocalNode> nodes, Request request) throws IOException {
+    Endpoints.Answer answer = Endpoints.ofLocal(nodes, ANSWER_LIMIT, folder).send(request);
     if (answer.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
       throw new IOException(answer.problem());
     }
