@@ -62,7 +62,7 @@ public final class NodesCommand {
     if (chunks.isNull()) {
       return "; the file store does not answer, so its chunks are unknown";
     }
-    return chunks.asLong() == 0 ? "" : ", and %s chunks of files".formatted(chunks);
+    return chunks.asLong() == 0 ? "" : ", and %s %s of files".formatted(chunks, chunks.asLong() == 1 ? "chunk" : "chunks");
   }
 
   @Command(name = "pause", description = "Keeps a node's replicas even if it is silent, for example during maintenance.")

@@ -29,8 +29,14 @@ public record ChunkSurvey(boolean isKnown, int copies, Map<String, Share> nodes)
 
   /** Why the node does not count as free of chunks. Empty if it does. */
   public Optional<String> remainderOn(String node) {
-    return isKnown ? chunksOn(node).filter(chunks -> chunks > 0).map(chunks -> "%s has %d chunks of files left".formatted(node, chunks))
-        : Optional.of("the file store does not answer, so %s may still have chunks".formatted(node));
+    if (!isKnown) {
+      return Optional.of("the file store does not answer, so %s may still have chunks".formatted(node));
+    }
+    return chunksOn(node).filter(chunks -> chunks > 0).map(chunks -> "%s has %s of files left".formatted(node, count(chunks, "chunk")));
+  }
+
+  private static String count(long number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
   }
 
   /**
@@ -43,8 +49,8 @@ public record ChunkSurvey(boolean isKnown, int copies, Map<String, Share> nodes)
     }
     List<String> others = survey.usableNodes().stream().filter(other -> !other.equals(node) && nodes.containsKey(other)).toList();
     if (others.size() < copies) {
-      return Optional.of("its chunks need %d nodes, but of the other active nodes only %s store files; add a node first"
-          .formatted(copies, others));
+      return Optional.of("its chunks need %s with files, but %s; add a node first"
+          .formatted(count(copies, "node"), others.isEmpty() ? "no other is active" : "the other active ones are only " + others));
     }
     long shortage = shortageBytes(nodes.get(node).bytes, others.stream().map(nodes::get).toList());
     return shortage <= 0 ? Optional.empty()

@@ -50,7 +50,7 @@ class ChunkDrainTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      99 99 -  0 - | its chunks need 3 nodes, but of the other active nodes only [n1, n2] store files
+      99 99 -  0 - | its chunks need 3 nodes with files, but the other active ones are only [n1, n2]
       99 99 4  0 - | the other active nodes lack 6 MiB of room
       7  7  7  0 7 | the other active nodes lack 2 MiB of room
       """)
