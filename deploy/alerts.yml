@@ -46,6 +46,11 @@ groups:
         for: 1h
         labels: { severity: warning }
         annotations: { summary: "Some chunks have had too few copies for an hour. See 'flotilla files status'." }
+      - alert: FlotillaCopiesAreStuck
+        expr: flotilla_files_pending_copies > 0 and delta(flotilla_files_pending_copies[1h]) >= 0
+        for: 3h
+        labels: { severity: warning }
+        annotations: { summary: "{{ $labels.instance }} cannot rebuild its chunks. Its log says why. If its disk is full or broken, drain it." }
       - alert: FlotillaDiskDamagesFiles
         expr: increase(flotilla_files_damaged_blocks_total[1h]) > 0
         labels: { severity: warning }

@@ -68,7 +68,7 @@ final class TableMeter implements ChunkMeter {
   }
 
   private <R extends TableReply> CompletionStage<Optional<R>> ask(TableQuery query, Class<R> replyType) {
-    return table.query(TableQuery.CODEC.encode(query), LIMIT).thenApply(result -> result instanceof MachineClient.Result.Replied(var bytes)
+    return table.queryNow(TableQuery.CODEC.encode(query), LIMIT).thenApply(result -> result instanceof MachineClient.Result.Replied(var bytes)
         ? Optional.of(replyType.cast(TableReply.CODEC.decodeTrusted(bytes))) : Optional.empty());
   }
 }

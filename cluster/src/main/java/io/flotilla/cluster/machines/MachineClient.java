@@ -82,6 +82,11 @@ public final class MachineClient {
     return send(GroupRequest.Kind.LONG_QUERY, SessionMachine.wrapQuery(query), limit);
   }
 
+  /** For a query that the machine always answers. The router then limits the memory of the answers in progress. */
+  public CompletionStage<Result> queryNow(byte[] query, Duration limit) {
+    return send(GroupRequest.Kind.QUERY, SessionMachine.wrapQuery(query), limit);
+  }
+
   private synchronized Stamped stamp(byte[] command) {
     long sequence = nextSequence++;
     outstanding.add(sequence);

@@ -40,9 +40,10 @@ public record FileNode(FileSettings settings, Chains chains, TableClient table, 
     LocalChunks local = new LocalChunks(platform.disk(), settings.reserveBytes());
     Chains chains = new Chains(node.self().id(), platform, local, settings.memberTimeout());
     TableClient table = new TableClient(new MachineClient(TableClient.KIND, groups, node.directory(), ids.get()), platform, settings);
+    int maxReads = Math.clamp(platform.network().maxConnections() / 8, 1, MAX_REMOTE_READS);
     return new FileNode(settings, chains, table, new Presence(chains, table, new RegistryClient(groups), settings, ids.get()),
         new Avoided(platform.threads()), new ChunkClient(platform, settings.memberTimeout()),
-        new Permits("reads from other nodes", MAX_REMOTE_READS, platform.threads(), settings.requestTimeout()));
+        new Permits("reads from other nodes", maxReads, platform.threads(), settings.requestTimeout()));
   }
 
   public String self() {

@@ -41,7 +41,7 @@ public final class Presence {
   /** Read only once, because the size of some file systems varies with their use, and each change would move chunks. */
   private long capacityBytes;
   private boolean ownsFolder;
-  private Registry registry = Registry.EMPTY;
+  private volatile Registry registry = Registry.EMPTY;
   private volatile Optional<Roster> roster = Optional.empty();
   private volatile String obstacle = "the node has not announced its chunk port to %s yet".formatted(TableClient.GROUP);
 
@@ -66,6 +66,10 @@ public final class Presence {
 
   /** Brings the table's entry of this node and the roster up to date. Only one thread may call this. */
   public void refresh() throws IOException {
+    CompletableFuture<Optional<Registry>> newer = registries.read(REGISTRY_LIMIT).toCompletableFuture();
+    if (chains.platform().threads().await(newer, REGISTRY_LIMIT)) {
+      newer.join().ifPresent(read -> registry = read);
+    }
     TableReply.Nodes nodes = readNodes();
     if (!ownsFolder && !mayOwnFolder(nodes.tableId())) {
       return;
@@ -79,26 +83,25 @@ public final class Presence {
       disk.writeNote(TABLE_ID, nodes.tableId().orElseThrow().toString());
     }
     ownsFolder = true;
-    CompletableFuture<Optional<Registry>> newer = registries.read(REGISTRY_LIMIT).toCompletableFuture();
-    use(nodes, chains.platform().threads().await(newer, REGISTRY_LIMIT) ? newer.join() : Optional.empty());
+    if (registry.nodes().containsKey(port.node())) {
+      use(nodes);
+    }
   }
 
   /** The roster with the latest announcements. A node that has just restarted has a new port. */
   public Roster withLatestPorts() {
     var _ = roster();
-    use(readNodes(), Optional.empty());
-    return roster();
+    return use(readNodes());
   }
 
   private TableReply.Nodes readNodes() {
     return table.ask(new TableQuery.GetNodes(), TableReply.Nodes.class);
   }
 
-  private synchronized void use(TableReply.Nodes nodes, Optional<Registry> newer) {
-    registry = newer.orElse(registry);
-    if (registry.nodes().containsKey(port.node())) {
-      roster = Optional.of(Roster.of(nodes.nodes().values(), registry, settings));
-    }
+  private Roster use(TableReply.Nodes nodes) {
+    Roster latest = Roster.of(nodes.nodes().values(), registry, settings);
+    roster = Optional.of(latest);
+    return latest;
   }
 
   private boolean mayOwnFolder(Optional<UUID> tableId) throws IOException {

@@ -42,7 +42,7 @@ public final class TableClient {
   }
 
   public <R extends TableReply> R ask(TableQuery query, Class<R> replyType) {
-    return replyType.cast(await(machine.query(TableQuery.CODEC.encode(query), settings.requestTimeout()), Refusal.UNAVAILABLE));
+    return replyType.cast(await(machine.queryNow(TableQuery.CODEC.encode(query), settings.requestTimeout()), Refusal.UNAVAILABLE));
   }
 
   private TableReply await(CompletionStage<Result> stage, Refusal ifUnknown) {

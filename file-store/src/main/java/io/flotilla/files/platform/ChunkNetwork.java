@@ -13,6 +13,11 @@ public interface ChunkNetwork {
 
   int port();
 
+  /** How many connections the port takes. A node assumes the same of the others. */
+  default int maxConnections() {
+    return Integer.MAX_VALUE;
+  }
+
   /** From now on, runs the handler for each new connection, in a thread of its own. */
   void serve(Consumer<Link> handler);
 

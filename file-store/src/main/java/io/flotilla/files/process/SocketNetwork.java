@@ -76,6 +76,11 @@ public final class SocketNetwork implements ChunkNetwork {
   }
 
   @Override
+  public int maxConnections() {
+    return settings.maxConnections;
+  }
+
+  @Override
   public void serve(Consumer<Link> handler) {
     threads.start("chunk port", () -> {
       while (!server.isClosed()) {

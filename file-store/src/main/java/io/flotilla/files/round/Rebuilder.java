@@ -46,8 +46,10 @@ final class Rebuilder {
             unreadable.add(piece);
             break;
           }
-          file.write(run.offset(), buffer, run.storedBytes());
-          copiedBytes.add(run.storedBytes());
+          if (unreadable.isEmpty()) {
+            file.write(run.offset(), buffer, run.storedBytes());
+            copiedBytes.add(run.storedBytes());
+          }
           pace.after(run.storedBytes());
         }
       }

@@ -10,15 +10,16 @@ import io.flotilla.files.table.TableQuery;
 import io.flotilla.files.table.TableReply;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,8 +36,8 @@ public final class Rounds {
   private final FileNode node;
   private final OwnFiles files;
   private final Rebuilder rebuilder;
-  private final SortedMap<Long, Setback> setbacks = new ConcurrentSkipListMap<>();
-  private final SortedMap<Long, Task> tasks = new ConcurrentSkipListMap<>();
+  private final Map<Long, Setback> setbacks = new ConcurrentSkipListMap<>();
+  private final Map<Long, Task> tasks = new ConcurrentSkipListMap<>();
   private volatile long fileCount;
   private volatile long storedBytes;
   private volatile long endedNanos;
@@ -51,7 +52,7 @@ public final class Rounds {
   public void runOne() throws IOException {
     survey();
     long startNanos = node.threads().nanos();
-    for (long id : tasks.entrySet().stream().sorted(Map.Entry.comparingByValue()).map(Map.Entry::getKey).toList()) {
+    for (long id : byUrgency()) {
       if (isDue(id) && !node.threads().hasPassed(LONGEST_ROUND, startNanos)) {
         attempt(id);
       }
@@ -88,6 +89,13 @@ public final class Rounds {
     storedBytes = bytes;
   }
 
+  /** Tasks that have failed come last, in the order of their failures. Otherwise they could use up every round. */
+  private List<Long> byUrgency() {
+    return Stream.concat(
+        tasks.keySet().stream().filter(id -> !setbacks.containsKey(id)).sorted(Comparator.comparing(tasks::get)),
+        setbacks.keySet().stream().sorted(Comparator.comparingLong(id -> setbacks.get(id).atNanos - endedNanos))).toList();
+  }
+
   private boolean isDue(long id) {
     Setback setback = setbacks.get(id);
     return setback == null || node.threads().hasPassed(node.settings().roundPause().multipliedBy(PAUSES_AFTER_SETBACK), setback.atNanos);
@@ -118,7 +126,7 @@ public final class Rounds {
         Optional<Chunk> sealed = chunk.isOpen() ? node.table().seal(chunk.id()) : Optional.of(chunk);
         yield sealed.isEmpty() || rebuild(sealed.get());
       }
-      case JOIN_SHORT, JOIN -> rebuild(chunk) && join(chunk, roster);
+      case JOIN_SHORT, JOIN_FOR_DRAIN, JOIN -> rebuild(chunk) && join(chunk, roster);
     };
   }
 

@@ -15,6 +15,8 @@ enum Task {
   REPAIR,
   /** The node is wanted, and the chain has too few members that are not lost. */
   JOIN_SHORT,
+  /** The node is wanted, and a member is draining. */
+  JOIN_FOR_DRAIN,
   /** The node is a member, and over a fifth of its file is dead. */
   COMPACT,
   /** The node is wanted, and another member should leave. */
@@ -61,7 +63,10 @@ enum Task {
     if (states.stream().filter(state -> state != NodeState.REMOVED && state != NodeState.LOST).count() < roster.chainSize()) {
       return Optional.of(JOIN_SHORT);
     }
-    return roster.isBalancing() || states.contains(NodeState.DRAINING) ? Optional.of(JOIN) : Optional.empty();
+    if (states.contains(NodeState.DRAINING)) {
+      return Optional.of(JOIN_FOR_DRAIN);
+    }
+    return roster.isBalancing() ? Optional.of(JOIN) : Optional.empty();
   }
 
   /** The unwanted member that a joining node replaces, if the chain is full. */

@@ -39,7 +39,9 @@ final class ChunkPool {
   ChunkPool(FileNode node, RandomGenerator random) {
     this.node = node;
     this.random = random;
-    longWrites = new Permits("large uploads", MAX_LONG_WRITES, node.threads(), node.settings().requestTimeout());
+    // If all nodes do the same, chains take half of the connections of each chunk port.
+    int share = node.platform().network().maxConnections() / (2 * node.settings().replicationFactor());
+    longWrites = new Permits("large uploads", Math.clamp(share, 1, MAX_LONG_WRITES), node.threads(), node.settings().requestTimeout());
     openingShared = new Permits("writes wait for a new chunk", 1, node.threads(), node.settings().requestTimeout());
   }
 

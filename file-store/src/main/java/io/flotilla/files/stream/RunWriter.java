@@ -48,6 +48,9 @@ final class RunWriter implements Holds.Holder {
 
   /** A buffer for the run after a {@link #write}. If memory is short, the request waits for one of its own. */
   byte[] nextBuffer() {
+    while (unconfirmed.size() > 1 && unconfirmed.get(1).failure().isDone()) {
+      streams.buffers.giveBack(confirmOldest());
+    }
     boolean needsOwn = unconfirmed.size() >= MAX_UNCONFIRMED_RUNS || unconfirmed.getFirst().failure().isDone();
     return needsOwn ? confirmOldest() : streams.buffers.takeSpare().orElseGet(this::confirmOldest);
   }
