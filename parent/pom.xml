@@ -32,6 +32,8 @@
     <xz.version>1.12</xz.version>
     <zstd.version>1.5.7-28</zstd.version>
     <netty.version>4.2.21.Final</netty.version>
+    <!-- The version that Micrometer uses. -->
+    <prometheus.version>1.7.0</prometheus.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <zookeeper.version>3.9.5</zookeeper.version>
     <dropwizard-metrics.version>4.2.30</dropwizard-metrics.version>
@@ -96,7 +98,12 @@
         <groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version><type>pom</type><scope>import</scope>
       </dependency>
-      <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>
+      <!-- Nodes serve only the text format. The one for Protobuf has 2 MB. -->
+      <dependency>
+        <groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version>
+        <exclusions><exclusion><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-formats</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
