@@ -64,7 +64,7 @@ final class CopyBatch {
     try {
       item.action().run(count -> onProgress(progress, count));
       onCopied();
-    } catch (FileSystemException failure) {
+    } catch (FileSystemException | UnreadableObject failure) {
       onFailure(failure);
     } catch (StoreRefusal refusal) {
       if (!refusal.isAboutOneObject()) {

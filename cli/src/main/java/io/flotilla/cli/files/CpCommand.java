@@ -134,11 +134,7 @@ final class CpCommand implements Callable<Integer> {
   }
 
   private List<ListedObject> objectsOf(StoreCalls store, S3Url from) throws IOException, InterruptedException {
-    List<ListedObject> objects = isRecursive ? store.objectsIn(from, spec.commandLine().getErr()) : List.of(store.describe(from));
-    if (objects.isEmpty() && !from.key().isEmpty()) {
-      throw new CommandFailedException(from.asFolder() + ": there is no such folder");
-    }
-    return objects;
+    return isRecursive ? store.objectsIn(from, spec.commandLine().getErr()) : List.of(store.describe(from));
   }
 
   private String nameOf(ListedObject object, S3Url from) {

@@ -3,6 +3,7 @@ package io.flotilla.cli.files;
 import io.flotilla.bench.s3.S3Endpoint;
 import io.flotilla.bench.s3.S3Target;
 import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.cli.common.Retries;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.tls.TlsSettings;
@@ -48,7 +49,7 @@ final class S3Options {
   int run(Work work) throws IOException, InterruptedException {
     boolean isDataNamed = spec.commandLine().getParseResult().hasMatchedOption("--data");
     S3Target target = new S3Target.Search(endpoints, data, isDataNamed, System.getenv()).find();
-    try (S3Transport transport = new S3Transport(target, trusted(), timeout, spec.commandLine().getErr())) {
+    try (S3Transport transport = new S3Transport(target, trusted(), timeout, Retries.USUAL_LIMIT, spec.commandLine().getErr())) {
       return Interruption.reaching(() -> {
         work.run(new StoreCalls(transport));
         return 0;

@@ -2,7 +2,6 @@ package io.flotilla.cli.files;
 
 import io.flotilla.bench.s3.RequestSigner;
 import io.flotilla.bench.s3.S3Target;
-import io.flotilla.cli.common.Retries;
 import io.flotilla.terminal.Pause;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -31,13 +30,15 @@ final class S3Transport implements AutoCloseable {
   private final RequestSigner signer;
   private final HttpClient http;
   private final Duration timeout;
+  private final Duration retryLimit;
   private final PrintWriter err;
   private final AtomicBoolean hasReportedRetry = new AtomicBoolean();
   private volatile boolean hasReachedNode;
   private volatile int lastGoodNode;
 
-  S3Transport(S3Target target, Optional<SSLContext> trusted, Duration timeout, PrintWriter err) {
+  S3Transport(S3Target target, Optional<SSLContext> trusted, Duration timeout, Duration retryLimit, PrintWriter err) {
     this.timeout = timeout;
+    this.retryLimit = retryLimit;
     this.err = err;
     nodes = target.endpoints();
     signer = new RequestSigner(target.key(), target.region());
@@ -53,7 +54,7 @@ final class S3Transport implements AutoCloseable {
   StoreResponse send(StoreRequest request) throws IOException, InterruptedException {
     Attempts attempts = new Attempts(request, timeout);
     Optional<StoreResponse> response = attempts.tryEachNode();
-    long deadline = System.nanoTime() + Retries.USUAL_LIMIT.toNanos();
+    long deadline = System.nanoTime() + retryLimit.toNanos();
     while (response.isEmpty() && hasReachedNode && System.nanoTime() - deadline < 0) {
       if (!hasReportedRetry.getAndSet(true)) {
         err.println("trying again for up to a minute: " + attempts.problem);
@@ -64,7 +65,7 @@ final class S3Transport implements AutoCloseable {
     return response.orElseThrow(attempts::failure);
   }
 
-  /** For cleaning up while the user waits for the command's end. */
+  /** Tries each node once, for a user who has already waited. */
   void sendBriefly(StoreRequest request) throws IOException, InterruptedException {
     Attempts attempts = new Attempts(request, BRIEF_SILENCE);
     if (attempts.tryEachNode().isEmpty()) {

@@ -1,5 +1,6 @@
 package io.flotilla.cli.files;
 
+import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.ProgressDisplay;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -65,6 +66,7 @@ final class StoreCalls {
     }
   }
 
+  /** Fails for a folder without objects, unless it is a whole bucket. */
   List<ListedObject> objectsIn(S3Url folder, PrintWriter err) throws IOException, InterruptedException {
     List<ListedObject> objects = new ArrayList<>();
     try (ProgressDisplay progress = new ProgressDisplay(err, "listing", ProgressDisplay.Unit.KEYS, ProgressDisplay.UNKNOWN)) {
@@ -74,6 +76,9 @@ final class StoreCalls {
           progress.advance(1);
         }
       });
+    }
+    if (objects.isEmpty() && !folder.key().isEmpty()) {
+      throw new CommandFailedException(folder.asFolder() + ": there is no such folder");
     }
     return objects;
   }
@@ -90,8 +95,16 @@ final class StoreCalls {
 
   /** Reads a range of exactly this version. */
   StoreResponse read(ListedObject object, long from, int length) throws IOException, InterruptedException {
-    return transport.send(StoreRequest.of("GET", object.url()).withHeader("if-match", '"' + object.etag() + '"')
-        .withHeader("range", "bytes=" + from + "-" + (from + length - 1)));
+    try {
+      return transport.send(StoreRequest.of("GET", object.url()).withHeader("if-match", '"' + object.etag() + '"')
+          .withHeader("range", "bytes=" + from + "-" + (from + length - 1)));
+    } catch (StoreRefusal refusal) {
+      throw refusal;
+    } catch (IOException failure) {
+      // If even a listing fails, the problem is the store and not the object.
+      transport.sendBriefly(listing(object.url()).withQuery("max-keys", "1"));
+      throw new UnreadableObject(failure.getMessage());
+    }
   }
 
   void put(S3Url url, String contentType, byte[] bytes) throws IOException, InterruptedException {
