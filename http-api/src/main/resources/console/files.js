@@ -1,6 +1,6 @@
 // The file store: its buckets, and for operators the state of its nodes.
 
-import { get, unlessMissing } from './api.js';
+import { get, request, unlessMissing } from './api.js';
 import { buckets, objectHref } from './buckets.js';
 import { button } from './controls.js';
 import { html } from './dom.js';
@@ -54,7 +54,7 @@ function lossNotice(refresh) {
   const find = async () => {
     found = note('Reading all names…');
     refresh();
-    found = await get('files/damaged').then(damagedList, error => note(error.message));
+    found = await request('files/damaged', {}).then(answer => answer.json()).then(damagedList, error => note(error.message));
     refresh();
   };
   return ({ nodes }) => nodes.some(node => node.report?.unreadablePieces > 0) && notice('failure',
