@@ -51,6 +51,11 @@ public final class ObjectStore {
     this.streams = streams;
   }
 
+  /** The memory that all reads and drafts of this node share. */
+  public long bufferBytes() {
+    return node.settings().bufferBytes();
+  }
+
   // Buckets
 
   public void createBucket(String bucket) {

@@ -18,7 +18,7 @@ final class Calls {
     listings = new ListCalls(store);
     reads = new ReadCalls(store);
     writes = new WriteCalls(store);
-    uploads = new UploadCalls(store);
+    uploads = new UploadCalls(store, UploadCalls.copyQuota(store.bufferBytes(), Quota.USUAL_WAIT));
   }
 
   void serve(S3Call call, S3Request request, S3Reply reply) throws IOException {

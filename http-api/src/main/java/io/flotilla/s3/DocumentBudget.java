@@ -1,47 +1,45 @@
 package io.flotilla.s3;
 
-import io.flotilla.s3.wire.S3Error;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
 
-/** Limits the heap for the XML of all requests and listings. The store limits that for the bytes of objects. Thread-safe. */
+/**
+ * Limits the heap for the XML of all requests and listings. The store limits that for the bytes of objects. Bodies arrive in a
+ * quota of their own, so that slow senders block no listing. Thread-safe.
+ */
 final class DocumentBudget {
   private static final int HEAP_SHARE = 16;
-  private static final int WAIT_SECONDS = 10;
 
-  private final int maxBytes;
-  private final Semaphore freeBytes;
+  private final Quota arriving;
+  private final Quota working;
 
-  DocumentBudget(long heapBytes) {
-    maxBytes = Math.clamp(heapBytes / HEAP_SHARE, 1, Integer.MAX_VALUE);
-    freeBytes = new Semaphore(maxBytes, true);
+  DocumentBudget(long heapBytes, Duration maxWait) {
+    arriving = new Quota("XML bodies", heapBytes / HEAP_SHARE / 2, maxWait);
+    working = new Quota("listings and XML bodies", heapBytes / HEAP_SHARE, maxWait);
   }
 
   Share newShare() {
-    return new Share();
+    return new Share(arriving.newShare(), working.newShare());
   }
 
   /** The part of one request, until its response is written. */
-  final class Share implements AutoCloseable {
-    private int heldBytes;
+  record Share(Quota.Share arriving, Quota.Share working) implements AutoCloseable {
+    /** The tree of a document and the answer to it take several times its size. */
+    private static final int HEAP_PER_XML_BYTE = 8;
 
-    /** Waits for room, and refuses the request if none comes. */
-    void reserve(long bytes) {
-      int wanted = Math.clamp(bytes, 0, maxBytes - heldBytes);
-      try {
-        if (freeBytes.tryAcquire(wanted, WAIT_SECONDS, TimeUnit.SECONDS)) {
-          heldBytes += wanted;
-          return;
-        }
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
-      }
-      throw S3Error.SLOW_DOWN.because("overloaded: too many listings and XML bodies in progress");
+    /** Reads a document, and then reserves the memory to process it. */
+    byte[] receive(InputStream body, long length) throws IOException {
+      arriving.reserve(length);
+      byte[] document = body.readAllBytes();
+      working.reserve(HEAP_PER_XML_BYTE * length);
+      return document;
     }
 
     @Override
     public void close() {
-      freeBytes.release(heldBytes);
+      arriving.close();
+      working.close();
     }
   }
 }

@@ -16,11 +16,9 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /** Reads the body of a request, as the bytes of an object or as XML. */
-record S3Body(Exchange exchange, String payloadHash, SignatureChain signatures, DocumentBudget.Share memory) {
+record S3Body(Exchange exchange, S3Headers stated, String payloadHash, SignatureChain signatures, DocumentBudget.Share memory) {
   private static final long MAX_WRITE_BYTES = 5L << 30;
   private static final int MAX_XML_BYTES = 2 << 20;
-  /** The tree of a document and the answer to it take several times its size. */
-  private static final int HEAP_PER_XML_BYTE = 8;
   private static final int LARGE_BYTES = 1 << 20;
 
   static void checkWriteSize(long bytes) {
@@ -35,7 +33,7 @@ record S3Body(Exchange exchange, String payloadHash, SignatureChain signatures, 
    * @param checkTarget runs before a large body, so that the client does not send it in vain
    */
   <R> R store(ObjectStore store, Runnable checkTarget, BiFunction<Draft, Optional<Checksum>, R> naming) throws IOException {
-    Payload payload = new Payload(exchange.body(), exchange.headers(), payloadHash, signatures);
+    Payload payload = new Payload(exchange.body(), stated.withChecksumOfQuery(), payloadHash, signatures);
     checkWriteSize(payload.length());
     if (payload.length() > LARGE_BYTES) {
       checkTarget.run();
@@ -67,8 +65,7 @@ record S3Body(Exchange exchange, String payloadHash, SignatureChain signatures, 
     if (payload.length() > MAX_XML_BYTES) {
       throw S3Error.MALFORMED_XML.forValue("length", payload.length(), "at most 2 MiB for XML");
     }
-    memory.reserve(HEAP_PER_XML_BYTE * payload.length());
-    byte[] document = payload.readAllBytes();
+    byte[] document = memory.receive(payload, payload.length());
     payload.verifyMd5(ChecksumKind.MD5.newDigest().digest(document));
     return XmlElement.parse(document, rootName);
   }

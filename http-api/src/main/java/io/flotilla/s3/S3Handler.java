@@ -23,7 +23,7 @@ final class S3Handler implements BlockingServer.Handler {
   private static final Logger LOG = LoggerFactory.getLogger(S3Handler.class);
 
   private final Signatures signatures = new Signatures();
-  private final DocumentBudget budget = new DocumentBudget(Runtime.getRuntime().maxMemory());
+  private final DocumentBudget budget = new DocumentBudget(Runtime.getRuntime().maxMemory(), Quota.USUAL_WAIT);
   private final Calls calls;
   private final S3Keys keys;
   private final S3Events events;
@@ -109,7 +109,7 @@ final class S3Handler implements BlockingServer.Handler {
       accessKeyId = authorization.accessKeyId();
       exchange.trust();
       RequestAccess access = new RequestAccess(name, new S3Permissions(key.permissions()), target, this::audit);
-      S3Body body = new S3Body(exchange, authorization.payloadHash(), chain, memory);
+      S3Body body = new S3Body(exchange, headers, authorization.payloadHash(), chain, memory);
       return new S3Request(exchange.origin(), target, headers, access, body, memory);
     }
 

@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.flotilla.files.table.Condition;
+import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.wire.Etags;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.UriCoding;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -68,6 +70,19 @@ final class S3Headers {
       return Optional.ofNullable(amz.get(name));
     }
     return headers.contains(name) ? Optional.of(String.join(",", headers.getAll(name))) : Optional.empty();
+  }
+
+  /** Leaves out the checksum of an empty body: the SDK for JavaScript puts it into each URL that it presigns without a body. */
+  HttpHeaders withChecksumOfQuery() {
+    HttpHeaders all = headers;
+    for (ChecksumKind kind : ChecksumKind.values()) {
+      String value = amz.get(kind.header());
+      if (value != null && !headers.contains(kind.header())
+          && !value.equals(Base64.getEncoder().encodeToString(kind.newDigest().digest()))) {
+        all = all.copy().set(kind.header(), value.strip());
+      }
+    }
+    return all;
   }
 
   /** Those that the new object keeps. */

@@ -17,7 +17,7 @@ record S3Request(String origin, S3Target target, S3Headers headers, RequestAcces
   /** Reads a parameter such as {@code max-keys}, and reserves the memory for such a page. */
   int reservePage(String name, int most) {
     int entries = Math.clamp(target.parameter(name).map(text -> Digits.require(name, text)).orElse((long) most), 0, most);
-    memory.reserve((long) BYTES_PER_ENTRY * Math.min(entries, Listing.MAX_ITEMS));
+    memory.working().reserve((long) BYTES_PER_ENTRY * Math.min(entries, Listing.MAX_ITEMS));
     return entries;
   }
 }

@@ -7,6 +7,8 @@ import io.flotilla.files.table.Condition;
 import io.flotilla.files.table.Listing;
 import io.flotilla.files.table.ObjectInfo;
 import io.flotilla.files.table.ObjectName;
+import io.flotilla.files.table.Refusal;
+import io.flotilla.files.table.StoreException;
 import io.flotilla.files.table.TableCommand.PartTag;
 import io.flotilla.files.table.TableReply;
 import io.flotilla.s3.wire.ByteRange;
@@ -14,14 +16,27 @@ import io.flotilla.s3.wire.Digits;
 import io.flotilla.s3.wire.Etags;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.UriCoding;
+import io.flotilla.s3.wire.XmlElement;
 import io.flotilla.s3.wire.XmlWriter;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The calls of one multipart upload. All of them need the permission to write its key. */
-record UploadCalls(ObjectStore store) {
+record UploadCalls(ObjectStore store, Quota copies) {
   private static final int MAX_PARTS = 10_000;
+  private static final int MAX_COPIES = 32;
+  /** Four times what a copy needs. */
+  private static final int BUFFER_BYTES_PER_COPY = 2 << 20;
+
+  /** A copy holds a buffer for reading while it waits for one for writing. So copies must never hold all buffers. */
+  static Quota copyQuota(long bufferBytes, Duration maxWait) {
+    return new Quota("copies of parts", Math.min(bufferBytes / BUFFER_BYTES_PER_COPY, MAX_COPIES), maxWait);
+  }
 
   XmlWriter create(S3Request request) {
     ObjectName name = request.access().writableObject();
@@ -42,6 +57,13 @@ record UploadCalls(ObjectStore store) {
     int number = partNumber(request.parameter("partNumber"));
     long id = idOf(request);
     requireUpload(name, id);
+    try (Quota.Share turn = copies.newShare()) {
+      turn.reserve(1);
+      return copyInto(name, id, number, request);
+    }
+  }
+
+  private XmlWriter copyInto(ObjectName name, long id, int number, S3Request request) throws IOException {
     CopySource source = CopySource.find(request, store);
     long size = source.info().sizeBytes();
     ByteRange range = request.headers().get(CopySource.HEADER + "-range").map(header -> ByteRange.parseForCopy(header, size))
@@ -74,8 +96,13 @@ record UploadCalls(ObjectStore store) {
     ObjectName name = request.access().writableObject();
     Condition condition = request.headers().condition();
     long id = idOf(request);
-    List<PartTag> parts = request.body().xmlOfCompletion().requireAll("Part", MAX_PARTS).stream()
+    List<XmlElement> elements = request.body().xmlOfCompletion().requireAll("Part", MAX_PARTS);
+    List<PartTag> parts = elements.stream()
         .map(part -> new PartTag(partNumber(part.require("PartNumber").strip()), Etags.unquote(part.require("ETag")))).toList();
+    CompletionClaims claims = new CompletionClaims(request.headers(), elements);
+    if (claims.arePresent()) {
+      storedParts(name, id, parts).ifPresent(claims::check);
+    }
     ObjectInfo info = store.completeUpload(name, id, parts, condition);
     return resultOf("CompleteMultipartUploadResult", name).add("ETag", Etags.quote(info.etag()))
         .add("Location", request.origin() + "/" + name.bucket() + "/" + UriCoding.encodePath(name.key()));
@@ -84,6 +111,28 @@ record UploadCalls(ObjectStore store) {
   void abort(S3Request request, S3Reply reply) throws IOException {
     store.abortUpload(request.access().writableObject(), idOf(request));
     reply.noContent();
+  }
+
+  /** Empty if the upload has ended. Then the store decides whether the completion is a repeated one. */
+  private Optional<List<TableReply.PartInfo>> storedParts(ObjectName name, long id, List<PartTag> tags) {
+    Map<PartTag, TableReply.PartInfo> stored = new HashMap<>();
+    try {
+      for (PartTag tag : tags.stream().sorted(Comparator.comparingInt(PartTag::number)).toList()) {
+        if (!stored.containsKey(tag)) {
+          store.listParts(name, id, tag.number() - 1, Math.min(tags.size(), Listing.MAX_ITEMS)).parts()
+              .forEach(part -> stored.put(new PartTag(part.number(), part.etag()), part));
+        }
+        if (!stored.containsKey(tag)) {
+          throw S3Error.INVALID_PART.because("The upload has no part %s with this ETag".formatted(tag.number()));
+        }
+      }
+    } catch (StoreException refused) {
+      if (refused.refusal() == Refusal.NO_SUCH_UPLOAD) {
+        return Optional.empty();
+      }
+      throw refused;
+    }
+    return Optional.of(tags.stream().map(stored::get).toList());
   }
 
   private void requireUpload(ObjectName name, long id) {

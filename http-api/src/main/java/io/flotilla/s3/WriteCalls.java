@@ -66,6 +66,9 @@ record WriteCalls(ObjectStore store) {
     for (XmlElement object : document.requireAll("Object", MAX_DELETIONS)) {
       deletionOf(object, request.access(), result).ifPresent(deletions::add);
     }
+    if (deletions.isEmpty()) {
+      return result;
+    }
     Iterator<Optional<Refusal>> refusals = store.delete(deletions).iterator();
     for (Deletion deletion : deletions) {
       Optional<Refusal> refusal = refusals.next();

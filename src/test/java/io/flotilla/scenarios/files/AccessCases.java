@@ -103,6 +103,14 @@ abstract class AccessCases extends BucketFixture {
     assertThat(keys()).containsExactly("in/a", "secret");
   }
 
+  @Test
+  void aDeletionOfOnlyDeniedKeysGetsItsErrors() {
+    var result = limited.deleteObjects(request -> request.bucket(bucket)
+        .delete(delete -> delete.objects(ObjectIdentifier.builder().key("secret").build())));
+
+    assertThat(result.errors()).map(error -> error.code()).containsExactly("AccessDenied");
+  }
+
   private void copy(String from, String to) {
     limited.copyObject(request -> request.sourceBucket(bucket).sourceKey(from).destinationBucket(bucket).destinationKey(to));
   }

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
+import software.amazon.awssdk.services.s3.model.CompleteMultipartUploadRequest;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 
 /** Multipart uploads, through the AWS SDK. */
@@ -59,6 +60,23 @@ abstract class UploadCases extends BucketFixture {
     assertThat(text("a")).isEqualTo("old");
     complete(id, List.of(two));
     assertThat(text("a")).isEqualTo("new");
+  }
+
+  @Test
+  void aCompletionIsCheckedAgainstTheStoredParts() {
+    String id = begin("a");
+    var stored = s3.uploadPart(request -> request.bucket(bucket).key("a").uploadId(id).partNumber(3).checksumAlgorithm("CRC32"),
+        RequestBody.fromString("new"));
+    CompletedPart part = part(3, stored.eTag()).toBuilder().checksumCRC32(stored.checksumCRC32()).build();
+    var right = CompleteMultipartUploadRequest.builder().bucket(bucket).key("a").uploadId(id).checksumCRC32(stored.checksumCRC32())
+        .multipartUpload(upload -> upload.parts(part)).build();
+
+    assertRefused("400 InvalidPart", () -> complete(id, List.of(part.toBuilder().checksumCRC32("AAAAAQ==").build())));
+    assertRefused("400 BadDigest", () -> s3.completeMultipartUpload(right.toBuilder().checksumCRC32("AAAAAQ==").build()));
+    assertThat(keys()).isEmpty();
+
+    String etag = s3.completeMultipartUpload(right).eTag();
+    assertThat(other.completeMultipartUpload(right).eTag()).isEqualTo(etag);
   }
 
   @Test

@@ -7,7 +7,7 @@ import java.util.zip.Checksum;
 
 /** CRC-64/NVME, the default of the AWS CLI. It takes eight bytes in each step ("slicing by 8"). */
 final class Crc64Nvme implements Checksum {
-  private static final long REFLECTED_POLYNOMIAL = 0x9A6C9329AC4BC9B5L;
+  static final long REFLECTED_POLYNOMIAL = 0x9A6C9329AC4BC9B5L;
   private static final int ROW = 256;
   private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   /** Row n has the remainder of each byte that is followed by n zero bytes. */

@@ -1,0 +1,87 @@
+package io.flotilla.s3;
+
+import io.flotilla.files.table.Checksum;
+import io.flotilla.files.table.TableReply.PartInfo;
+import io.flotilla.s3.checksum.ChecksumKind;
+import io.flotilla.s3.checksum.JoinedCrc;
+import io.flotilla.s3.wire.Digits;
+import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.S3Exception;
+import io.flotilla.s3.wire.XmlElement;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/** The size and the checksums that a CompleteMultipartUpload states, in its headers and in its elements {@code Part}. */
+record CompletionClaims(S3Headers headers, List<XmlElement> elements) {
+  private static final String SIZE = "x-amz-mp-object-size";
+  private static final String TYPE = "x-amz-checksum-type";
+
+  boolean arePresent() {
+    return headers.get(SIZE).isPresent() || Arrays.stream(ChecksumKind.values()).anyMatch(kind ->
+        headers.get(kind.header()).isPresent() || elements.stream().anyMatch(element -> statedIn(element, kind).isPresent()));
+  }
+
+  /** {@code parts} has the stored part for each element. */
+  void check(List<PartInfo> parts) {
+    long size = parts.stream().mapToLong(PartInfo::sizeBytes).sum();
+    headers.get(SIZE).filter(stated -> Digits.require(SIZE, stated) != size).ifPresent(stated -> {
+      throw S3Error.INVALID_REQUEST.forValue(SIZE, stated, size + ", the size of all parts");
+    });
+    for (ChecksumKind kind : ChecksumKind.values()) {
+      for (int i = 0; i < parts.size(); i++) {
+        Optional<String> stated = statedIn(elements.get(i), kind);
+        if (stated.isPresent() && !stated.equals(storedIn(parts.get(i), kind))) {
+          throw S3Error.INVALID_PART.because("Part %s was not uploaded with this Checksum%s".formatted(parts.get(i).number(), kind));
+        }
+      }
+      headers.get(kind.header()).ifPresent(stated -> checkWhole(kind, stated, parts));
+    }
+  }
+
+  /** An upload does not remember its type of checksum. So without the header, either type is right. */
+  private void checkWhole(ChecksumKind kind, String stated, List<PartInfo> parts) {
+    String type = headers.get(TYPE).orElse(stated.contains("-") ? "COMPOSITE" : "");
+    boolean isRight = switch (type) {
+      case "COMPOSITE" -> isComposite(kind, stated, parts);
+      case "FULL_OBJECT" -> isFull(kind, stated, parts);
+      case "" -> isComposite(kind, stated, parts) || isFull(kind, stated, parts);
+      default -> throw S3Error.INVALID_REQUEST.forValue(TYPE, type, "COMPOSITE or FULL_OBJECT");
+    };
+    if (!isRight) {
+      throw S3Error.BAD_DIGEST.because("The parts do not match " + kind.header());
+    }
+  }
+
+  private static boolean isComposite(ChecksumKind kind, String stated, List<PartInfo> parts) {
+    MessageDigest digest = kind.newDigest();
+    parts.forEach(part -> digest.update(hashOf(part, kind)));
+    String actual = Base64.getEncoder().encodeToString(digest.digest());
+    return stated.equals(actual) || stated.equals(actual + "-" + parts.size());
+  }
+
+  private static boolean isFull(ChecksumKind kind, String stated, List<PartInfo> parts) {
+    JoinedCrc crc = JoinedCrc.of(kind).orElseThrow(() -> uncheckable(kind, "only a CRC can have the type FULL_OBJECT"));
+    parts.forEach(part -> crc.append(hashOf(part, kind), part.sizeBytes()));
+    return stated.equals(Base64.getEncoder().encodeToString(crc.digest()));
+  }
+
+  private static byte[] hashOf(PartInfo part, ChecksumKind kind) {
+    return Base64.getDecoder().decode(storedIn(part, kind)
+        .orElseThrow(() -> uncheckable(kind, "part " + part.number() + " was uploaded without such a checksum")));
+  }
+
+  private static S3Exception uncheckable(ChecksumKind kind, String reason) {
+    return S3Error.NOT_IMPLEMENTED.because(kind.header() + " cannot be checked, because " + reason);
+  }
+
+  private static Optional<String> statedIn(XmlElement element, ChecksumKind kind) {
+    return element.find("Checksum" + kind).map(String::strip).filter(text -> !text.isEmpty());
+  }
+
+  private static Optional<String> storedIn(PartInfo part, ChecksumKind kind) {
+    return part.checksum().filter(checksum -> checksum.algorithm().equals(kind.name())).map(Checksum::value);
+  }
+}
