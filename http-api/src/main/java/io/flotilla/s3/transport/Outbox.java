@@ -5,11 +5,16 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** Sends responses of known lengths. It fills one buffer while Netty sends another. A small response needs one write. */
 final class Outbox extends OutputStream {
   private static final int BUFFER_BYTES = 160 << 10;
+  /** Each buffer costs two switches between threads. So large downloads are much faster with buffers of this many times the size. */
+  private static final int WIDE = 6;
+  /** For the whole JVM, as is the limit of direct memory. */
+  private static final Semaphore WIDE_RESPONSES = new Semaphore(8);
 
   private final Channel channel;
   private final long silenceNanos;
@@ -17,6 +22,8 @@ final class Outbox extends OutputStream {
   /** Null between buffers. */
   private ByteBuf filling;
   private long missingBytes;
+  private int width = 1;
+  private int lastWidth = 1;
   private boolean hasSent;
   private boolean isBroken;
 
@@ -31,6 +38,7 @@ final class Outbox extends OutputStream {
     discardUnsent();
     hasSent = false;
     missingBytes = head.length + bodyBytes;
+    width = bodyBytes > 4L * WIDE * BUFFER_BYTES && WIDE_RESPONSES.tryAcquire() ? WIDE : 1;
     write(head);
   }
 
@@ -55,7 +63,7 @@ final class Outbox extends OutputStream {
     }
     for (int done = 0; done < length; ) {
       if (filling == null) {
-        filling = channel.alloc().directBuffer((int) Math.min(missingBytes, BUFFER_BYTES));
+        filling = channel.alloc().directBuffer((int) Math.min(missingBytes, (long) width * BUFFER_BYTES));
       }
       int count = Math.min(length - done, filling.writableBytes());
       filling.writeBytes(bytes, offset + done, count);
@@ -71,7 +79,18 @@ final class Outbox extends OutputStream {
     hasSent = true;
     awaitSent();
     lastWrite = channel.writeAndFlush(filling);
+    lastWidth = width;
     filling = null;
+    if (missingBytes == 0) {
+      narrow();
+    }
+  }
+
+  private void narrow() {
+    if (width == WIDE) {
+      width = 1;
+      var _ = lastWrite.addListener(_ -> WIDE_RESPONSES.release());
+    }
   }
 
   /** Waits until the kernel has taken all full buffers. */
@@ -81,8 +100,9 @@ final class Outbox extends OutputStream {
     }
   }
 
+  /** A slow client needs the same rate for buffers of either size. */
   private boolean tryAwaitSent() {
-    isBroken = isBroken || !lastWrite.awaitUninterruptibly(silenceNanos, TimeUnit.NANOSECONDS) || !lastWrite.isSuccess();
+    isBroken = isBroken || !lastWrite.awaitUninterruptibly(lastWidth * silenceNanos, TimeUnit.NANOSECONDS) || !lastWrite.isSuccess();
     return !isBroken;
   }
 
@@ -93,6 +113,7 @@ final class Outbox extends OutputStream {
   }
 
   private void discardUnsent() {
+    narrow();
     if (filling != null) {
       filling.release();
       filling = null;
