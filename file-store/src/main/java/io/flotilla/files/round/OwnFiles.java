@@ -8,10 +8,13 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** The node's files as the rounds know them. It reads the header of a sealed chunk only once. One thread uses it. */
+/** The node's files as the rounds know them. One thread uses it. */
 final class OwnFiles {
+
+  private record Size(long fileLength, long storedBytes) {}
+
   private final FileNode node;
-  private final Map<Long, Long> storedBytesOfSealed = new HashMap<>();
+  private final Map<Long, Size> sizes = new HashMap<>();
   private NavigableSet<Long> ids = new TreeSet<>();
 
   OwnFiles(FileNode node) {
@@ -21,17 +24,14 @@ final class OwnFiles {
   /** Looks at the disk again, and returns the chunks that have a file. */
   NavigableSet<Long> list() throws IOException {
     ids = node.disk().list();
-    storedBytesOfSealed.keySet().retainAll(ids);
+    sizes.keySet().retainAll(ids);
     return new TreeSet<>(ids);
   }
 
   Task.OwnFile of(Chunk chunk) {
     boolean isSuspect = node.local().suspects().contains(chunk.id());
-    if (!ids.contains(chunk.id())) {
-      return new Task.OwnFile(false, 0, isSuspect);
-    }
-    return new Task.OwnFile(true,
-        chunk.isOpen() ? readSize(chunk.id()) : storedBytesOfSealed.computeIfAbsent(chunk.id(), this::readSize), isSuspect);
+    boolean exists = ids.contains(chunk.id());
+    return new Task.OwnFile(exists, exists ? storedBytes(chunk.id()) : 0, isSuspect);
   }
 
   /** The same, but it also finds a file that was created after the last listing. */
@@ -39,16 +39,23 @@ final class OwnFiles {
     if (node.local().storedBytes(chunk.id()).isPresent()) {
       ids.add(chunk.id());
     }
-    storedBytesOfSealed.remove(chunk.id());
+    sizes.remove(chunk.id());
     return of(chunk);
   }
 
-  private long readSize(long id) {
-    return node.local().storedBytes(id).orElse(0);
+  /** Reads the header only if the file's length has changed. A late write can do that even after the seal. */
+  private long storedBytes(long id) {
+    try {
+      long length = node.disk().length(id);
+      return sizes.compute(id, (_, known) ->
+          known != null && known.fileLength == length ? known : new Size(length, node.local().storedBytes(id).orElse(0))).storedBytes;
+    } catch (IOException _) {
+      return 0;
+    }
   }
 
   void onRebuilt(long id) {
-    storedBytesOfSealed.remove(id);
+    sizes.remove(id);
     node.local().suspects().remove(id);
   }
 
