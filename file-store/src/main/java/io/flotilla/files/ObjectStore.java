@@ -6,12 +6,16 @@ import io.flotilla.files.stream.Draft;
 import io.flotilla.files.stream.ObjectStream;
 import io.flotilla.files.stream.Streams;
 import io.flotilla.files.table.Checksum;
+import io.flotilla.files.table.Chunk;
 import io.flotilla.files.table.Condition;
 import io.flotilla.files.table.Content;
+import io.flotilla.files.table.FolderName;
 import io.flotilla.files.table.Listing;
 import io.flotilla.files.table.ObjectInfo;
 import io.flotilla.files.table.ObjectName;
+import io.flotilla.files.table.Piece;
 import io.flotilla.files.table.Refusal;
+import io.flotilla.files.table.Stamp;
 import io.flotilla.files.table.TableCommand;
 import io.flotilla.files.table.TableCommand.Deletion;
 import io.flotilla.files.table.TableCommand.PartTag;
@@ -19,8 +23,10 @@ import io.flotilla.files.table.TableQuery;
 import io.flotilla.files.table.TableReply;
 import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
@@ -41,6 +47,8 @@ public final class ObjectStore {
   public static final int MAX_BUCKETS = 10_000;
   public static final TableCommand.UploadLimits UPLOAD_LIMITS = new TableCommand.UploadLimits(5 << 20, 1L << 40, 30_000, Duration.ofHours(1));
 
+  private static final TableCommand.AppendLimits APPEND_LIMITS =
+      new TableCommand.AppendLimits(10_000, UPLOAD_LIMITS.maxObjectBytes(), UPLOAD_LIMITS.maxPieces());
   private static final Pattern MD5 = Pattern.compile("[0-9a-f]{32}");
 
   private final FileNode node;
@@ -116,6 +124,36 @@ public final class ObjectStore {
   /** Deletes up to 1,000 objects in one step. Returns for each why its condition does not hold. Without one, a missing key is no error. */
   public List<Optional<Refusal>> delete(List<Deletion> deletions) {
     return table().execute(new TableCommand.Delete(deletions), TableReply.Deleted.class).refusals();
+  }
+
+  /** The members of the object's chunks, by id. */
+  public Map<Long, List<String>> chainsOf(TableReply.Found found) {
+    Map<Long, List<String>> chains = new HashMap<>();
+    found.chunks().forEach(chunk -> chains.put(chunk.id(), chunk.chain()));
+    for (Piece piece : found.object().pieces()) {
+      chains.computeIfAbsent(piece.chunk(), id -> table().chunk(id).map(Chunk::chain).orElse(List.of()));
+    }
+    return chains;
+  }
+
+  // Append, rename and snapshots. With a stamp, a repetition at any node changes nothing more, and gets the same result.
+
+  /** See {@link TableCommand.Append}. */
+  public TableReply.Appended append(ObjectName name, Draft record, SortedMap<String, String> headers, Condition condition,
+      Optional<Long> offset, Optional<Stamp> stamp) {
+    return record.name(Optional.empty(), content ->
+        table().execute(new TableCommand.Append(name, content, headers, condition, offset, APPEND_LIMITS, stamp), TableReply.Appended.class));
+  }
+
+  /** An object replaces the target. A folder's target must not exist. See {@link TableCommand.Rename}. */
+  public void rename(ObjectName source, Condition ofSource, ObjectName target, Condition ofTarget, Optional<Stamp> stamp) {
+    table().execute(new TableCommand.Rename(source, ofSource, target, ofTarget, stamp), TableReply.Done.class);
+  }
+
+  /** Copies a folder or bucket at one moment into a new folder, without moving bytes. Returns the number of objects. */
+  public long snapshot(FolderName source, ObjectName target, Optional<Stamp> stamp) {
+    TableCommand begin = new TableCommand.BeginSnapshot(source, target, node.settings().snapshotLimits(), stamp);
+    return table().awaitSnapshot(table().execute(begin, TableReply.SnapshotState.class).id());
   }
 
   // Uploads in parts

@@ -2,6 +2,8 @@ package io.flotilla.files.node;
 
 import com.typesafe.config.Config;
 import io.flotilla.cluster.placement.PlacementSettings;
+import io.flotilla.files.table.TableCommand;
+import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.settings.SettingsReader;
 import java.time.Duration;
 import java.util.Collections;
@@ -13,7 +15,8 @@ import java.util.List;
  * @param balance applies until an operator turns the balancing on or off
  */
 public record FileSettings(int replicationFactor, int chunkBytes, Duration holdTime, Duration memberTimeout, Duration requestTimeout,
-    long reserveBytes, long repairBytesPerSecond, Duration scrubInterval, Duration uploadLifetime, long bufferBytes, boolean balance) {
+    long reserveBytes, long repairBytesPerSecond, Duration scrubInterval, Duration uploadLifetime, long bufferBytes, boolean balance,
+    TableCommand.SnapshotLimits snapshotLimits) {
 
   public static final String BLOCK = "flotilla.files";
 
@@ -41,7 +44,9 @@ public record FileSettings(int replicationFactor, int chunkBytes, Duration holdT
         block.duration("scrub-interval", SECOND, YEAR),
         block.duration("upload-lifetime", SECOND, YEAR),
         block.isAuto("buffer-size") ? Runtime.getRuntime().maxMemory() / HEAP_SHARE : block.size("buffer-size", 1 << 20, 1L << 40),
-        PlacementSettings.from(root).balance());
+        PlacementSettings.from(root).balance(),
+        new TableCommand.SnapshotLimits(block.integer("snapshot-step", 1, 100_000), RaftGroupSettings.from(root).maxStateBytes(),
+            Duration.ofHours(1)));
   }
 
   /** How often a node renews its holds. One renewal may fail without harm. */

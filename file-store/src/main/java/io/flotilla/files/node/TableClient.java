@@ -12,6 +12,7 @@ import io.flotilla.files.table.StoreException;
 import io.flotilla.files.table.TableCommand;
 import io.flotilla.files.table.TableQuery;
 import io.flotilla.files.table.TableReply;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,8 @@ public final class TableClient {
   public static final String KIND = "files";
   public static final String GROUP = GroupKinds.firstGroupOf(KIND);
 
+  private static final Duration SNAPSHOT_PAUSE = Duration.ofMillis(100);
+
   private final MachineClient machine;
   private final FilePlatform platform;
   private final FileSettings settings;
@@ -34,7 +37,39 @@ public final class TableClient {
     this.settings = settings;
   }
 
+  /** Repeats the command while a snapshot keeps its bucket from changing. */
   public <R extends TableReply> R execute(TableCommand command, Class<R> replyType) {
+    long startNanos = platform.threads().nanos();
+    while (true) {
+      try {
+        return executeOnce(command, replyType);
+      } catch (StoreException failure) {
+        if (failure.refusal() != Refusal.FROZEN || platform.threads().hasPassed(settings.requestTimeout(), startNanos)) {
+          throw failure;
+        }
+        platform.threads().sleep(SNAPSHOT_PAUSE);
+      }
+    }
+  }
+
+  /** Returns the number of objects. The table completes a snapshot by itself, so a failure of this wait leaves the outcome unknown. */
+  public long awaitSnapshot(long id) {
+    try {
+      while (true) {
+        byte[] query = TableQuery.CODEC.encode(new TableQuery.GetSnapshot(id));
+        CompletionStage<Result> result = machine.queryNow(query, settings.requestTimeout())
+            .thenApply(answer -> answer instanceof Result.NotApplied(var detail, _) ? new Result.Unknown(detail) : answer);
+        if (await(result, Refusal.OUTCOME_UNKNOWN) instanceof TableReply.SnapshotState(_, var objects) && objects.isPresent()) {
+          return objects.get();
+        }
+        platform.threads().sleep(SNAPSHOT_PAUSE);
+      }
+    } catch (CancellationException _) {
+      throw Refusal.OUTCOME_UNKNOWN.because("the node is stopping");
+    }
+  }
+
+  private <R extends TableReply> R executeOnce(TableCommand command, Class<R> replyType) {
     byte[] bytes = Proposal.CODEC.encode(new Proposal(settings.holdTime().toMillis(), platform.wallClock().millis(), command));
     CompletionStage<Result> result = command instanceof TableCommand.Reclaiming
         ? machine.proposeReclaiming(bytes, settings.requestTimeout()) : machine.propose(bytes, settings.requestTimeout());

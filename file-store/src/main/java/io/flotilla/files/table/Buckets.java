@@ -3,9 +3,11 @@ package io.flotilla.files.table;
 import io.flotilla.files.table.Rows.Row;
 import io.flotilla.files.table.TableReply.ListedObject;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The buckets, and the commands and queries for their objects. */
 final class Buckets {
@@ -17,6 +19,8 @@ final class Buckets {
   record StoredBucket(long folder, long createdMillis) {}
 
   final Rows<StoredBucket> rows = new Rows<>(_ -> BUCKET_BYTES, _ -> Rows.NEVER);
+  /** The buckets from or to which a snapshot is copying. */
+  final Set<String> frozen = new HashSet<>();
   private final Names names;
   private final Chunks chunks;
 
@@ -38,7 +42,7 @@ final class Buckets {
   }
 
   void remove(String bucket) {
-    if (!names.isEmpty(folderOf(bucket))) {
+    if (!names.isEmpty(folderToChange(bucket))) {
       throw Refusal.BUCKET_NOT_EMPTY.because("the bucket %s still has objects", bucket);
     }
     rows.remove(KeyBytes.of(bucket));
@@ -56,18 +60,25 @@ final class Buckets {
     return existing(bucket).folder;
   }
 
+  long folderToChange(String bucket) {
+    if (frozen.contains(bucket)) {
+      throw Refusal.FROZEN.because("the bucket %s takes no changes until a snapshot is complete", bucket);
+    }
+    return folderOf(bucket);
+  }
+
   private StoredBucket existing(String bucket) {
     return rows.get(KeyBytes.of(bucket)).orElseThrow(() -> Refusal.NO_SUCH_BUCKET.because("the bucket %s does not exist", bucket));
   }
 
   TableReply.Written put(TableCommand.Put put, Moment now) {
-    long folder = folderOf(put.name().bucket());
+    long folder = folderToChange(put.name().bucket());
     check(put.name(), put.condition());
     Content content = put.content();
     chunks.name(content.pieces(), now);
     ObjectInfo info =
         new ObjectInfo(now.index(), content.sizeBytes(), now.wallMillis(), content.etag(), content.checksum(), put.headers());
-    names.put(folder, put.name().key(), new StoredObject(info, content.pieces()))
+    names.put(folder, put.name().key(), new StoredObject(info, content.pieces(), 0))
         .ifPresent(former -> chunks.unname(former.pieces(), now));
     return new TableReply.Written(info);
   }
@@ -82,7 +93,7 @@ final class Buckets {
   }
 
   TableReply delete(List<TableCommand.Deletion> deletions, Moment now) {
-    deletions.forEach(deletion -> existing(deletion.name().bucket()));
+    deletions.forEach(deletion -> folderToChange(deletion.name().bucket()));
     List<Optional<Refusal>> refusals = new ArrayList<>();
     for (TableCommand.Deletion deletion : deletions) {
       ObjectName name = deletion.name();
@@ -94,14 +105,33 @@ final class Buckets {
     return new TableReply.Deleted(refusals);
   }
 
-  private void check(ObjectName name, Condition condition) {
+  void check(ObjectName name, Condition condition) {
     refusalOf(name, condition).ifPresent(refusal -> {
       throw refusal == Refusal.NO_SUCH_KEY ? missing(name) : refusal.because("%s does not meet the request's condition", name);
     });
   }
 
   private Optional<Refusal> refusalOf(ObjectName name, Condition condition) {
-    return condition.equals(Condition.NONE) ? Optional.empty() : Condition.refusalOf(condition, find(name).map(StoredObject::info));
+    return switch (condition) {
+      case Condition.Always _ -> Optional.empty();
+      case Condition.IfAbsent _ -> find(name).map(_ -> Refusal.CONDITION_FAILED);
+      case Condition.IfPresent _ -> refusalUnless(name, _ -> true);
+      case Condition.IfMatch(var etags) -> refusalUnless(name, info -> etags.contains(info.etag()));
+      case Condition.Guarded(var guard, long version, var inner) ->
+          refusalUnless(guard, info -> info.version() == version).map(_ -> Refusal.GUARD_CHANGED).or(() -> refusalOf(name, inner));
+    };
+  }
+
+  /** Does not throw for a missing bucket, because earlier deletions of the same command may have taken effect. */
+  private Optional<Refusal> refusalUnless(ObjectName name, Predicate<ObjectInfo> holds) {
+    Optional<ObjectInfo> current = rows.get(KeyBytes.of(name.bucket())).flatMap(_ -> find(name)).map(StoredObject::info);
+    return current.isEmpty() ? Optional.of(Refusal.NO_SUCH_KEY) : current.filter(holds.negate()).map(_ -> Refusal.CONDITION_FAILED);
+  }
+
+  void checkNewFolder(ObjectName folder) {
+    if (names.folder(folderToChange(folder.bucket()), folder.key()).isPresent()) {
+      throw Refusal.FOLDER_EXISTS.because("%s already has objects", folder);
+    }
   }
 
   private Optional<StoredObject> find(ObjectName name) {
@@ -112,7 +142,7 @@ final class Buckets {
     return find(name).orElseThrow(() -> missing(name));
   }
 
-  private static StoreException missing(ObjectName name) {
+  static StoreException missing(ObjectName name) {
     return Refusal.NO_SUCH_KEY.because("%s does not exist", name);
   }
 

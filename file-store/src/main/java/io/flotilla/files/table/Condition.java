@@ -1,7 +1,6 @@
 package io.flotilla.files.table;
 
 import java.util.List;
-import java.util.Optional;
 
 /** What a change expects of the object that it replaces or deletes. */
 public sealed interface Condition {
@@ -17,13 +16,12 @@ public sealed interface Condition {
   /** The same, and the object has one of these ETags. */
   record IfMatch(List<String> etags) implements Condition {}
 
-  static Optional<Refusal> refusalOf(Condition condition, Optional<ObjectInfo> current) {
-    return switch (condition) {
-      case Always _ -> Optional.empty();
-      case IfAbsent _ -> current.map(_ -> Refusal.CONDITION_FAILED);
-      case IfPresent _, IfMatch _ when current.isEmpty() -> Optional.of(Refusal.NO_SUCH_KEY);
-      case IfPresent _ -> Optional.empty();
-      case IfMatch(var etags) -> current.filter(info -> !etags.contains(info.etag())).map(_ -> Refusal.CONDITION_FAILED);
-    };
+  /** The inner condition holds, and another object still has this version. So deleting that object fences off late writers. */
+  record Guarded(ObjectName guard, long version, Condition inner) implements Condition {
+    public Guarded {
+      if (inner instanceof Guarded) {
+        throw new IllegalArgumentException("a condition has at most one guard");
+      }
+    }
   }
 }

@@ -19,8 +19,13 @@ import java.util.Optional;
 final class Names {
   private static final int ARRAY_BYTES = 16;
 
-  record Folder(long id) {
+  /** {@code longestKeyBytes} is the longest rest of a key that was ever below the folder. So a rename need not read the keys. */
+  record Folder(long id, int longestKeyBytes) {
     static final RecordCodec<Folder> CODEC = RecordCodec.of(Folder.class);
+
+    Folder withKeyOf(int bytes) {
+      return new Folder(id, Math.max(longestKeyBytes, bytes));
+    }
   }
 
   /** One segment of a key in its folder. {@code start} is its position in the key. */
@@ -36,7 +41,11 @@ final class Names {
     }
 
     Step into(Folder child, byte[] key) {
-      return of(child.id, key, start + entryKey.length - Long.BYTES);
+      return of(child.id, key, end());
+    }
+
+    int end() {
+      return start + entryKey.length - Long.BYTES;
     }
   }
 
@@ -60,20 +69,51 @@ final class Names {
   /** Returns the object that had the name. */
   Optional<StoredObject> put(long top, String key, StoredObject object) {
     byte[] bytes = KeyBytes.of(key);
-    Step step = walk(top, bytes).getLast();
-    while (isFolder(step.entryKey)) {
-      Folder folder = new Folder(newFolderId());
-      entries.put(step.entryKey, Folder.CODEC.encode(folder));
-      step = step.into(folder, bytes);
-    }
+    Step step = makeFolders(top, bytes, bytes.length, bytes.length);
     objects++;
     objectBytes += object.info().sizeBytes();
     return entries.put(step.entryKey, StoredObject.CODEC.encode(object)).map(this::discount);
   }
 
   Optional<StoredObject> remove(long top, String key) {
-    List<Step> steps = walk(top, KeyBytes.of(key));
-    Optional<StoredObject> former = entries.remove(steps.getLast().entryKey).map(this::discount);
+    return removeLast(walk(top, KeyBytes.of(key))).map(this::discount);
+  }
+
+  /** In this method and the next two, the path ends with a slash. */
+  Optional<Folder> folder(long top, String path) {
+    List<Step> steps = walk(top, KeyBytes.of(path));
+    return isFolder(steps.getLast().entryKey) ? Optional.empty() : folderAt(steps.get(steps.size() - 2));
+  }
+
+  /** Takes an existing folder out of the tree, with all its entries. */
+  void unlink(long top, String path) {
+    List<Step> steps = walk(top, KeyBytes.of(path));
+    removeLast(steps.subList(0, steps.size() - 1));
+  }
+
+  /** Gives a folder with entries a path that does not exist yet. */
+  void link(long top, String path, Folder folder) {
+    byte[] bytes = KeyBytes.of(path);
+    entries.put(makeFolders(top, bytes, bytes.length - 1, bytes.length + folder.longestKeyBytes).entryKey, Folder.CODEC.encode(folder));
+  }
+
+  /** Prepares the folders within the first bytes of the path for a key of this length. Returns the step after them. */
+  private Step makeFolders(long top, byte[] path, int folderBytes, int keyBytes) {
+    Step step = Step.of(top, path, 0);
+    while (isFolder(step.entryKey) && step.end() <= folderBytes) {
+      Optional<Folder> former = folderAt(step);
+      Folder folder = former.orElseGet(() -> new Folder(newFolderId(), 0)).withKeyOf(keyBytes - step.end());
+      if (!former.equals(Optional.of(folder))) {
+        entries.put(step.entryKey, Folder.CODEC.encode(folder));
+      }
+      step = step.into(folder, path);
+    }
+    return step;
+  }
+
+  /** Also removes the folders that become empty. */
+  private Optional<byte[]> removeLast(List<Step> steps) {
+    Optional<byte[]> former = entries.remove(steps.getLast().entryKey);
     for (int i = steps.size() - 1; i > 0 && isEmpty(steps.get(i).folder); i--) {
       entries.remove(steps.get(i - 1).entryKey);
     }

@@ -19,6 +19,11 @@ public record ObjectName(String bucket, String key) {
     }
   }
 
+  /** A rename and a snapshot take such a name for all objects whose keys begin with it. */
+  public boolean isFolder() {
+    return key.endsWith("/");
+  }
+
   @Override
   public String toString() {
     return SCHEME + bucket + "/" + key;

@@ -14,7 +14,13 @@ public enum Refusal {
   FULL,
   /** No node that answers has a good copy of some bytes. */
   UNREADABLE,
-  OUTCOME_UNKNOWN;
+  OUTCOME_UNKNOWN,
+  GUARD_CHANGED, WRONG_OFFSET, TOO_MANY_APPENDS, INVALID_TARGET, FOLDER_EXISTS, KEY_TOO_LONG,
+  /** The session has a later call. An earlier attempt of this one may have succeeded. */
+  STALE_STAMP,
+  REUSED_STAMP,
+  /** A snapshot is in progress. Nodes repeat the command until their time limit. */
+  FROZEN;
 
   public StoreException because(String format, Object... values) {
     return new StoreException(this, format.formatted(values));

@@ -4,6 +4,6 @@ import io.flotilla.codec.RecordCodec;
 import java.util.List;
 
 /** An object in the tree of names. */
-public record StoredObject(ObjectInfo info, List<Piece> pieces) {
+public record StoredObject(ObjectInfo info, List<Piece> pieces, int appends) {
   static final RecordCodec<StoredObject> CODEC = RecordCodec.of(StoredObject.class);
 }

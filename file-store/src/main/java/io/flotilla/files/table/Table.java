@@ -12,10 +12,12 @@ final class Table {
   final Chunks chunks = new Chunks();
   final Buckets buckets = new Buckets(names, chunks);
   final Uploads uploads = new Uploads(buckets, chunks);
+  final Snapshots snapshots = new Snapshots(names, chunks, buckets, this::sizeBytes);
+  final Receipts receipts = new Receipts();
   TableReply.Nodes nodes = new TableReply.Nodes(Optional.empty(), new TreeMap<>());
 
-  private final List<Rows<?>> allRows =
-      List.of(names.entries, chunks.chunks, chunks.pieces, buckets.rows, uploads.open, uploads.parts, uploads.completed);
+  private final List<Rows<?>> allRows = List.of(names.entries, chunks.chunks, chunks.pieces, buckets.rows,
+      uploads.open, uploads.parts, uploads.completed, snapshots.running, snapshots.outcomes, receipts.rows);
 
   TableReply apply(TableCommand command, Moment now) {
     return switch (command) {
@@ -34,6 +36,15 @@ final class Table {
       case TableCommand.PutPart put             -> uploads.putPart(put, now);
       case TableCommand.CompleteUpload complete -> uploads.complete(complete, now);
       case TableCommand.AbortUpload abort       -> uploads.abort(abort, now);
+      case TableCommand.Repeatable repeatable   -> receipts.once(repeatable, now, () -> applyFirst(repeatable, now));
+    };
+  }
+
+  private TableReply applyFirst(TableCommand.Repeatable command, Moment now) {
+    return switch (command) {
+      case TableCommand.Append append          -> new Appends(names, chunks, buckets).append(append, now);
+      case TableCommand.Rename rename          -> new Renames(names, chunks, buckets).rename(rename, now);
+      case TableCommand.BeginSnapshot snapshot -> snapshots.begin(snapshot, now);
     };
   }
 
@@ -44,6 +55,7 @@ final class Table {
       case TableQuery.GetChunk(long id)        -> chunks.state(id);
       case TableQuery.ListChunks(long afterId) -> chunks.chunksAfter(afterId);
       case TableQuery.ListPieces list          -> chunks.piecesOf(list.chunk(), list.fromOffset());
+      case TableQuery.GetSnapshot(long id)     -> snapshots.state(id);
       case TableQuery.ListBuckets _            -> buckets.all();
       case TableQuery.GetBucket(var name)      -> buckets.describe(name);
       case TableQuery.GetObject(var name)      -> buckets.get(name);
@@ -62,6 +74,8 @@ final class Table {
   }
 
   private TableReply expire(Moment now) {
+    snapshots.onAlarm(now);
+    receipts.expire(now);
     uploads.expire(now);
     chunks.expire(now);
     return new TableReply.Done();

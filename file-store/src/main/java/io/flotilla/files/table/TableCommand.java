@@ -27,7 +27,7 @@ public sealed interface TableCommand {
   /** Only in this epoch: adds the node. If the chain then has more than {@code chainSize} members, {@code replaced} leaves it. */
   record Join(long chunk, long epoch, String node, Optional<String> replaced, int chainSize) implements Reclaiming {}
 
-  /** The alarm. It ends holds, seals chunks that are no longer held, and aborts old uploads. */
+  /** The alarm. It ends holds, seals chunks that are no longer held, aborts old uploads, and continues a snapshot. */
   record Expire() implements Reclaiming {}
 
   record CreateBucket(String bucket, int maxBuckets) implements TableCommand {
@@ -63,4 +63,28 @@ public sealed interface TableCommand {
   record UploadLimits(long minPartBytes, long maxObjectBytes, int maxPieces, Duration repeatableFor) {}
 
   record AbortUpload(ObjectName name, long uploadId) implements Reclaiming {}
+
+  /** With a stamp, the command succeeds at most once, even if its client repeats it through another node. */
+  sealed interface Repeatable extends TableCommand {
+    Optional<Stamp> stamp();
+  }
+
+  /** Creates the object with these headers if needed. With an {@code offset}, the object must have exactly that size. */
+  record Append(ObjectName name, Content content, SortedMap<String, String> headers, Condition condition, Optional<Long> offset,
+      AppendLimits limits, Optional<Stamp> stamp) implements Repeatable {}
+
+  record AppendLimits(int maxAppends, long maxObjectBytes, int maxPieces) {}
+
+  /** Moves a whole folder if both keys end with a slash. The conditions are about the objects with exactly these keys. */
+  record Rename(ObjectName source, Condition ofSource, ObjectName target, Condition ofTarget, Optional<Stamp> stamp)
+      implements Repeatable {}
+
+  /** The target is a folder that does not exist yet. It may lie within the source. */
+  record BeginSnapshot(FolderName source, ObjectName target, SnapshotLimits limits, Optional<Stamp> stamp) implements Repeatable {}
+
+  record SnapshotLimits(int namesPerStep, long maxTableBytes, Duration outcomeKeptFor) {
+    public SnapshotLimits {
+      namesPerStep = Math.max(1, namesPerStep);
+    }
+  }
 }

@@ -24,6 +24,8 @@ public sealed interface TableQuery {
   /** The live pieces of a chunk, whether named or held. */
   record ListPieces(long chunk, int fromOffset) implements TableQuery {}
 
+  record GetSnapshot(long id) implements TableQuery {}
+
   record ListBuckets() implements TableQuery {}
 
   record GetBucket(String bucket) implements TableQuery {}

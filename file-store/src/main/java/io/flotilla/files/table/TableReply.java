@@ -58,6 +58,12 @@ public sealed interface TableReply {
 
   record Written(ObjectInfo info) implements TableReply {}
 
+  /** {@code offset} is where the record begins. Size and ETag are those of the object just after it. */
+  record Appended(long offset, long sizeBytes, String etag) implements TableReply {}
+
+  /** {@code objects} is present once the snapshot is complete. */
+  record SnapshotState(long id, Optional<Long> objects) implements TableReply {}
+
   /** For each deletion, the reason why its condition does not hold. */
   record Deleted(List<Optional<Refusal>> refusals) implements TableReply {}
 

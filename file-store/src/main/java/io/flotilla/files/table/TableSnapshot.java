@@ -6,7 +6,7 @@ import io.flotilla.raft.machine.SnapshotParts;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** The format of a snapshot: the rows of each collection in the order of their keys, and then {@link End}. */
+/** The format of Raft's snapshot of the table: the rows of each collection in the order of their keys, and then {@link End}. */
 final class TableSnapshot {
 
   sealed interface Item {
@@ -27,6 +27,12 @@ final class TableSnapshot {
 
   record CompletionRow(byte[] key, Uploads.Completion completion) implements Item {}
 
+  record SnapshotRow(Snapshots.Running snapshot) implements Item {}
+
+  record OutcomeRow(byte[] key, Snapshots.Outcome outcome) implements Item {}
+
+  record ReceiptRow(byte[] key, Receipts.Receipt receipt) implements Item {}
+
   record End(TableReply.Nodes nodes, long lastChunkId, long lastFolderId, long objects, long objectBytes) implements Item {}
 
   private TableSnapshot() {}
@@ -40,6 +46,9 @@ final class TableSnapshot {
         .addAll(table.uploads.open.view(), UploadRow::new)
         .addAll(table.uploads.parts.view(), PartRow::new)
         .addAll(table.uploads.completed.view(), CompletionRow::new)
+        .addAll(table.snapshots.running.view(), (_, snapshot) -> new SnapshotRow(snapshot))
+        .addAll(table.snapshots.outcomes.view(), OutcomeRow::new)
+        .addAll(table.receipts.rows.view(), ReceiptRow::new)
         .endWith(new End(table.nodes, table.chunks.lastId, table.names.lastFolderId, table.names.objects, table.names.objectBytes));
   }
 
@@ -55,6 +64,9 @@ final class TableSnapshot {
         case UploadRow(var key, var upload)         -> table.uploads.open.put(key, upload);
         case PartRow(var key, var part)             -> table.uploads.parts.put(key, part);
         case CompletionRow(var key, var completion) -> table.uploads.completed.put(key, completion);
+        case SnapshotRow(var snapshot)              -> table.snapshots.keep(snapshot);
+        case OutcomeRow(var key, var outcome)       -> table.snapshots.outcomes.put(key, outcome);
+        case ReceiptRow(var key, var receipt)       -> table.receipts.rows.put(key, receipt);
         case End end -> {
           items.verify("the file store's table");
           table.nodes = end.nodes;

@@ -225,6 +225,7 @@ sealed interface Call {
       case Condition.IfAbsent _ -> !model.containsKey(key);
       case Condition.IfPresent _ -> existing(model, key) != null;
       case Condition.IfMatch(var etags) -> etags.contains(existing(model, key).etag());
+      case Condition.Guarded _ -> throw new IllegalArgumentException("the model has no versions");
     };
     if (!holds) {
       throw Refusal.CONDITION_FAILED.because("%s does not hold for %s", condition, key);
