@@ -73,6 +73,16 @@ class NamesTest {
   }
 
   @Test
+  void aNewVersionOfTheGuardFencesOffLateWriters() {
+    Condition guarded = new Condition.Guarded(TableDriver.name("guard"), table.put("guard").version(), new Condition.IfAbsent());
+    table.execute(TableDriver.putOf("a", guarded));
+    table.expectRefusal(Refusal.CONDITION_FAILED, TableDriver.putOf("a", guarded));
+    table.put("guard");
+
+    table.expectRefusal(Refusal.GUARD_CHANGED, TableDriver.putOf("b", guarded));
+  }
+
+  @Test
   void theTableDecidesConditions() {
     table.put("a");
 
