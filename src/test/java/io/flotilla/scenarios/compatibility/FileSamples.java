@@ -10,9 +10,11 @@ import io.flotilla.files.table.Chunk;
 import io.flotilla.files.table.ChunkPort;
 import io.flotilla.files.table.Condition;
 import io.flotilla.files.table.Content;
+import io.flotilla.files.table.FolderName;
 import io.flotilla.files.table.ObjectName;
 import io.flotilla.files.table.Piece;
 import io.flotilla.files.table.Proposal;
+import io.flotilla.files.table.Stamp;
 import io.flotilla.files.table.TableCommand;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -50,8 +52,18 @@ final class FileSamples {
         new TableCommand.Expire(),
         new TableCommand.Put(name("late"), content(4), HEADERS, Condition.NONE),
         new TableCommand.Join(1, 1, "n3", Optional.of("n1"), 3),
-        new TableCommand.Delete(List.of(new TableCommand.Deletion(name("done"), Condition.NONE))))
+        new TableCommand.Delete(List.of(new TableCommand.Deletion(name("done"), Condition.NONE))),
+        new TableCommand.Append(name("a/x"), content(1), HEADERS, Condition.NONE, Optional.of(10L),
+            new TableCommand.AppendLimits(5, 100, 10), Optional.of(new Stamp(new UUID(3, 4), 1, HOUR))),
+        new TableCommand.Rename(name("a/"), Condition.NONE, name("moved/a/"), Condition.NONE, Optional.empty()),
+        snapshot("moved/", "complete/"),
+        snapshot("", "running/"))
         .map(command -> Proposal.CODEC.encode(new Proposal(5_000, 1_800_000_000_000L, command))).toList();
+  }
+
+  private static TableCommand snapshot(String source, String target) {
+    return new TableCommand.BeginSnapshot(new FolderName("b", source), name(target),
+        new TableCommand.SnapshotLimits(3, 1 << 20, HOUR), Optional.empty());
   }
 
   private static ObjectName name(String key) {
