@@ -18,6 +18,7 @@
 
   <dependencies>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-kv-service</artifactId></dependency>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-file-store</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>

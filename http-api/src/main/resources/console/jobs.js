@@ -28,6 +28,7 @@ function jobCard(job) {
     heading('h2', { title, tools: !job.ended && action('Cancel', job.id, cancel) }),
     facts({
       Input: marked('key', some(job.input.map(visible))),
+      ...localShare(job.counters),
       Output: keyText(job.output),
       Submitted: new Date(job.submitted).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'medium' }),
       [job.ended ? 'Took' : 'Running for']: duration(Math.max(0, elapsed)),
@@ -39,6 +40,9 @@ function jobCard(job) {
     html.details(html.summary('Counters'),
       table(['Counter', numeric('Value')], Object.entries(job.counters).map(counterRow), empty('No counters yet'))));
 }
+
+const localShare = ({ 'map.object.bytes': all, 'map.local.bytes': local }) =>
+  all ? { 'Read locally': `${Math.floor(100 * local / all)} % of ${bytes(all)}` } : {};
 
 const phaseRow = (name, phase, tone) => [name,
   html.div({ class: tone }, progress(name, phase.fraction, `${Math.floor(100 * phase.fraction)} %`)),

@@ -87,19 +87,20 @@ components:
           minItems: 1
           description: |
             Globs of absolute paths that are the same on all nodes, `kv:PREFIX` for keys of the store, `table:TABLE/COLUMN`
-            for a column of a table, or `table:TABLE` for its whole rows.
+            for a column of a table, or `table:TABLE` for its whole rows. Or `s3://BUCKET/GLOB` for objects of the file store.
         output:
           type: string
           description: |
             The absolute path of a folder that does not exist yet, or `kv:PREFIX` if no key begins with PREFIX yet.
             If the job fails or is cancelled, all keys that begin with PREFIX are deleted.
             Or `table:TABLE/COLUMN` for a column of an existing table, in which a failed job deletes nothing.
+            Or `s3://BUCKET/FOLDER` for a folder without objects in an existing bucket.
         reducers: {type: integer, minimum: 1, maximum: 10000, description: The number of reduce tasks and output files.}
         params:
           type: object
           additionalProperties: {type: string}
           examples: [pattern: error]
-        jar: {type: string, description: The absolute path of the jar with the job's class.}
+        jar: {type: string, description: The absolute path or `s3://BUCKET/KEY` of the jar with the job's class.}
     JobList:
       type: object
       required: [jobs]
@@ -130,6 +131,7 @@ components:
         reduce: {$ref: '#/components/schemas/JobPhase'}
         counters:
           type: object
+          description: With objects as input, `map.local.bytes` of their `map.object.bytes` were on the nodes of their tasks.
           additionalProperties: {type: integer, format: int64}
         failure: {type: [string, 'null'], description: 'Which task failed, where and why.'}
         slowest:

@@ -50,7 +50,7 @@ class ArchitectureTest {
       .whereLayer("mapreduce").mayOnlyBeAccessedByLayers("http-api", "simulation")
       .whereLayer("zookeeper").mayOnlyBeAccessedByLayers("cli", "convert", "http-api", "backup", "simulation")
       .whereLayer("s3").mayOnlyBeAccessedByLayers("cli", "http-api")
-      .whereLayer("file-store").mayOnlyBeAccessedByLayers("cli", "http-api", "s3", "simulation")
+      .whereLayer("file-store").mayOnlyBeAccessedByLayers("cli", "http-api", "s3", "simulation", "mapreduce")
       .whereLayer("kv-service").mayOnlyBeAccessedByLayers("cli", "convert", "http-api", "backup", "benchmarks", "simulation", "mapreduce",
           "embedded")
       .whereLayer("cluster").mayOnlyBeAccessedByLayers("convert", "http-api", "backup", "simulation", "mapreduce", "kv-service", "embedded",

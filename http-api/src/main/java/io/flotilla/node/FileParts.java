@@ -9,6 +9,7 @@ import io.flotilla.cluster.access.Secrets;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.files.FileService;
 import io.flotilla.files.FilesOff;
+import io.flotilla.files.ObjectStore;
 import io.flotilla.files.node.FileSettings;
 import io.flotilla.files.platform.FilePlatform;
 import io.flotilla.files.process.ChunkFolder;
@@ -53,6 +54,7 @@ final class FileParts implements ServiceParts {
   private final Port chunkPort;
   private final Optional<TlsSettings> chunkTls;
   private final Path folder;
+  private Optional<ObjectStore> objects = Optional.empty();
 
   FileParts(Config config) {
     SettingsReader reader = SettingsReader.of(config);
@@ -88,8 +90,14 @@ final class FileParts implements ServiceParts {
     keys.follow(node.time());
     S3Access access = new S3Access(keys);
     FileService files = FileService.start(node, node.groups(), openPlatform(node.self()), settings);
+    objects = Optional.of(files.objects());
     S3Port port = openS3Port(files, access, new S3Metrics(metrics));
     return new Started(List.of(files, access, port), routesOf(Optional.of(files), http), new FileGauges(metrics, files.admin()));
+  }
+
+  /** The store of the latest start, for the services that start after this one. Empty if the files are off. */
+  Optional<ObjectStore> objects() {
+    return objects;
   }
 
   /** Without the store, the routes say how to turn it on. */

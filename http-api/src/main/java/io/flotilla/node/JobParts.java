@@ -3,6 +3,7 @@ package io.flotilla.node;
 import com.typesafe.config.Config;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
+import io.flotilla.files.ObjectStore;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.jobs.JobRoutes;
 import io.flotilla.kv.KvClient;
@@ -20,6 +21,8 @@ import io.flotilla.mapreduce.io.RecordStore;
 import io.flotilla.mapreduce.io.WorkFolder;
 import io.flotilla.mapreduce.job.JobPlanner;
 import io.flotilla.mapreduce.job.MapReduceSettings;
+import io.flotilla.mapreduce.objects.JobObjects;
+import io.flotilla.mapreduce.objects.NodeObjects;
 import io.flotilla.metrics.JobMetrics;
 import io.flotilla.persistence.rocksdb.PersistenceSettings;
 import io.flotilla.raft.machine.StateMachine;
@@ -45,6 +48,7 @@ final class JobParts implements ServiceParts {
   private final Path dataFolder;
   /** Where the jobs of names other than administrators may read and write. */
   private final List<Path> jobFolders;
+  private final Supplier<Optional<ObjectStore>> files;
 
   /** A node without MapReduce still has the jobs' section, because it may get a replica of {@code meta}. */
   private static final class Off implements ServiceParts, Service {
@@ -59,11 +63,12 @@ final class JobParts implements ServiceParts {
     }
   }
 
-  static ServiceParts read(Config config) {
-    return NodeSettings.isEnabled(config, "flotilla.mapreduce") ? new JobParts(config) : new Off();
+  static ServiceParts read(Config config, Supplier<Optional<ObjectStore>> files) {
+    return NodeSettings.isEnabled(config, "flotilla.mapreduce") ? new JobParts(config, files) : new Off();
   }
 
-  private JobParts(Config config) {
+  private JobParts(Config config, Supplier<Optional<ObjectStore>> files) {
+    this.files = files;
     settings = MapReduceSettings.from(AdvertisedAddresses.withShuffleHost(config));
     kv = KvSettings.from(config);
     dataFolder = PersistenceSettings.from(config).directory();
@@ -80,10 +85,11 @@ final class JobParts implements ServiceParts {
   @Override
   public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
     KvClient client = KvClients.patient(node.groups(), node.directory(), kv, STORE_LIMIT, node.time(), node.newRandom());
-    Optional<RecordStore> store = Optional.of(new RecordStore(client));
+    JobObjects objects = new NodeObjects(node.self().id(), files.get());
+    Optional<RecordStore> store = Optional.of(new RecordStore(client, objects));
     NodeTaskRunner runner = runner(node.self().id(), client, store);
     JobPlanner planner = new FileJobPlanner(settings, runner.probe(new LocalJobProbe(settings, store, Jobs::builtIn)), store,
-        new ShardAdmin(node.groups(), node.planner(), node.clock()));
+        new ShardAdmin(node.groups(), node.planner(), node.clock()), objects);
     JobService jobs = new JobService(node, settings, new JobService.Engine(runner, planner, () -> slots(node)), new JobMetrics(metrics));
     return new Started(List.of(jobs), new JobRoutes(jobs.client(), jobFolders, http.bodies()).routes());
   }

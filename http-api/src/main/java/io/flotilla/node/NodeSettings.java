@@ -49,9 +49,6 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
 
   static final String REMOTING_TLS = "flotilla.remoting.tls";
 
-  /** The services of every node, in the order of their start. */
-  private static final List<ServiceParts.Factory> SERVICES = List.of(KvParts::new, JobParts::read, ZooKeeperParts::new, FileParts::new);
-
   private static final String NODE_CONFIG = "flotilla-node.conf";
   private static final String ID = "flotilla.node.id";
   private static final String INITIAL_NODES = "flotilla.cluster.initial-nodes";
@@ -103,7 +100,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     KvSettings kv = KvSettings.from(config);
     RaftGroupSettings raft = RaftGroupSettings.from(config);
     MessageSizes.check(reader, kv, raft);
-    List<ServiceParts> services = Stream.concat(SERVICES.stream(), more.stream()).map(service -> service.read(config)).toList();
+    List<ServiceParts> services = Stream.concat(servicesOf(config), more.stream().map(service -> service.read(config))).toList();
     NodeSettings settings = new NodeSettings(self, reader.anyText(ZONE).isEmpty() ? "" : id(reader, ZONE),
         AdvertisedAddresses.httpUrl(http, self), PersistenceSettings.from(config).directory(), all,
         founding(reader, self.id(), initial), http, kv, PlacementSettings.from(config), raft, services,
@@ -127,6 +124,12 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   NodeCore.Settings core() {
     return new NodeCore.Settings(self, servedUrl(), zone, contacts, founding, raft, kv.routing(), placement,
         BuildInfo.version());
+  }
+
+  /** The services of every node, in the order of their start. */
+  private static Stream<ServiceParts> servicesOf(Config config) {
+    FileParts files = new FileParts(config);
+    return Stream.of(new KvParts(config), files, JobParts.read(config, files::objects), new ZooKeeperParts(config));
   }
 
   /** The ports of the services. */

@@ -191,10 +191,10 @@ class BadInputTest {
         job("{\"job\":\"grep\",\"input\":\"/a\"}", "/input: must be an array, not a string"),
         job("{\"job\":\"grep\",\"input\":[]}", "/input: empty", "at least one glob"),
         job("{\"job\":\"grep\",\"input\":[\"/a\",7]}", "/input: element 1 must be a string"),
-        job("{\"job\":\"grep\",\"input\":[\"a/*.txt\"]}", "/input: must be an absolute path, kv:PREFIX or table:TABLE/COLUMN, not 'a/*.txt'"),
+        job("{\"job\":\"grep\",\"input\":[\"a/*.txt\"]}", "/input: must be an absolute path, s3://BUCKET/KEY, kv:PREFIX or table:TABLE/COLUMN, not 'a/*.txt'"),
         job("{\"job\":\"grep\",\"input\":[\"/a\\u0000b\"]}", "/input: not a valid path"),
         job("{\"job\":\"grep\",\"input\":[\"/a\"]}", "/output: missing"),
-        job("{\"job\":\"grep\",\"input\":[\"/a\"],\"output\":\"out\"}", "/output: must be an absolute path, kv:PREFIX or table:TABLE/COLUMN, not 'out'"),
+        job("{\"job\":\"grep\",\"input\":[\"/a\"],\"output\":\"out\"}", "/output: must be an absolute path, s3://BUCKET/KEY, kv:PREFIX or table:TABLE/COLUMN, not 'out'"),
         job(withOutput("\"reducers\":0"), "/reducers: must be a whole number from 1 to 10000, not 0"),
         job(withOutput("\"reducers\":10001"), "/reducers: must be a whole number from 1 to 10000, not 10001"),
         job(withOutput("\"reducers\":-1"), "/reducers: must be", "not -1"),
@@ -202,7 +202,7 @@ class BadInputTest {
         job(withOutput("\"reducers\":\"4\""), "/reducers: must be a whole number", "not a string"),
         job(withOutput("\"params\":[]"), "/params: must be an object, not an array"),
         job(withOutput("\"params\":{\"pattern\":1}"), "/params/pattern: must be a string, not a number"),
-        job(withOutput("\"jar\":\"a.jar\""), "/jar: must be an absolute path, not 'a.jar'"),
+        job(withOutput("\"jar\":\"a.jar\""), "/jar: must be an absolute path or s3://BUCKET/KEY, not 'a.jar'"),
         job(withOutput("\"inputs\":[]"), "/inputs: unknown field", "job, input, output, reducers, params, jar"),
         row("POST /v1/mapreduce/jobs", "Content-Type: application/json\r\nFlotilla-Sequence: 1", "{}", 400, "Flotilla-Session"));
   }

@@ -73,6 +73,15 @@ public final class JobRun {
         () -> Optional.of(post(cluster, job, session)).filter(response -> response.statusCode() / 100 == 4));
   }
 
+  /** The message of a job that must not run. It is a failure if the job was accepted while it was still being planned. */
+  public static String whyNotRun(LocalCluster cluster, ObjectNode job) {
+    UUID session = UUID.randomUUID();
+    return Await.value("the job is refused or fails", () -> {
+      HttpResponse<String> response = post(cluster, job, session);
+      return Optional.ofNullable(JSON.readTree(response.body()).path(response.statusCode() / 100 == 4 ? "detail" : "failure").textValue());
+    });
+  }
+
   /** With the same session, the job is submitted only once. */
   private static HttpResponse<String> post(LocalCluster cluster, ObjectNode job, UUID session) throws IOException {
     return cluster.sendJson(cluster.aliveIds().getFirst(), "POST", JOBS, job.toString(),

@@ -16,7 +16,8 @@ final class JobSummary {
   private static final Set<String> OURS = Set.of(Counters.MAP_INPUT_RECORDS, Counters.MAP_INPUT_BYTES, Counters.MAP_OUTPUT_RECORDS,
       Counters.MAP_OUTPUT_BYTES, Counters.COMBINE_INPUT_RECORDS, Counters.COMBINE_OUTPUT_RECORDS, Counters.SPILLED_RECORDS,
       Counters.SPILLS, Counters.SHUFFLE_BYTES, Counters.REDUCE_MERGES, Counters.REDUCE_INPUT_GROUPS, Counters.REDUCE_INPUT_RECORDS,
-      Counters.REDUCE_OUTPUT_RECORDS, Counters.REDUCE_OUTPUT_BYTES, Counters.SKIPPED_RECORDS, Counters.MALFORMED_RECORDS);
+      Counters.REDUCE_OUTPUT_RECORDS, Counters.REDUCE_OUTPUT_BYTES, Counters.SKIPPED_RECORDS, Counters.MALFORMED_RECORDS,
+      Counters.MAP_OBJECT_BYTES, Counters.MAP_LOCAL_BYTES);
 
   private final JobView job;
 
@@ -32,6 +33,11 @@ final class JobSummary {
     out.println("%s %s: %s %s %s".formatted(job.id(), job.job(), job.state(), job.hasEnded() ? "after" : "for",
         Quantities.time(job.time(Instant.now()))));
     line(out, "map", map());
+    long objectBytes = job.counter(Counters.MAP_OBJECT_BYTES);
+    if (objectBytes > 0) {
+      long percent = 100 * job.counter(Counters.MAP_LOCAL_BYTES) / objectBytes;
+      line(out, "local", "%s %% of %s in objects".formatted(percent, Quantities.bytes(objectBytes)));
+    }
     line(out, "shuffle", Quantities.bytes(job.counter(Counters.SHUFFLE_BYTES)));
     line(out, "reduce", reduce());
     if (job.counter(Counters.SKIPPED_RECORDS) > 0) {

@@ -37,6 +37,7 @@ import picocli.CommandLine.Spec;
       "Input may be compressed with gzip, bzip2, xz or zstd, and may be UTF-16 with a byte order mark. Globs work as in the shell.",
       "Any other JOB is the name of a class in --jar. Paths must lead to the same files on all nodes.",
       "", "  flotilla mr run wordcount --input 'books/*.txt' --output counts --reducers 4",
+      "  flotilla mr run sort --input 's3://books/*.txt' --output s3://results/sorted",
       "", "After Ctrl-C the job keeps running, unless --cancel-on-interrupt is given.",
       "Exit status: 0 the job succeeded (with --no-wait: was accepted), 1 failed or cancelled, 2 wrong usage."})
 final class MapReduceRunCommand implements Callable<Integer> {
@@ -55,19 +56,20 @@ final class MapReduceRunCommand implements Callable<Integer> {
   private String job;
 
   @Option(names = "--input", required = true, arity = "1..*", paramLabel = "GLOB",
-      description = "input files, kv:PREFIX for keys of the store, table:TABLE/COLUMN for a column, or table:TABLE for whole "
-          + "rows. Takes all words up to the next option, so give JOB first")
+      description = "input files, s3://BUCKET/GLOB for objects, kv:PREFIX for keys of the store, table:TABLE/COLUMN for a column, "
+          + "or table:TABLE for whole rows. Takes all words up to the next option, so give JOB first")
   private List<String> input;
 
   @Option(names = "--output", required = true, paramLabel = "DIR",
-      description = "a folder that does not exist yet, kv:PREFIX for keys of the store, or table:TABLE/COLUMN for a column")
+      description = "a folder or s3://BUCKET/FOLDER that does not exist yet, kv:PREFIX for keys of the store, "
+          + "or table:TABLE/COLUMN for a column")
   private String output;
 
   @Option(names = "--reducers", paramLabel = "R",
       description = "number of reduce tasks, each of which writes one output file (default: set in the cluster's configuration)")
   private Integer reducers;
 
-  @Option(names = "--jar", paramLabel = "FILE", description = "JAR file with the class JOB and its dependencies")
+  @Option(names = "--jar", paramLabel = "FILE", description = "JAR file or s3://BUCKET/KEY with the class JOB and its dependencies")
   private String jar;
 
   @Option(names = "--param", paramLabel = "KEY=VALUE", description = "parameter for the job; may be repeated")
@@ -114,13 +116,13 @@ final class MapReduceRunCommand implements Callable<Integer> {
     }
     submission.set("params", JSON.valueToTree(params));
     if (jar != null) {
-      submission.put("jar", absolute("--jar", jar).toString());
+      submission.put("jar", jar.startsWith(JobSpec.OBJECTS) ? jar : absolute("--jar", jar).toString());
     }
     return submission;
   }
 
   private static boolean isInStore(String place) {
-    return place.startsWith(JobSpec.STORE) || place.startsWith(JobSpec.TABLE);
+    return place.startsWith(JobSpec.STORE) || place.startsWith(JobSpec.TABLE) || place.startsWith(JobSpec.OBJECTS);
   }
 
   /** Makes a glob absolute. If a file with exactly this name exists, the shell has already expanded the glob, so the name is escaped. */

@@ -3,7 +3,9 @@ package io.flotilla.http.jobs;
 import io.flotilla.http.Caller;
 import io.flotilla.http.Need;
 import io.flotilla.mapreduce.job.JobSpec;
+import io.flotilla.mapreduce.job.ObjectPlace;
 import io.flotilla.mapreduce.job.TablePlace;
+import io.flotilla.s3.S3Permissions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -33,12 +35,23 @@ final class JobAccess {
 
   static void checkJobData(Caller caller, String place, String data, boolean writes, List<Path> folders) {
     Optional<TablePlace> table = TablePlace.of(data);
-    if (table.isPresent()) {
+    Optional<ObjectPlace> objects = ObjectPlace.of(data);
+    if (objects.isPresent()) {
+      checkObjects(caller, place, objects.get(), writes);
+    } else if (table.isPresent()) {
       caller.checkKey(place, table.get().keyPrefix(), writes);
     } else if (data.startsWith(JobSpec.STORE)) {
       caller.checkKey(place, data.substring(JobSpec.STORE.length()), writes);
     } else if (data.contains("..") || folders.stream().noneMatch(Path.of(data)::startsWith)) {
       caller.check("%s '%s' contains '..' or is not within flotilla.mapreduce.folders".formatted(place, data), Need.ADMIN);
+    }
+  }
+
+  private static void checkObjects(Caller caller, String place, ObjectPlace objects, boolean writes) {
+    S3Permissions permissions = new S3Permissions(caller.permissions());
+    ObjectPlace prefix = writes ? objects.asFolder() : objects.beforeWildcards();
+    if (!(writes ? permissions.mayWrite(prefix.bucket(), prefix.key()) : permissions.mayRead(prefix.bucket(), prefix.key()))) {
+      throw caller.forbidden(place, "%s for '%s'".formatted(writes ? "write" : "read", prefix));
     }
   }
 }

@@ -3,6 +3,7 @@ package io.flotilla.http.jobs;
 import io.flotilla.http.Json;
 import io.flotilla.http.JsonFields;
 import io.flotilla.mapreduce.job.JobSpec;
+import io.flotilla.mapreduce.job.ObjectPlace;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -22,7 +23,7 @@ public final class JobParser {
         place(document, "output", document.string("output")),
         document.has("reducers") ? reducers(document) : 0,
         document.has("params") ? document.stringsByName("params") : Collections.emptySortedMap(),
-        document.has("jar") ? Optional.of(path(document, "jar", document.string("jar"))) : Optional.empty());
+        document.has("jar") ? Optional.of(file(document, "jar", document.string("jar"))) : Optional.empty());
   }
 
   private static String name(JsonFields document) {
@@ -51,14 +52,23 @@ public final class JobParser {
   }
 
   private static String place(JsonFields document, String name, String text) {
-    return JobSpec.isPath(text) ? path(document, name, text) : text;
+    return text.startsWith(JobSpec.STORE) || text.startsWith(JobSpec.TABLE) ? text : file(document, name, text);
+  }
+
+  /** A path, or a place in the file store. */
+  private static String file(JsonFields document, String name, String text) {
+    Optional<ObjectPlace> object = ObjectPlace.of(text);
+    if (object.isPresent() && object.get().bucket().isEmpty()) {
+      throw document.refused(name, "must name a bucket, as in s3://BUCKET/KEY, not '%s'".formatted(text));
+    }
+    return object.isPresent() ? text : path(document, name, text);
   }
 
   /** Relative paths are refused because the nodes may run in different directories. */
   private static String path(JsonFields document, String name, String text) {
     try {
       if (!Path.of(text).isAbsolute()) {
-        String others = name.equals("jar") ? "" : ", kv:PREFIX or table:TABLE/COLUMN";
+        String others = name.equals("jar") ? " or s3://BUCKET/KEY" : ", s3://BUCKET/KEY, kv:PREFIX or table:TABLE/COLUMN";
         throw document.refused(name, "must be an absolute path%s, not '%s'".formatted(others, text));
       }
       return text;

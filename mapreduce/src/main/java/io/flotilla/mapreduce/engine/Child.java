@@ -9,6 +9,7 @@ import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.TaskOutcome;
 import io.flotilla.mapreduce.job.TaskProgress;
 import io.flotilla.mapreduce.job.TaskWork;
+import io.flotilla.mapreduce.objects.TaskObjects;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -46,6 +47,7 @@ final class Child {
   private final Process process;
   private final DataInputStream in;
   private final KvClient store;
+  private final TaskObjects objects;
   private final Executor threads;
   /** Has one party for this object, and one for each request to the store that is in progress. */
   private final Phaser storeRequests = new Phaser(1);
@@ -54,9 +56,10 @@ final class Child {
   private volatile Activity activity = Activity.STARTING;
   private volatile long heardNanos = System.nanoTime();
 
-  private Child(Process process, KvClient store, Executor threads) {
+  private Child(Process process, KvClient store, TaskObjects objects, Executor threads) {
     this.process = process;
     this.store = store;
+    this.objects = objects;
     this.threads = threads;
     this.in = new DataInputStream(new BufferedInputStream(process.getInputStream()));
   }
@@ -79,14 +82,14 @@ final class Child {
    *
    * @param threads may block: one copies the output, others send replies of the store
    */
-  static Child launch(List<String> command, ChildMessage.Begin begin, Path folder, JobLog log, KvClient store, Executor threads)
-      throws IOException {
+  static Child launch(List<String> command, ChildMessage.Begin begin, Path folder, JobLog log, KvClient store, TaskObjects objects,
+      Executor threads) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
     // Users' code must not get the passwords of the node's key stores.
     builder.environment().keySet().removeIf(name -> name.matches("FLOTILLA_.*_TLS_.*PASSWORD"));
     Process process = builder.start();
     threads.execute(() -> copy(process.getErrorStream(), log));
-    Child child = new Child(process, store, threads);
+    Child child = new Child(process, store, objects, threads);
     child.tell(begin);
     return child;
   }
@@ -103,16 +106,12 @@ final class Child {
   /** Runs an attempt. Blocks until it ends. */
   TaskOutcome run(TaskWork work, Consumer<TaskProgress> progress) throws GoneException {
     send(new ChildMessage.Run(work));
-    while (true) {
-      switch (receive()) {
-        case ChildMessage.Advanced(var advanced) -> progress.accept(advanced);
-        case ChildMessage.Ended(var outcome) -> {
-          activity = Activity.IDLE;
-          return outcome;
-        }
-        case ChildMessage other -> throw unexpected(other);
-      }
+    ChildMessage message = receive(progress);
+    if (!(message instanceof ChildMessage.Ended(var outcome))) {
+      throw unexpected(message);
     }
+    activity = Activity.IDLE;
+    return outcome;
   }
 
   /** Asks the job's code for the job's properties. Blocks until it answers. */
@@ -178,21 +177,33 @@ final class Child {
     }
   }
 
-  /** Returns the next message, and passes requests for the store to the store. */
   private ChildMessage receive() throws GoneException {
-    try {
-      ChildMessage message = read();
-      while (message instanceof ChildMessage.AskStore(var number, var request)) {
-        CompletionStage<KvAnswer> answer = store.ask(request);
-        storeRequests.register();
-        answer.whenComplete((_, _) -> storeRequests.arriveAndDeregister())
-            .thenAcceptAsync(reply -> tell(new ChildMessage.StoreSays(number, reply)), threads);
-        message = read();
+    return receive(_ -> {});
+  }
+
+  /** Serves the child until it answers the current request. Its objects are closed then, or when the child is gone. */
+  private ChildMessage receive(Consumer<TaskProgress> progress) throws GoneException {
+    try (ObjectsForChild open = new ObjectsForChild(objects)) {
+      while (true) {
+        switch (read()) {
+          case ChildMessage.Advanced(var advanced) -> progress.accept(advanced);
+          case ChildMessage.AskStore ask -> forward(ask);
+          case ChildMessage.AskObjects(var call) -> tell(new ChildMessage.ObjectsSay(open.answer(call)));
+          case ChildMessage answer -> {
+            return answer;
+          }
+        }
       }
-      return message;
     } catch (IOException e) {
       throw gone(e);
     }
+  }
+
+  private void forward(ChildMessage.AskStore ask) {
+    CompletionStage<KvAnswer> answer = store.ask(ask.request());
+    storeRequests.register();
+    answer.whenComplete((_, _) -> storeRequests.arriveAndDeregister())
+        .thenAcceptAsync(reply -> tell(new ChildMessage.StoreSays(ask.number(), reply)), threads);
   }
 
   private ChildMessage read() throws IOException {

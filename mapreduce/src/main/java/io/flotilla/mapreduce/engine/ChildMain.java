@@ -35,6 +35,7 @@ public final class ChildMain {
   private final DataInputStream in;
   private final OutputStream out;
   private final StoreOfNode store = new StoreOfNode(this::send);
+  private final ObjectsOfNode objects = new ObjectsOfNode(this::send);
   private final Duration taskTimeout;
   private final TaskExecution execution;
   private final LocalJobProbe probe;
@@ -44,7 +45,7 @@ public final class ChildMain {
     this.in = in;
     this.out = out;
     TaskEnvironment environment = new TaskEnvironment(begin.settings(), begin.node(), new WorkFolder(Path.of(begin.folder())),
-        Optional.of(new RecordStore(store)));
+        Optional.of(new RecordStore(store, objects)));
     // The job's jar is on the class path.
     TaskExecution.JobLoader loader = spec -> spec.jar().isEmpty() ? Jobs.builtIn(spec) : Jobs.load(spec, ChildMain.class.getClassLoader());
     this.taskTimeout = environment.settings().taskTimeout();
@@ -72,6 +73,7 @@ public final class ChildMain {
       while (true) {
         switch (ChildMessage.read(in)) {
           case ChildMessage.StoreSays says -> store.onReply(says);
+          case ChildMessage.ObjectsSay(var answer) -> objects.onAnswer(answer);
           case ChildMessage message -> begin(new Request(message));
         }
       }

@@ -1,6 +1,7 @@
 package io.flotilla.mapreduce.engine;
 
 import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
 import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.mapreduce.job.InputRange;
@@ -71,6 +72,13 @@ sealed interface ChildMessage {
   record AskStore(long number, KvRequest request) implements ChildMessage {}
 
   record StoreSays(long number, KvAnswer reply) implements ChildMessage {}
+
+  /** Child: make this call of the file store. The task waits for {@link ObjectsSay}. */
+  @Since(2)
+  record AskObjects(ObjectCall call) implements ChildMessage {}
+
+  @Since(2)
+  record ObjectsSay(ObjectCall.Answer answer) implements ChildMessage {}
 
   /** Writes one message and flushes the stream. */
   static void write(OutputStream out, ChildMessage message) throws IOException {

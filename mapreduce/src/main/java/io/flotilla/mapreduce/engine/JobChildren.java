@@ -5,12 +5,17 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.KvClient;
 import io.flotilla.mapreduce.io.Folders;
 import io.flotilla.mapreduce.io.RecordReader;
+import io.flotilla.mapreduce.io.RecordStore;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
+import io.flotilla.mapreduce.job.ObjectPlace;
+import io.flotilla.mapreduce.objects.NodeObjects;
+import io.flotilla.mapreduce.objects.TaskObjects;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.settings.SettingsReader;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
@@ -42,6 +48,7 @@ final class JobChildren {
 
   private final TaskEnvironment environment;
   private final KvClient store;
+  private final TaskObjects objects;
   private final Executor threads;
   private final String jobId;
   private final Path logs;
@@ -55,6 +62,7 @@ final class JobChildren {
   JobChildren(TaskEnvironment environment, Path root, String jobId, KvClient store, Executor threads) {
     this.environment = environment;
     this.store = store;
+    this.objects = environment.store().map(RecordStore::objects).orElse(NodeObjects.OFF);
     this.threads = threads;
     this.jobId = jobId;
     this.logs = root.resolve("logs");
@@ -83,11 +91,11 @@ final class JobChildren {
       }
       Files.createDirectories(folder);
       if (spec.jar().isPresent()) {
-        copyJar(Path.of(spec.jar().get()));
+        copyJar(spec.jar().get());
       }
       ChildMessage.Begin begin = new ChildMessage.Begin(
           environment.settings().withoutTlsKey(), environment.node(), environment.folder().root().toString());
-      child = Child.launch(command(), begin, folder, log, store, threads);
+      child = Child.launch(command(), begin, folder, log, store, objects, threads);
       all.add(child);
     }
     child.awaitReady();
@@ -101,17 +109,29 @@ final class JobChildren {
   }
 
   /** Uses a copy of the jar. Otherwise a running JVM could fail if the original is replaced. */
-  private void copyJar(Path jar) throws IOException, JobRefusedException {
+  private void copyJar(String jar) throws IOException, JobRefusedException {
     Path copy = folder.resolve(JAR);
     if (Files.exists(copy)) {
       return;
     }
-    if (!Files.isRegularFile(jar) || !Files.isReadable(jar)) {
-      throw JobRefusedException.invalid("there is no readable file %s".formatted(jar));
-    }
     Path next = folder.resolve(JAR + ".next");
-    Files.copy(jar, next, StandardCopyOption.REPLACE_EXISTING);
+    try (InputStream in = openJar(jar)) {
+      Files.copy(in, next, StandardCopyOption.REPLACE_EXISTING);
+    }
     Files.move(next, copy, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private InputStream openJar(String jar) throws IOException, JobRefusedException {
+    Optional<ObjectPlace> place = ObjectPlace.of(jar);
+    if (place.isPresent()) {
+      TaskObjects.Owned found = objects.find(place.get()).orElseThrow(() -> JobRefusedException.invalid("there is no object " + jar));
+      return objects.read(found.object(), 0);
+    }
+    Path file = Path.of(jar);
+    if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+      throw JobRefusedException.invalid("there is no readable file %s".formatted(file));
+    }
+    return Files.newInputStream(file);
   }
 
   /**

@@ -16,6 +16,7 @@ import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.MapReduceSettings;
 import io.flotilla.mapreduce.job.TablePlace;
+import io.flotilla.mapreduce.objects.ObjectException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -74,7 +75,7 @@ public final class LocalJobProbe implements JobProbe {
         for (int i = 0; i < recordsPerRange && reader.next(); i++) {
           mapper.map(reader.key(), reader.value(), context);
         }
-      } catch (UnreadableInputException e) {
+      } catch (UnreadableInputException | ObjectException e) {
         throw JobRefusedException.invalid(e.getMessage());
       } catch (Exception | LinkageError | StackOverflowError e) {
         throw JobRefusedException.invalid("job %s cannot be sampled for its total order: %s".formatted(spec.job(), JobCodeException.describe(e)));

@@ -11,6 +11,7 @@ import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.RecordPosition;
 import io.flotilla.mapreduce.job.TaskOutcome;
 import io.flotilla.mapreduce.job.TaskWork;
+import io.flotilla.mapreduce.objects.ObjectException;
 import io.flotilla.mapreduce.sort.SegmentFile;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -44,17 +45,25 @@ final class MapTask<K1, V1, K2, V2> implements AttemptControl.Source {
     this.reader = RecordReader.open(job.input(), work.split().ranges(), environment.settings(), environment.store());
     this.collector = new MapOutputCollector<>(job, environment, control, counters, environment.folder().scratch(work.id()),
         new PartitionChooser<>(job.partitioner(), work.boundaries(), work.reducers()), work.reducers());
-    this.totalBytes = work.split().ranges().stream()
+    this.totalBytes = work.split().objectBytes() + work.split().ranges().stream()
         .mapToLong(range -> range instanceof InputRange.FileRange file ? file.lengthBytes() : 0).sum();
   }
 
   TaskOutcome run() throws IOException, JobCodeException {
     control.begin(this);
+    countLocalBytes();
     try (reader) {
       mapAll();
       SegmentFile output = collector.finish(environment.folder().mapOutput(work.id()));
       control.beat();
       return new TaskOutcome.MapDone(counters(), output.segmentBytes());
+    }
+  }
+
+  private void countLocalBytes() {
+    if (work.split().objectBytes() > 0) {
+      counters.put(Counters.MAP_OBJECT_BYTES, work.split().objectBytes());
+      counters.put(Counters.MAP_LOCAL_BYTES, work.split().bytesByNode().getOrDefault(environment.node(), 0L));
     }
   }
 
@@ -83,7 +92,7 @@ final class MapTask<K1, V1, K2, V2> implements AttemptControl.Source {
   private boolean next() throws IOException {
     try {
       return reader.next();
-    } catch (FileSystemException | OversizedRecordException | UnreadableInputException e) {
+    } catch (FileSystemException | OversizedRecordException | UnreadableInputException | ObjectException e) {
       throw e;
     } catch (IOException e) {
       throw new IOException("%s cannot be read: %s".formatted(reader.source(), e.getMessage()), e);

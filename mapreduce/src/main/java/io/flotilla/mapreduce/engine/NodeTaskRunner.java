@@ -13,6 +13,7 @@ import io.flotilla.mapreduce.job.TaskOutcome;
 import io.flotilla.mapreduce.job.TaskProgress;
 import io.flotilla.mapreduce.job.TaskRunner;
 import io.flotilla.mapreduce.job.TaskWork;
+import io.flotilla.mapreduce.objects.ObjectException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,8 +81,11 @@ public final class NodeTaskRunner implements TaskRunner {
 
   /** The dictionaries of several such files could fill the node's heap. The name must do here, because this thread must not block. */
   private static boolean readsXz(TaskWork work) {
-    return work instanceof TaskWork.MapWork map
-        && map.split().ranges().stream().anyMatch(range -> range instanceof InputRange.FileRange file && file.path().endsWith(".xz"));
+    return work instanceof TaskWork.MapWork map && map.split().ranges().stream().anyMatch(range -> switch (range) {
+      case InputRange.FileRange file -> file.path().endsWith(".xz");
+      case InputRange.ObjectRange stored -> stored.object().place().key().endsWith(".xz");
+      case InputRange.KeyRange _, InputRange.TableRange _ -> false;
+    });
   }
 
   @Override
@@ -171,6 +175,8 @@ public final class NodeTaskRunner implements TaskRunner {
       return question.ask(children.take(spec));
     } catch (Child.GoneException gone) {
       throw JobRefusedException.invalid(children.withLog("job %s: %s".formatted(spec.job(), gone.getMessage())));
+    } catch (ObjectException e) {
+      throw JobRefusedException.invalid(e.getMessage());
     } catch (IOException e) {
       throw JobRefusedException.invalid("cannot start a JVM for the code of job %s: %s".formatted(spec.job(), e));
     } finally {
@@ -229,6 +235,8 @@ public final class NodeTaskRunner implements TaskRunner {
         return failed(children.withLog(gone.getMessage()), false);
       } catch (JobRefusedException refused) {
         return failed(refused.getMessage(), true);
+      } catch (ObjectException e) {
+        return failed(e.getMessage(), e.isLasting());
       } catch (IOException e) {
         return failed("cannot start a JVM for the job's code: " + e, false);
       }

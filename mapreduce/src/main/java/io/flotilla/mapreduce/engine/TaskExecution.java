@@ -8,6 +8,7 @@ import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.RecordPosition;
 import io.flotilla.mapreduce.job.TaskOutcome;
 import io.flotilla.mapreduce.job.TaskWork;
+import io.flotilla.mapreduce.objects.ObjectException;
 import io.flotilla.mapreduce.sort.CorruptSegmentException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,6 +59,7 @@ public final class TaskExecution {
       case JobCodeException e -> new TaskOutcome.Failed(e.getMessage(), e.position(), e.isLasting());
       case OversizedRecordException e -> new TaskOutcome.Failed(e.getMessage(), Optional.of(e.position()), true);
       case UnreadableInputException e -> failed(e.getMessage(), true);
+      case ObjectException e -> failed(e.getMessage(), e.isLasting());
       case UncheckedIOException e -> outcomeOf(e.getCause(), control);
       case NoSuchFileException e -> failed("file %s no longer exists".formatted(e.getFile()), true);
       case AccessDeniedException e -> failed("%s cannot be accessed".formatted(e.getFile()), true);

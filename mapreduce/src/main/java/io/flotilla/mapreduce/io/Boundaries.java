@@ -7,7 +7,9 @@ import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /** Chooses the first key of each partition for a total order. Uses quantiles of a key sample that is taken from places all over the input. */
 final class Boundaries {
@@ -38,16 +40,24 @@ final class Boundaries {
     List<InputRange> places = new ArrayList<>();
     for (int i = 0; i < ranges.size(); i += step) {
       switch (ranges.get(i)) {
-        case InputRange.FileRange file -> {
-          for (int place = 0; place < perRange; place++) {
-            long from = file.firstByte() + file.lengthBytes() * place / perRange;
-            long end = Math.min(file.firstByte() + file.lengthBytes() * (place + 1) / perRange, from + PLACE_BYTES);
-            if (end > from) {
-              places.add(new InputRange.FileRange(file.path(), from, end - from));
-            }
-          }
-        }
+        case InputRange.FileRange(var path, var firstByte, var lengthBytes) ->
+            places.addAll(spread(firstByte, lengthBytes, perRange, (from, length) -> new InputRange.FileRange(path, from, length)));
+        case InputRange.ObjectRange(var object, var canBeCut, var firstByte, var lengthBytes, _) ->
+            places.addAll(spread(firstByte, lengthBytes, perRange,
+                (from, length) -> new InputRange.ObjectRange(object, canBeCut, from, length, Collections.emptySortedMap())));
         case InputRange.KeyRange _, InputRange.TableRange _ -> places.add(ranges.get(i));
+      }
+    }
+    return places;
+  }
+
+  private static List<InputRange> spread(long firstByte, long lengthBytes, int count, BiFunction<Long, Long, InputRange> rangeOf) {
+    List<InputRange> places = new ArrayList<>();
+    for (int place = 0; place < count; place++) {
+      long from = firstByte + lengthBytes * place / count;
+      long end = Math.min(firstByte + lengthBytes * (place + 1) / count, from + PLACE_BYTES);
+      if (end > from) {
+        places.add(rangeOf.apply(from, end - from));
       }
     }
     return places;

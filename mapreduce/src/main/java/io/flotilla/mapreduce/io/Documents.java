@@ -26,12 +26,10 @@ final class Documents implements AutoCloseable {
   private final int maxRecordBytes;
   private Iterator<RecordStore.Item> items = Collections.emptyIterator();
   private Optional<TableInput> rows = Optional.empty();
-  private Optional<OpenFile> file = Optional.empty();
+  private Optional<StoredBytes> file = Optional.empty();
   private Optional<Document> current = Optional.empty();
   private String source = "";
   private long closedBytes;
-
-  private record OpenFile(InputRange.FileRange range, FileChannel channel) {}
 
   /**
    * Opens nothing yet.
@@ -58,6 +56,7 @@ final class Documents implements AutoCloseable {
       } else {
         switch (ranges.next()) {
           case InputRange.FileRange range -> current = Optional.of(open(range));
+          case InputRange.ObjectRange range -> current = Optional.of(open(range));
           case InputRange.KeyRange range -> items = store().scan(range.firstKey(), range.beforeKey());
           case InputRange.TableRange range -> open(range);
         }
@@ -66,17 +65,28 @@ final class Documents implements AutoCloseable {
     return current;
   }
 
-  /** A file that cannot be cut belongs to its first range as a whole. Its other ranges are empty. */
   private Document open(InputRange.FileRange range) throws IOException {
     source = range.path();
     FileChannel channel = FileChannel.open(pathOf(range), StandardOpenOption.READ);
-    file = Optional.of(new OpenFile(range, channel));
-    InputStream stored = Channels.newInputStream(channel);
-    boolean canBeCut = TextStream.canBeCut(FileKind.of(stored.readNBytes(FileKind.HEAD_BYTES)));
-    long endByte = range.firstByte() + range.lengthBytes();
-    channel.position(Math.max(0, range.firstByte() - 1));
-    if (range.firstByte() > 0) {
-      return new Document(source, canBeCut ? stored : InputStream.nullInputStream(), range.firstByte() - 1, true, endByte);
+    InputStream in = Channels.newInputStream(channel);
+    file = Optional.of(new StoredBytes(in, range.firstByte(), range.lengthBytes()));
+    boolean canBeCut = TextStream.canBeCut(FileKind.of(in.readNBytes(FileKind.HEAD_BYTES)));
+    channel.position(StoredBytes.startOf(range.firstByte()));
+    return documentOf(file.get(), canBeCut);
+  }
+
+  private Document open(InputRange.ObjectRange range) throws IOException {
+    source = range.object().place().toString();
+    InputStream in = store().objects().read(range.object(), StoredBytes.startOf(range.firstByte()));
+    file = Optional.of(new StoredBytes(in, range.firstByte(), range.lengthBytes()));
+    return documentOf(file.get(), range.canBeCut());
+  }
+
+  /** A file that cannot be cut belongs to its first range as a whole. Its other ranges are empty. */
+  private Document documentOf(StoredBytes stored, boolean canBeCut) throws IOException {
+    long endByte = stored.firstByte() + stored.lengthBytes();
+    if (stored.firstByte() > 0) {
+      return new Document(source, canBeCut ? stored : InputStream.nullInputStream(), stored.firstByte() - 1, true, endByte);
     }
     return whole(stored, canBeCut ? endByte : Long.MAX_VALUE);
   }
@@ -126,22 +136,17 @@ final class Documents implements AutoCloseable {
 
   /** How many bytes of the files' ranges have been read so far, as they are stored. */
   long storedBytesRead() {
-    try {
-      return file.isEmpty() ? closedBytes
-          : closedBytes + Math.clamp(file.get().channel.position() - file.get().range.firstByte(), 0, file.get().range.lengthBytes());
-    } catch (IOException _) {
-      return closedBytes; // The attempt was interrupted, which closes the channel.
-    }
+    return closedBytes + file.map(StoredBytes::bytesRead).orElse(0L);
   }
 
   @Override
   public void close() throws IOException {
-    Optional<OpenFile> closing = file;
+    Optional<StoredBytes> closing = file;
     Optional<Document> decoded = current;
     file = Optional.empty();
     current = Optional.empty();
-    closedBytes += closing.map(open -> open.range.lengthBytes()).orElse(0L);
-    try (FileChannel _ = closing.map(OpenFile::channel).orElse(null)) {
+    closedBytes += closing.map(StoredBytes::lengthBytes).orElse(0L);
+    try (StoredBytes _ = closing.orElse(null)) {
       if (decoded.isPresent()) {
         decoded.get().bytes().close();
       }

@@ -8,7 +8,11 @@ import io.flotilla.mapreduce.job.JobProbe;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.MapReduceSettings;
+import io.flotilla.mapreduce.job.ObjectPlace;
 import io.flotilla.mapreduce.job.TablePlace;
+import io.flotilla.mapreduce.objects.JobObjects;
+import io.flotilla.mapreduce.objects.NodeObjects;
+import io.flotilla.mapreduce.objects.ObjectException;
 import io.flotilla.text.FileKind;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Plans jobs, and creates, commits or deletes their output. Input and output are files that all nodes can access, records of the store
- * ({@code kv:PREFIX}), or tables ({@link TablePlace}).
+ * ({@code kv:PREFIX}), objects ({@link ObjectPlace}), or tables ({@link TablePlace}).
  */
 public final class FileJobPlanner implements JobPlanner {
   private static final Logger LOG = LoggerFactory.getLogger(FileJobPlanner.class);
@@ -33,6 +37,12 @@ public final class FileJobPlanner implements JobPlanner {
   private final JobProbe probe;
   private final Optional<RecordStore> store;
   private final KeySizes sizes;
+  private final JobObjects objects;
+
+  /** Creates a planner for jobs without objects. */
+  public FileJobPlanner(MapReduceSettings settings, JobProbe probe, Optional<RecordStore> store, KeySizes sizes) {
+    this(settings, probe, store, sizes, NodeObjects.OFF);
+  }
 
   /**
    * Creates a planner.
@@ -41,11 +51,12 @@ public final class FileJobPlanner implements JobPlanner {
    * @param store for {@code kv:PREFIX}
    * @param sizes the sizes of the store's records
    */
-  public FileJobPlanner(MapReduceSettings settings, JobProbe probe, Optional<RecordStore> store, KeySizes sizes) {
+  public FileJobPlanner(MapReduceSettings settings, JobProbe probe, Optional<RecordStore> store, KeySizes sizes, JobObjects objects) {
     this.settings = settings;
     this.probe = probe;
     this.store = store;
     this.sizes = sizes;
+    this.objects = objects;
   }
 
   @Override
@@ -55,7 +66,11 @@ public final class FileJobPlanner implements JobPlanner {
       JobProbe.Traits traits = probe.traits(spec);
       outputOf(spec).requireAvailable();
       List<InputSplit> splits = splits(spec, traits, slots);
-      return new JobPlan(splits, reducers, traits.totalOrder() ? Boundaries.of(probe, spec, splits, reducers) : List.of());
+      ObjectSplits inObjects = objectSplits(spec, traits, Math.max(1, slots));
+      return new JobPlan(concat(splits, inObjects.byNodes()), reducers,
+          traits.totalOrder() ? Boundaries.of(probe, spec, concat(splits, inObjects.asFiles()), reducers) : List.of());
+    } catch (ObjectException e) {
+      throw JobRefusedException.invalid(e.getMessage());
     } catch (IOException | UncheckedIOException e) {
       throw JobRefusedException.invalid("the job cannot be planned: " + e.getMessage());
     }
@@ -66,7 +81,7 @@ public final class FileJobPlanner implements JobPlanner {
     try {
       outputOf(spec).prepare(jobId);
     } catch (IOException e) {
-      throw JobRefusedException.invalid("the output %s cannot be written: %s".formatted(spec.output(), e));
+      throw unwritable(spec, e);
     }
   }
 
@@ -75,7 +90,7 @@ public final class FileJobPlanner implements JobPlanner {
     try {
       outputOf(spec).commit(jobId);
     } catch (IOException e) {
-      throw JobRefusedException.invalid("the output %s cannot be written: %s".formatted(spec.output(), e));
+      throw unwritable(spec, e);
     }
   }
 
@@ -86,6 +101,11 @@ public final class FileJobPlanner implements JobPlanner {
     } catch (IOException | JobRefusedException e) {
       LOG.warn("Cannot remove the output of job {} in {}", jobId, spec.output(), e);
     }
+  }
+
+  private static JobRefusedException unwritable(JobSpec spec, IOException failure) {
+    return JobRefusedException.invalid(failure instanceof ObjectException ? failure.getMessage()
+        : "the output %s cannot be written: %s".formatted(spec.output(), failure));
   }
 
   private int reducers(JobSpec spec, int slots) throws JobRefusedException {
@@ -112,7 +132,7 @@ public final class FileJobPlanner implements JobPlanner {
         splits.addAll(keySplits(prefix.get(), slots));
       } else if (table.isPresent()) {
         splits.addAll(tableSplits(table.get(), spec.output(), slots));
-      } else {
+      } else if (JobSpec.isPath(input)) {
         globs.add(input);
       }
     }
@@ -128,20 +148,22 @@ public final class FileJobPlanner implements JobPlanner {
     for (Globs.InputFile file : files) {
       (traits.cutsFiles() && canBeCut(file) ? toCut : whole).add(file);
     }
-    // Whole files come first, because their tasks may take longest.
-    return Stream.concat(FileSplits.whole(whole, slots).stream(),
-        FileSplits.cutting(toCut, settings.minSplitBytes(), settings.maxSplitBytes(), slots).stream()).toList();
+    return FileSplits.of(whole, toCut, settings, slots);
   }
 
-  /** Refuses a file that is not text. What a compressed file contains shows only when a task reads it. */
   private static boolean canBeCut(Globs.InputFile file) throws IOException, JobRefusedException {
     try (InputStream in = Files.newInputStream(Path.of(file.path()))) {
-      FileKind kind = FileKind.of(in.readNBytes(FileKind.HEAD_BYTES));
-      if (kind instanceof FileKind.Unreadable unreadable) {
-        throw JobRefusedException.invalid(new UnreadableInputException(file.path(), unreadable).getMessage());
-      }
-      return TextStream.canBeCut(kind);
+      return TextStream.canBeCut(file.path(), in.readNBytes(FileKind.HEAD_BYTES));
     }
+  }
+
+  private ObjectSplits objectSplits(JobSpec spec, JobProbe.Traits traits, int slots) throws IOException, JobRefusedException {
+    List<ObjectPlace> globs = spec.input().stream().flatMap(input -> ObjectPlace.of(input).stream()).toList();
+    return new ObjectSplits(new ObjectGlobs(objects).find(globs), traits.cutsFiles(), settings, slots);
+  }
+
+  private static List<InputSplit> concat(List<InputSplit> first, List<InputSplit> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
   }
 
   private List<InputSplit> tableSplits(TablePlace input, String output, int slots) throws IOException, JobRefusedException {
@@ -169,6 +191,10 @@ public final class FileJobPlanner implements JobPlanner {
     Optional<TablePlace> table = TablePlace.of(spec.output());
     if (table.isPresent()) {
       return new OutputTable(table.get(), requireStore());
+    }
+    Optional<ObjectPlace> folder = ObjectPlace.of(spec.output());
+    if (folder.isPresent()) {
+      return new OutputObjects(folder.get(), objects);
     }
     if (!spec.output().startsWith("/")) {
       throw JobRefusedException.invalid("the output \"%s\" is neither an absolute path nor kv:PREFIX".formatted(spec.output()));

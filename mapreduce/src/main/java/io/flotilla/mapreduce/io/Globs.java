@@ -1,5 +1,6 @@
 package io.flotilla.mapreduce.io;
 
+import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.os.Locales;
 import java.io.IOException;
@@ -29,7 +30,12 @@ final class Globs {
   private Globs() {}
 
   /** A file and its current size. */
-  record InputFile(String path, long sizeBytes) {}
+  record InputFile(String path, long sizeBytes) implements FileSplits.Source {
+    @Override
+    public InputRange range(long from, long lengthBytes) {
+      return new InputRange.FileRange(path, from, lengthBytes);
+    }
+  }
 
   /**
    * Returns all matching files, sorted by path and without duplicates.
@@ -73,13 +79,8 @@ final class Globs {
   }
 
   private static SortedMap<String, InputFile> walk(String glob) throws JobRefusedException {
-    PathMatcher matcher;
-    try {
-      Predicate<String> pattern = GlobPattern.of(glob).asMatchPredicate();
-      matcher = path -> pattern.test(path.toString());
-    } catch (PatternSyntaxException e) {
-      throw JobRefusedException.invalid("the input \"%s\" is not a valid glob: %s".formatted(glob, e.getDescription()));
-    }
+    Predicate<String> pattern = patternOf(glob, glob);
+    PathMatcher matcher = path -> pattern.test(path.toString());
     Path root = root(glob);
     SortedMap<String, InputFile> found = new TreeMap<>();
     if (Files.isDirectory(root)) {
@@ -89,6 +90,15 @@ final class Globs {
       }
     }
     return found;
+  }
+
+  /** {@code input} is the glob as the user has written it. */
+  static Predicate<String> patternOf(String glob, String input) throws JobRefusedException {
+    try {
+      return GlobPattern.of(glob).asMatchPredicate();
+    } catch (PatternSyntaxException e) {
+      throw JobRefusedException.invalid("the input \"%s\" is not a valid glob: %s".formatted(input, e.getDescription()));
+    }
   }
 
   /** A link such as {@code latest} leads to a folder that the walk may also reach by its own name. That name is preferred. */

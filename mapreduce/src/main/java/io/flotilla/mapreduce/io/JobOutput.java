@@ -4,7 +4,7 @@ import io.flotilla.mapreduce.job.JobRefusedException;
 import java.io.IOException;
 
 /** The whole output of a job. Each step may be repeated, even by another coordinator. */
-public sealed interface JobOutput permits OutputFolder, OutputKeys, OutputTable {
+public sealed interface JobOutput permits OutputFolder, OutputKeys, OutputObjects, OutputTable {
   /**
    * Checks that the job may write to the output location.
    *

@@ -2,6 +2,7 @@ package io.flotilla.mapreduce.io;
 
 import io.flotilla.mapreduce.api.OutputFormat;
 import io.flotilla.mapreduce.job.JobSpec;
+import io.flotilla.mapreduce.job.ObjectPlace;
 import io.flotilla.mapreduce.job.TablePlace;
 import io.flotilla.mapreduce.job.TaskWork;
 import java.io.IOException;
@@ -33,6 +34,10 @@ public interface RecordOutput<K, V> extends AutoCloseable {
       return new FilePart<>(format, new OutputFolder(Path.of(output)), work.id());
     }
     RecordStore target = store.orElseThrow(() -> new IOException("the store cannot be reached from here"));
+    Optional<ObjectPlace> folder = ObjectPlace.of(output);
+    if (folder.isPresent()) {
+      return new ObjectPart<>(format, target.objects(), folder.get(), work.id().task());
+    }
     if (work instanceof TaskWork.TableWork(_, var submittedMillis)) {
       TablePlace place = TablePlace.of(output).orElseThrow();
       return StoreOutput.toColumn(format, target.table(place), place.column().orElseThrow(), TimeUnit.MILLISECONDS.toMicros(submittedMillis));

@@ -14,6 +14,8 @@ import io.flotilla.kv.table.Tables;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.TablePlace;
+import io.flotilla.mapreduce.objects.NodeObjects;
+import io.flotilla.mapreduce.objects.TaskObjects;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -32,10 +34,17 @@ public final class RecordStore {
 
   private final KvClient client;
   private final Tables tables;
+  private final TaskObjects objects;
+
+  /** Creates a store without objects. */
+  public RecordStore(KvClient client) {
+    this(client, NodeObjects.OFF);
+  }
 
   /** Creates a store. The client should wait while a group has no leader or is overloaded, because an error fails the attempt. */
-  public RecordStore(KvClient client) {
+  public RecordStore(KvClient client, TaskObjects objects) {
     this.client = client;
+    this.objects = objects;
     this.tables = Tables.of(client);
   }
 
@@ -103,6 +112,10 @@ public final class RecordStore {
     if (!(reply instanceof KvReply.Written)) {
       throw refused("writing " + key, reply);
     }
+  }
+
+  public TaskObjects objects() {
+    return objects;
   }
 
   Table table(TablePlace place) {

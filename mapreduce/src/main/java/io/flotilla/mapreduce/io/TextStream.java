@@ -1,5 +1,8 @@
 package io.flotilla.mapreduce.io;
 
+import io.flotilla.mapreduce.job.JobRefusedException;
+import io.flotilla.mapreduce.objects.BulkInput;
+import io.flotilla.mapreduce.objects.ObjectException;
 import io.flotilla.text.FileKind;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,6 +30,15 @@ record TextStream(InputStream bytes, long offset) {
   /** Whether a reader can begin in the middle of such a file. */
   static boolean canBeCut(FileKind kind) {
     return kind instanceof FileKind.Text text && text.charset().equals(StandardCharsets.UTF_8);
+  }
+
+  /** Refuses a file that is not text. What a compressed file contains shows only when a task reads it. */
+  static boolean canBeCut(String source, byte[] head) throws JobRefusedException {
+    FileKind kind = FileKind.of(head);
+    if (kind instanceof FileKind.Unreadable unreadable) {
+      throw JobRefusedException.invalid(new UnreadableInputException(source, unreadable).getMessage());
+    }
+    return canBeCut(kind);
   }
 
   /**
@@ -63,12 +75,12 @@ record TextStream(InputStream bytes, long offset) {
   }
 
   /** Names the file if its content cannot be decoded. Some libraries report damage by unchecked exceptions. */
-  private static final class Decoded extends InputStream {
+  private static final class Decoded extends BulkInput {
     private final String source;
     private final FileKind kind;
     private final InputStream in;
 
-    Decoded(String source, FileKind kind, Decoder decoder) throws UnreadableInputException {
+    Decoded(String source, FileKind kind, Decoder decoder) throws IOException {
       this.source = source;
       this.kind = kind;
       try {
@@ -76,12 +88,6 @@ record TextStream(InputStream bytes, long offset) {
       } catch (IOException | RuntimeException e) {
         throw damaged(e);
       }
-    }
-
-    @Override
-    public int read() throws IOException {
-      byte[] one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
     }
 
     @Override
@@ -93,8 +99,12 @@ record TextStream(InputStream bytes, long offset) {
       }
     }
 
-    private UnreadableInputException damaged(Exception failure) {
-      return failure instanceof UnreadableInputException known ? known : new UnreadableInputException(source, kind, failure);
+    private IOException damaged(Exception failure) {
+      return switch (failure) {
+        case UnreadableInputException known -> known;
+        case ObjectException ofStore -> ofStore; // The bytes are not to blame, and another attempt may succeed.
+        default -> new UnreadableInputException(source, kind, failure);
+      };
     }
 
     @Override

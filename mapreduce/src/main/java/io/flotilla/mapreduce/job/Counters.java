@@ -10,6 +10,10 @@ public record Counters(SortedMap<String, Long> values) {
 
   public static final String MAP_INPUT_RECORDS = "map.input.records";
   public static final String MAP_INPUT_BYTES = "map.input.bytes";
+  /** The stored size of the input that is in objects. */
+  public static final String MAP_OBJECT_BYTES = "map.object.bytes";
+  /** The part of {@link #MAP_OBJECT_BYTES} that was on the task's own node when the job was planned. */
+  public static final String MAP_LOCAL_BYTES = "map.local.bytes";
   public static final String MAP_OUTPUT_RECORDS = "map.output.records";
   public static final String MAP_OUTPUT_BYTES = "map.output.bytes";
   public static final String COMBINE_INPUT_RECORDS = "combine.input.records";

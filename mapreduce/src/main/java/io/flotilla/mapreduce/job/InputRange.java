@@ -1,6 +1,9 @@
 package io.flotilla.mapreduce.job;
 
 import io.flotilla.codec.Since;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** A part of a job's input. */
 public sealed interface InputRange {
@@ -27,4 +30,18 @@ public sealed interface InputRange {
    */
   @Since(2)
   record TableRange(TablePlace place, String firstRow, String beforeRow) implements InputRange {}
+
+  /**
+   * Like a {@link FileRange}, in an object of the file store.
+   *
+   * @param canBeCut if not, the whole object belongs to the range that begins at 0
+   * @param bytesByNode how much of the range each node stored when the job was planned
+   */
+  @Since(2)
+  record ObjectRange(ObjectVersion object, boolean canBeCut, long firstByte, long lengthBytes,
+      SortedMap<String, Long> bytesByNode) implements InputRange {
+    public ObjectRange {
+      bytesByNode = Collections.unmodifiableSortedMap(new TreeMap<>(bytesByNode));
+    }
+  }
 }

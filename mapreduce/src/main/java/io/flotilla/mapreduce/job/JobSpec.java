@@ -11,12 +11,12 @@ import java.util.TreeMap;
  * A job as submitted.
  *
  * @param job name of a built-in job, or of a class in {@code jar}
- * @param input globs of absolute paths that are the same on all nodes, {@code kv:PREFIX} for records of the store, or a
- *     {@link TablePlace}
- * @param output absolute path of a folder that does not exist yet, {@code kv:PREFIX}, or a {@link TablePlace}
+ * @param input globs of absolute paths that are the same on all nodes, {@code kv:PREFIX} for records of the store, an
+ *     {@link ObjectPlace} or a {@link TablePlace}
+ * @param output absolute path of a folder that does not exist yet, {@code kv:PREFIX}, an {@link ObjectPlace} or a {@link TablePlace}
  * @param reducers number of reduce tasks, and thus of output parts. 0: the cluster's default
  * @param params parameters of the job, such as {@code pattern} for {@code grep}
- * @param jar absolute path; empty for a built-in job
+ * @param jar absolute path or {@link ObjectPlace}; empty for a built-in job
  */
 public record JobSpec(String job, List<String> input, String output, int reducers, SortedMap<String, String> params,
     Optional<String> jar) {
@@ -24,6 +24,8 @@ public record JobSpec(String job, List<String> input, String output, int reducer
   public static final String STORE = "kv:";
   /** Begins inputs and outputs that are in a table. */
   public static final String TABLE = "table:";
+  /** Begins inputs, outputs and jars that are in the file store. */
+  public static final String OBJECTS = "s3://";
   /** The names of output files have five digits. Also, each map task splits its output into this many partitions. */
   public static final int MAX_REDUCERS = 10_000;
 
@@ -35,9 +37,9 @@ public record JobSpec(String job, List<String> input, String output, int reducer
     params = Collections.unmodifiableSortedMap(new TreeMap<>(params));
   }
 
-  /** Whether an input or output names files, and neither keys nor a table. */
+  /** Whether an input or output names files, and not keys, a table or objects. */
   public static boolean isPath(String inputOrOutput) {
-    return !inputOrOutput.startsWith(STORE) && !inputOrOutput.startsWith(TABLE);
+    return !inputOrOutput.startsWith(STORE) && !inputOrOutput.startsWith(TABLE) && !inputOrOutput.startsWith(OBJECTS);
   }
 
   /** Whether the job runs in separate JVMs. A regular expression can run for years, and only the end of its JVM stops every one of them. */

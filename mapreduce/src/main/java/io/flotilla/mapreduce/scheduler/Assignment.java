@@ -3,6 +3,7 @@ package io.flotilla.mapreduce.scheduler;
 import static io.flotilla.raft.Checks.check;
 
 import io.flotilla.mapreduce.job.AttemptId;
+import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.MapOutput;
 import io.flotilla.mapreduce.job.RecordPosition;
 import io.flotilla.mapreduce.job.TablePlace;
@@ -11,6 +12,7 @@ import io.flotilla.mapreduce.job.TaskId.Phase;
 import io.flotilla.mapreduce.job.TaskProgress;
 import io.flotilla.mapreduce.job.TaskWork;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +27,7 @@ import java.util.stream.Stream;
 
 /**
  * Fills free slots. Each slot goes to the job with the fewest attempts in progress, so that jobs share the cluster fairly. Within a job, it goes
- * to an idle task. A reduce task runs where most of its input is, if possible. If no job has an idle task, the slot goes to a backup attempt of a
+ * to an idle task. A task runs where most of its input is, if possible. If no job has an idle task, the slot goes to a backup attempt of a
  * straggler.
  */
 final class Assignment {
@@ -39,6 +41,7 @@ final class Assignment {
 
   private final Draft draft;
   private final SortedMap<String, Integer> free = new TreeMap<>();
+  private final Map<Long, Locality> localityByJob = new HashMap<>();
 
   private Assignment(Draft draft) {
     this.draft = draft;
@@ -89,8 +92,19 @@ final class Assignment {
     return IntStream.range(0, record.tasks()).filter(task -> !record.isDone(task) && !taken.contains(task)).boxed().toList();
   }
 
+  /** A slot never waits for local input. Without any, it gets the first idle task. */
   private Optional<Choice> idleMap(JobRecord job, Stage.Running running) {
-    return idleTasks(job, Phase.MAP, running.map()).stream().findFirst().map(task -> place(running, new TaskId(job.id(), Phase.MAP, task)));
+    List<Integer> idle = idleTasks(job, Phase.MAP, running.map());
+    return idle.stream().findFirst()
+        .map(first -> localMap(job, running, idle).orElseGet(() -> place(running, new TaskId(job.id(), Phase.MAP, first))));
+  }
+
+  private Optional<Choice> localMap(JobRecord job, Stage.Running running, List<Integer> idle) {
+    if (job.spec().input().stream().noneMatch(input -> input.startsWith(JobSpec.OBJECTS))) {
+      return Optional.empty();
+    }
+    return localityByJob.computeIfAbsent(job.number(), _ -> new Locality(running)).best(idle, free)
+        .map(match -> new Choice(new TaskId(job.id(), Phase.MAP, match.task()), match.node(), false));
   }
 
   /** Prefers the task with the largest input, because it takes longest. */
@@ -114,9 +128,9 @@ final class Assignment {
         .thenComparingInt(node -> -node.getValue())).orElseThrow().getKey();
   }
 
-  /** Returns how much of a reduce task's input is on each node. Empty for a map task, because all nodes reach its input equally well. */
+  /** Returns how much of a task's input is on each node. For a map task, only objects count. */
   private static Map<String, Long> inputBytes(Stage.Running running, TaskId task) {
-    return task.phase() == Phase.MAP ? Map.of() : running.map().done().values().stream()
+    return task.phase() == Phase.MAP ? running.plan().splits().get(task.number()).bytesByNode() : running.map().done().values().stream()
         .collect(Collectors.groupingBy(done -> done.site().node(), Collectors.summingLong(done -> done.segmentBytes().get(task.number()))));
   }
 

@@ -2,6 +2,7 @@ package io.flotilla.mapreduce.engine;
 
 import io.flotilla.mapreduce.builtin.Jobs;
 import io.flotilla.mapreduce.io.FileJobPlanner;
+import io.flotilla.mapreduce.io.MemoryObjects;
 import io.flotilla.mapreduce.io.MemoryStore;
 import io.flotilla.mapreduce.io.RecordStore;
 import io.flotilla.mapreduce.io.WorkFolder;
@@ -29,6 +30,7 @@ import java.util.function.IntFunction;
 /** Runs the task runners of several nodes in one JVM. The coordinator is minimal: it runs each task once, and any failure ends the job. */
 public final class LocalCluster implements AutoCloseable {
   private final List<LocalTaskRunner> nodes = new ArrayList<>();
+  private final MemoryObjects objects = new MemoryObjects();
   private final JobPlanner planner;
   private final int slotsPerNode;
 
@@ -40,12 +42,16 @@ public final class LocalCluster implements AutoCloseable {
   LocalCluster(MapReduceSettings settings, Path folder, int nodeCount, int slotsPerNode, MemoryStore memory,
       TaskExecution.JobLoader loader) throws IOException {
     this.slotsPerNode = slotsPerNode;
-    Optional<RecordStore> store = Optional.of(new RecordStore(memory));
-    this.planner = new FileJobPlanner(settings, new LocalJobProbe(settings, store, loader), store, memory);
+    Optional<RecordStore> store = Optional.of(new RecordStore(memory, objects));
+    this.planner = new FileJobPlanner(settings, new LocalJobProbe(settings, store, loader), store, memory, objects);
     for (int node = 0; node < nodeCount; node++) {
       nodes.add(LocalTaskRunner.start(new TaskEnvironment(settings, "n" + node, new WorkFolder(folder.resolve("n" + node)), store),
           loader));
     }
+  }
+
+  public MemoryObjects objects() {
+    return objects;
   }
 
   /** The plan and the counters of a successful job. */

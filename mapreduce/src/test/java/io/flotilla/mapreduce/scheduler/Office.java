@@ -57,10 +57,14 @@ final class Office {
   }
 
   JobStatus submit(String requestId) {
-    input(new SchedulerInput.SubmitRequested(1, new JobSpec("test", List.of("/in/*"), "/out/" + requestId, 0, new TreeMap<>(), Optional.empty()),
+    return submit(requestId, "/in/*", splits);
+  }
+
+  JobStatus submit(String requestId, String glob, List<InputSplit> planned) {
+    input(new SchedulerInput.SubmitRequested(1, new JobSpec("test", List.of(glob), "/out/" + requestId, 0, new TreeMap<>(), Optional.empty()),
         requestId));
     String jobId = "job-" + state.jobs().lastNumber();
-    input(new SchedulerInput.Planned(jobId, new JobPlan(splits, reducers, List.of())));
+    input(new SchedulerInput.Planned(jobId, new JobPlan(planned, reducers, List.of())));
     input(new SchedulerInput.OutputPrepared(jobId));
     return status(jobId);
   }
