@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
-  <!-- The jobs that benchmarks/mapreduce runs on Hadoop and Spark. Not part of the build. Uses JDK 17, which both support. -->
+  <!-- The jobs that benchmarks/mapreduce and s3a run on Hadoop and Spark. Not part of the build. Uses JDK 17, which both support. -->
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.flotilla</groupId>
   <artifactId>flotilla-benchmarks-mapreduce-peers</artifactId>
@@ -37,4 +37,20 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Only for benchmarks/s3a, because hadoop-aws brings AWS's SDK as one jar of over 500 MB. -->
+      <id>s3a</id>
+      <dependencies>
+        <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-aws</artifactId><version>${hadoop.version}</version></dependency>
+        <dependency>
+          <groupId>org.apache.hadoop</groupId><artifactId>hadoop-common</artifactId><version>${hadoop.version}</version><type>test-jar</type>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency><groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version></dependency>
+        <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.12.2</version></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
