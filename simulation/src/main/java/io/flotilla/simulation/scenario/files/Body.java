@@ -3,14 +3,24 @@ package io.flotilla.simulation.scenario.files;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.stream.Draft;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /** The content of an object in the model. */
-record Body(byte[] bytes, String etag) {
+record Body(byte[] bytes, String etag, int appends) {
+  /** What the first append finds. */
+  static final Body NONE = new Body(new byte[0], "");
+
+  Body(byte[] bytes, String etag) {
+    this(bytes, etag, 0);
+  }
+
   static Body random(RandomGenerator random, int length) {
     byte[] bytes = new byte[length];
     random.nextBytes(bytes);
@@ -22,6 +32,16 @@ record Body(byte[] bytes, String etag) {
     parts.forEach(part -> all.writeBytes(part.bytes));
     String etags = parts.stream().map(Body::etag).collect(Collectors.joining());
     return new Body(all.toByteArray(), md5Of(HexFormat.of().parseHex(etags)) + "-" + parts.size());
+  }
+
+  Body followedBy(Body record) {
+    byte[] both = ByteBuffer.allocate(bytes.length + record.bytes.length).put(bytes).put(record.bytes).array();
+    UUID hash = UUID.nameUUIDFromBytes((etag + record.etag).getBytes(StandardCharsets.UTF_8));
+    return new Body(both, hash.toString().replace("-", "") + "-" + (appends + 1), appends + 1);
+  }
+
+  long sizeBytes() {
+    return bytes.length;
   }
 
   private static String md5Of(byte[] bytes) {

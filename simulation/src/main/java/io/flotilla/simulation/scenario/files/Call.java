@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 /** A client's call, once on the real store and once on a sorted map. Both return equal texts, or throw the same refusal. */
 sealed interface Call {
   String BUCKET = "b";
+  Listing ALL = new Listing(BUCKET, "", "", "", Listing.MAX_ITEMS);
   Comparator<String> KEY_ORDER = Comparator.comparing(key -> key.getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
 
   /** {@code tag} is unique, and lets a change recognize its command. {@code dawdle} lets a slow client wait in the middle of its call. */
@@ -44,8 +45,8 @@ sealed interface Call {
     return false;
   }
 
-  /** A call that takes effect with one command. */
-  sealed interface Change extends Call {
+  /** A call that takes effect with one command, or begins a snapshot with it. */
+  sealed interface Change extends Call permits Put, Copy, Delete, Upload, StampedCall {
     boolean isSentAs(TableCommand command, String tag);
   }
 
@@ -140,7 +141,8 @@ sealed interface Call {
 
     @Override
     public String applyTo(SortedMap<String, Body> model) {
-      return new Put(target, existing(model, source), condition).applyTo(model);
+      Body original = existing(model, source);
+      return new Put(target, new Body(original.bytes(), original.etag()), condition).applyTo(model);
     }
 
     @Override
@@ -219,7 +221,7 @@ sealed interface Call {
     return Optional.ofNullable(model.get(key)).orElseThrow(() -> Refusal.NO_SUCH_KEY.because("the model lacks %s", key));
   }
 
-  private static void check(SortedMap<String, Body> model, String key, Condition condition) {
+  static void check(SortedMap<String, Body> model, String key, Condition condition) {
     boolean holds = switch (condition) {
       case Condition.Always _ -> true;
       case Condition.IfAbsent _ -> !model.containsKey(key);

@@ -18,7 +18,11 @@ public final class FileScenarios {
         new Scenario("FS7", "ChunksAfterJoinAndLoss", ChainScenarios::joinAndLoss),
         new Scenario("FS8", "BlocksRot", DiskScenarios::blocksRot),
         new Scenario("FS9", "ChunkDisksFill", DiskScenarios::disksFill),
-        new Scenario("FS10", "ForeignChunkFolder", DiskScenarios::foreignFolder));
+        new Scenario("FS10", "ForeignChunkFolder", DiskScenarios::foreignFolder),
+        new Scenario("FS11", "BytesAfterSeal", WriteScenarios::bytesAfterSeal),
+        new Scenario("FS12", "RepeatedRecords", AppendScenarios::repeatedRecords),
+        new Scenario("FS13", "RenameAndSnapshot", FolderScenarios::renameAndSnapshot),
+        new Scenario("FS14", "ChangesDuringSnapshot", FolderScenarios::changesDuringSnapshot));
   }
 
   public static Scenario swarm() {

@@ -14,9 +14,9 @@ import io.flotilla.files.node.Roster;
 import io.flotilla.files.node.TableClient;
 import io.flotilla.files.platform.FilePlatform;
 import io.flotilla.files.table.Condition;
-import io.flotilla.files.table.Listing;
 import io.flotilla.files.table.Piece;
 import io.flotilla.files.table.Refusal;
+import io.flotilla.files.table.Stamp;
 import io.flotilla.files.table.TableCommand;
 import io.flotilla.files.table.TableReply;
 import io.flotilla.simulation.cluster.ClusterSimulation;
@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -55,11 +56,12 @@ final class FileStory {
   private final LatestTable table;
   private final SortedMap<String, SimulatedDisk> disks = new TreeMap<>();
   private final Map<String, Started> started = new HashMap<>();
+  private long lastSequence;
 
   FileStory(World world, Stage stage) {
     this.world = world;
-    history = new History(world);
     table = new LatestTable(world, this::onApplied);
+    history = new History(world, table);
     laws = new ChunkLaws(world, table, disks);
     settings = FileSettings.from(ConfigFactory.parseString(stage.config()).withFallback(world.kernel().system().settings().config()));
     cluster = ClusterSimulation.of(world, stage.replicas(), stage.nodes() + stage.spares() - stage.replicas()).config(stage.config())
@@ -166,6 +168,16 @@ final class FileStory {
     return new Call.Put(key, Body.random(world.random(), length), Condition.NONE);
   }
 
+  /** Each writer has one session. */
+  Stamp newStamp(int writer) {
+    return new Stamp(new UUID(0, writer), ++lastSequence);
+  }
+
+  Call newAppend(String key, int writer) {
+    Body body = Body.random(world.random(), world.random().nextInt(10, 200));
+    return new StampedCall.Append(key, body, Condition.NONE, Optional.empty(), newStamp(writer));
+  }
+
   /** The client waits for {@code delay} in the middle of its call. If the node crashes, the outcome is unknown. */
   History.Entry begin(Node node, Call call, Duration delay) {
     History.Entry entry = history.begin(call);
@@ -197,6 +209,11 @@ final class FileStory {
     expectSuccess(begin(node, call));
   }
 
+  /** Repeats the call at random nodes until it succeeds. */
+  void retry(Call call) {
+    expect(() -> answerOf(begin(anyNode(), call)) instanceof Answer.Returned, call + " never succeeds");
+  }
+
   /** Returns the object's first piece. */
   Piece put(Node node, String key, int length) {
     call(node, newPut(key, length));
@@ -207,8 +224,12 @@ final class FileStory {
     call(anyNode(), new Call.Delete(key, Condition.NONE));
   }
 
+  void listAll(Node node) {
+    call(node, new Call.ListPage(Call.ALL));
+  }
+
   void readAll(Node node) {
-    call(node, new Call.ListPage(new Listing(Call.BUCKET, "", "", "", Listing.MAX_ITEMS)));
+    listAll(node);
     history.model().keySet().forEach(key -> call(node, new Call.Get(key, 0)));
   }
 

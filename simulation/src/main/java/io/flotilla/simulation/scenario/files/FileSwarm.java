@@ -3,6 +3,7 @@ package io.flotilla.simulation.scenario.files;
 import io.flotilla.files.table.Condition;
 import io.flotilla.files.table.Listing;
 import io.flotilla.files.table.Piece;
+import io.flotilla.files.table.Stamp;
 import io.flotilla.files.table.TableCommand;
 import io.flotilla.simulation.Faults;
 import io.flotilla.simulation.world.LinkConditions;
@@ -10,7 +11,9 @@ import io.flotilla.simulation.world.Network;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -23,14 +26,18 @@ final class FileSwarm {
   private static final int LONGEST_TURN_MILLIS = 200;
   /** The last two have another order in UTF-8 than in Java's strings. */
   private static final List<String> KEYS = List.of("a", "a-b", "a/", "a/x", "a//y", "a0", "Ａ", "😀");
+  private static final List<String> FOLDERS = List.of("a/", "a//", "c/", "c/a/", "d/");
+  private static final int WRITERS = 4;
   private static final List<Class<? extends TableCommand>> DELAYED = List.of(TableCommand.Join.class, TableCommand.Seal.class,
-      TableCommand.Hold.class, TableCommand.Put.class, TableCommand.Open.class, TableCommand.Announce.class);
+      TableCommand.Hold.class, TableCommand.Put.class, TableCommand.Open.class, TableCommand.Announce.class,
+      TableCommand.Append.class, TableCommand.Rename.class, TableCommand.BeginSnapshot.class);
 
   private final World world;
   private final RandomGenerator random;
   private final FileStory story;
   private final Node unlucky;
   private final List<String> keys;
+  private final List<Call> stamped = new ArrayList<>();
   private int faultsInProgress;
   private boolean hasRotted;
 
@@ -40,7 +47,8 @@ final class FileSwarm {
     String config = "flotilla.raft { snapshot-after-entries = %d, retain-log-size = 0 }, flotilla.files.chunk-size = %d KiB"
         .formatted(10 + random.nextInt(100), random.nextInt(4) == 0 ? 400 : 1);
     List<String> zones = List.of("a", "b", "c").subList(random.nextInt(3), 3);
-    story = new FileStory(world, Stage.REPLICATED.withNodes(3 + random.nextInt(3)).withZones(zones).withConfig(config));
+    story = new FileStory(world, Stage.REPLICATED.withNodes(3 + random.nextInt(3)).withZones(zones).withConfig(config)
+        .withConfig("flotilla.files.snapshot-step = " + random.nextInt(1, 5)));
     unlucky = story.anyNode();
     keys = KEYS.subList(0, 2 + random.nextInt(KEYS.size() - 1));
   }
@@ -67,16 +75,38 @@ final class FileSwarm {
   }
 
   private Call anyCall() {
-    String key = story.anyOf(keys);
-    return switch (random.nextInt(12)) {
+    String key = anyKey();
+    return switch (random.nextInt(19)) {
       case 0, 1, 2 -> new Call.Get(key, random.nextBoolean() ? 0 : random.nextDouble());
       case 3 -> new Call.ListPage(new Listing(Call.BUCKET, story.anyOf(List.of("", "a", "a/")), story.anyOf(List.of("", "/", "-")),
           random.nextBoolean() ? "" : key, 1 + random.nextInt(keys.size())));
       case 4 -> new Call.Delete(key, anyCondition(key));
       case 5, 6 -> new Call.Copy(story.anyOf(keys), key, anyCondition(key));
       case 7 -> new Call.Upload(key, List.of(Body.random(random, 100)), anyCondition(key));
+      case 8, 9, 10, 11, 12 -> newStampedCall(key);
+      case 13, 14 -> stamped.isEmpty() ? newStampedCall(key) : story.anyOf(stamped.reversed().stream().limit(WRITERS).toList());
       default -> new Call.Put(key, Body.random(random, anyLength()), anyCondition(key));
     };
+  }
+
+  private Call newStampedCall(String key) {
+    Stamp stamp = story.newStamp(random.nextInt(WRITERS));
+    stamped.add(switch (random.nextInt(8)) {
+      case 0 -> new StampedCall.Rename(anyKey(), key, anyCondition(key), stamp);
+      case 1, 2 -> new StampedCall.Rename(story.anyOf(FOLDERS), story.anyOf(FOLDERS), Condition.NONE, stamp);
+      case 3, 4 -> new StampedCall.Snapshot(random.nextBoolean() ? "" : story.anyOf(FOLDERS), story.anyOf(FOLDERS), stamp);
+      default -> new StampedCall.Append(key, Body.random(random, anyLength()), anyCondition(key), anyOffset(key), stamp);
+    });
+    return stamped.getLast();
+  }
+
+  /** Also the keys that renames and snapshots have created. */
+  private String anyKey() {
+    return story.anyOf(Stream.concat(keys.stream(), story.history.model().keySet().stream()).toList());
+  }
+
+  private Optional<Long> anyOffset(String key) {
+    return random.nextInt(4) == 0 ? Optional.of(story.history.model().getOrDefault(key, Body.NONE).sizeBytes()) : Optional.empty();
   }
 
   private int anyLength() {

@@ -5,13 +5,11 @@ import io.flotilla.files.table.TableCommand;
 import io.flotilla.files.table.TableReply;
 import io.flotilla.simulation.world.World;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -20,21 +18,29 @@ import java.util.concurrent.CompletableFuture;
  */
 final class History {
   private static final String LINEARIZABILITY = "Linearizability";
+  private static final String RECORDS_LAND_ONCE = "Records land once";
+  private static final String WHOLE_FOLDERS = "Whole folders";
 
   private final World world;
-  private final SortedMap<String, Body> model = new TreeMap<>(Call.KEY_ORDER);
+  private final LatestTable table;
+  private final Model model = new Model();
   private final List<Entry> entries = new ArrayList<>();
 
-  History(World world) {
+  History(World world, LatestTable table) {
     this.world = world;
+    this.table = table;
   }
 
   SortedMap<String, Body> model() {
-    return Collections.unmodifiableSortedMap(model);
+    return model.objects();
+  }
+
+  boolean isCopying() {
+    return model.snapshotInProgress().isPresent();
   }
 
   boolean isIdle() {
-    return entries.stream().allMatch(entry -> entry.answer.isDone());
+    return !isCopying() && entries.stream().allMatch(entry -> entry.answer.isDone());
   }
 
   Entry begin(Call call) {
@@ -45,18 +51,33 @@ final class History {
     return entry;
   }
 
-  /** Returns whether the command was that of a call. */
+  /** Returns whether the command was that of a call, or has ended a snapshot. */
   boolean onApplied(TableCommand command, TableReply reply) {
     Optional<Entry> sender = entries.stream()
         .filter(entry -> entry.call instanceof Call.Change change && change.isSentAs(command, entry.tag)).findFirst();
-    sender.ifPresent(entry -> {
-      entry.apply(reply);
-      entries.stream().filter(other -> !other.answer.isDone() && other.applied.isEmpty()).forEach(Entry::notePossibleAnswer);
-    });
-    return sender.isPresent();
+    sender.ifPresent(entry -> entry.apply(reply));
+    boolean isAboutFolders = isCopying() || command instanceof TableCommand.Repeatable;
+    boolean hasChanged = model.maybeEndSnapshot(table) || sender.isPresent();
+    if (command instanceof TableCommand.Append) {
+      compareListings(RECORDS_LAND_ONCE);
+    } else if (isAboutFolders) {
+      compareListings(WHOLE_FOLDERS);
+    }
+    if (hasChanged) {
+      entries.stream().filter(other -> !other.answer.isDone() && !other.isApplied()).forEach(Entry::notePossibleAnswer);
+    }
+    return hasChanged;
   }
 
-  /** One call. */
+  /** A client could get this listing, even if none asks at this moment. */
+  private void compareListings(String law) {
+    List<?> listed = table.objects().stream().map(object -> List.of(object.key(), object.sizeBytes(), object.etag())).toList();
+    List<?> expected = model().entrySet().stream()
+        .map(object -> List.of(object.getKey(), object.getValue().sizeBytes(), object.getValue().etag())).toList();
+    world.check(listed.equals(expected), law, "the table lists %s instead of %s", listed, expected);
+  }
+
+  /** One call, or one attempt of a {@link StampedCall}. */
   final class Entry {
     final Call call;
     final String tag;
@@ -69,8 +90,12 @@ final class History {
       this.tag = tag;
     }
 
+    boolean isApplied() {
+      return applied.isPresent();
+    }
+
     private void notePossibleAnswer() {
-      Answer now = Answer.of(() -> call.applyTo(new TreeMap<>(model)));
+      Answer now = model.predict(call);
       if (!(call instanceof Call.Change) || now instanceof Answer.Refused) {
         possible.add(now);
       }
@@ -79,8 +104,11 @@ final class History {
     private void apply(TableReply reply) {
       world.check(applied.isEmpty() && answer.getNow(Answer.UNKNOWN).equals(Answer.UNKNOWN), LINEARIZABILITY,
           "%s is applied twice, or after its refusal", call);
-      applied = Optional.of(reply instanceof TableReply.Refused(var refusal, _) && call.mayMeet(refusal)
-          ? new Answer.Refused(refusal) : Answer.of(() -> call.applyTo(model)));
+      if (isCopying() && reply instanceof TableReply.Refused(var refusal, _) && refusal == Refusal.FROZEN) {
+        possible.add(new Answer.Refused(refusal)); // The node sends the command again, until its time limit.
+      } else {
+        applied = Optional.of(model.apply(call, reply));
+      }
     }
 
     /** Only the first end counts. */
@@ -88,8 +116,11 @@ final class History {
       if (answer.complete(given)) {
         world.line("%s ends: %s", tag, given);
         boolean isRight = applied.map(given::equals).orElseGet(() -> possible.contains(given) || isPassingRefusal(given));
-        world.check(isRight || given.equals(Answer.UNKNOWN), LINEARIZABILITY, "%s ends with %s instead of %s", call, given,
+        String law = call instanceof StampedCall.Append ? RECORDS_LAND_ONCE : LINEARIZABILITY;
+        world.check(isRight || given.equals(Answer.UNKNOWN), law, "%s ends with %s instead of %s", call, given,
             applied.map(Set::of).orElse(possible));
+        world.check(given instanceof Answer.Refused || !model.snapshotInProgress().equals(Optional.of(call)), LINEARIZABILITY,
+            "%s succeeds before it is complete", call);
       }
     }
 

@@ -88,6 +88,14 @@ final class LatestTable {
     return ((TableReply.PiecePage) ask(table, new TableQuery.ListPieces(chunk, 0))).pieces();
   }
 
+  List<TableReply.ListedObject> objects() {
+    return ((TableReply.ObjectPage) ask(table, new TableQuery.ListObjects(Call.ALL))).objects();
+  }
+
+  boolean isCopying(long snapshot) {
+    return ask(table, new TableQuery.GetSnapshot(snapshot)) instanceof TableReply.SnapshotState(_, var objects) && objects.isEmpty();
+  }
+
   /** Empty if there is no such object. */
   List<Piece> piecesOf(String key) {
     return ask(table, new TableQuery.GetObject(Call.nameOf(key))) instanceof TableReply.Found found ? found.object().pieces() : List.of();

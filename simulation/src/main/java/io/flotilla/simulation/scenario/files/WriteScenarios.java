@@ -82,6 +82,23 @@ final class WriteScenarios {
     story.end();
   }
 
+  /** A run reaches the tail only after the tail's rounds have seen the chunk sealed. They must still reclaim its space. */
+  static void bytesAfterSeal(World world) {
+    FileStory story = new FileStory(world, Stage.SINGLE_TABLE);
+    Node writer = world.node("n1");
+    Piece kept = story.put(writer, "kept", 100);
+    List<Node> chain = story.laws.chunkOf(kept).chain().stream().map(world::node).toList();
+    SimulatedFile ofTail = story.disk(chain.getLast()).fileOf(kept.chunk()).orElseThrow();
+    world.network().cut(chain.get(1), chain.getLast());
+    story.put(writer, "late", 500);
+    story.expect(() -> !story.laws.chunkOf(kept).isOpen(), "the chunk of a broken chain stays open");
+    world.advance(story.settings.roundPause().multipliedBy(3));
+    int sealedLength = ofTail.length();
+    world.network().heal();
+    story.expect(() -> ofTail.length() > sealedLength, "the late run does not arrive");
+    story.end();
+  }
+
   /** A read outlasts its object, the hold of the deletion, and the compaction of its chunk. A copy outlasts its source. */
   static void slowRead(World world) {
     FileStory story = new FileStory(world, Stage.SINGLE_TABLE);
