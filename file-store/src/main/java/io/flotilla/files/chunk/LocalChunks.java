@@ -3,8 +3,10 @@ package io.flotilla.files.chunk;
 import io.flotilla.files.platform.ChunkDisk;
 import io.flotilla.files.table.Piece;
 import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.util.NavigableSet;
 import java.util.OptionalLong;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +29,8 @@ public final class LocalChunks {
     int good = 0;
     try {
       good = Blocks.goodLength(run, buffer, start, disk.read(run.chunk(), run.offset(), buffer, start, run.storedBytes()));
+    } catch (ClosedByInterruptException _) {
+      throw new CancellationException("the read was interrupted");
     } catch (IOException unreadable) {
       LOG.debug("Cannot read chunk {}", run.chunk(), unreadable);
     }

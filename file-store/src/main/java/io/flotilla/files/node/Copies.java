@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.CancellationException;
 
 /**
  * Reads from the copies of one chunk. Each block may come from another node, and each is checked. A node that has not answered is
@@ -58,6 +59,9 @@ public final class Copies {
     try {
       return OptionalInt.of(node.client().read(port, rest, buffer, start));
     } catch (IOException failure) {
+      if (Thread.currentThread().isInterrupted()) { // The interrupt of a virtual thread closes its socket.
+        throw new CancellationException("the read was interrupted");
+      }
       node.avoided().add(port, failure.toString());
       return OptionalInt.empty();
     } finally {

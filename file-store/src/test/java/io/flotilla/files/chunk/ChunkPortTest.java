@@ -2,6 +2,7 @@ package io.flotilla.files.chunk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.flotilla.files.platform.ChunkDisk;
 import io.flotilla.files.platform.ChunkNetwork;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -102,6 +104,19 @@ class ChunkPortTest {
       assertThat(client.read(member, RUN, Blocks.newRunBuffer(), 0)).isEqualTo(RUN.length());
       assertThat(client.probe(new ChunkPort(member.node(), member.host(), member.port(), "wrong"), new Frame.Probe(false))).isEmpty();
     }
+  }
+
+  @Test
+  void anInterruptedReadIsNoSignOfDamage() throws Exception {
+    write(List.of(serving(0)), RUN);
+    LocalChunks local = nodes.getFirst().local();
+
+    Thread.currentThread().interrupt();
+    Throwable thrown = catchThrowable(() -> local.read(RUN, Blocks.newRunBuffer(), 0));
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(thrown).isInstanceOf(CancellationException.class);
+    assertThat(local.suspects()).isEmpty();
   }
 
   @Test
