@@ -53,6 +53,13 @@ class Tour(unittest.TestCase):
         self.assertRaises(s3.exceptions.NoSuchKey, read, "b")
         self.assertRaises(s3.exceptions.NoSuchBucket, s3.put_object, Bucket="missing", Key="a", Body=bytes(9 << 20))
 
+    @unittest.skipUnless(hasattr(s3, "rename_object"), "this boto3 is older than RenameObject")
+    def test_append_and_rename(self):
+        s3.put_object(Bucket=BUCKET, Key="a b", Body=b"1", WriteOffsetBytes=0)
+        appended = s3.put_object(Bucket=BUCKET, Key="a b", Body=b"2", WriteOffsetBytes=1)
+        s3.rename_object(Bucket=BUCKET, Key="c", RenameSource="a%20b", SourceIfMatch=appended["ETag"], DestinationIfNoneMatch="*")
+        self.assertEqual((read("c"), appended["Size"]), (b"12", 2))
+
     def test_presigned_urls(self):
         signer = boto3.client("s3", endpoint_url=ENDPOINT, config=Config(signature_version="s3v4"))
         place = {"Bucket": BUCKET, "Key": "a b+ä"}

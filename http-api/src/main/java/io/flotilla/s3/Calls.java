@@ -12,6 +12,9 @@ final class Calls {
   private final ReadCalls reads;
   private final WriteCalls writes;
   private final UploadCalls uploads;
+  private final AppendCall appends;
+  private final RenameCall renames;
+  private final SnapshotCall snapshots;
 
   Calls(ObjectStore store) {
     buckets = new BucketCalls(store);
@@ -19,6 +22,9 @@ final class Calls {
     reads = new ReadCalls(store);
     writes = new WriteCalls(store);
     uploads = new UploadCalls(store, UploadCalls.copyQuota(store.bufferBytes(), Quota.USUAL_WAIT));
+    appends = new AppendCall(store);
+    renames = new RenameCall(store);
+    snapshots = new SnapshotCall(store);
   }
 
   void serve(S3Call call, S3Request request, S3Reply reply) throws IOException {
@@ -38,6 +44,11 @@ final class Calls {
       case COPY_OBJECT -> reply.xml(writes.copy(request));
       case DELETE_OBJECT -> writes.delete(request, reply);
       case DELETE_OBJECTS -> reply.xml(writes.deleteAll(request));
+
+      case APPEND_OBJECT -> appends.append(request, reply);
+      case RENAME_OBJECT -> renames.rename(request, reply);
+      case SNAPSHOT_FOLDER -> reply.xml(snapshots.snapshot(request));
+      case GET_EXTENSIONS -> reply.xml(buckets.ifExists(request, XmlWriter.of("FlotillaExtensions")));
 
       case CREATE_MULTIPART_UPLOAD -> reply.xml(uploads.create(request));
       case UPLOAD_PART -> uploads.putPart(request, reply);

@@ -1,5 +1,6 @@
 package io.flotilla.s3;
 
+import io.flotilla.files.table.FolderName;
 import io.flotilla.files.table.ObjectName;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Target;
@@ -32,6 +33,16 @@ record RequestAccess(String caller, S3Permissions permissions, S3Target target, 
     ObjectName name = S3Names.object(object.bucket(), object.key(), object.parameter("versionId"));
     require(permissions.mayRead(name.bucket(), name.key()), "read", name.bucket(), name.key());
     return name;
+  }
+
+  /** The permission for a prefix covers all keys that begin with it. */
+  FolderName readableFolder(S3Target folder) {
+    if (!folder.key().isEmpty()) {
+      return new FolderName(readableObject(folder).bucket(), folder.key());
+    }
+    String bucket = S3Names.bucket(folder.bucket());
+    require(permissions.mayRead(bucket, ""), "read all of", bucket, "");
+    return new FolderName(bucket, "");
   }
 
   ObjectName writableObject() {

@@ -41,6 +41,11 @@ enum S3Call {
   GET_OBJECT_ACL("GET /bucket/key?acl", "versionId"),
   GET_OBJECT_TAGGING("GET /bucket/key?tagging", "versionId"),
 
+  APPEND_OBJECT("PUT /bucket/key?append", ""),
+  RENAME_OBJECT("PUT /bucket/key?renameObject", ""),
+  SNAPSHOT_FOLDER("PUT /bucket/key from source?snapshot", ""),
+  GET_EXTENSIONS("GET /bucket?extensions", ""),
+
   CREATE_MULTIPART_UPLOAD("POST /bucket/key?uploads", ""),
   UPLOAD_PART("PUT /bucket/key?uploadId", "partNumber"),
   UPLOAD_PART_COPY("PUT /bucket/key from source?uploadId", "partNumber"),
@@ -74,6 +79,11 @@ enum S3Call {
       }
     }
     return Optional.empty();
+  }
+
+  /** An offset turns a PUT into an append. */
+  S3Call refinedBy(S3Headers headers) {
+    return this == PUT_OBJECT && headers.get(AppendCall.OFFSET).isPresent() ? APPEND_OBJECT : this;
   }
 
   private boolean takes(Set<String> parameters) {

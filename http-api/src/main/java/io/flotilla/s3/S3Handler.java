@@ -91,11 +91,13 @@ final class S3Handler implements BlockingServer.Handler {
 
     private void serve(S3Target target, DocumentBudget.Share memory) throws IOException {
       S3Headers headers = new S3Headers(exchange.headers(), target.query());
-      Optional<S3Call> call = S3Call.of(exchange.method(), target, headers.get(CopySource.HEADER).isPresent());
+      Optional<S3Call> call = S3Call.of(exchange.method(), target, headers.get(CopySource.HEADER).isPresent())
+          .map(found -> found.refinedBy(headers));
       title = call.map(S3Call::title).orElse(title);
       resource = S3Permissions.urlOf(target.bucket(), target.key());
       S3Request request = authenticate(target, headers, memory);
       headers.amz().forEach(UnsupportedHeaders::refuse);
+      call.ifPresent(known -> MisplacedHeaders.refuse(known, headers));
       calls.serve(call.orElseThrow(() -> S3Error.NOT_IMPLEMENTED.because("Flotilla has no call %s %s with the parameters %s"
           .formatted(exchange.method(), target.rawPath(), target.query().keySet()))), request, reply);
     }

@@ -8,7 +8,7 @@ import java.util.Set;
 /** Refuses headers that ask for a missing feature. Otherwise a client would believe that its object is encrypted or locked. */
 final class UnsupportedHeaders {
   private static final List<String> PREFIXES = List.of("x-amz-server-side-encryption", "x-amz-copy-source-server-side-encryption",
-      "x-amz-object-lock-", "x-amz-grant-", "x-amz-website-redirect-location", "x-amz-write-offset-bytes", "x-amz-if-match-");
+      "x-amz-object-lock-", "x-amz-grant-", "x-amz-website-redirect-location", "x-amz-if-match-");
   private static final Set<String> PRIVATE_ACLS = Set.of("", "private", "bucket-owner-read", "bucket-owner-full-control");
 
   private UnsupportedHeaders() {}

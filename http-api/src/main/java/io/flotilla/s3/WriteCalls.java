@@ -19,7 +19,8 @@ import java.util.SortedMap;
 
 /** The calls that put, copy and delete objects. */
 record WriteCalls(ObjectStore store) {
-  private static final String DIRECTIVE = "x-amz-metadata-directive";
+  static final String DIRECTIVE = "x-amz-metadata-directive";
+
   private static final int MAX_DELETIONS = 1000;
 
   void put(S3Request request, S3Reply reply) throws IOException {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,6 +74,12 @@ abstract class AccessCases extends BucketFixture {
         () -> limited.deleteObject(request -> request.bucket(bucket).key("in/a")),
         () -> copy("secret", "out/a"),
         () -> copy("in/a", "in/b"),
+        () -> append(limited, "in/a", "new", UUID.randomUUID(), 0),
+        () -> rename(limited, "in/", "out/in/"),
+        () -> rename(limited, "out/a", "in/a"),
+        () -> snapshot(limited, "", "out/all/"),
+        () -> snapshot(limited, "secret/", "out/secret/"),
+        () -> snapshot(limited, "in/", "in/copy/"),
         () -> limited.listObjectsV2(request -> request.bucket(bucket).prefix("in")),
         () -> limited.listObjectVersions(request -> request.bucket(bucket)),
         () -> limited.listMultipartUploads(request -> request.bucket(bucket)),
@@ -89,6 +96,16 @@ abstract class AccessCases extends BucketFixture {
     Path log = cluster.nodes().folder().resolve("logs/n3.log");
     Await.until("the refusal is logged", () -> Files.readString(log).contains("s3://" + bucket + "/secret"));
     assertThat(log).content(UTF_8).doesNotContain(key.secretAccessKey());
+  }
+
+  @Test
+  void aNameHasItsOwnSessionsAndFolders() {
+    UUID session = UUID.randomUUID();
+    snapshot(limited, "in/", "out/first/");
+    rename(limited, "out/first/", "out/second/");
+
+    assertThat(append(s3, "out/second/a", "new", session, 1)).isEqualTo(3);
+    assertThat(append(limited, "out/second/a", "new", session, 1)).isEqualTo(6);
   }
 
   @Test

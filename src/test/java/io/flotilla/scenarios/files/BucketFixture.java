@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,6 +51,25 @@ abstract class BucketFixture {
   /** Returns the ETag. */
   String put(String key, String text) {
     return s3.putObject(request -> request.bucket(bucket).key(key), RequestBody.fromString(text)).eTag();
+  }
+
+  /** Returns the record's offset. */
+  long append(S3Client client, String key, String text, UUID session, long sequence) {
+    var response = client.putObject(request -> request.bucket(bucket).key(key).overrideConfiguration(more -> more
+        .putRawQueryParameter("append", "").putHeader("Flotilla-Session", session.toString())
+        .putHeader("Flotilla-Sequence", Long.toString(sequence))), RequestBody.fromString(text));
+    return Long.parseLong(response.sdkHttpResponse().firstMatchingHeader("Flotilla-Offset").orElseThrow());
+  }
+
+  void rename(S3Client client, String source, String key) {
+    client.renameObject(request -> request.bucket(bucket).renameSource(source).key(key));
+  }
+
+  /** The target is also the token, so a second call for it is a retry. */
+  void snapshot(S3Client client, String prefix, String target) {
+    client.copyObject(request -> request.sourceBucket(bucket).sourceKey("unused").destinationBucket(bucket).destinationKey(target)
+        .overrideConfiguration(more -> more.putRawQueryParameter("snapshot", "")
+            .putHeader("x-amz-copy-source", bucket + "/" + prefix).putHeader("x-amz-client-token", bucket + "/" + target)));
   }
 
   ResponseBytes<GetObjectResponse> get(String key) {

@@ -4,12 +4,16 @@ import io.flotilla.scenarios.cluster.LocalCluster;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The S3 interface on one cluster of three nodes, which all groups of cases share. */
 @Tag("slow")
+@TestClassOrder(ClassOrderer.OrderAnnotation.class)
 class S3Test {
   @TempDir
   static Path folder;
@@ -17,7 +21,8 @@ class S3Test {
 
   @BeforeAll
   static void start() {
-    shared = FilesCluster.start(folder.resolve("data"), 3, LocalCluster.PATIENT, "flotilla.files.s3.silence-timeout=8 s");
+    shared = FilesCluster.start(folder.resolve("data"), 3, LocalCluster.PATIENT, "flotilla.files.s3.silence-timeout=8 s",
+        "flotilla.files.snapshot-step=5");
   }
 
   @AfterAll
@@ -47,6 +52,20 @@ class S3Test {
   }
 
   @Nested
+  class Appends extends AppendCases {
+    Appends() {
+      super(shared);
+    }
+  }
+
+  @Nested
+  class Folders extends FolderCases {
+    Folders() {
+      super(shared);
+    }
+  }
+
+  @Nested
   class Access extends AccessCases {
     Access() {
       super(shared);
@@ -63,6 +82,14 @@ class S3Test {
   @Nested
   class Tours extends TourCases {
     Tours() {
+      super(shared);
+    }
+  }
+
+  @Nested
+  @Order(Integer.MAX_VALUE)
+  class Failover extends AppendFailoverCases {
+    Failover() {
       super(shared);
     }
   }

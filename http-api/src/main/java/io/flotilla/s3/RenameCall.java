@@ -1,0 +1,68 @@
+package io.flotilla.s3;
+
+import io.flotilla.files.ObjectStore;
+import io.flotilla.files.table.Condition;
+import io.flotilla.files.table.ObjectName;
+import io.flotilla.files.table.Refusal;
+import io.flotilla.files.table.StoreException;
+import io.flotilla.s3.wire.Etags;
+import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.UriCoding;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** AWS's RenameObject, which here also moves folders. The permission for a folder's name covers all keys in the folder. */
+record RenameCall(ObjectStore store) {
+  static final String SOURCE = "x-amz-rename-source";
+
+  private static final String IF_MATCH = SOURCE + "-if-match";
+  private static final String IF_NONE_MATCH = SOURCE + "-if-none-match";
+
+  void rename(S3Request request, S3Reply reply) throws IOException {
+    S3Headers headers = request.headers();
+    ObjectName target = request.access().writableObject();
+    ObjectName source = request.access().writableObject(keyOf(headers.get(SOURCE).orElse(""), target.bucket()), Optional.empty());
+    MisplacedHeaders.refuseContent(request, "a rename");
+    MisplacedHeaders.refuse(headers, "a rename", SOURCE + "-if-modified-since", SOURCE + "-if-unmodified-since");
+    if (source.isFolder()) {
+      MisplacedHeaders.refuse(headers, "a folder, which has no ETag", IF_MATCH, IF_NONE_MATCH, "if-match");
+    }
+    store.rename(source, conditionOf(source, headers), target, headers.condition(), Stamps.of(request));
+    reply.send(reply.head(S3Reply.OK));
+  }
+
+  /** SDKs send the user's text as it is, with or without the bucket. Its meaning never depends on which objects exist. */
+  private static String keyOf(String source, String bucket) {
+    String key = withoutPrefix(bucket + "/", UriCoding.decode(withoutPrefix("/", source)));
+    if (key.isEmpty() || source.contains("?")) {
+      throw S3Error.INVALID_ARGUMENT.forValue(SOURCE, source, "/" + bucket + "/key, percent-encoded");
+    }
+    return key;
+  }
+
+  private static String withoutPrefix(String prefix, String text) {
+    return text.startsWith(prefix) ? text.substring(prefix.length()) : text;
+  }
+
+  /** Leaves the refusal to the table, because a retry must succeed even though its source is gone. */
+  private Condition conditionOf(ObjectName source, S3Headers headers) {
+    List<String> unwanted = headers.get(IF_NONE_MATCH).map(Etags::listOf).orElse(List.of());
+    if (unwanted.isEmpty()) {
+      return headers.get(IF_MATCH).map(S3Headers::ifMatch).orElse(Condition.NONE);
+    }
+    MisplacedHeaders.refuse(headers, "a rename with " + IF_NONE_MATCH, IF_MATCH);
+    return new Condition.IfMatch(etagOf(source).filter(etag -> !unwanted.contains(etag) && !unwanted.contains("*")).stream().toList());
+  }
+
+  private Optional<String> etagOf(ObjectName name) {
+    try {
+      return Optional.of(store.find(name).object().info().etag());
+    } catch (StoreException failure) {
+      if (failure.refusal() != Refusal.NO_SUCH_KEY) {
+        throw failure;
+      }
+      return Optional.empty();
+    }
+  }
+}

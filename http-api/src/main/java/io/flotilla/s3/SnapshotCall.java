@@ -1,0 +1,31 @@
+package io.flotilla.s3;
+
+import io.flotilla.files.ObjectStore;
+import io.flotilla.files.table.FolderName;
+import io.flotilla.files.table.ObjectName;
+import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.S3Target;
+import io.flotilla.s3.wire.XmlWriter;
+import java.util.List;
+
+/** Copies a folder or a bucket at one moment: {@code PUT /bucket/new/?snapshot}. */
+record SnapshotCall(ObjectStore store) {
+  private static final String CALL = "a snapshot";
+
+  XmlWriter snapshot(S3Request request) {
+    ObjectName target = request.access().writableObject();
+    FolderName source = request.access().readableFolder(sourceOf(request.headers().get(CopySource.HEADER).orElseThrow()));
+    MisplacedHeaders.refuseContent(request, CALL);
+    for (String condition : List.of("if-match", "if-none-match", "if-modified-since", "if-unmodified-since", "range")) {
+      MisplacedHeaders.refuse(request.headers(), CALL, condition, CopySource.HEADER + "-" + condition);
+    }
+    return XmlWriter.of("SnapshotResult").add("Objects", store.snapshot(source, target, Stamps.of(request)));
+  }
+
+  private static S3Target sourceOf(String path) {
+    if (path.contains("?")) {
+      throw S3Error.INVALID_ARGUMENT.forValue(CopySource.HEADER, path, "bucket or bucket/folder/, percent-encoded");
+    }
+    return S3Target.parse(path.startsWith("/") ? path : "/" + path);
+  }
+}
