@@ -14,12 +14,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code flotilla files cp} against servers that misbehave. */
+/** {@code flotilla files cp} and {@code append} against servers that misbehave. */
 class FilesCopyFailuresTest {
   /** The ETag is the MD5 of "abc". */
   private static final String LISTING = """
@@ -81,10 +82,44 @@ class FilesCopyFailuresTest {
     assertThat(methods).containsExactly("POST", "PUT", "DELETE");
   }
 
+  @Test
+  void anAppendKeepsItsTokenAtTheNextNode() throws IOException {
+    List<String> tokens = new CopyOnWriteArrayList<>();
+    for (int status : List.of(503, 200)) {
+      addNode(exchange -> reply(exchange, 200, "<FlotillaExtensions/>"));
+      nodes.getLast().createContext("/docs/a", exchange -> {
+        tokens.add(exchange.getRequestHeaders().getFirst("x-amz-client-token"));
+        exchange.getResponseHeaders().set("Flotilla-Offset", "7");
+        reply(exchange, status, "");
+      });
+    }
+
+    assertThat(run("append", Files.writeString(folder.resolve("a"), "new"), "s3://docs/a", 60)).as(cli.err()).isZero();
+    assertThat(cli.out()).isEqualTo("7\n");
+    assertThat(tokens).hasSize(2).doesNotContainNull().containsOnly(tokens.getFirst());
+  }
+
+  @Test
+  void aServerThatIgnoresUnknownParametersGetsNoAppend() throws IOException {
+    AtomicBoolean isReplaced = new AtomicBoolean();
+    addNodeWithObject(exchange -> {
+      isReplaced.set(true);
+      reply(exchange, 200, "");
+    });
+
+    assertThat(run("append", Files.writeString(folder.resolve("a"), "new"), "s3://docs/a", 60)).isOne();
+    assertThat(cli.err()).contains("must be Flotilla's S3 port");
+    assertThat(isReplaced).isFalse();
+  }
+
   private int copy(Object source, Object target, int timeoutSeconds) throws IOException {
+    return run("cp", source, target, timeoutSeconds);
+  }
+
+  private int run(String command, Object source, Object target, int timeoutSeconds) throws IOException {
     Files.writeString(data.resolve("s3-credentials"), "[default]\naws_access_key_id=ID\naws_secret_access_key=secret");
     String endpoints = nodes.stream().map(node -> "http://127.0.0.1:" + node.getAddress().getPort()).collect(Collectors.joining(","));
-    return cli.run("files", "cp", source.toString(), target.toString(), "--endpoint=" + endpoints, "--data=" + data,
+    return cli.run("files", command, source.toString(), target.toString(), "--endpoint=" + endpoints, "--data=" + data,
         "--timeout=" + timeoutSeconds);
   }
 

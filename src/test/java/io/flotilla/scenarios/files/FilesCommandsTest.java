@@ -33,10 +33,24 @@ class FilesCommandsTest {
       assertThat(download.err()).contains("../escaped cannot be used");
       assertThat(home.resolve("escaped")).doesNotExist();
 
+      appendSnapshotAndRename(home);
+
       assertThat(run(home, "./flotilla bench --s3 --bucket docs --json --keys 4 --connections 4 --read-share 1 --warmup 0s "
           + "--duration 1s --timeout 60s").out()).contains("\"errors\":{}");
       assertThat(run(home, "./flotilla files rb --force s3://docs && ./flotilla files ls").out()).isEmpty();
     }
+  }
+
+  private static void appendSnapshotAndRename(Path home) throws IOException, InterruptedException {
+    Cli.Result result = run(home, """
+        ./flotilla files snapshot s3://docs/ab/sub s3://docs/copy
+        ./flotilla files mv s3://docs/copy/ s3://docs/docs
+        echo more | ./flotilla files append - 's3://docs/docs/ü +%2F?*~#'
+        ./flotilla files mv 's3://docs/docs/ü +%2F?*~#' s3://docs/ab/sub/ || echo "status $?"
+        ./flotilla files mv --force 's3://docs/docs/ü +%2F?*~#' s3://docs/ab/empty
+        ./flotilla files cp s3://docs/ab/empty -""");
+    assertThat(result.out()).isEqualTo("4\nstatus 1\nodd\nmore\n");
+    assertThat(result.err()).contains("created s3://docs/copy/ with 1 object", "already exists. To replace it, use --force");
   }
 
   private static Cli.Result run(Path home, String script) throws IOException, InterruptedException {

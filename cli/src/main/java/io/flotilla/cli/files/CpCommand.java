@@ -6,11 +6,9 @@ import io.flotilla.cli.files.StoreCalls.ListedObject;
 import io.flotilla.os.UserPaths;
 import io.flotilla.text.Printable;
 import java.io.IOException;
-import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -72,14 +70,14 @@ final class CpCommand implements Callable<Integer> {
   }
 
   private void validate(Optional<S3Url> from, Optional<S3Url> to) {
-    require(!source.isEmpty() && !target.isEmpty(), "SOURCE and TARGET must not be empty");
-    require(from.isPresent() || to.isPresent(), "SOURCE or TARGET must begin with s3://");
-    require(!isRecursive || !List.of(source, target).contains(STANDARD_STREAM), "--recursive cannot be combined with '-'");
-    require(!source.equals(STANDARD_STREAM) || !to.orElseThrow().isFolder(), "standard input has no name, so TARGET must be a whole key");
-    require(contentType.isEmpty() || from.isEmpty(), "--content-type is only for uploads");
-    require(contentType.matches("([!-~]+( [!-~]+)*)?"), "--content-type = %s: must be a type such as text/plain".formatted(contentType));
+    options.require(!source.isEmpty() && !target.isEmpty(), "SOURCE and TARGET must not be empty");
+    options.require(from.isPresent() || to.isPresent(), "SOURCE or TARGET must begin with s3://");
+    options.require(!isRecursive || !List.of(source, target).contains(STANDARD_STREAM), "--recursive cannot be combined with '-'");
+    options.require(!source.equals(STANDARD_STREAM) || !to.orElseThrow().isFolder(), "standard input has no name, so TARGET must be a whole key");
+    options.require(contentType.isEmpty() || from.isEmpty(), "--content-type is only for uploads");
+    options.require(contentType.matches("([!-~]+( [!-~]+)*)?"), "--content-type = %s: must be a type such as text/plain".formatted(contentType));
     boolean isFolder = from.map(S3Url::isFolder).orElseGet(() -> Files.isDirectory(UserPaths.of(source)));
-    require(isRecursive || !isFolder, Printable.line(source) + " is a folder: use --recursive");
+    options.require(isRecursive || !isFolder, Printable.line(source) + " is a folder: use --recursive");
   }
 
   private void addUploads(CopyBatch batch, Uploader uploader, S3Url to) throws IOException {
@@ -94,8 +92,8 @@ final class CpCommand implements Callable<Integer> {
   }
 
   private CopyBatch.Action upload(Uploader uploader, Path file, S3Url url) {
-    String type = contentType.isEmpty() ? URLConnection.guessContentTypeFromName(url.name()) : contentType;
-    return progress -> uploader.upload(file, url, Objects.requireNonNullElse(type, "application/octet-stream"), progress);
+    String type = contentType.isEmpty() ? url.contentType() : contentType;
+    return progress -> uploader.upload(file, url, type, progress);
   }
 
   private void addDownloads(CopyBatch batch, StoreCalls store, S3Url from) throws IOException, InterruptedException {
@@ -146,12 +144,6 @@ final class CpCommand implements Callable<Integer> {
       return Optional.of(argument).filter(S3Url::isMeant).map(S3Url::parse);
     } catch (TypeConversionException invalid) {
       throw new ParameterException(spec.commandLine(), invalid.getMessage());
-    }
-  }
-
-  private void require(boolean holds, String rule) {
-    if (!holds) {
-      throw new ParameterException(spec.commandLine(), rule);
     }
   }
 }

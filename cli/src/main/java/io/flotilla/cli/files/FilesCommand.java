@@ -4,6 +4,6 @@ import picocli.CommandLine.Command;
 
 /** {@code flotilla files}: lists its subcommands. */
 @Command(name = "files", description = "Lists, copies, deletes and checks the objects of the file store.",
-    subcommands = {LsCommand.class, CpCommand.class, RmCommand.class, MbCommand.class, RbCommand.class,
-        StatusCommand.class, CheckCommand.class})
+    subcommands = {LsCommand.class, CpCommand.class, MvCommand.class, AppendCommand.class, SnapshotCommand.class,
+        RmCommand.class, MbCommand.class, RbCommand.class, StatusCommand.class, CheckCommand.class})
 public final class FilesCommand {}

@@ -57,6 +57,13 @@ final class S3Options {
     }
   }
 
+  /** Refuses arguments that break the rule. */
+  void require(boolean holds, String rule) {
+    if (!holds) {
+      throw new ParameterException(spec.commandLine(), rule);
+    }
+  }
+
   private Optional<SSLContext> trusted() {
     try {
       return Optional.ofNullable(authorities).map(file -> new TlsFiles(new TlsSettings("", "", file.toString(), false)).context());

@@ -2,7 +2,9 @@ package io.flotilla.cli.files;
 
 import io.flotilla.bench.s3.RequestSigner;
 import io.flotilla.text.Printable;
+import java.net.URLConnection;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
@@ -75,6 +77,11 @@ record S3Url(String bucket, String key) {
   /** The key's part after its last slash. */
   String name() {
     return key.substring(key.lastIndexOf('/') + 1);
+  }
+
+  /** The media type that the key's extension suggests. */
+  String contentType() {
+    return Objects.requireNonNullElse(URLConnection.guessContentTypeFromName(name()), "application/octet-stream");
   }
 
   /** The encoded path of a request. */

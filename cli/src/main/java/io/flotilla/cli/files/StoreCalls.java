@@ -35,6 +35,10 @@ final class StoreCalls {
     this.transport = transport;
   }
 
+  ExtendedCalls extended(PrintWriter err) {
+    return new ExtendedCalls(transport, err);
+  }
+
   List<ListedBucket> buckets() throws IOException, InterruptedException {
     return transport.send(StoreRequest.of("GET", new S3Url("", ""))).xml("ListAllMyBucketsResult")
         .children("Buckets").flatMap(all -> all.children("Bucket"))

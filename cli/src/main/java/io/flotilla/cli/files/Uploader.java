@@ -71,7 +71,7 @@ record Uploader(StoreCalls store, PrintWriter err) {
   }
 
   /** The bytes to upload. */
-  private static final class Source implements Closeable {
+  static final class Source implements Closeable {
     private static final Duration SIGNAL_DELAY = Duration.ofMillis(300);
 
     private final boolean isPipe;
@@ -85,7 +85,11 @@ record Uploader(StoreCalls store, PrintWriter err) {
 
     /** Empty after the last part. */
     byte[] readPart(int number) throws IOException, InterruptedException {
-      int wanted = hasEnded ? 0 : bytesOfPart(number);
+      return read(hasEnded ? 0 : bytesOfPart(number));
+    }
+
+    /** Returns fewer bytes only at the end. */
+    byte[] read(int wanted) throws IOException, InterruptedException {
       byte[] part = isPipe ? ParallelTasks.interruptibly(() -> in.readNBytes(wanted)) : in.readNBytes(wanted);
       if (part.length < wanted) {
         hasEnded = true;
