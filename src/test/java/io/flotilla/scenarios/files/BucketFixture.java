@@ -67,9 +67,8 @@ abstract class BucketFixture {
 
   /** The target is also the token, so a second call for it is a retry. */
   void snapshot(S3Client client, String prefix, String target) {
-    client.copyObject(request -> request.sourceBucket(bucket).sourceKey("unused").destinationBucket(bucket).destinationKey(target)
-        .overrideConfiguration(more -> more.putRawQueryParameter("snapshot", "")
-            .putHeader("x-amz-copy-source", bucket + "/" + prefix).putHeader("x-amz-client-token", bucket + "/" + target)));
+    client.copyObject(request -> request.sourceBucket(bucket).sourceKey(prefix).destinationBucket(bucket).destinationKey(target)
+        .overrideConfiguration(more -> more.putRawQueryParameter("snapshot", "").putHeader("x-amz-client-token", bucket + "/" + target)));
   }
 
   ResponseBytes<GetObjectResponse> get(String key) {
