@@ -2,6 +2,7 @@ package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.table.Condition;
+import io.flotilla.files.table.Listing;
 import io.flotilla.files.table.ObjectName;
 import io.flotilla.files.table.Refusal;
 import io.flotilla.files.table.StoreException;
@@ -28,17 +29,31 @@ record RenameCall(ObjectStore store) {
     if (source.isFolder()) {
       MisplacedHeaders.refuse(headers, "a folder, which has no ETag", IF_MATCH, IF_NONE_MATCH, "if-match");
     }
+    refuseIfAmbiguous(headers.get(SOURCE).orElseThrow(), source);
     store.rename(source, conditionOf(source, headers), target, headers.condition(), Stamps.of(request));
     reply.send(reply.head(S3Reply.OK));
   }
 
   /** SDKs send the user's text as it is, with or without the bucket. Its meaning never depends on which objects exist. */
-  private static String keyOf(String source, String bucket) {
+  static String keyOf(String source, String bucket) {
     String key = withoutPrefix(bucket + "/", UriCoding.decode(withoutPrefix("/", source)));
     if (key.isEmpty() || source.contains("?")) {
       throw S3Error.INVALID_ARGUMENT.forValue(SOURCE, source, "/" + bucket + "/key, percent-encoded");
     }
     return key;
+  }
+
+  /** In the bucket logs, a client may mean the key {@code logs/a}. Moving {@code a} instead could overwrite the target with it. */
+  private void refuseIfAmbiguous(String header, ObjectName source) {
+    String literal = source.bucket() + "/" + source.key();
+    if (UriCoding.decode(header).equals(literal) && exists(source.bucket(), literal)) {
+      throw S3Error.INVALID_ARGUMENT.forValue(SOURCE, header, "/%s/key, because it is also a key by itself".formatted(source.bucket()));
+    }
+  }
+
+  private boolean exists(String bucket, String keyOrFolder) {
+    return store.list(new Listing(bucket, keyOrFolder, "", "", 1)).objects().stream()
+        .anyMatch(first -> keyOrFolder.endsWith("/") || first.key().equals(keyOrFolder));
   }
 
   private static String withoutPrefix(String prefix, String text) {

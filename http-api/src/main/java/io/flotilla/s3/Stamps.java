@@ -36,7 +36,7 @@ final class Stamps {
     return UUID.nameUUIDFromBytes((chosen + " " + caller).getBytes(StandardCharsets.UTF_8));
   }
 
-  private static String sessionOf(String text) {
+  static String sessionOf(String text) {
     if (!UUID_TEXT.matcher(text).matches()) {
       throw S3Error.INVALID_ARGUMENT.forValue(SESSION, text, "a UUID such as 123e4567-e89b-12d3-a456-426614174000");
     }
@@ -50,7 +50,7 @@ final class Stamps {
     return "token " + text;
   }
 
-  private static long numberOf(String text) {
+  static long numberOf(String text) {
     long number = NUMBER_TEXT.matcher(text).matches() ? Long.parseUnsignedLong(text) : -1;
     if (number < 0) {
       throw S3Error.INVALID_ARGUMENT.forValue(SEQUENCE, text, "a whole number from 0 to " + Long.MAX_VALUE);

@@ -30,6 +30,16 @@ abstract class FolderCases extends BucketFixture {
   }
 
   @Test
+  void aSourceThatMayMeanTwoObjectsIsRefused() {
+    put("a", "outer");
+    put(bucket + "/a", "inner");
+
+    assertRefused("400 InvalidArgument", () -> rename(s3, bucket + "/a", "new"));
+    rename(s3, "/" + bucket + "/" + bucket + "/a", "new");
+    assertThat(List.of(text("a"), text("new"))).containsExactly("outer", "inner");
+  }
+
+  @Test
   void aRenameChecksItsConditionsAndMayBeRepeated() {
     String source = put("a", "moved");
     String target = put("b", "replaced");
