@@ -32,7 +32,12 @@ public sealed interface Effect {
    * the core will ask again.
    */
   record SendStoredEntries(PeerId to, long term, long prevLogIndex, long leaderCommit, long round, long timeMillis, long maxBytes)
-      implements Effect {}
+      implements Effect {
+    /** The journal may end with entries that are not committed. A witness must not get those. */
+    public int maxEntries() {
+      return to.isWitness() ? Math.clamp(leaderCommit - prevLogIndex, 0, Integer.MAX_VALUE) : Integer.MAX_VALUE;
+    }
+  }
 
   /** Start or restart the timer. Its delay is random in [{@code min}, {@code max}), or exactly {@code min} if they are equal. */
   record SetTimer(Timer timer, Duration min, Duration max) implements Effect {}

@@ -46,6 +46,9 @@ final class Elections {
    * of them count.
    */
   private static boolean mayCampaign(RaftState state) {
+    if (state.self().isWitness()) {
+      return false;   // it has no commands to send
+    }
     return state.log().membershipsFrom(state.commitIndex()).stream().anyMatch(membership -> membership.isVoter(state.self()));
   }
 
@@ -61,8 +64,7 @@ final class Elections {
       return Step.to(state);
     }
     long oldest = nowNanos - state.settings().electionTimeoutMax().toNanos();
-    boolean heard = Quorum.has(state.membership(),
-        peer -> peer.equals(state.self()) || leader.followers().get(peer).lastHeardNanos() >= oldest);
+    boolean heard = state.hasQuorum(peer -> peer.equals(state.self()) || leader.followers().get(peer).lastHeardNanos() >= oldest);
     return heard
         ? Step.to(state, RoleChanges.checkQuorumTimer(state))
         : RoleChanges.becomeFollower(state, state.currentTerm(), Optional.empty());
@@ -102,7 +104,7 @@ final class Elections {
       return Step.to(state);
     }
     Role.PreCandidate asking = candidate.withVoteOf(granted.voterId());
-    return Quorum.has(state.membership(), voter -> asking.votesGranted().contains(voter))
+    return state.hasQuorum(voter -> asking.votesGranted().contains(voter))
         ? RoleChanges.becomeCandidate(state, false)
         : Step.to(state.withRole(asking));
   }
@@ -165,7 +167,7 @@ final class Elections {
       return Step.to(state);
     }
     Role.Candidate candidate = candidacy.get();
-    return Quorum.has(state.membership(), voter -> candidate.votesGranted().contains(voter))
+    return state.hasQuorum(voter -> candidate.votesGranted().contains(voter))
         ? RoleChanges.becomeLeader(state, nowNanos)
         : Step.to(state.withRole(withCandidacy(state.role(), candidate)));
   }

@@ -64,6 +64,9 @@ public sealed interface Input {
   /** Requests that {@code target} becomes the leader. Answered by {@link Effect.TransferEnded}. */
   record TransferLeadership(long requestId, PeerId target) implements Input {}
 
+  /** An operator has declared these nodes lost: see {@link Quorum}. They replace those of an earlier declaration. */
+  record DeclareLost(SortedSet<String> nodes) implements Input {}
+
   /** A client's command. The core only returns {@code proposalId} to the caller. */
   record Proposal(long proposalId, byte[] payload) {}
 

@@ -15,6 +15,11 @@ public sealed interface LogEntry {
   /** The approximate size of the entry in memory, on the wire and on disk, in bytes. */
   int sizeBytes();
 
+  /** The entry as a witness gets it. */
+  default LogEntry withoutPayload() {
+    return this instanceof Command(var index, var term, var timeMillis, _) ? new Command(index, term, timeMillis, new byte[0]) : this;
+  }
+
   /**
    * A state machine command.
    *

@@ -17,7 +17,7 @@ final class MembershipChanges {
     if (!(state.role() instanceof Role.Leader leader)) {
       return Step.to(state, ended(change.requestId(), new Effect.ChangeOutcome.NotLeader(state.leaderId())));
     }
-    Optional<String> objection = objection(state, leader, change);
+    Optional<String> objection = objection(state, leader, change).or(() -> Witnesses.objectionTo(change.voters()));
     if (objection.isPresent()) {
       return Step.to(state, ended(change.requestId(), new Effect.ChangeOutcome.Rejected(objection.get())));
     }

@@ -11,6 +11,9 @@ import java.util.Objects;
  * @param number distinguishes replicas of the same group on the same node; 0 if the cluster began with this replica
  */
 public record PeerId(String node, long number) implements Comparable<PeerId> {
+  /** The id of a witness ends with this. So every log says which voters are witnesses, and no replica can change its kind. */
+  public static final String WITNESS_SUFFIX = ".witness";
+
   private static final Comparator<PeerId> ORDER = Comparator.comparing(PeerId::node).thenComparingLong(PeerId::number);
 
   public PeerId {
@@ -20,6 +23,16 @@ public record PeerId(String node, long number) implements Comparable<PeerId> {
   /** The node's replica in a group that has existed since the cluster began. */
   public static PeerId of(String node) {
     return new PeerId(node, 0);
+  }
+
+  /** Whether the node with this id is a witness. Its replicas vote, but store no commands and never lead. */
+  public static boolean isWitness(String node) {
+    return node.endsWith(WITNESS_SUFFIX);
+  }
+
+  /** Whether this replica is on a witness. */
+  public boolean isWitness() {
+    return isWitness(node);
   }
 
   @Override

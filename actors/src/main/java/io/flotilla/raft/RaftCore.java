@@ -18,7 +18,7 @@ public final class RaftCore {
 
   /** Handles one input. Pure: equal arguments give an equal step. */
   public static Step step(RaftState state, Input input, long nowNanos) {
-    Step step = switch (input) {
+    Step handled = switch (input) {
       case Input.Started _ -> onStarted(state, nowNanos);
       case Input.Propose propose -> Replication.onPropose(state, propose, nowNanos);
       case Input.Read read -> Reads.onRead(state, read, nowNanos);
@@ -35,7 +35,9 @@ public final class RaftCore {
       case Input.SnapshotInstalled installed -> Following.onSnapshotInstalled(state, installed);
       case Input.ChangeMembership change -> MembershipChanges.onChangeMembership(state, change, nowNanos);
       case Input.TransferLeadership transfer -> Transfers.onTransferLeadership(state, transfer, nowNanos);
+      case Input.DeclareLost(var nodes) -> Replication.maybeCommit(state.withLostNodes(nodes), nowNanos);
     };
+    Step step = Witnesses.review(handled, input, nowNanos);
     checkLaws(state, step.next());
     return withRoleChange(state, step);
   }

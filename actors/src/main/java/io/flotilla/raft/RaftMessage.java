@@ -67,6 +67,12 @@ public sealed interface RaftMessage {
     public AppendEntries {
       entries = List.copyOf(entries);
     }
+
+    /** The message as a witness gets it. */
+    public AppendEntries withoutPayloads() {
+      List<LogEntry> bare = entries.stream().map(LogEntry::withoutPayload).toList();
+      return new AppendEntries(term, leaderId, prevLogIndex, prevLogTerm, bare, leaderCommit, round, timeMillis);
+    }
   }
 
   /** The follower's log matches the leader's up to {@code matchIndex}, and is durable up to there. */

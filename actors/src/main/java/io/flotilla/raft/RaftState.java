@@ -3,6 +3,8 @@ package io.flotilla.raft;
 import static io.flotilla.raft.Checks.check;
 
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The state of one replica (Figure 2). The term, the vote and the log may be ahead of the disk. {@link Writes} lists the difference, and no vote
@@ -15,10 +17,11 @@ import java.util.Optional;
  * @param snapshotIndex the last index covered by the latest durable snapshot, or 0 without a snapshot
  * @param storedIndex the disk has this entry's term and all entries after it. Followers that are behind the log in memory get entries from there
  * @param catchUpMark defines when a replica has caught up
+ * @param lostNodes the nodes that an operator has declared lost, for {@link Quorum}. Normally empty, and never stored
  */
 public record RaftState(PeerId self, RaftSettings settings, long currentTerm, Optional<PeerId> votedFor, EntryLog log,
     long commitIndex, long lastApplied, long snapshotIndex, long storedIndex, Writes writes, GroupTime time, CatchUpMark catchUpMark,
-    Role role) {
+    Set<String> lostNodes, Role role) {
   public RaftState {
     check(lastApplied <= commitIndex, "lastApplied %d <= commitIndex %d", lastApplied, commitIndex);
     check(commitIndex <= log.lastIndex(), "commitIndex %d <= lastIndex %d", commitIndex, log.lastIndex());
@@ -42,7 +45,8 @@ public record RaftState(PeerId self, RaftSettings settings, long currentTerm, Op
   public static RaftState restored(PeerId self, RaftSettings settings, long currentTerm, Optional<PeerId> votedFor, EntryLog log,
       long snapshotIndex, long storedIndex) {
     return new RaftState(self, settings, currentTerm, votedFor, log, log.baseIndex(), log.baseIndex(), snapshotIndex,
-        storedIndex, Writes.none(log.lastIndex()), new GroupTime(log.lastTimeMillis(), 0), CatchUpMark.UNKNOWN, Role.Follower.of(Optional.empty()));
+        storedIndex, Writes.none(log.lastIndex()), new GroupTime(log.lastTimeMillis(), 0), CatchUpMark.UNKNOWN, Set.of(),
+        Role.Follower.of(Optional.empty()));
   }
 
   /** The leader, if this replica knows it. */
@@ -64,31 +68,39 @@ public record RaftState(PeerId self, RaftSettings settings, long currentTerm, Op
     return leaderId().isPresent() && lastApplied >= catchUpMark.index();
   }
 
+  /** Whether enough voters of the membership in force satisfy {@code granted}. */
+  public boolean hasQuorum(Predicate<PeerId> granted) {
+    return Quorum.has(membership(), lostNodes, granted);
+  }
+
   RaftState withTerm(long term, Optional<PeerId> vote) {
-    return new RaftState(self, settings, term, vote, log, commitIndex, lastApplied, snapshotIndex, storedIndex, writes, time, catchUpMark, role);
+    return new RaftState(self, settings, term, vote, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
+        writes, time, catchUpMark, lostNodes, role);
   }
 
   RaftState withLog(EntryLog newLog) {
     return new RaftState(self, settings, currentTerm, votedFor, newLog, commitIndex, lastApplied, snapshotIndex, storedIndex,
-        writes, time, catchUpMark, role);
+        writes, time, catchUpMark, lostNodes, role);
   }
 
   RaftState withCommitIndex(long index) {
-    return new RaftState(self, settings, currentTerm, votedFor, log, index, lastApplied, snapshotIndex, storedIndex, writes, time, catchUpMark, role);
+    return new RaftState(self, settings, currentTerm, votedFor, log, index, lastApplied, snapshotIndex, storedIndex,
+        writes, time, catchUpMark, lostNodes, role);
   }
 
   RaftState withLastApplied(long index) {
-    return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, index, snapshotIndex, storedIndex, writes, time, catchUpMark, role);
+    return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, index, snapshotIndex, storedIndex,
+        writes, time, catchUpMark, lostNodes, role);
   }
 
   RaftState withWrites(Writes newWrites) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
-        newWrites, time, catchUpMark, role);
+        newWrites, time, catchUpMark, lostNodes, role);
   }
 
   RaftState withTime(GroupTime newTime) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
-        writes, newTime, catchUpMark, role);
+        writes, newTime, catchUpMark, lostNodes, role);
   }
 
   /** Drops old entries from memory if they take too much. They can still be read from disk. */
@@ -100,12 +112,17 @@ public record RaftState(PeerId self, RaftSettings settings, long currentTerm, Op
   /** Updates the catch-up mark, because the leader has committed up to {@code index}. Does not change {@code commitIndex}. */
   RaftState withCatchUpMark(long index, long nowNanos) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex, writes, time,
-        catchUpMark.heard(index, commitIndex, nowNanos, settings.electionTimeoutMax()), role);
+        catchUpMark.heard(index, commitIndex, nowNanos, settings.electionTimeoutMax()), lostNodes, role);
+  }
+
+  RaftState withLostNodes(Set<String> nodes) {
+    return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
+        writes, time, catchUpMark, nodes, role);
   }
 
   RaftState withRole(Role newRole) {
     return new RaftState(self, settings, currentTerm, votedFor, log, commitIndex, lastApplied, snapshotIndex, storedIndex,
-        writes, time, catchUpMark, newRole);
+        writes, time, catchUpMark, lostNodes, newRole);
   }
 
   /**
@@ -117,6 +134,6 @@ public record RaftState(PeerId self, RaftSettings settings, long currentTerm, Op
   RaftState withSnapshot(long lastIncludedIndex, long newStoredIndex, EntryLog newLog) {
     return new RaftState(self, settings, currentTerm, votedFor, newLog, Math.max(commitIndex, lastIncludedIndex),
         Math.max(lastApplied, lastIncludedIndex), lastIncludedIndex, newStoredIndex,
-        writes.withSnapshot(lastIncludedIndex, newLog.lastIndex()), time, catchUpMark, role);
+        writes.withSnapshot(lastIncludedIndex, newLog.lastIndex()), time, catchUpMark, lostNodes, role);
   }
 }

@@ -67,7 +67,7 @@ final class Reads {
     ReadRounds reads = leader.reads();
     boolean confirmedBefore = reads.confirmedNanos().equals(Optional.of(reads.roundStartedNanos()))
         && reads.inRound().isEmpty();
-    if (reads.round() == RaftMessage.NO_ROUND || confirmedBefore || !Quorum.has(state.membership(), peer -> peer.equals(state.self())
+    if (reads.round() == RaftMessage.NO_ROUND || confirmedBefore || !state.hasQuorum(peer -> peer.equals(state.self())
         || leader.followers().get(peer).acknowledgedRound() >= reads.round())) {
       return Step.to(state);
     }

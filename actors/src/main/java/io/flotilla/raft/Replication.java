@@ -83,14 +83,15 @@ final class Replication {
       case Progress.Mode.Replicating _ when compacted -> sendFromDisk(state, peer, progress, nowNanos);
       case Progress.Mode.ReadingJournal(var inFlight, var reading) -> readOn(state, peer, progress, inFlight, reading, nowNanos);
       case Progress.Mode.Replicating(var inFlight) ->
-        inFlight.size() < state.settings().maxInFlightAppends() && progress.nextIndex() <= state.log().lastIndex()
+        inFlight.size() < state.settings().maxInFlightAppends() && progress.nextIndex() <= Witnesses.lastIndexFor(state, peer)
             ? sendAppend(state, peer, progress, nowNanos).then(next -> sendTo(next, peer, nowNanos))
             : Step.to(state);
     };
   }
 
   private static Step sendAppend(RaftState state, PeerId peer, Progress progress, long nowNanos) {
-    List<LogEntry> entries = state.log().batch(progress.nextIndex(), state.settings().maxAppendEntries(),
+    long unsent = Witnesses.lastIndexFor(state, peer) - progress.nextIndex() + 1;
+    List<LogEntry> entries = state.log().batch(progress.nextIndex(), Math.clamp(unsent, 0, state.settings().maxAppendEntries()),
         Math.min(state.settings().maxAppendBytes(), progress.pace().appendBytes(state.settings())));
     long prevLogIndex = progress.nextIndex() - 1;
     Progress sent = progress.sent(prevLogIndex + entries.size(), nowNanos);
@@ -319,7 +320,7 @@ final class Replication {
     if (!(state.role() instanceof Role.Leader leader)) {
       return Step.to(state);
     }
-    long index = Quorum.reached(state.membership(), peer -> peer.equals(state.self())
+    long index = Quorum.reached(state.membership(), state.lostNodes(), peer -> peer.equals(state.self())
         ? state.writes().durableIndex()
         : leader.followers().get(peer).matchIndex());
     if (index <= state.commitIndex() || state.log().termAt(index) != state.currentTerm()) {

@@ -102,11 +102,25 @@ public sealed interface Role {
    * @param reads linearizable reads and the rounds that confirm them
    * @param change the current membership change
    * @param transfer the current leadership transfer. Until it ends, the leader refuses proposals
+   * @param witnessFeed used only while a follower is a witness
    */
   record Leader(long termStartIndex, SortedMap<PeerId, Progress> followers, ReadRounds reads,
-      Optional<MembershipChange> change, Optional<Transfer> transfer) implements Role {
+      Optional<MembershipChange> change, Optional<Transfer> transfer, WitnessFeed witnessFeed) implements Role {
     public Leader {
       followers = Collections.unmodifiableSortedMap(new TreeMap<>(followers));
+    }
+
+    boolean hasWitness() {
+      for (PeerId follower : followers.keySet()) {
+        if (follower.isWitness()) {
+          return true;
+        }
+      }
+      return false;
+    }
+
+    Leader withWitnessFeed(WitnessFeed newFeed) {
+      return new Leader(termStartIndex, followers, reads, change, transfer, newFeed);
     }
 
     Leader withFollower(PeerId peer, Progress progress) {
@@ -116,19 +130,19 @@ public sealed interface Role {
     }
 
     Leader withFollowers(SortedMap<PeerId, Progress> newFollowers) {
-      return new Leader(termStartIndex, newFollowers, reads, change, transfer);
+      return new Leader(termStartIndex, newFollowers, reads, change, transfer, witnessFeed);
     }
 
     Leader withReads(ReadRounds newReads) {
-      return new Leader(termStartIndex, followers, newReads, change, transfer);
+      return new Leader(termStartIndex, followers, newReads, change, transfer, witnessFeed);
     }
 
     Leader withChange(Optional<MembershipChange> newChange) {
-      return new Leader(termStartIndex, followers, reads, newChange, transfer);
+      return new Leader(termStartIndex, followers, reads, newChange, transfer, witnessFeed);
     }
 
     Leader withTransfer(Optional<Transfer> newTransfer) {
-      return new Leader(termStartIndex, followers, reads, change, newTransfer);
+      return new Leader(termStartIndex, followers, reads, change, newTransfer, witnessFeed);
     }
   }
 

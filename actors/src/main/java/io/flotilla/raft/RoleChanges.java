@@ -16,7 +16,7 @@ import java.util.TreeSet;
 final class RoleChanges {
   private RoleChanges() {}
 
-  static boolean isOnlyVoter(RaftState state) {
+  private static boolean isOnlyVoter(RaftState state) {
     Membership membership = state.membership();
     return !membership.isJoint() && membership.voters().equals(Collections.singleton(state.self()));
   }
@@ -66,7 +66,7 @@ final class RoleChanges {
   }
 
   static Step becomePreCandidate(RaftState state) {
-    if (isOnlyVoter(state)) {
+    if (state.hasQuorum(state.self()::equals)) {
       return becomeCandidate(state, false);
     }
     RaftMessage.PreVote preVote = new RaftMessage.PreVote(state.currentTerm() + 1, state.self(),
@@ -109,8 +109,9 @@ final class RoleChanges {
         followers.put(peer, Progress.unknown(nextIndex, nowNanos));
       }
     }
-    Role.Leader leader =
-        new Role.Leader(nextIndex, followers, ReadRounds.NONE, Optional.empty(), Optional.empty());
+    boolean byTransfer = Elections.candidacyOf(state.role()).filter(Role.Candidate::leadershipTransfer).isPresent();
+    Role.Leader leader = new Role.Leader(nextIndex, followers, ReadRounds.NONE, Optional.empty(), Optional.empty(),
+        WitnessFeed.first(nextIndex, byTransfer, nowNanos));
     // The log may end with an earlier leader's command that is later than any time this server has heard.
     GroupTime time = new GroupTime(Math.max(state.time().millis(), state.log().lastTimeMillis()), nowNanos);
     return Step.to(state.withRole(leader).withTime(time), new Effect.CancelTimer(Timer.ELECTION),

@@ -3,6 +3,7 @@ package io.flotilla.raft;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /** Leadership transfer (thesis §3.10): the leader refuses new proposals, lets the target catch up, and then tells it to campaign. */
@@ -34,7 +35,8 @@ final class Transfers {
     if (leader.transfer().isPresent()) {
       return Step.to(state);
     }
-    PeerId successor = Collections.max(state.membership().voters(), Comparator
+    List<PeerId> candidates = state.membership().voters().stream().filter(voter -> !voter.isWitness()).toList();
+    PeerId successor = Collections.max(candidates, Comparator
         .<PeerId>comparingLong(voter -> leader.followers().get(voter).matchIndex())
         .thenComparingLong(voter -> leader.followers().get(voter).lastHeardNanos()));
     return begin(state, new Role.Transfer(Optional.empty(), successor, false), nowNanos);
@@ -58,6 +60,9 @@ final class Transfers {
     if (!state.membership().voters().contains(wanted.target())) {
       return Optional.of("%s is not a voter of this group; the voters are %s".formatted(wanted.target(),
           state.membership().voters()));
+    }
+    if (wanted.target().isWitness()) {
+      return Optional.of("%s is a witness, which never leads".formatted(wanted.target()));
     }
     return Optional.empty();
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -41,7 +42,7 @@ class QuorumTest {
       long atLeast = value;
       slow = Quorum.has(membership, peer -> values.get(peer) >= atLeast) ? value : slow;
     }
-    assertThat(Quorum.reached(membership, values::get)).as("%s %s", membership, values).isEqualTo(slow);
+    assertThat(Quorum.reached(membership, Set.of(), values::get)).as("%s %s", membership, values).isEqualTo(slow);
   }
 
   private static NavigableSet<PeerId> some(RandomGenerator random, int least) {

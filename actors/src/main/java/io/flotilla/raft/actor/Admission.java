@@ -1,7 +1,6 @@
 package io.flotilla.raft.actor;
 
 import io.flotilla.raft.PeerId;
-import io.flotilla.raft.Quorum;
 import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Role;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
@@ -90,7 +89,7 @@ final class Admission {
    */
   private boolean forbidGrowth(RaftState state, Role.Leader leader) {
     long oldest = replica.clock().nanos() - state.settings().electionTimeoutMax().toNanos();
-    return !full.isEmpty() && !Quorum.has(state.membership(), member -> !full.contains(member)
+    return !full.isEmpty() && !state.hasQuorum(member -> !full.contains(member)
         && (member.equals(state.self()) || leader.followers().get(member).lastHeardNanos() >= oldest));
   }
 }

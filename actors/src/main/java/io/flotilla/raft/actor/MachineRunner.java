@@ -61,7 +61,7 @@ final class MachineRunner {
 
   MachineRunner(ReplicaSpec replica, ActorRef<? super Report> peer) {
     this.replica = replica;
-    this.machine = replica.stateMachines().get();
+    this.machine = replica.self().isWitness() ? new WitnessMachine() : replica.stateMachines().get();
     this.spilling = machine.spilling();
     this.peer = peer;
   }

@@ -365,7 +365,7 @@ final class RaftLog extends AbstractPersistentActor {
     JournalReader reader = reader();
     CompletableFuture<?> _ = CompletableFuture.supplyAsync(() -> reader.read(beginning, section), blocking).whenComplete((read, failure) -> {
       if (failure == null) {
-        peer.tell(new EntriesRead(wanted, read.termAt(prevLogIndex), read.batch(prevLogIndex + 1, Integer.MAX_VALUE, minBytes)));
+        peer.tell(new EntriesRead(wanted, read.termAt(prevLogIndex), read.batch(prevLogIndex + 1, wanted.maxEntries(), minBytes)));
       } else { // they may have been deleted in the meantime
         LOG.debug("{} cannot read entries from its journal: {}", replica, failure.toString());
       }

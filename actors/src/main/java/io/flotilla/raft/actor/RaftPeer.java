@@ -4,6 +4,7 @@ import static io.flotilla.raft.Checks.check;
 
 import io.flotilla.codec.Since;
 import io.flotilla.raft.Effect;
+import io.flotilla.raft.Failover;
 import io.flotilla.raft.Input;
 import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.PeerId;
@@ -21,6 +22,7 @@ import io.flotilla.raft.actor.RaftClientProtocol.Requests;
 import io.flotilla.raft.machine.StateMachine;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -48,8 +50,8 @@ import org.slf4j.Logger;
  */
 public final class RaftPeer {
   public sealed interface Command extends ReplicaSupervisor.Command permits Requests, PeerMessage, ChangeMembership, TransferLeadership,
-      GetStatus, GetSizedStatus, TimerFired, Rest.Wake, SnapshotCycle.Retry, RaftLog.Reply, StateMachineActor.Report,
-      SnapshotTransfers.Event {}
+      DeclareLost, GetStatus, GetSizedStatus, TimerFired, Rest.Wake, SnapshotCycle.Retry, RaftLog.Reply,
+      StateMachineActor.Report, SnapshotTransfers.Event {}
 
   /**
    * A message between the replicas of a group.
@@ -70,6 +72,17 @@ public final class RaftPeer {
 
   public record TransferLeadership(PeerId target, ActorRef<Effect.ChangeOutcome> replyTo) implements Command {}
 
+  /**
+   * Lets the other voters decide without these nodes, if they are exactly half: see {@link io.flotilla.raft.Quorum}. It replaces an
+   * earlier declaration, and ends after a minute or with a restart. There is no reply, so repeat it.
+   */
+  @Since(2)
+  public record DeclareLost(SortedSet<String> nodes) implements Command {
+    public DeclareLost {
+      nodes = Collections.unmodifiableSortedSet(new TreeSet<>(nodes));
+    }
+  }
+
   public record GetStatus(ActorRef<ReplicaStatus> replyTo) implements Command {}
 
   /** Send this to another node only if the cluster is at level 2. An older program does not know it. */
@@ -77,6 +90,8 @@ public final class RaftPeer {
   public record GetSizedStatus(ActorRef<SizedStatus> replyTo) implements Command {}
 
   record TimerFired(Timer timer) implements Command {}
+
+  private static final Duration DECLARATION_LASTS = Duration.ofMinutes(1);
 
   /** Further reads are refused as overloaded. */
   private static final long MAX_WAITING_READS = 50_000;
@@ -165,6 +180,7 @@ public final class RaftPeer {
       case PeerMessage received                      -> onMessage(state, received);
       case ChangeMembership change                   -> onChangeMembership(state, change);
       case TransferLeadership transfer               -> onTransferLeadership(state, transfer);
+      case DeclareLost(var nodes)                    -> onDeclareLost(state, nodes);
       case GetStatus(var replyTo)                    -> onGetStatus(state, replyTo);
       case GetSizedStatus(var replyTo)               -> onGetSizedStatus(state, replyTo);
       case TimerFired(var timer)                     -> onTimerFired(state, timer);
@@ -245,7 +261,8 @@ public final class RaftPeer {
   }
 
   private void send(PeerId to, RaftMessage message, boolean inBulk) {
-    PeerMessage addressed = new PeerMessage(to, message, replica.hasRoom().getAsBoolean());
+    RaftMessage sent = to.isWitness() && message instanceof RaftMessage.AppendEntries append ? append.withoutPayloads() : message;
+    PeerMessage addressed = new PeerMessage(to, sent, replica.hasRoom().getAsBoolean());
     if (inBulk) {
       replica.network().sendInBulk(addressed);
     } else {
@@ -321,15 +338,19 @@ public final class RaftPeer {
       case TransferLeadership transfer -> transfer.replyTo().tell(new Effect.ChangeOutcome.NotLeader(Optional.empty()));
       case GetStatus(var replyTo) -> replyTo.tell(ReplicaStatus.idle(replica.groupId(), replica.self(), status));
       case GetSizedStatus(var replyTo) ->
-          replyTo.tell(new SizedStatus(ReplicaStatus.idle(replica.groupId(), replica.self(), status), 0));
-      case PeerMessage _, TimerFired _, Rest.Wake _, SnapshotCycle.Retry _, RaftLog.Reply _, StateMachineActor.Report _, SnapshotTransfers.Event _ ->
-          log.debug("{} is {} and drops {}", replica, status, command);
+          replyTo.tell(new SizedStatus(ReplicaStatus.idle(replica.groupId(), replica.self(), status), 0, Optional.empty()));
+      case PeerMessage _, DeclareLost _, TimerFired _, Rest.Wake _, SnapshotCycle.Retry _, RaftLog.Reply _,
+          StateMachineActor.Report _, SnapshotTransfers.Event _ -> log.debug("{} is {} and drops {}", replica, status, command);
     }
   }
 
   // Clients
 
   private Behavior<Command> onRequests(RaftState state, Requests requests) {
+    if (replica.self().isWitness()) {
+      refuse(requests, replica, "a witness", context.getLog());
+      return Behaviors.same();
+    }
     ActorRef<Replies> replyTo = requests.replyTo();
     ReplyBatches atOnce = new ReplyBatches();
     List<Input.Proposal> proposed = new ArrayList<>();
@@ -381,6 +402,16 @@ public final class RaftPeer {
     return advance(state, new Input.TransferLeadership(remember(transfer.replyTo()), transfer.target()));
   }
 
+  private Behavior<Command> onDeclareLost(RaftState state, SortedSet<String> nodes) {
+    if (!nodes.equals(state.lostNodes())) {
+      context.getLog().info("{} t{} counts these nodes as lost: {}", replica, state.currentTerm(), nodes);
+    }
+    if (!nodes.isEmpty()) {
+      timers.startSingleTimer(DeclareLost.class, new DeclareLost(new TreeSet<>()), DECLARATION_LASTS);
+    }
+    return advance(state, new Input.DeclareLost(nodes));
+  }
+
   private long remember(ActorRef<Effect.ChangeOutcome> replyTo) {
     changes.put(nextChangeId, replyTo);
     return nextChangeId++;
@@ -392,7 +423,7 @@ public final class RaftPeer {
   }
 
   private Behavior<Command> onGetSizedStatus(RaftState state, ActorRef<SizedStatus> replyTo) {
-    replyTo.tell(new SizedStatus(statusOf(state), budget.records().diskBytes()));
+    replyTo.tell(new SizedStatus(statusOf(state), budget.records().diskBytes(), Failover.of(state)));
     return Behaviors.same();
   }
 

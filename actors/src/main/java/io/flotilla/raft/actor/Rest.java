@@ -2,7 +2,6 @@ package io.flotilla.raft.actor;
 
 import io.flotilla.raft.Effect;
 import io.flotilla.raft.Input;
-import io.flotilla.raft.Quorum;
 import io.flotilla.raft.RaftMessage;
 import io.flotilla.raft.RaftSettings;
 import io.flotilla.raft.RaftState;
@@ -80,7 +79,7 @@ final class Rest {
 
   private boolean hasQuorum(RaftState state, long nowNanos) {
     long oldest = nowNanos - settings.electionTimeoutMax().toNanos();
-    return state.role() instanceof Role.Leader leader && Quorum.has(state.membership(), member -> member.equals(state.self())
+    return state.role() instanceof Role.Leader leader && state.hasQuorum(member -> member.equals(state.self())
         || Math.max(leader.followers().get(member).lastHeardNanos(), agreedNanos.getOrDefault(member.node(), Long.MIN_VALUE)) >= oldest);
   }
 

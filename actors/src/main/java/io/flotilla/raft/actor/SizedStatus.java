@@ -1,7 +1,14 @@
 package io.flotilla.raft.actor;
 
 import io.flotilla.codec.Since;
+import io.flotilla.raft.Failover;
+import java.util.Optional;
 
-/** A replica's status, and how much of its {@link ReplicaStatus#stateSizeBytes} is in the files of its records. */
+/**
+ * A replica's status, with what level 2 adds to it.
+ *
+ * @param diskBytes how much of {@link ReplicaStatus#stateSizeBytes} is in the files of its records
+ * @param failover empty unless the replica leads a group with a witness
+ */
 @Since(2)
-public record SizedStatus(ReplicaStatus status, long diskBytes) {}
+public record SizedStatus(ReplicaStatus status, long diskBytes, Optional<Failover> failover) {}

@@ -49,6 +49,8 @@ final class SnapshotTransfers {
   /** It is time to look for files that no transfer needs any longer. */
   enum Tidy implements Event { INSTANCE }
 
+  /** The only chunk of each snapshot for a witness. */
+  private static final Optional<Chunk> NO_CONTENT = Optional.of(new Chunk(new byte[0], true));
   private static final Duration TIDY_DELAY = Duration.ofSeconds(5);
   /** A transfer with files can take hours. So a short pause of the follower must not make it begin again. */
   private static final Duration PATIENCE_WITH_FILES = Duration.ofMinutes(1);
@@ -156,7 +158,7 @@ final class SnapshotTransfers {
       context.getSelf().tell(new ChunkMissing(effect));
       return;
     }
-    context.pipeToSelf(inBackground(() -> chunk(snapshot, effect.offset(), effect.maxBytes())),
+    context.pipeToSelf(inBackground(() -> effect.to().isWitness() ? NO_CONTENT : chunk(snapshot, effect.offset(), effect.maxBytes())),
         (chunk, failure) -> failure != null
             ? new ChunkReadFailed(effect.to(), failure)
             : chunk.<Event>map(read -> new ChunkRead(effect.to(), new InstallSnapshot(effect.term(), self,

@@ -41,7 +41,7 @@ public final class RaftKryo implements KryoModule {
       RaftPeer.ChangeMembership.class, RaftPeer.TransferLeadership.class, RaftPeer.GetStatus.class, ReplicaStatus.class,
       ChangeOutcome.Done.class, ChangeOutcome.NotLeader.class, ChangeOutcome.Rejected.class, ChangeOutcome.OutcomeUnknown.class,
       RaftLogEvent.Bootstrapped.class, RaftLogEvent.PrefixDropped.class, RaftLogEvent.SnapshotInstalled.class, SnapshotHeader.class,
-      Pulses.Pulse.class, RaftPeer.GetSizedStatus.class, SizedStatus.class) {};
+      Pulses.Pulse.class, RaftPeer.GetSizedStatus.class, SizedStatus.class, RaftPeer.DeclareLost.class) {};
 
   @Override
   public void register(Kryo kryo, ExtendedActorSystem system) {

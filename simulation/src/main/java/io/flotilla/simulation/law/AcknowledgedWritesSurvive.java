@@ -17,6 +17,9 @@ public final class AcknowledgedWritesSurvive implements Law {
 
   @Override
   public void stepped(Stepped stepped) {
+    if (stepped.peer().isWitness()) {
+      return;   // It has no payloads. CommitmentByLeaders compares its terms.
+    }
     EntryLog log = stepped.after().log();
     for (long index = Math.max(stepped.before().commitIndex(), log.baseIndex()) + 1; index <= stepped.after().commitIndex(); index++) {
       byte[] promised = acknowledged.get(index);

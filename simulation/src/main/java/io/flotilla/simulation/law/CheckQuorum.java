@@ -49,7 +49,7 @@ public final class CheckQuorum implements Law {
 
   private static boolean hasHeard(Stepped stepped, Map<PeerId, Long> heard) {
     long limit = stepped.after().settings().electionTimeoutMax().toNanos();
-    return Law.isMajority(stepped.before().log().membership(), voter -> voter.equals(stepped.peer())
+    return stepped.isQuorum(stepped.before().log().membership(), voter -> voter.equals(stepped.peer())
         || (heard.containsKey(voter) && stepped.nowNanos() - heard.get(voter) <= limit));
   }
 }

@@ -8,15 +8,10 @@ import io.flotilla.raft.RaftMessage;
 import io.flotilla.raft.RaftState;
 import io.flotilla.raft.ReadRounds;
 import io.flotilla.raft.Role;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.function.LongPredicate;
-import java.util.stream.Stream;
 
 /**
  * A leader serves a read only if a majority has confirmed its leadership since the read arrived. It must also have committed an entry of its own
@@ -119,26 +114,22 @@ public final class ConfirmedReads implements Law {
    * effect, the answers of the old majority are counted once more, because they remain valid.
    */
   private static boolean mayRenewLease(Stepped stepped) {
-    return stepped.received().isPresent() || stepped.input() instanceof Input.Read
+    return stepped.received().isPresent() || stepped.input() instanceof Input.Read || stepped.input() instanceof Input.DeclareLost
         || stepped.after().log().membershipIndex() != stepped.before().log().membershipIndex();
   }
 
   /** Finds the latest time for which a majority has answered everything that was sent before. */
   private static void renewLease(Stepped stepped, Leadership own) {
     Membership membership = stepped.before().log().membership();
-    Optional<Long> confirmed = confirmedBy(membership.voters(), stepped, own);
-    if (membership.isJoint()) {
-      Optional<Long> outgoing = confirmedBy(membership.outgoing(), stepped, own);
-      confirmed = confirmed.flatMap(one -> outgoing.map(other -> Math.min(one, other)));
+    Map<PeerId, Long> moments = new HashMap<>();
+    own.answered.forEach((voter, round) -> moments.put(voter, own.askedNanos.getOrDefault(round, Long.MIN_VALUE)));
+    moments.put(stepped.peer(), stepped.nowNanos());
+    for (long moment : moments.values()) {
+      if (moment > own.confirmedNanos.orElse(Long.MIN_VALUE)
+          && Law.isQuorum(membership, stepped.before().lostNodes(), voter -> moments.getOrDefault(voter, Long.MIN_VALUE) >= moment)) {
+        own.confirmedNanos = Optional.of(moment);
+      }
     }
-    own.confirmedNanos = Stream.of(own.confirmedNanos, confirmed).flatMap(Optional::stream).max(Comparator.naturalOrder());
-  }
-
-  private static Optional<Long> confirmedBy(SortedSet<PeerId> voters, Stepped stepped, Leadership own) {
-    List<Long> moments = voters.stream().map(voter -> voter.equals(stepped.peer()) ? Long.valueOf(stepped.nowNanos())
-        : own.askedNanos.get(own.answered.getOrDefault(voter, -1L))).filter(Objects::nonNull).sorted(Comparator.reverseOrder()).toList();
-    int majority = voters.size() / 2 + 1;
-    return moments.size() < majority ? Optional.empty() : Optional.of(moments.get(majority - 1));
   }
 
   private static boolean isConfirmed(Stepped stepped, Leadership own, LongPredicate counts) {
@@ -148,7 +139,7 @@ public final class ConfirmedReads implements Law {
   }
 
   private static boolean isConfirmed(Stepped stepped, Leadership own, Membership membership, LongPredicate counts) {
-    return Law.isMajority(membership, voter -> voter.equals(stepped.peer())
+    return stepped.isQuorum(membership, voter -> voter.equals(stepped.peer())
         || (own.answered.containsKey(voter) && counts.test(own.answered.get(voter))));
   }
 }

@@ -22,7 +22,7 @@ public final class DurableCommitment implements Law {
     if (after.role() instanceof Role.Leader && index > stepped.before().commitIndex() && index > after.log().baseIndex()) {
       long term = after.log().termAt(index);
       Membership membership = stepped.before().log().membership();
-      Law.require(Law.isMajority(membership, peer -> holds(peer, index, term)),
+      Law.require(stepped.isQuorum(membership, peer -> holds(peer, index, term)),
           "Durable commitment: %s committed %d of term %d, but of %s these disks hold it: %s", stepped.peer(), index, term, membership,
           membership.members().stream().filter(peer -> holds(peer, index, term)).toList());
     }
@@ -30,6 +30,6 @@ public final class DurableCommitment implements Law {
 
   private boolean holds(PeerId peer, long index, long term) {
     Durable disk = disks.get(peer);
-    return disk != null && (index <= disk.log().baseIndex() || disk.log().matches(index, term));
+    return disk != null && disk.holds(index, term);
   }
 }

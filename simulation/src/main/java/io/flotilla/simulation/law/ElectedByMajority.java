@@ -38,7 +38,7 @@ public final class ElectedByMajority implements Law {
     if (stepped.becomesLeader()) {
       Membership membership = stepped.before().log().membership();
       long term = stepped.after().currentTerm();
-      Law.require(Law.isMajority(membership, voter -> hasVoted(voter, stepped.peer(), term)),
+      Law.require(stepped.isQuorum(membership, voter -> hasVoted(voter, stepped.peer(), term)),
           "Elected by majority: %s leads in term %d, but of %s it has the votes of %s", stepped.peer(), term,
           membership, membership.members().stream().filter(voter -> hasVoted(voter, stepped.peer(), term)).toList());
     }
@@ -59,7 +59,7 @@ public final class ElectedByMajority implements Law {
         && term == after.currentTerm()) {
       own.add(voter);
       Membership membership = stepped.before().log().membership();
-      Law.require(after.role() instanceof Role.Leader || !Law.isMajority(membership, own::contains),
+      Law.require(after.role() instanceof Role.Leader || !stepped.isQuorum(membership, own::contains),
           "Elected by majority: %s is %s in term %d, although of %s it has received the votes of %s", peer, after.role().label(), term,
           membership, own);
     }

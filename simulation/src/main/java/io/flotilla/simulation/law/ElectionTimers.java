@@ -71,7 +71,7 @@ public final class ElectionTimers implements Law {
    * from the leader.
    */
   private static void checkRemaining(Stepped stepped) {
-    boolean waits = stepped.fired(Timer.ELECTION)
+    boolean waits = stepped.fired(Timer.ELECTION) && !stepped.peer().isWitness()
         && stepped.after().log().membership().isVoter(stepped.peer());
     if (waits && stepped.after().role() instanceof Role.Follower follower && follower.incoming().isEmpty()
         && follower.heardLeaderNanos().isPresent()) {

@@ -12,6 +12,7 @@ import io.flotilla.raft.Step;
 import io.flotilla.raft.Timer;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Predicate;
 
@@ -53,13 +54,23 @@ public interface Law {
       return false;
     }
 
+    /** Whether a quorum satisfies {@code counts}, given the nodes that were declared lost to this replica. */
+    boolean isQuorum(Membership membership, Predicate<PeerId> counts) {
+      return Law.isQuorum(membership, after().lostNodes(), counts);
+    }
+
     boolean becomesLeader() {
       return after().role() instanceof Role.Leader && !(before.role() instanceof Role.Leader);
     }
   }
 
   /** What is on the replica's disk at that moment, and would remain after a crash. */
-  record Durable(long currentTerm, Optional<PeerId> votedFor, EntryLog log) {}
+  record Durable(long currentTerm, Optional<PeerId> votedFor, EntryLog log) {
+    /** Whether the disk has this committed entry, perhaps in a snapshot. */
+    boolean holds(long index, long term) {
+      return index <= log.baseIndex() || log.matches(index, term);
+    }
+  }
 
   default void stepped(Stepped stepped) {}
 
@@ -88,18 +99,29 @@ public interface Law {
         new FastBackup(), new CommitmentByLeaders(), new VotersLead(), new SnapshotMembership(), new SnapshotsInOrder(),
         new CaughtUpSuccessors(), new CaughtUpNewcomers(), new CheckQuorum(), new ConfirmedReads(), new FollowersAreMembers(),
         new BoundedAppends(), new PacedAppends(), new BoundedLog(), new TruthfulOutcomes(),
-        new LatestMembership(), new RisingTime());
+        new LatestMembership(), new RisingTime(), new EmptyWitness(), new WitnessRules(), new ReadyFailover());
   }
 
   /**
-   * Whether a majority satisfies {@code counts}, in both halves of a joint membership. Does not use the product's own code, which may be wrong.
+   * Whether a majority satisfies {@code counts}, or all of a half whose other half is lost. A joint membership needs that twice. Does
+   * not use the product's own code, which may be wrong.
    */
-  static boolean isMajority(Membership membership, Predicate<PeerId> counts) {
-    return isMajority(membership.voters(), counts) && (!membership.isJoint() || isMajority(membership.outgoing(), counts));
+  static boolean isQuorum(Membership membership, Set<String> lost, Predicate<PeerId> counts) {
+    return isQuorum(membership.voters(), lost, counts) && (!membership.isJoint() || isQuorum(membership.outgoing(), lost, counts));
   }
 
-  private static boolean isMajority(SortedSet<PeerId> voters, Predicate<PeerId> counts) {
-    return 2 * voters.stream().filter(counts).count() > voters.size();
+  private static boolean isQuorum(SortedSet<PeerId> voters, Set<String> lost, Predicate<PeerId> counts) {
+    long twice = 2 * voters.stream().filter(counts).count();
+    if (twice != voters.size() || voters.isEmpty()) {
+      return twice > voters.size();
+    }
+    return voters.stream().allMatch(voter -> counts.test(voter) != lost.contains(voter.node()));
+  }
+
+  /** The last entry that a leader may send to this follower. {@link WitnessRules} checks the limit for a witness. */
+  static long lastIndexFor(RaftState state, PeerId follower) {
+    return follower.isWitness() && state.role() instanceof Role.Leader leader
+        ? leader.witnessFeed().releasedIndex() : state.log().lastIndex();
   }
 
   /** The term of a log's last entry, which may be in a snapshot. Does not use the product's own code, which may be wrong. */

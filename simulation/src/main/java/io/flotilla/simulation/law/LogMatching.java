@@ -45,7 +45,8 @@ public final class LogMatching implements Law {
   private void check(PeerId peer, EntryLog log, long index) {
     LogEntry entry = log.entry(index);
     Seen first = seen.computeIfAbsent(new Position(index, entry.term()), _ -> new Seen(entry, log.termAt(index - 1)));
-    Law.require(first.entry.equals(entry) && first.previousTerm == log.termAt(index - 1),
+    LogEntry expected = peer.isWitness() ? first.entry.withoutPayload() : first.entry;
+    Law.require(expected.equals(peer.isWitness() ? entry.withoutPayload() : entry) && first.previousTerm == log.termAt(index - 1),
         "Log Matching: %s holds %s after term %d, but another log holds %s", peer, entry, log.termAt(index - 1), first);
   }
 }

@@ -47,8 +47,8 @@ public final class PacedAppends implements Law {
         || underWay.size() >= state.settings().maxInFlightAppends()
         || !progress.pace().hasRoom(state.settings())
         || (!underWay.isEmpty() && isWriting(state));
-    Law.require(mayWait || progress.nextIndex() > state.log().lastIndex(), "Paced appends: %s does not send the entries after %d to %s: %s",
-        leader, progress.nextIndex() - 1, follower, progress);
+    Law.require(mayWait || progress.nextIndex() > Law.lastIndexFor(state, follower),
+        "Paced appends: %s does not send the entries after %d to %s: %s", leader, progress.nextIndex() - 1, follower, progress);
   }
 
   private static boolean isWriting(RaftState state) {

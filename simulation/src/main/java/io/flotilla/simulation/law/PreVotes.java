@@ -50,7 +50,7 @@ public final class PreVotes implements Law {
     if (campaigns && !told) {
       Membership membership = stepped.before().log().membership();
       long term = stepped.after().currentTerm();
-      Law.require(Law.isMajority(membership, voter -> hasPreVote(voter, stepped.peer(), term)),
+      Law.require(stepped.isQuorum(membership, voter -> hasPreVote(voter, stepped.peer(), term)),
           "Pre-votes: %s campaigns in term %d, but no majority of %s would vote for it", stepped.peer(), term, membership);
     }
   }

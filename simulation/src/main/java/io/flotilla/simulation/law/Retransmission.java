@@ -89,6 +89,9 @@ public final class Retransmission implements Law {
     RaftState after = stepped.after();
     Duration patience = after.settings().electionTimeoutMax().plus(after.settings().heartbeatInterval().multipliedBy(2));
     leader.followers().forEach((follower, progress) -> {
+      if (follower.isWitness() && progress.matchIndex() >= Law.lastIndexFor(after, follower)) {
+        own.movedNanos.put(follower, stepped.nowNanos());   // it has all that it may have
+      }
       long moved = own.movedNanos.computeIfAbsent(follower, _ -> stepped.nowNanos());
       boolean heardSince = own.heardNanos.getOrDefault(follower, moved) > moved;
       Law.require(progress.matchIndex() >= after.log().lastIndex() || !heardSince
