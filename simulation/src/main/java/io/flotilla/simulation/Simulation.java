@@ -60,6 +60,7 @@ public final class Simulation implements AutoCloseable {
   private final World world;
   private int peers = 3;
   private int spares;
+  private int witnesses;
   private Supplier<StateMachine> machines = RecordingMachine::new;
   private Function<PeerId, RaftAlgorithm> algorithms = _ -> RaftAlgorithm.CORE;
   private Consumer<Node> beside = _ -> { };
@@ -106,6 +107,12 @@ public final class Simulation implements AutoCloseable {
     return this;
   }
 
+  /** Adds witnesses after all other nodes. The first one is among the group's first voters, and the others can replace it. */
+  public Simulation witnesses(int count) {
+    witnesses = count;
+    return this;
+  }
+
   /** The group's state machine. The default is a {@link RecordingMachine}. */
   public Simulation stateMachine(Supplier<StateMachine> fresh) {
     machines = fresh;
@@ -147,10 +154,10 @@ public final class Simulation implements AutoCloseable {
     watch = new GroupWatch(world, GROUP, Law.all());
     settings = RaftGroupSettings.from(configuration());
     TreeSet<PeerId> voters = new TreeSet<>();
-    for (int n = 1; n <= peers + spares; n++) {
-      PeerId peer = PeerId.of("n" + n);
+    for (int n = 1; n <= peers + spares + witnesses; n++) {
+      PeerId peer = PeerId.of("n" + n + (n > peers + spares ? PeerId.WITNESS_SUFFIX : ""));
       nodes.put(peer, world.addNode(peer.node(), node -> runReplica(node, peer)));
-      if (n <= peers) {
+      if (n <= peers || n == peers + spares + 1) {
         voters.add(peer);
       }
     }

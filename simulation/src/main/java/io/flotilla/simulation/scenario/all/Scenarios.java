@@ -34,6 +34,7 @@ import io.flotilla.simulation.scenario.raft.CatchUpScenarios;
 import io.flotilla.simulation.scenario.raft.DiskPitfallScenarios;
 import io.flotilla.simulation.scenario.raft.LeaderPitfallScenarios;
 import io.flotilla.simulation.scenario.raft.LogPitfallScenarios;
+import io.flotilla.simulation.scenario.raft.LostHalfScenarios;
 import io.flotilla.simulation.scenario.raft.NarrowLinkScenarios;
 import io.flotilla.simulation.scenario.raft.NetworkScenarios;
 import io.flotilla.simulation.scenario.raft.QuorumPitfallScenarios;
@@ -42,6 +43,7 @@ import io.flotilla.simulation.scenario.raft.RaftLogScenarios;
 import io.flotilla.simulation.scenario.raft.RaftPersistenceScenarios;
 import io.flotilla.simulation.scenario.raft.RaftSnapshotScenarios;
 import io.flotilla.simulation.scenario.raft.SnapshotPitfallScenarios;
+import io.flotilla.simulation.scenario.raft.WitnessScenarios;
 import io.flotilla.simulation.scenario.records.ClusterSpillScenarios;
 import io.flotilla.simulation.scenario.records.SpillScenarios;
 import io.flotilla.simulation.scenario.table.TableScenarios;
@@ -63,7 +65,7 @@ public final class Scenarios {
       RaftLogScenarios.all(), RaftPersistenceScenarios.all(), RaftSnapshotScenarios.all(), StateMachineScenarios.all(),
       ReplicatedKvScenarios.all(), ReplicatedKvDirectedScenarios.all(), LeaderPitfallScenarios.all(), QuorumPitfallScenarios.all(),
       SnapshotPitfallScenarios.all(), CatchUpScenarios.all(), NarrowLinkScenarios.all(), DiskPitfallScenarios.all(), FullDiskScenarios.all(), LogPitfallScenarios.all(),
-      ReadPitfallScenarios.all(),
+      ReadPitfallScenarios.all(), WitnessScenarios.all(), LostHalfScenarios.all(),
       StorePitfallScenarios.all(), SessionPitfallScenarios.all(), RouterPitfallScenarios.all(), ClusterScenarios.all(), RestScenarios.all(),
       IdentityScenarios.all(), UpgradeScenarios.all(), MachineScenarios.all(),
       ShardScenarios.all(), MoverScenarios.all(), MovePitfallScenarios.all(), ControllerScenarios.all(), PlacementScenarios.all(),

@@ -1,5 +1,6 @@
 package io.flotilla.simulation.scenario.all;
 
+import io.flotilla.raft.PeerId;
 import io.flotilla.simulation.Faults;
 import io.flotilla.simulation.Simulation;
 import io.flotilla.simulation.kv.KvSimulation;
@@ -12,6 +13,7 @@ import io.flotilla.simulation.scenario.cluster.PlacementSwarm;
 import io.flotilla.simulation.scenario.cluster.ShardSwarm;
 import io.flotilla.simulation.scenario.coordination.CoordinationScenarios;
 import io.flotilla.simulation.scenario.files.FileScenarios;
+import io.flotilla.simulation.scenario.raft.LostHalfScenarios;
 import io.flotilla.simulation.scenario.table.TableScenarios;
 import io.flotilla.simulation.scenario.transaction.AddSwarm;
 import io.flotilla.simulation.scenario.transaction.RangeSwarm;
@@ -32,6 +34,7 @@ public final class Swarm {
   private static final Duration CHAOS = Duration.ofSeconds(6);
   private static final Duration RECOVERY = Duration.ofSeconds(20);
   private static final int LARGEST_GROUP = 7;
+  private static final int DECLARATIONS = 20;
 
   private Swarm() {}
 
@@ -51,7 +54,9 @@ public final class Swarm {
   private static List<Scenario> inMemory() {
     return List.of(raft(), store(), shards(), PlacementSwarm.scenario(), CoordinationScenarios.swarm(), TransactionSwarm.scenario(),
         BackupSwarm.backups(), BackupSwarm.restores(), AddSwarm.scenario(), CacheSwarm.scenario(), ZooKeeperScenarios.swarm(),
-        RangeSwarm.scenario(), TableScenarios.swarm(), FileScenarios.swarm());
+        RangeSwarm.scenario(), TableScenarios.swarm(), FileScenarios.swarm(),
+        new Scenario("SWARM15", "RaftWithWitness", Swarm::playWitness),
+        new Scenario("SWARM19", "RaftWithLostNodes", Swarm::playLostNodes));
   }
 
   /** A Raft group with clients that propose and read. */
@@ -73,6 +78,31 @@ public final class Swarm {
     RandomGenerator random = world.newRandom();
     Simulation simulation = group(world, random).faults(Faults.swarm(random.nextLong()));
     simulation.run(CHAOS);
+    expectRecovery(simulation);
+  }
+
+  private static void playWitness(World world) {
+    RandomGenerator random = world.newRandom();
+    Simulation simulation = group(world, random).peers(random.nextInt(3) > 0 ? 2 : 4).witnesses(1 + random.nextInt(2))
+        .faults(Faults.swarm(random.nextLong()));
+    simulation.run(CHAOS);
+    expectRecovery(simulation);
+  }
+
+  /** Half of the first voters are declared lost again and again, although they keep running and the members change. */
+  private static void playLostNodes(World world) {
+    RandomGenerator random = world.newRandom();
+    int half = 1 + random.nextInt(3);
+    Simulation simulation = group(world, random).peers(2 * half).faults(Faults.swarm(random.nextLong())).start();
+    List<PeerId> lost = simulation.peers().stream().limit(half).toList();
+    for (int round = 0; round < DECLARATIONS; round++) {
+      simulation.run(CHAOS.dividedBy(DECLARATIONS));
+      LostHalfScenarios.declare(simulation, random.nextInt(4) > 0 ? lost : List.of());
+    }
+    expectRecovery(simulation);
+  }
+
+  private static void expectRecovery(Simulation simulation) {
     simulation.heal();
     simulation.runUntil(Simulation::converged, RECOVERY);
     simulation.expectService(RECOVERY);
