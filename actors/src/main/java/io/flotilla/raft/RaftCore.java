@@ -4,6 +4,7 @@ import static io.flotilla.raft.Checks.check;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The Raft algorithm as a function: a state and an input give the next state and the effects. It follows the extended paper by Ongaro and
@@ -37,7 +38,7 @@ public final class RaftCore {
       case Input.TransferLeadership transfer -> Transfers.onTransferLeadership(state, transfer, nowNanos);
       case Input.DeclareLost(var nodes) -> Replication.maybeCommit(state.withLostNodes(nodes), nowNanos);
     };
-    Step step = Witnesses.review(handled, input, nowNanos);
+    Step step = Witnesses.review(maybeForgetLost(handled), input, nowNanos);
     checkLaws(state, step.next());
     return withRoleChange(state, step);
   }
@@ -49,6 +50,18 @@ public final class RaftCore {
     return RoleChanges.isCertainlyAlone(restored)
         ? RoleChanges.becomeCandidate(restored.withRole(follower), false)
         : Step.to(restored.withRole(follower), RoleChanges.electionTimer(restored));
+  }
+
+  /** Ends a declaration once the lost nodes have left the group. Otherwise it would still hold when they return as new voters. */
+  private static Step maybeForgetLost(Step step) {
+    RaftState state = step.next();
+    if (state.lostNodes().isEmpty()) {
+      return step;
+    }
+    boolean isNeeded = state.log().membershipsFrom(state.commitIndex()).stream()
+        .flatMap(membership -> membership.members().stream().filter(membership::isVoter))
+        .anyMatch(voter -> state.lostNodes().contains(voter.node()));
+    return isNeeded ? step : new Step(state.withLostNodes(Set.of()), step.effects());
   }
 
   private static void checkLaws(RaftState before, RaftState after) {

@@ -74,7 +74,7 @@ public final class RaftPeer {
 
   /**
    * Lets the other voters decide without these nodes, if they are exactly half: see {@link io.flotilla.raft.Quorum}. It replaces an
-   * earlier declaration, and ends after a minute or with a restart. There is no reply, so repeat it.
+   * earlier declaration. It ends when they have left the group, after a minute, or with a restart. There is no reply, so repeat it.
    */
   @Since(2)
   public record DeclareLost(SortedSet<String> nodes) implements Command {
@@ -403,13 +403,14 @@ public final class RaftPeer {
   }
 
   private Behavior<Command> onDeclareLost(RaftState state, SortedSet<String> nodes) {
-    if (!nodes.equals(state.lostNodes())) {
-      context.getLog().info("{} t{} counts these nodes as lost: {}", replica, state.currentTerm(), nodes);
+    RaftState next = step(state, new Input.DeclareLost(nodes));
+    if (!next.lostNodes().equals(state.lostNodes())) {
+      context.getLog().info("{} t{} counts these nodes as lost: {}", replica, next.currentTerm(), next.lostNodes());
     }
     if (!nodes.isEmpty()) {
       timers.startSingleTimer(DeclareLost.class, new DeclareLost(new TreeSet<>()), DECLARATION_LASTS);
     }
-    return advance(state, new Input.DeclareLost(nodes));
+    return running(next);
   }
 
   private long remember(ActorRef<Effect.ChangeOutcome> replyTo) {

@@ -36,7 +36,7 @@ public final class LostHalfScenarios {
         .forEach(peer -> group.node(peer).deliver(Simulation.service("g1"), declaration));
   }
 
-  /** Only one survivor has the last write. The survivors keep it, and remove the others. */
+  /** Only one survivor has the last write. The survivors keep it, and remove the others. When those return, they count again. */
   private static void halfGoesOn(Simulation group, RaftProbes raft) {
     List<PeerId> peers = fromLeader(group, raft);
     int half = peers.size() / 2;
@@ -51,8 +51,13 @@ public final class LostHalfScenarios {
     declare(group, lost);
     CompletionStage<?> _ = group.client().changeMembership(raft.findLeader(), survivors, List.of());
     raft.awaitEntered(survivors.getFirst(), Membership.ofVoters(survivors));
-    declare(group, List.of());
     require(raft.agree("later", half, RaftProbes.Attempts.RETRY) > position, "Agreement", "the acknowledged write is lost");
+
+    group.heal();
+    CompletionStage<?> _ = group.client().changeMembership(raft.findLeader(), peers, List.of());
+    raft.awaitEntered(lost.getFirst(), Membership.ofVoters(peers));
+    lost.forEach(group::crash);
+    expectNoLeader(group, raft);
   }
 
   /** Two of six are no quorum, whether the fourth missing node is named or not. */
