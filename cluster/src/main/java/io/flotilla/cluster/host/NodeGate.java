@@ -3,6 +3,7 @@ package io.flotilla.cluster.host;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterId;
 import io.flotilla.cluster.client.ViewProtocol;
+import io.flotilla.cluster.planner.Planner;
 import io.flotilla.codec.Level;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.kryo.MessageGate;
@@ -96,8 +97,9 @@ public class NodeGate implements MessageGate {
       return unless(standing.isConfirmed(), "this node may have the data of another cluster");
     }
     if (stamp.isEmpty() && folder.level() > Level.FIRST) {
-      return Optional.of(MessageRefusal.of(
-          "refused a message without a cluster's id, because this node is at level " + folder.level()));
+      String reason = "refused a message without a cluster's id, because this node is at level " + folder.level();
+      // A node that joins may ask the planner before it has learned the id. It then asks again.
+      return Optional.of(message instanceof Planner.GetOverview ? MessageRefusal.expected(reason) : MessageRefusal.of(reason));
     }
     if (message instanceof RaftPeer.PeerMessage received) {
       // A foreign node may have the name of one of ours. If ours stamps its messages, it has not sent this one.
