@@ -56,7 +56,12 @@ public final class LocalCluster implements AutoCloseable {
     List<String> options = new ArrayList<>(List.of("--http-port", Integer.toString(freePorts(size + 2)), "--heap", "256m"));
     Arrays.stream(settings).forEach(setting -> options.add(setting.startsWith("--") ? setting : "-D" + setting));
     LocalCluster cluster = new LocalCluster(folder);
-    cluster.up(size, options);
+    try {
+      cluster.up(size, options);
+    } catch (AssertionError | RuntimeException failure) {
+      cluster.close();
+      throw failure;
+    }
     return cluster;
   }
 
@@ -76,10 +81,7 @@ public final class LocalCluster implements AutoCloseable {
     List<String> arguments = new ArrayList<>(List.of("up", "--detach", "--data", folder.toString(), "--nodes", Integer.toString(size)));
     arguments.addAll(options);
     try {
-      Cli.Result result = Cli.run(folder.getParent(), arguments.toArray(String[]::new));
-      if (Files.exists(folder.resolve("nodes.json"))) {
-        readNodes();
-      }
+      Cli.Result result = runAndReadNodes(arguments);
       if (result.status() != 0) {
         throw new AssertionError("%s ended with %d: %s".formatted(arguments, result.status(), result.err()));
       }
@@ -88,6 +90,17 @@ public final class LocalCluster implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);
+    }
+  }
+
+  /** Even a command that hangs may have started nodes, which {@link #close} must know. */
+  private Cli.Result runAndReadNodes(List<String> arguments) throws IOException, InterruptedException {
+    try {
+      return Cli.run(folder.getParent(), arguments.toArray(String[]::new));
+    } finally {
+      if (Files.exists(folder.resolve("nodes.json"))) {
+        readNodes();
+      }
     }
   }
 
