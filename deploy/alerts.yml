@@ -17,6 +17,11 @@ groups:
         for: 20m
         labels: { severity: warning }
         annotations: { summary: "A replica is missing for longer than an automatic repair should take. See 'flotilla nodes'." }
+      - alert: FlotillaWritesHaveOneCopy
+        expr: max by (group) (flotilla_raft_failover_waiting) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations: { summary: "{{ $labels.group }} goes on with its witness, so new writes are in only one zone. Bring the other one back." }
       - alert: FlotillaNodeFillsUp
         expr: min by (node) (predict_linear(flotilla_node_free_bytes[1h], 4 * 3600)) <= 0
         for: 15m

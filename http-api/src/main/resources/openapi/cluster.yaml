@@ -403,6 +403,7 @@ components:
         shards: {type: integer, description: The number of shards that these groups serve.}
         neededBy: {type: array, items: {type: string}, description: The groups that have no majority without the node.}
         zone: {type: string, description: Empty if it has none.}
+        witness: {type: boolean, description: 'True for a witness, which votes but stores no data. Other nodes lack the field.'}
     Upgrade:
       type: object
       required: [level, highestLevel, finished, next, nodes, groups]
@@ -498,6 +499,11 @@ components:
           description: Replicas that do not answer are left out.
         pinned: {type: boolean, description: Whether an operator has chosen its members.}
         kind: {type: string, description: '`kv` if it stores keys, `meta`, or the kind of another service.'}
+        failover:
+          type: string
+          description: >-
+            Only in a group with a witness and a leader. `ready` if the group survives the loss of its leader. `waiting` if the
+            leader has gone on without its backup, or if the backup is still catching up.
     GroupOrNote:
       anyOf: [$ref: '#/components/schemas/Group', $ref: '#/components/schemas/Note']
     Replica:
@@ -583,6 +589,7 @@ components:
           type: [integer, 'null']
           format: int64
           description: How many chunks of files it has. Null if the file store does not answer.
+        witness: {type: boolean, description: 'True for a witness, which votes but stores no data. Other nodes lack the field.'}
     NodeOrNote:
       anyOf: [$ref: '#/components/schemas/Node', $ref: '#/components/schemas/Note']
     Heap:

@@ -5,6 +5,7 @@ import io.flotilla.cluster.registry.Registry;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 
 /** A parsed request, for the handler of its route. */
@@ -33,11 +34,20 @@ public record Call(Route route, Target target, HttpRequest request, Caller calle
     return new String(bytes(parameter), StandardCharsets.UTF_8);
   }
 
-  /** A parameter of the path that is the id of a node or a shard. */
+  /** A parameter of the path that is the id of a group or a shard. */
   public String id(String parameter) {
+    return checked(parameter, Registry::isValidId, Registry.ID_RULE);
+  }
+
+  /** The path's parameter {@code node}. */
+  public String nodeId() {
+    return checked("node", Registry::isValidNodeId, Registry.NODE_ID_RULE);
+  }
+
+  private String checked(String parameter, Predicate<String> isValid, String rule) {
     String id = text(parameter);
-    if (!Registry.isValidId(id)) {
-      throw Problem.badRequest("%s: must be %s, not '%s'".formatted(parameter, Registry.ID_RULE, id)).refused();
+    if (!isValid.test(id)) {
+      throw Problem.badRequest("%s: must be %s, not '%s'".formatted(parameter, rule, id)).refused();
     }
     return id;
   }

@@ -39,6 +39,7 @@ public final class Json {
           .addSerializer(Optional.class, new OptionalSerializer())
           .addSerializer(LeaseId.class, ToStringSerializer.instance)
           .addSerializer(Key.class, ToStringSerializer.instance))
+      .addModule(WitnessFields.module())
       .build();
   /** Parts of the library's messages that only make sense to a Java programmer. */
   private static final Pattern INTERNALS = Pattern.compile(", from `[^`]*`| \\(start marker at .*| \\(maybe .*|: enable `.*", Pattern.DOTALL);
@@ -49,6 +50,11 @@ public final class Json {
     @Override
     public void serialize(Object value, JsonGenerator json, SerializerProvider serializers) throws IOException {
       serializers.defaultSerializeValue(((Optional<?>) value).orElse(null), json);
+    }
+
+    @Override
+    public boolean isEmpty(SerializerProvider serializers, Object value) {
+      return ((Optional<?>) value).isEmpty();
     }
   }
 

@@ -1,12 +1,14 @@
 package io.flotilla.metrics;
 
 import io.flotilla.cluster.admin.ClusterAdmin.ReplicaView;
+import io.flotilla.raft.Failover;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /** Gauges of this node's Raft replicas. They show the state last passed to {@link #show}. */
@@ -21,6 +23,8 @@ public final class ReplicaGauges {
     add(registry, "snapshot.index", "last index included in the snapshot", ReplicaView::snapshotIndex);
     add(registry, "log.entries", "entries in the log after the snapshot", view -> view.lastIndex() - view.snapshotIndex());
     add(registry, "leader", "1 if this replica is the leader of its group, otherwise 0", view -> view.role().equals("leader") ? 1 : 0);
+    add(registry, "failover.waiting", "1 if this replica leads a group with a witness, and no other could take over",
+        view -> view.failover().equals(Optional.of(Failover.WAITING)) ? 1 : 0);
     add(registry, "state.memory.bytes", "size of the replica's state in the heap", view -> view.memoryBytes().orElseThrow());
     add(registry, "state.disk.bytes", "size of the files of the replica's records on disk", view -> view.diskBytes().orElseThrow());
   }

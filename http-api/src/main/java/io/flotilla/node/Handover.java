@@ -7,6 +7,7 @@ import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.ClusterAdmin.GroupView;
 import io.flotilla.cluster.admin.ClusterAdmin.ReplicaView;
 import io.flotilla.raft.Effect;
+import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaStatus;
 import java.time.Duration;
@@ -34,7 +35,7 @@ final class Handover {
   }
 
   /**
-   * The voter with the longest log, because it has the least to catch up. Ties are broken by a hash of group and node. Otherwise one node would
+   * The data voter with the longest log, because it has the least to catch up. Ties are broken by a hash of group and node. Otherwise one node would
    * lead nearly all groups after a rolling restart.
    */
   static Optional<String> successor(GroupView group, String self) {
@@ -42,6 +43,7 @@ final class Handover {
       return Optional.empty();
     }
     return group.replicas().stream().filter(replica -> !replica.node().equals(self) && group.voters().contains(replica.node()))
+        .filter(replica -> !PeerId.isWitness(replica.node()))
         .max(Comparator.comparingLong(ReplicaView::lastIndex)
             .thenComparingInt(replica -> MurmurHash3.stringHashing().hash(group.id() + replica.node())))
         .map(ReplicaView::node);

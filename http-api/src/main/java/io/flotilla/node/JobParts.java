@@ -10,6 +10,7 @@ import io.flotilla.kv.KvClient;
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.kv.client.KvSettings;
 import io.flotilla.kv.move.ShardAdmin;
+import io.flotilla.mapreduce.actor.CoordinatorListener;
 import io.flotilla.mapreduce.actor.JobService;
 import io.flotilla.mapreduce.builtin.Jobs;
 import io.flotilla.mapreduce.engine.LocalJobProbe;
@@ -25,6 +26,7 @@ import io.flotilla.mapreduce.objects.JobObjects;
 import io.flotilla.mapreduce.objects.NodeObjects;
 import io.flotilla.metrics.JobMetrics;
 import io.flotilla.persistence.rocksdb.PersistenceSettings;
+import io.flotilla.raft.PeerId;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.settings.SettingsReader;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -63,8 +65,20 @@ final class JobParts implements ServiceParts {
     }
   }
 
-  static ServiceParts read(Config config, Supplier<Optional<ObjectStore>> files) {
-    return NodeSettings.isEnabled(config, "flotilla.mapreduce") ? new JobParts(config, files) : new Off();
+  /** A witness only forwards requests to the coordinator. */
+  private record Forwarding(MapReduceSettings settings, List<Path> jobFolders) implements ServiceParts {
+    @Override
+    public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
+      return new Started(List.of(), new JobRoutes(CoordinatorListener.start(node, settings), jobFolders, http.bodies()).routes());
+    }
+  }
+
+  static ServiceParts read(Config config, Supplier<Optional<ObjectStore>> files, boolean isWitness) {
+    if (!NodeSettings.isEnabled(config, "flotilla.mapreduce")) {
+      return new Off();
+    }
+    JobParts parts = new JobParts(config, files);
+    return isWitness ? new Forwarding(parts.settings, parts.jobFolders) : parts;
   }
 
   private JobParts(Config config, Supplier<Optional<ObjectStore>> files) {
@@ -108,7 +122,8 @@ final class JobParts implements ServiceParts {
   /** The number of task slots. Nodes on the same machine share its processors, and tasks share the node's heap. */
   private int slots(NodeContext node) {
     String here = node.self().host() + ":";
-    long neighbours = node.directory().latest().addresses().values().stream().filter(address -> address.startsWith(here)).count();
+    long neighbours = node.directory().latest().addresses().entrySet().stream()
+        .filter(other -> !PeerId.isWitness(other.getKey()) && other.getValue().startsWith(here)).count();
     Runtime machine = Runtime.getRuntime();
     return settings.slots(machine.availableProcessors(), (int) Math.max(1, neighbours), machine.maxMemory());
   }

@@ -52,7 +52,7 @@ final class NodeList {
   private static Contact parseNode(String key, String item) {
     Matcher parts = NODE.matcher(item);
     require(parts.matches(), key, item, "must be a list of ID=HOST:PORT, such as n1=10.0.0.1:7355,n2=[fd00::2]:7355");
-    require(Registry.isValidId(parts.group(1)), key, item, "the id must be " + Registry.ID_RULE);
+    require(Registry.isValidNodeId(parts.group(1)), key, item, "the id must be " + Registry.NODE_ID_RULE);
     String host = Hosts.checked("a host in " + key, parts.group(2));
     require(!Hosts.isWildcard(host), key, item, "the host must be an address at which the other nodes reach this node");
     int port = Integer.parseInt(parts.group(3));

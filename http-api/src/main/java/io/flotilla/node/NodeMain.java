@@ -41,7 +41,7 @@ public final class NodeMain implements Callable<Integer> {
   @Spec
   private CommandSpec spec;
 
-  @Option(names = "--id", paramLabel = "ID", description = "the node's id (flotilla.node.id)")
+  @Option(names = "--id", paramLabel = "ID", description = "the node's id (flotilla.node.id); that of a witness ends with .witness")
   private String id;
 
   @Option(names = "--config", paramLabel = "FILE", description = "configuration file")

@@ -15,6 +15,7 @@ import io.flotilla.net.Hosts;
 import io.flotilla.net.RemotingLimits;
 import io.flotilla.net.TcpTap;
 import io.flotilla.persistence.rocksdb.PersistenceSettings;
+import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.settings.OldKeys;
 import io.flotilla.settings.SettingsReader;
@@ -27,6 +28,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -58,6 +60,10 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   private static final String HTTP_PORT = "flotilla.http.port";
   private static final String REMOTING_HOST = "flotilla.remoting.host";
   private static final String ZONE = "flotilla.node.zone";
+
+  /** These ports would bring chunks, S3 secrets and znodes to a witness. It ignores them, so all nodes can share one file. */
+  private static final Config OFF_ON_A_WITNESS =
+      ConfigFactory.parseString("flotilla { files.enabled = off, zookeeper.port = 0 }");
 
   public NodeSettings {
     contacts = List.copyOf(contacts);
@@ -100,8 +106,9 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     KvSettings kv = KvSettings.from(config);
     RaftGroupSettings raft = RaftGroupSettings.from(config);
     MessageSizes.check(reader, kv, raft);
-    List<ServiceParts> services = Stream.concat(servicesOf(config), more.stream().map(service -> service.read(config))).toList();
-    NodeSettings settings = new NodeSettings(self, reader.anyText(ZONE).isEmpty() ? "" : id(reader, ZONE),
+    List<ServiceParts> services = Stream.concat(servicesOf(config, PeerId.isWitness(self.id())),
+        more.stream().map(service -> service.read(config))).toList();
+    NodeSettings settings = new NodeSettings(self, zone(reader),
         AdvertisedAddresses.httpUrl(http, self), PersistenceSettings.from(config).directory(), all,
         founding(reader, self.id(), initial), http, kv, PlacementSettings.from(config), raft, services,
         ConfigFactory.parseMap(ClusterMembers.settingsOf(self.id())).withFallback(config));
@@ -127,9 +134,10 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   }
 
   /** The services of every node, in the order of their start. */
-  private static Stream<ServiceParts> servicesOf(Config config) {
+  private static Stream<ServiceParts> servicesOf(Config given, boolean isWitness) {
+    Config config = isWitness ? OFF_ON_A_WITNESS.withFallback(given) : given;
     FileParts files = new FileParts(config);
-    return Stream.of(new KvParts(config), files, JobParts.read(config, files::objects), new ZooKeeperParts(config));
+    return Stream.of(new KvParts(config), files, JobParts.read(config, files::objects, isWitness), new ZooKeeperParts(config));
   }
 
   /** The ports of the services. */
@@ -158,14 +166,19 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     if (reader.text(ID).equals("samples")) {
       throw new IllegalArgumentException(ID + " = samples: must be another id, because /v1/nodes/samples is a path of the REST API");
     }
-    return new Contact(id(reader, ID), Hosts.checked(REMOTING_HOST, reader.text(REMOTING_HOST)),
+    return new Contact(id(reader, ID, Registry::isValidNodeId, Registry.NODE_ID_RULE),
+        Hosts.checked(REMOTING_HOST, reader.text(REMOTING_HOST)),
         reader.integer("flotilla.remoting.port", 1, SettingsReader.MAX_PORT));
   }
 
-  private static String id(SettingsReader reader, String key) {
+  private static String zone(SettingsReader reader) {
+    return reader.anyText(ZONE).isEmpty() ? "" : id(reader, ZONE, Registry::isValidId, Registry.ID_RULE);
+  }
+
+  private static String id(SettingsReader reader, String key, Predicate<String> isValid, String rule) {
     String id = reader.text(key);
-    if (!Registry.isValidId(id)) {
-      throw new IllegalArgumentException("%s = %s: must be %s".formatted(key, id, Registry.ID_RULE));
+    if (!isValid.test(id)) {
+      throw new IllegalArgumentException("%s = %s: must be %s".formatted(key, id, rule));
     }
     return id;
   }
@@ -176,6 +189,11 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     SortedSet<String> voters = new TreeSet<>(initial.stream().map(Contact::id).toList());
     if (!reader.isOn(BOOTSTRAP) || !voters.contains(self)) {
       return founding;
+    }
+    long witnesses = voters.stream().filter(PeerId::isWitness).count();
+    if (witnesses > 1 || (witnesses == 1 && voters.size() < 3)) {
+      throw new IllegalArgumentException(
+          "%s has %s: must have at most one witness, and at least two data nodes beside it".formatted(INITIAL_NODES, voters));
     }
     founding.put(Registry.META, voters);
     for (int number = 1; number <= groups; number++) {

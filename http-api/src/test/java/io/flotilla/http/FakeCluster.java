@@ -55,13 +55,13 @@ final class FakeCluster implements ClusterAdmin {
   public CompletionStage<List<GroupView>> groups() {
     return done(!knowsGroups ? List.of() : List.of(
         new GroupView("g1", Optional.of("n2"), 3, List.of("n1", "n2"), List.of("n3"),
-            List.of(new ReplicaView("n1", "follower", 3, 10, 9, 11, 5, Optional.of(700L), Optional.of(9000L))), true),
+            List.of(new ReplicaView("n1", "follower", 3, 10, 9, 11, 5, Optional.of(700L), Optional.of(9000L), Optional.empty())), true),
         new GroupView("meta", Optional.empty(), 1, List.of("n1"), List.of(), List.of(), false)));
   }
 
   @Override
   public CompletionStage<SortedMap<String, ReplicaView>> localReplicas() {
-    return done(new TreeMap<>(Map.of("g1", new ReplicaView("n1", "follower", 3, 10, 9, 11, 5, Optional.of(700L), Optional.of(9000L)))));
+    return done(new TreeMap<>(Map.of("g1", new ReplicaView("n1", "follower", 3, 10, 9, 11, 5, Optional.of(700L), Optional.of(9000L), Optional.empty()))));
   }
 
   @Override

@@ -19,6 +19,13 @@ class HandoverTest {
   }
 
   @Test
+  void aWitnessNeverTakesOver() {
+    GroupView group = new GroupView("g1", Optional.of("n1"), 3, List.of("n1", "n2", "n3.witness"), List.of(),
+        List.of(replica("n1", 9), replica("n2", 8), replica("n3.witness", 9)), false);
+    assertThat(Handover.successor(group, "n1")).contains("n2");
+  }
+
+  @Test
   void aFollowerHandsNothingOver() {
     assertThat(Handover.successor(group("n2", REPLICAS), "n1")).isEmpty();
   }
@@ -46,6 +53,6 @@ class HandoverTest {
   }
 
   private static ReplicaView replica(String node, long lastIndex) {
-    return new ReplicaView(node, "follower", 3, 7, 7, lastIndex, 0, Optional.empty(), Optional.empty());
+    return new ReplicaView(node, "follower", 3, 7, 7, lastIndex, 0, Optional.empty(), Optional.empty(), Optional.empty());
   }
 }

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeSettingsTest {
   private static final Config OPERATOR = ConfigFactory.parseString("""
@@ -35,6 +36,19 @@ class NodeSettingsTest {
   }
 
   @Test
+  void aWitnessOpensNoPortsOfServices() {
+    Config witness = with("flotilla { node.id = n3.witness, files.enabled = on, zookeeper.port = 2181 }");
+    assertThat(NodeSettings.from(witness).servicePorts()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n1=h:1,n2.witness=h:2", "n1=h:1,n2=h:2,n3.witness=h:3,n4.witness=h:4"})
+  void theFirstGroupsMustHaveTwoDataNodesBesideOneWitness(String nodes) {
+    assertThatThrownBy(() -> NodeSettings.from(with("flotilla.cluster.initial-nodes = \"%s\"".formatted(nodes))))
+        .hasMessageContaining("at most one witness");
+  }
+
+  @Test
   void theNumberOfGroupsCanBeConfigured() {
     assertThat(NodeSettings.from(with("flotilla.cluster.groups = 3")).founding()).containsOnlyKeys("meta", "g1", "g2", "g3");
   }
@@ -50,6 +64,9 @@ class NodeSettingsTest {
   @ParameterizedTest(name = "{0} = {1}: the message contains both and the rule, {2}")
   @CsvSource({
       "flotilla.node.id, N1, lower-case",
+      "flotilla.node.id, .witness, lower-case",
+      "flotilla.node.id, n1.witness.witness, lower-case",
+      "flotilla.node.zone, c.witness, lower-case",
       "flotilla.cluster.groups, 0, from 1 to 512",
       "flotilla.cluster.groups, many, from 1 to 512",
       "flotilla.cluster.bootstrap, perhaps, on or off",

@@ -2,7 +2,10 @@ package io.flotilla.cluster.admin;
 
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.registry.RegistryReply;
+import io.flotilla.raft.Failover;
+import io.flotilla.raft.PeerId;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -47,7 +50,12 @@ public interface ClusterAdmin {
    * @param zone empty if it has none
    */
   record NodeView(String id, String address, Optional<String> http, String state, List<String> groups, int shards, List<String> neededBy,
-      String zone) {}
+      String zone) {
+
+    public boolean isWitness() {
+      return PeerId.isWitness(id);
+    }
+  }
 
   /**
    * One group.
@@ -55,12 +63,15 @@ public interface ClusterAdmin {
    * @param leader empty if no leader is known
    * @param pinned whether an operator has chosen its members
    * @param kind see {@link GroupKinds}
+   * @param failover {@code ready} if another replica could take over, otherwise {@code waiting}. Empty without a witness or a leader
    */
   record GroupView(String id, Optional<String> leader, long term, List<String> voters, List<String> learners,
-      List<ReplicaView> replicas, boolean pinned, String kind) {
+      List<ReplicaView> replicas, boolean pinned, String kind, Optional<String> failover) {
     public GroupView(String id, Optional<String> leader, long term, List<String> voters, List<String> learners,
         List<ReplicaView> replicas, boolean pinned) {
-      this(id, leader, term, voters, learners, replicas, pinned, GroupKinds.of(id));
+      this(id, leader, term, voters, learners, replicas, pinned, GroupKinds.of(id),
+          replicas.stream().filter(replica -> leader.equals(Optional.of(replica.node()))).findFirst()
+              .flatMap(ReplicaView::failover).map(state -> state.name().toLowerCase(Locale.ROOT)));
     }
   }
 
@@ -69,9 +80,10 @@ public interface ClusterAdmin {
    *
    * @param memoryBytes its state in the heap, with the latest changes of its records on disk
    * @param diskBytes the files of its records on disk, without its log; 0 if all records are in memory
+   * @param failover present only at the leader of a group with a witness
    */
   record ReplicaView(String node, String role, long term, long commitIndex, long lastApplied, long lastIndex,
-      long snapshotIndex, Optional<Long> memoryBytes, Optional<Long> diskBytes) {}
+      long snapshotIndex, Optional<Long> memoryBytes, Optional<Long> diskBytes, Optional<Failover> failover) {}
 
   /**
    * Whether the node is ready.

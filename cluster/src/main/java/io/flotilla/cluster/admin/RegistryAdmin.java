@@ -20,6 +20,7 @@ import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.codec.Level;
 import io.flotilla.raft.Effect.ChangeOutcome;
+import io.flotilla.raft.Failover;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftPeer;
@@ -82,10 +83,10 @@ public final class RegistryAdmin implements ClusterAdmin {
   private record Polled(GroupEntry group, SortedMap<String, ReplicaStatus> statuses) {}
 
   /** The reply of one replica. */
-  private record Reported(ReplicaStatus status, Optional<Long> diskBytes) {
+  private record Reported(ReplicaStatus status, Optional<Long> diskBytes, Optional<Failover> failover) {
     ReplicaView view() {
       return new ReplicaView(status.self().node(), status.role(), status.term(), status.commitIndex(), status.lastApplied(),
-          status.lastIndex(), status.snapshotIndex(), diskBytes.map(onDisk -> status.stateSizeBytes() - onDisk), diskBytes);
+          status.lastIndex(), status.snapshotIndex(), diskBytes.map(onDisk -> status.stateSizeBytes() - onDisk), diskBytes, failover);
     }
   }
 
@@ -127,12 +128,12 @@ public final class RegistryAdmin implements ClusterAdmin {
   /** At level 1 a node may run an older program, and no replica has records on disk. */
   private CompletionStage<Optional<Reported>> report(String node, String groupId, Optional<Boolean> raised) {
     return raised.orElse(false) ? sizedReport(node, groupId)
-        : status(node, groupId).thenApply(reply -> reply.map(status -> new Reported(status, raised.map(_ -> 0L))));
+        : status(node, groupId).thenApply(reply -> reply.map(status -> new Reported(status, raised.map(_ -> 0L), Optional.empty())));
   }
 
   private CompletionStage<Optional<Reported>> sizedReport(String node, String groupId) {
     return this.<SizedStatus>ask(node, groupId, RaftPeer.GetSizedStatus::new)
-        .thenApply(reply -> reply.map(sized -> new Reported(sized.status(), Optional.of(sized.diskBytes()))));
+        .thenApply(reply -> reply.map(sized -> new Reported(sized.status(), Optional.of(sized.diskBytes()), sized.failover())));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.flotilla.cluster.client;
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.client.GroupReply.Reason;
+import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftClientProtocol.Replies;
 import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
@@ -301,7 +302,8 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
 
   private NavigableMap<String, Outbox> outboxes(String groupId, SortedSet<String> members) {
     NavigableMap<String, Outbox> outboxes = new TreeMap<>();
-    members.forEach(member -> view.addressOf(member).ifPresent(address -> outboxes.put(member, new Outbox(actors, address, groupId, replyTo))));
+    members.stream().filter(member -> !PeerId.isWitness(member)) // A witness has no answers, and must see no keys.
+        .forEach(member -> view.addressOf(member).ifPresent(address -> outboxes.put(member, new Outbox(actors, address, groupId, replyTo))));
     return outboxes;
   }
 

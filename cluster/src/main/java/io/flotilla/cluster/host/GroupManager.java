@@ -14,6 +14,7 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryReply;
+import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.codec.Level;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.raft.Effect.ChangeOutcome;
@@ -136,7 +137,13 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
    * @param newFolderId the id of the data folder if it has none yet; must be unique
    */
   public record Settings(Contact self, Optional<String> http, String zone, SortedMap<String, SortedSet<String>> founding,
-      Duration retryInterval, String newFolderId) {}
+      Duration retryInterval, String newFolderId) {
+
+    /** Level 1 knows no witness, so such a cluster is raised before its registry gets the first groups. */
+    public boolean foundsWithWitness() {
+      return founding.values().stream().flatMap(Set::stream).anyMatch(PeerId::isWitness);
+    }
+  }
 
   /** The actor's name under the user guardian. */
   public static final String NAME = "groups";
@@ -279,6 +286,9 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
     String self = settings.self().id();
     switch (Founding.decide(self, record.folderId(), initialNodes(), answers, lastAnswers)) {
       case Decision.Found(var founders) -> {
+        if (settings.foundsWithWitness()) {
+          gate.folder().raiseTo(Level.HIGHEST); // The upgrader does not know the founders that have not registered yet.
+        }
         failures.remove(Registry.META);
         remember(record.foundedBy(founders, Reconciliation.founding(self, settings.founding())));
         record.replicas().values().forEach(this::run);
@@ -404,13 +414,23 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
     maybeAdoptFounders();
     publishStanding();
     if (news.groups().isEmpty() && !settings.founding().isEmpty()) {
-      tell(new RegistryCommand.Found(settings.founding(), record.founders()));
+      found();
     }
     if (!isRegistered()) {
       maybeRegister();
       return; // a replica belongs to a data folder, so the registry must first know this node's folder
     }
     Reconciliation.plan(settings.self().id(), news, record.replicas()).forEach(this::carryOut);
+  }
+
+  private void found() {
+    RegistryCommand found = new RegistryCommand.Found(settings.founding(), record.founders());
+    if (settings.foundsWithWitness()) {
+      // The registry refuses this until the upgrader has raised meta. That is expected, so it is not logged.
+      context.pipeToSelf(meta.execute(found, COMMAND_LIMIT), (_, _) -> new Told());
+    } else {
+      tell(found);
+    }
   }
 
   /** Stores only registered addresses. Otherwise a wrong contact would stay after the configuration is corrected. */
@@ -437,12 +457,25 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
     }
     int level = read.get();
     Contact self = settings.self();
+    if (level == Level.FIRST && PeerId.isWitness(self.id())) {
+      reportEarlyWitness();
+      return;
+    }
+    failures.remove(Registry.META, RegistryStateMachine.WITNESS_NEEDS_UPGRADE);
     RegistryCommand.RegisterNode node =
         new RegistryCommand.RegisterNode(self.id(), self.host(), self.port(), settings.http(), settings.zone(), record.folderId());
     if (level <= Level.HIGHEST) {
       gate.folder().raiseTo(level);
     }
     tell(level == Level.FIRST ? node : new RegistryCommand.JoinNode(node, Level.HIGHEST));
+  }
+
+  /** The witness keeps asking, and joins after the upgrade. A cluster that is being founded needs no operator for that. */
+  private void reportEarlyWitness() {
+    String reason = RegistryStateMachine.WITNESS_NEEDS_UPGRADE;
+    if (!registry.groups().isEmpty() && record.replicas().isEmpty() && !reason.equals(failures.put(Registry.META, reason))) {
+      context.getLog().warn("{} cannot join: {}", settings.self().id(), reason);
+    }
   }
 
   private boolean isRegistered() {

@@ -6,6 +6,7 @@ import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.planner.PlannerClient;
+import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftPeer;
 import java.util.random.RandomGenerator;
@@ -33,6 +34,11 @@ public final class NodeContext {
 
   public Contact self() {
     return self;
+  }
+
+  /** A witness's replicas are empty. Its services must fetch no data unless a client asks for it. */
+  public boolean isWitness() {
+    return PeerId.isWitness(self.id());
   }
 
   /** The groups and nodes, as far as this node knows them. */

@@ -139,13 +139,14 @@ public final class NodeCore {
   public Running start(Consumer<Optional<Overview>> onPlan) {
     storedReplicas().forEach(replica -> requireCode(replica.groupId()));
     node.spawn(pulses.exchange(settings.raft()), Pulses.NAME);
-    ActorRef<GroupManager.Command> manager = startManager();
+    GroupManager.Settings own = managerSettings();
+    ActorRef<GroupManager.Command> manager = startManager(own);
     startPlanning(onPlan);
     add(new WantedGroups(node, services.wantedGroups())).start();
     ClusterAdmin admin = new RegistryAdmin(node.system(), node.directory(), node.actors(), node.groups(), node.self().id(),
         manager, reachability, node.clock());
     PlacementAdmin placement = new PlacementAdmin(node.groups(), node.planner(), services.chunkMeter(), node.time());
-    return new Running(manager, admin, placement, startUpgrader());
+    return new Running(manager, admin, placement, startUpgrader(own.foundsWithWitness()));
   }
 
   private List<StoredNode.Replica> storedReplicas() {
@@ -157,19 +158,27 @@ public final class NodeCore {
     }
   }
 
+  /** A witness runs no state machine, so it can be a member of any group. */
+  private boolean lacksCode(String groupId) {
+    return !node.isWitness() && services.lacksCode(groupId);
+  }
+
   /** Otherwise a rolling restart with the wrong program would seem to work, and take the group's replicas one by one. */
   private void requireCode(String groupId) {
-    if (services.lacksCode(groupId)) {
+    if (lacksCode(groupId)) {
       throw new IllegalStateException("%s has a replica of %s, but lacks the state machine %s; start the program that has it"
           .formatted(settings.self().id(), groupId, GroupKinds.of(groupId)));
     }
   }
 
-  private ActorRef<GroupManager.Command> startManager() {
+  private GroupManager.Settings managerSettings() {
     RandomGenerator random = node.newRandom();
     String newFolderId = new UUID(random.nextLong(), random.nextLong()).toString();
-    GroupManager.Settings own = new GroupManager.Settings(settings.self(), settings.http(), settings.zone(), settings.founding(),
+    return new GroupManager.Settings(settings.self(), settings.http(), settings.zone(), settings.founding(),
         REGISTRY_RETRY_INTERVAL, newFolderId);
+  }
+
+  private ActorRef<GroupManager.Command> startManager(GroupManager.Settings own) {
     return node.spawnBlocking(GroupManager.create(own, node.directory(), platform.actors(), node.groups(), platform.nodeRecord(),
         gate, new Replicas(), platform.host()), GroupManager.NAME);
   }
@@ -184,7 +193,7 @@ public final class NodeCore {
 
     @Override
     public boolean lacksCode(String groupId) {
-      return services.lacksCode(groupId);
+      return NodeCore.this.lacksCode(groupId);
     }
   }
 
@@ -205,10 +214,10 @@ public final class NodeCore {
     return maySpill ? platform.recordRoomBytes().orElse(budget.freeStateBytes()) : budget.freeStateBytes();
   }
 
-  private UpgradeAdmin startUpgrader() {
+  private UpgradeAdmin startUpgrader(boolean foundsWithWitness) {
     Upgrades upgrades = new Upgrades(node.system(), node.directory(), node.actors(), node.groups());
-    node.spawnBlocking(Upgrader.create(
-        new Upgrader.Setup(node.self(), settings.version(), gate, node.directory(), node.actors(), upgrades)), Upgrader.NAME);
+    node.spawnBlocking(Upgrader.create(new Upgrader.Setup(node.self(), settings.version(), gate, node.directory(), node.actors(),
+        upgrades, foundsWithWitness)), Upgrader.NAME);
     return upgrades;
   }
 

@@ -3,6 +3,7 @@ package io.flotilla.cluster.registry;
 import io.flotilla.cluster.registry.RegistryReply.Reason;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.codec.RecordCodec;
+import io.flotilla.raft.PeerId;
 import io.flotilla.raft.machine.RecordStateMachine.Outcome;
 import java.time.Duration;
 import java.util.Collection;
@@ -37,6 +38,9 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
   /** The rule of {@link #isValidId}, for error messages. */
   public static final String ID_RULE = "1 to 32 lower-case letters, digits and hyphens, not a hyphen first";
 
+  /** The rule of {@link #isValidNodeId}, for error messages. */
+  public static final String NODE_ID_RULE = ID_RULE + ", and then " + PeerId.WITNESS_SUFFIX + " for a witness";
+
   /** The most groups in addition to {@code meta}. The registry travels in one message, so it must stay small. */
   public static final int MAX_GROUPS = 512;
 
@@ -49,9 +53,14 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
     removedGroups = Collections.unmodifiableSortedMap(new TreeMap<>(removedGroups));
   }
 
-  /** Whether an operator may give a node or a group this id. The groups of services have others: see {@link GroupKinds}. */
+  /** Whether an operator may give a data node or a group this id. The groups of services have others: see {@link GroupKinds}. */
   public static boolean isValidId(String id) {
     return ID.matcher(id).matches();
+  }
+
+  /** Whether a data node or a witness may have this id. */
+  public static boolean isValidNodeId(String id) {
+    return isValidId(PeerId.isWitness(id) ? id.substring(0, id.length() - PeerId.WITNESS_SUFFIX.length()) : id);
   }
 
   /** The nodes that were not removed, ordered by id. */
@@ -74,8 +83,19 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
   }
 
   public Outcome<Registry, RegistryReply> apply(RegistryCommand command) {
-    Optional<String> invalid = idsIn(command).filter(id -> !isValidId(id) && !namesServiceGroup(command, id)).findFirst();
+    Optional<String> invalid = idsIn(command).filter(id -> !isValidIn(command, id) && !namesServiceGroup(command, id)).findFirst();
     return invalid.isPresent() ? refused(Reason.INVALID, "an id must be %s, not '%s'", ID_RULE, invalid.get()) : applyValid(command);
+  }
+
+  /** A new group must not get the id of a witness. */
+  private static boolean isValidIn(RegistryCommand command, String id) {
+    boolean namesNewGroup = (command instanceof RegistryCommand.AddGroup add && add.id().equals(id))
+        || (command instanceof RegistryCommand.Found found && found.votersByGroup().containsKey(id));
+    return namesNewGroup ? isValidId(id) : isValidNodeId(id);
+  }
+
+  static boolean namesWitness(RegistryCommand command) {
+    return idsIn(command).anyMatch(PeerId::isWitness);
   }
 
   /** Only the id of an existing group counts. So a command from before the groups of services is refused as it was then. */

@@ -8,6 +8,9 @@ import java.nio.ByteBuffer;
 
 /** The registry as a replicated state machine, for the group {@code meta}. */
 public final class RegistryStateMachine extends RecordStateMachine<Registry, RegistryCommand, RegistryReply> {
+  public static final String WITNESS_NEEDS_UPGRADE =
+      "a witness needs level 2, but the cluster is at level 1; run: flotilla upgrade finish";
+
   /** Approximate memory of one node or group. */
   private static final long ENTRY_BYTES = 1024;
 
@@ -22,6 +25,9 @@ public final class RegistryStateMachine extends RecordStateMachine<Registry, Reg
     }
     if (command instanceof RegistryCommand.JoinNode(var node, var highestLevel) && highestLevel < level()) {
       return tooOld(registry, node.id(), highestLevel);
+    }
+    if (level() == Level.FIRST && Registry.namesWitness(command)) { // A program of level 1 refuses such an id too.
+      return registry.refused(Reason.INVALID, "%s", WITNESS_NEEDS_UPGRADE);
     }
     return registry.apply(command);
   }

@@ -53,8 +53,10 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
    * The upgrader's collaborators.
    *
    * @param version the program's version, for operators
+   * @param foundsWithWitness whether {@code meta} must be raised before the cluster can be founded
    */
-  public record Setup(Contact self, String version, NodeGate gate, ClusterDirectory directory, NodeActors actors, Upgrades upgrades) {}
+  public record Setup(Contact self, String version, NodeGate gate, ClusterDirectory directory, NodeActors actors, Upgrades upgrades,
+      boolean foundsWithWitness) {}
 
   /** The actor's name under the user guardian. */
   public static final String NAME = "upgrader";
@@ -146,6 +148,9 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
   private CompletionStage<Optional<Registry>> raise(Registry before, boolean isNew) {
     Upgrades upgrades = setup.upgrades();
     return upgrades.readRegistry().thenCompose(read -> {
+      if (read.isEmpty() && setup.foundsWithWitness()) {
+        return upgrades.raiseBeforeFounding().thenApply(_ -> read);
+      }
       List<String> added = read.stream().flatMap(registry -> registry.groups().values().stream())
           .filter(group -> !isIn(before, group)).map(GroupEntry::id).toList();
       CompletionStage<AdminReply> outcome = isNew && added.contains(Registry.META) ? upgrades.finish() : upgrades.catchUp(added);

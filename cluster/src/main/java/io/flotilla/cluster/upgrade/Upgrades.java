@@ -64,6 +64,12 @@ public final class Upgrades implements UpgradeAdmin {
         level >= Level.HIGHEST ? raiseGroups(registry.groups().keySet(), level) : checkNodes(registry, attempt)));
   }
 
+  /** Raises {@code meta} while its registry has no groups. The founders must raise their own folders. */
+  CompletionStage<AdminReply> raiseBeforeFounding() {
+    return RegistryChanges.with(meta.read(ASK_LIMIT),
+        registry -> registry.groups().isEmpty() ? checkNodes(registry, 1) : new AdminReply.Done().now());
+  }
+
   private CompletionStage<AdminReply> checkNodes(Registry registry, int attempt) {
     return versions(registry).thenCompose(nodes -> UpgradeStatus.obstacle(nodes)
         .map(obstacle -> new AdminReply.Conflict(obstacle).now()).orElseGet(() -> raiseFolders(registry, attempt)));

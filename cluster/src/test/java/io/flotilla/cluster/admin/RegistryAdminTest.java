@@ -129,7 +129,7 @@ class RegistryAdminTest {
   }
 
   private static ClusterAdmin.ReplicaView leaderWith(Optional<Long> memoryBytes, Optional<Long> diskBytes) {
-    return new ClusterAdmin.ReplicaView("n1", "leader", 3, 7, 7, 8, 5, memoryBytes, diskBytes);
+    return new ClusterAdmin.ReplicaView("n1", "leader", 3, 7, 7, 8, 5, memoryBytes, diskBytes, Optional.empty());
   }
 
   @Test

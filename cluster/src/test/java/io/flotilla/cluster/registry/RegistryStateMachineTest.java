@@ -6,6 +6,9 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -63,6 +66,22 @@ class RegistryStateMachineTest {
     command[command.length - 3] = Byte.MAX_VALUE; // the length of the text
     assertThat(RegistryReply.CODEC.decode(machine.apply(1, 0, command))).isInstanceOfSatisfying(RegistryReply.Refused.class, refused ->
         assertThat(refused.detail()).contains("malformed command", "more are missing"));
+  }
+
+  @Test
+  void onlyANodeCanBeAWitnessAndOnlyFromLevelTwoOn() throws IOException {
+    SortedSet<String> voters = new TreeSet<>(List.of("n1", "n2", "n3.witness"));
+    RegistryCommand found = new RegistryCommand.Found(new TreeMap<>(Map.of("meta", voters)), new TreeMap<>());
+    assertThat(replyTo(found)).asString().contains("needs level 2");
+    assertThat(replyTo(RegistryFixture.register("n3.witness", "folder"))).asString().contains("needs level 2");
+
+    machine.useLevel(2);
+    assertThat(replyTo(found)).isEqualTo(new RegistryReply.Accepted(1));
+    assertThat(replyTo(new RegistryCommand.AddGroup("g2.witness", voters, "request", false))).asString().contains("an id must be");
+  }
+
+  private RegistryReply replyTo(RegistryCommand command) throws IOException {
+    return RegistryReply.CODEC.decode(machine.apply(1, 0, RegistryCommand.CODEC.encode(command)));
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.files.table.Announcement;
 import io.flotilla.files.table.Chunk;
 import io.flotilla.files.table.ChunkPort;
+import io.flotilla.raft.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -21,7 +22,7 @@ import java.util.function.Predicate;
  * The nodes that have announced a chunk port, and the rule that places chunks on them. As in Ceph's CRUSH, every node computes the
  * same places from a chunk's seed, and a new node takes over only its own share. Pure.
  *
- * @param clusterSize counts the nodes without files too
+ * @param clusterSize counts the nodes without files too, but no witness
  * @param isBalancing whether chunks move only because other nodes are wanted
  */
 public record Roster(SortedMap<String, Site> sites, int chainSize, int clusterSize, boolean isBalancing) {
@@ -67,7 +68,8 @@ public record Roster(SortedMap<String, Site> sites, int chainSize, int clusterSi
         sites.put(entry.id(), new Site(announcement, entry.zone(), entry.state()));
       }
     }
-    return new Roster(sites, settings.replicationFactor(), registry.currentNodes().size(), registry.balancing().orElse(settings.balance()));
+    int dataNodes = (int) registry.currentNodes().stream().filter(node -> !PeerId.isWitness(node.id())).count();
+    return new Roster(sites, settings.replicationFactor(), dataNodes, registry.balancing().orElse(settings.balance()));
   }
 
   public Optional<ChunkPort> portOf(String node) {

@@ -111,7 +111,7 @@ public final class ClusterRoutes {
   private CompletionStage<HttpResponse> transferLeadership(Call call) {
     String groupId = call.groupId();
     return bodies.readObject(call, List.of("node"), body -> {
-      String node = id(body, "node", body.string("node"));
+      String node = nodeId(body, "node", body.string("node"));
       return admin.transferLeadership(groupId, node).thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Led(groupId, node))));
     });
   }
@@ -131,7 +131,7 @@ public final class ClusterRoutes {
 
   private CompletionStage<HttpResponse> repair(Call call) {
     call.query();
-    String node = call.id("node");
+    String node = call.nodeId();
     return admin.repairNode(node).thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Repaired(node, true))));
   }
 
@@ -142,10 +142,17 @@ public final class ClusterRoutes {
     return id;
   }
 
+  private static String nodeId(JsonFields body, String name, String id) {
+    if (!Registry.isValidNodeId(id)) {
+      throw body.refused(name, "must be %s, not '%s'".formatted(Registry.NODE_ID_RULE, id));
+    }
+    return id;
+  }
+
   private static NavigableSet<String> nodes(JsonFields body, String name, boolean required) {
     List<String> listed = body.strings(name, required);
     NavigableSet<String> nodes = new TreeSet<>();
-    listed.forEach(node -> nodes.add(id(body, name, node)));
+    listed.forEach(node -> nodes.add(nodeId(body, name, node)));
     if (required && nodes.isEmpty()) {
       throw body.refused(name, "empty, must contain at least one node");
     }

@@ -8,11 +8,13 @@ import io.flotilla.http.Problem;
 import io.flotilla.http.Route;
 import io.flotilla.metrics.GaugeRefresh;
 import io.flotilla.metrics.ReplicaGauges;
+import io.flotilla.raft.PeerId;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -65,7 +67,8 @@ public final class OperationsRoutes {
     call.query();
     return admin.localReplicas().exceptionally(_ -> Collections.emptySortedMap()).thenCompose(replicas -> {
       gauges.show(replicas);
-      return refresh.refresh(replicas.keySet());
+      boolean isWitness = replicas.values().stream().map(ClusterAdmin.ReplicaView::node).anyMatch(PeerId::isWitness);
+      return refresh.refresh(isWitness ? Set.of() : replicas.keySet()); // A witness has no state to measure.
     }).thenApplyAsync(_ -> HttpResponse.create().withEntity(HttpEntities.create(PROMETHEUS_TEXT, registry.scrape().getBytes(StandardCharsets.UTF_8))));
   }
 

@@ -1,5 +1,6 @@
 package io.flotilla.http.cluster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.admin.RegistryChanges;
@@ -18,6 +19,7 @@ import io.flotilla.http.Durations;
 import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
 import io.flotilla.http.Route;
+import io.flotilla.raft.PeerId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +40,7 @@ public final class PlacementRoutes {
 
   private record NodeJson(String id, String zone, String state, int replicas, long leaders, Optional<Long> freeBytes, List<String> waiting,
       Optional<Samples.Heap> heap, Optional<Samples.Disk> disk, boolean expendable, List<String> neededBy, boolean reachable,
-      Optional<Long> chunks) {}
+      Optional<Long> chunks, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean witness) {}
 
   private record BalanceJson(boolean enabled, List<StepJson> planned, List<StepJson> waiting) {}
 
@@ -85,7 +87,7 @@ public final class PlacementRoutes {
 
   private CompletionStage<HttpResponse> node(Call call) {
     call.query();
-    return node(call.id("node"));
+    return node(call.nodeId());
   }
 
   private CompletionStage<HttpResponse> node(String id) {
@@ -94,7 +96,7 @@ public final class PlacementRoutes {
   }
 
   private CompletionStage<HttpResponse> drain(Call call) {
-    String id = call.id("node");
+    String id = call.nodeId();
     Duration wait = call.query("wait").string("wait").map(text -> Durations.parse("query parameter wait", text, Duration.ZERO, RegistryChanges.WAIT))
         .orElse(RegistryChanges.WAIT);
     return AdminAnswers.after(admin.drain(id, wait), () -> node(id));
@@ -102,19 +104,19 @@ public final class PlacementRoutes {
 
   private CompletionStage<HttpResponse> resume(Call call) {
     call.query();
-    String id = call.id("node");
+    String id = call.nodeId();
     return AdminAnswers.after(admin.resume(id), () -> node(id));
   }
 
   private CompletionStage<HttpResponse> pause(Call call) {
-    String id = call.id("node");
+    String id = call.nodeId();
     return bodies.readObject(call, List.of("for"), body ->
         AdminAnswers.after(admin.pause(id, Durations.parse(body.pointer("for"), body.string("for"), Duration.ofSeconds(1), MAX_PAUSE)), () -> node(id)));
   }
 
   private CompletionStage<HttpResponse> remove(Call call) {
     call.query();
-    String id = call.id("node");
+    String id = call.nodeId();
     return admin.remove(id).thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Removed(id, true))));
   }
 
@@ -159,7 +161,7 @@ public final class PlacementRoutes {
         overview.plan().steps().stream().filter(step -> step.nodes().contains(id))
             .flatMap(step -> step.waitingFor().map(reason -> "%s (%s)".formatted(step.change(), reason)).stream()).toList(),
         latest.map(Samples.Sample::heap), latest.map(Samples.Sample::disk), neededBy.isEmpty(), neededBy, isReachable,
-        chunks.chunksOn(id));
+        chunks.chunksOn(id), PeerId.isWitness(id));
   }
 
   private static List<StepJson> stepsOf(Overview overview, boolean waiting) {

@@ -42,7 +42,7 @@ final class BlockingCalls<T> {
   /** A call that is late gets 503, but counts until it ends. */
   CompletionStage<HttpResponse> answer(Duration limit, Function<T, Object> call) {
     T target = part.orElseThrow(() -> Problem.of(Problem.Kind.NOT_FOUND, "the file store is off on this node; set "
-        + "flotilla.files.enabled = on, or start a local cluster with 'flotilla up --files'").refused());
+        + "flotilla.files.enabled = on, or start a local cluster with 'flotilla up --files'. A witness never has it").refused());
     if (!permits.tryAcquire()) {
       throw Problem.unavailable("overloaded: %d such requests are in progress".formatted(MAX_CALLS), 1).refused();
     }

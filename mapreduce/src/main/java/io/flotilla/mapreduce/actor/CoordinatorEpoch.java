@@ -13,6 +13,7 @@ import io.flotilla.mapreduce.scheduler.SchedulerInput;
 import io.flotilla.mapreduce.scheduler.SchedulerState;
 import io.flotilla.mapreduce.scheduler.SchedulerStep;
 import io.flotilla.mapreduce.scheduler.Stage;
+import io.flotilla.raft.PeerId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,7 +58,8 @@ final class CoordinatorEpoch {
     this.setup = setup;
     this.propose = propose;
     this.background = background;
-    this.state = SchedulerState.begin(setup.node(), now(), setup.nodes().get(), jobs);
+    List<String> workers = setup.nodes().get().stream().filter(node -> !PeerId.isWitness(node)).toList();
+    this.state = SchedulerState.begin(setup.node(), now(), workers, jobs);
   }
 
   long number() {
