@@ -53,7 +53,9 @@ public final class Rescue {
     report = new Report(salvage, folders.damage(), ClusterCheck.unproven(folders.nodes(), salvage.meta()));
     if (salvage.groups().isEmpty() && salvage.meta().isEmpty()) {
       report.damage().forEach(progress);
-      throw new IOException("These folders have no replica that can be read, so there is nothing to salvage");
+      boolean hasWitness = folders.replicas().stream().anyMatch(replica -> replica.peer().isWitness());
+      throw new IOException("These folders have no replica that can be read, so there is nothing to salvage"
+          + (hasWitness ? ". A witness stores no keys; name the folder of a data node too" : ""));
     }
   }
 

@@ -9,10 +9,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The replica of a group with the most up-to-date log (Raft §5.4.1). A replica that was removed or replaced takes part
- * too. Its log is one of the same group, and may be the only one that is left.
+ * too. Its log is one of the same group, and may be the only one that is left. A witness only votes.
  *
  * @param hasMajority whether the replicas that are left would elect it. Then its log has every committed entry
  */
@@ -35,8 +36,10 @@ public record Election(Replica winner, long lastIndex, boolean hasMajority) {
    */
   static <T> Optional<T> replayBest(List<Replica> replicas, Replay<T> replay, Consumer<String> damage) {
     List<Candidate> left = candidates(replicas, damage);
+    List<Candidate> witnesses = left.stream().filter(candidate -> candidate.replica.peer().isWitness()).toList();
+    left.removeAll(witnesses);
     for (; !left.isEmpty(); left.removeFirst()) {
-      Election election = among(left);
+      Election election = among(left, witnesses);
       if (election.lastIndex == 0 && !election.hasMajority) {
         break; // A new replica has received nothing yet. Its first state would pass for a group without keys.
       }
@@ -64,9 +67,12 @@ public record Election(Replica winner, long lastIndex, boolean hasMajority) {
   }
 
   /** The latest membership in the winner's log decides (§6). It tells a replica from a former one on the same node. */
-  private static Election among(List<Candidate> candidates) {
+  private static Election among(List<Candidate> candidates, List<Candidate> witnesses) {
     Candidate best = candidates.getFirst();
-    List<PeerId> voters = candidates.stream().map(Candidate::replica).filter(Replica::isIntact).map(Replica::peer).toList();
+    // A witness with a newer log shows that a lost leader went on alone.
+    Stream<Candidate> agreeing = witnesses.stream().filter(witness -> UP_TO_DATE.compare(witness, best) <= 0);
+    List<PeerId> voters = Stream.concat(candidates.stream(), agreeing)
+        .map(Candidate::replica).filter(Replica::isIntact).map(Replica::peer).toList();
     return new Election(best.replica, best.log.lastIndex(), Quorum.has(best.log.membership(), voters::contains));
   }
 

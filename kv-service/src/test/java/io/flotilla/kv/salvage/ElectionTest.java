@@ -50,6 +50,20 @@ class ElectionTest {
     assertThat(salvage.groups().stream().anyMatch(group -> group.election().hasMajority())).isEqualTo(hasMajority);
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, true", "2, true", "3, false"})
+  void aWitnessNeverWinsAndVotesOnlyForALogThatIsAsNewAsItsOwn(int witnessed, boolean hasMajority) throws IOException {
+    RaftLogEvent founded =
+        new RaftLogEvent.Bootstrapped(Membership.ofVoters(Stream.of("n1", "n2", "n3.witness").map(PeerId::of).toList()));
+    Replica witness = replica("n3.witness", founded, appended(0, IntStream.rangeClosed(1, witnessed)
+        .mapToObj(index -> new LogEntry.Command(index, 1, 0, new byte[0])).toArray(LogEntry[]::new)));
+    Salvage salvage = Groups.salvage(Stream.of(witness, replica("n2", founded, appended(0, append(1, 1, "a"), append(2, 1, "b")))));
+
+    assertThat(Groups.valuesOf(salvage)).containsEntry("key", "ab");
+    assertThat(salvage.groups().getFirst().election().hasMajority()).isEqualTo(hasMajority);
+    assertThat(Groups.salvage(Stream.of(witness)).groups()).isEmpty();
+  }
+
   @Test
   void theLatestMembershipDecidesAboutTheMajority() {
     Membership joint = new Membership(new TreeSet<>(List.of(PeerId.of("n4"))), THREE.voters(), new TreeSet<>());
