@@ -2,7 +2,9 @@ package io.flotilla.cli.common;
 
 import static io.flotilla.cli.common.Json.JSON;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import io.flotilla.raft.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +25,7 @@ import java.util.TreeMap;
  * @param groups number of groups for keys when the cluster was created
  * @param formed whether the cluster was ever ready. After that, a founder with an empty data folder has lost its data
  * @param heap heap size of each node's JVM, such as {@code 512m}
- * @param zones the nodes get these zones in turn
+ * @param zones the nodes get these zones in turn. With a witness, the last one is only for the witness
  * @param settings configuration keys, each with the value that was given last
  * @param nodes all nodes ever started here
  */
@@ -32,10 +34,16 @@ public record ClusterPlan(List<String> founders, int groups, boolean formed, Str
   public static final String DEFAULT_HEAP = "512m";
 
   /** n10 comes after n9. */
-  public static final Comparator<String> BY_NUMBER = Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+  public static final Comparator<String> BY_NUMBER = Comparator
+      .<String>comparingInt(id -> id.replace(PeerId.WITNESS_SUFFIX, "").length()).thenComparing(Comparator.naturalOrder());
 
   /** One node's ports on this machine. */
   public record Node(String id, int httpPort, int remotingPort) {
+    @JsonIgnore
+    public boolean isWitness() {
+      return PeerId.isWitness(id);
+    }
+
     public String url() {
       return "http://%s:%d".formatted(NodeConfig.HOST, httpPort);
     }
@@ -80,12 +88,28 @@ public record ClusterPlan(List<String> founders, int groups, boolean formed, Str
     return nodes.stream().filter(node -> !ids.contains(node.id())).toList();
   }
 
+  public List<Node> dataNodesWithout(Set<String> ids) {
+    return nodesWithout(ids).stream().filter(node -> !node.isWitness()).toList();
+  }
+
+  public Optional<Node> witnessWithout(Set<String> ids) {
+    return nodesWithout(ids).stream().filter(Node::isWitness).findFirst();
+  }
+
   public Optional<Node> find(String id) {
     return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
   }
 
   public String zoneOf(Node node) {
-    return zones.isEmpty() ? "" : zones.get(nodes.indexOf(node) % zones.size());
+    if (zones.isEmpty()) {
+      return "";
+    }
+    int forData = zones.size() > 2 && nodes.stream().anyMatch(Node::isWitness) ? zones.size() - 1 : zones.size();
+    return node.isWitness() ? zones.getLast() : zones.get(dataNodesWithout(Set.of()).indexOf(node) % forData);
+  }
+
+  public ClusterPlan withFounders(List<String> ids) {
+    return new ClusterPlan(ids, groups, formed, heap, zones, settings, nodes);
   }
 
   public ClusterPlan with(Node node) {

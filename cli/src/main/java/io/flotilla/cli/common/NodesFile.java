@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.flotilla.raft.PeerId;
 import io.flotilla.zookeeper.ZooKeeperSettings;
 import java.io.IOException;
 import java.net.URI;
@@ -87,13 +88,14 @@ public final class NodesFile {
     Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** The URLs of the running nodes. */
+  /** The URLs of the running nodes. A witness is left out if there are others, so that no value passes through it. */
   public static List<URI> endpoints(Path folder) throws IOException {
     List<Entry> nodes = read(folder);
     if (nodes.isEmpty()) {
       throw new CommandFailedException("no cluster is running in %s (there is no %s): start one with 'up', or use --endpoint"
           .formatted(folder, folder.resolve(NAME)));
     }
-    return nodes.stream().map(node -> URI.create(node.http())).toList();
+    List<Entry> withData = nodes.stream().filter(node -> !PeerId.isWitness(node.id())).toList();
+    return (withData.isEmpty() ? nodes : withData).stream().map(node -> URI.create(node.http())).toList();
   }
 }

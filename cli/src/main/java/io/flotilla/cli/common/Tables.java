@@ -52,14 +52,18 @@ public final class Tables {
   /** A table of the replicas in a response to {@code GET /v1/groups}. */
   public static Tables groups(JsonNode groups) {
     Tables table = new Tables("GROUP", "LEADER", "NODE", "ROLE", "TERM", "COMMIT", "APPLIED", "LAST", "SNAPSHOT", "PINNED",
-        "MEMORY", "DISK");
+        "MEMORY", "DISK", "FAILOVER");
     for (JsonNode group : groups.path("groups")) {
       for (JsonNode replica : group.path("replicas")) {
         table.row(group.path("id").asText(), group.path("leader").asText("-"), replica.path("node").asText(),
             replica.path("role").asText(), replica.path("term").asLong(), replica.path("commitIndex").asLong(),
             replica.path("lastApplied").asLong(), replica.path("lastIndex").asLong(), replica.path("snapshotIndex").asLong(),
-            group.path("pinned").asBoolean() ? "yes" : "-", size(replica.path("memoryBytes")), size(replica.path("diskBytes")));
+            group.path("pinned").asBoolean() ? "yes" : "-", size(replica.path("memoryBytes")), size(replica.path("diskBytes")),
+            group.path("failover").asText("-"));
       }
+    }
+    if (groups.findValue("failover") == null) { // Only a cluster with a witness has the last column.
+      table.rows.replaceAll(row -> row.subList(0, row.size() - 1));
     }
     return table;
   }

@@ -3,16 +3,14 @@ package io.flotilla.cli.local;
 import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.NodeConfig;
+import io.flotilla.codec.Level;
 import io.flotilla.node.NodeMain;
-import io.flotilla.persistence.DataDirectory;
 import io.flotilla.s3.S3Settings;
 import io.flotilla.settings.SettingsReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -62,13 +60,9 @@ final class FileOptions {
 
   /** At an earlier level, nodes with files would never become ready. A new cluster raises its level by itself. */
   static void requireLevel(Path folder, ClusterPlan plan) throws IOException {
-    NavigableSet<Integer> levels = new TreeSet<>();
-    for (ClusterPlan.Node node : plan.nodes()) {
-      DataDirectory.levelOf(folder.resolve(node.id())).ifPresent(levels::add);
-    }
-    if (plan.formed() && !levels.isEmpty() && levels.last() < NEEDED_LEVEL) {
+    if (FirstLevel.isKeptBy(folder, plan)) {
       throw new CommandFailedException(("Files need level %d, but the cluster in %s is at level %d. Nothing was changed. Start it "
-          + "without --files, and run 'upgrade finish'. Then run 'down' and 'up --files'.").formatted(NEEDED_LEVEL, folder, levels.last()));
+          + "without --files, and run 'upgrade finish'. Then run 'down' and 'up --files'.").formatted(NEEDED_LEVEL, folder, Level.FIRST));
     }
   }
 }

@@ -8,6 +8,7 @@ import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.LocalNode;
+import io.flotilla.raft.PeerId;
 import io.flotilla.terminal.Pause;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -46,7 +47,8 @@ final class FileStoreStart {
     this.folder = folder;
     this.file = KeyFile.in(folder);
     this.serving = running.stream().filter(node -> !node.entry().s3().isEmpty()).sorted(Comparator.comparing(LocalNode::id)).toList();
-    this.others = running.stream().filter(node -> !serving.contains(node)).map(LocalNode::id).sorted().toList();
+    this.others = running.stream().filter(node -> !serving.contains(node)).map(LocalNode::id)
+        .filter(id -> !PeerId.isWitness(id)).sorted().toList();
     this.tell = tell;
   }
 

@@ -5,6 +5,7 @@ import io.flotilla.cli.common.LocalNode;
 import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.cli.common.NodesFile;
 import io.flotilla.os.PrivateFolders;
+import io.flotilla.raft.PeerId;
 import io.flotilla.terminal.Pause;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The nodes of one data folder on this machine: finds the running ones and stops them. */
 public final class LocalCluster {
@@ -60,8 +63,9 @@ public final class LocalCluster {
   /** Refuses a folder without a cluster if a new one would overwrite files in it that {@code up} has not written. */
   void refuseForeignFiles() throws IOException {
     List<Path> endangered = new ArrayList<>(List.of(folder.resolve(NodesFile.NAME)));
-    for (int number = 1; number <= UpCommand.MAX_NODES; number++) {
-      String id = "n" + number;
+    List<String> possibleIds = IntStream.rangeClosed(1, UpCommand.MAX_NODES).boxed()
+        .flatMap(number -> Stream.of("n" + number, "n" + (number + 1) + PeerId.WITNESS_SUFFIX)).toList();
+    for (String id : possibleIds) {
       if (!NodeConfig.isOurs(NodeConfig.fileOf(folder, id))) {
         endangered.addAll(List.of(NodeConfig.fileOf(folder, id), LocalNode.logFile(folder, id), LocalNode.outputFile(folder, id)));
       }

@@ -12,6 +12,7 @@ import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.LocalNode;
 import io.flotilla.cli.common.NodesFile;
 import io.flotilla.cli.common.Tables;
+import io.flotilla.raft.PeerId;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -133,6 +134,9 @@ public final class StatusCommand implements Callable<Integer> {
     ArrayNode nodes = all.putArray("nodes");
     for (Row row : rows) {
       ObjectNode entry = nodes.addObject().put("id", row.id).put("http", row.url).put("running", row.isRunning);
+      if (PeerId.isWitness(row.id)) {
+        entry.put("witness", true);
+      }
       row.pid.ifPresent(pid -> entry.put("pid", pid));
       row.s3.ifPresent(url -> entry.put("s3", url));
     }

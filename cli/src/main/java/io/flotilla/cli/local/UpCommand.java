@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,8 +63,13 @@ public final class UpCommand implements Callable<Integer> {
   private CommandSpec spec;
 
   @Option(names = "--nodes", paramLabel = "N",
-      description = "1 to " + MAX_NODES + " nodes (default: as many as DIR has, otherwise " + ClusterPlanner.DEFAULT_NODES + ")")
+      description = "1 to " + MAX_NODES + " data nodes (default: as many as DIR has, otherwise " + ClusterPlanner.DEFAULT_NODES
+          + ", or " + ClusterPlanner.DEFAULT_NODES_WITH_WITNESS + " with --witness)")
   private Integer nodes;
+
+  @Option(names = "--witness", description = "also run a witness, now and at each later start: a node that votes, but stores no data. "
+      + "It gets the last of three --zones")
+  private boolean witness;
 
   @Option(names = "--data", defaultValue = ".flotilla", paramLabel = "DIR", description = "data folder (default: ${DEFAULT-VALUE})")
   private Path data;
@@ -182,6 +188,7 @@ public final class UpCommand implements Callable<Integer> {
     running.forEach(node -> say("%s is already running (pid %d, %s)".formatted(node.id(), node.entry().pid(), node.entry().http())));
     SortedSet<String> removed = RemovedNodes.read(cluster.folder());
     ClusterPlan plan = planner().plan(cluster.folder(), running, removed).with(Optional.ofNullable(heap), zones, settings);
+    WitnessRules.check(cluster.folder(), before, plan, removed);
     checkSettings(cluster.folder(), plan);
     refuseTlsForSome(before, plan, running);
     if (settings.containsKey(ZooKeeperSettings.PORT)) {
@@ -199,13 +206,14 @@ public final class UpCommand implements Callable<Integer> {
     if (!running.isEmpty() && (heap != null || httpPort != null || !zones.isEmpty() || !settings.isEmpty())) {
       say("Running nodes keep their ports. The new heap, zones and settings apply to them after a restart.");
     }
-    int size = plan.nodesWithout(removed).size();
+    int size = plan.dataNodesWithout(removed).size();
     if (nodes != null && nodes < size) {
       say("%s keeps its %d nodes; use 'nodes drain' to empty one.".formatted(cluster.folder(), size));
     }
     // A node without its folder has either lost its data or was removed. Only the cluster knows which.
-    List<String> inDoubt = !plan.formed() || (nodes != null && nodes == size) ? List.of()
-        : plan.nodesWithout(removed).stream().map(ClusterPlan.Node::id).filter(id -> !Files.exists(cluster.folder().resolve(id))).toList();
+    Predicate<ClusterPlan.Node> isAskedFor = node -> node.isWitness() ? witness : nodes != null && nodes == size;
+    List<String> inDoubt = !plan.formed() ? List.of() : plan.nodesWithout(removed).stream().filter(isAskedFor.negate())
+        .map(ClusterPlan.Node::id).filter(id -> !Files.exists(cluster.folder().resolve(id))).toList();
     List<LocalNode> all = new ClusterStart(cluster, plan, removed, onStarted, spec.commandLine().getErr()).run(running, inDoubt);
     plan.whenFormed().write(cluster.folder());
     requireAccessControl(cluster.folder(), plan, all);
@@ -240,7 +248,7 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   private ClusterPlanner planner() {
-    return new ClusterPlanner(Optional.ofNullable(nodes), Optional.ofNullable(httpPort), groups);
+    return new ClusterPlanner(Optional.ofNullable(nodes), Optional.ofNullable(httpPort), groups, witness);
   }
 
   /** Refuses settings that a node would refuse, before they are saved in the plan and before any node starts. */

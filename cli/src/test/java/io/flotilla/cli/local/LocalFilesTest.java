@@ -1,4 +1,5 @@
 package io.flotilla.cli.local;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -113,7 +114,7 @@ class LocalFilesTest {
     one.write(folder);
 
     List<LocalNode> running = List.of(new LocalNode(N1, ProcessHandle.current()));
-    assertThat(new ClusterPlanner(Optional.empty(), Optional.empty(), 1).plan(folder, running, new HashSet<>())).isEqualTo(one);
+    assertThat(new ClusterPlanner(Optional.empty(), Optional.empty(), 1, false).plan(folder, running, new HashSet<>())).isEqualTo(one);
   }
 
   @Test
