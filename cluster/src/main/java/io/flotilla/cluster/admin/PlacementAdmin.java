@@ -1,5 +1,7 @@
 package io.flotilla.cluster.admin;
 
+import static io.flotilla.cluster.planner.ChunkMeter.NO_CHUNKS;
+
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
@@ -14,13 +16,11 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Tells the planner what operators want, and shows what it does, from any node. Thread-safe. */
 public final class PlacementAdmin {
   private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
-  private static final ChunkMeter NO_CHUNKS = _ -> CompletableFuture.completedFuture(ChunkSurvey.NONE);
 
   private final RegistryChanges changes;
   private final PlannerClient planner;

@@ -5,10 +5,14 @@ import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.host.StoredNode;
 import io.flotilla.cluster.planner.PlannerClient;
+import io.flotilla.codec.MalformedException;
+import io.flotilla.persistence.FolderLevel;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftPeer;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -23,13 +27,16 @@ public final class NodeContext {
   private final ClusterDirectory directory;
   private final NodeActors actors;
   private final GroupClient groups;
+  private final FolderLevel folder;
 
-  NodeContext(Platform platform, Contact self, ClusterDirectory directory, NodeActors actors, GroupClient groups) {
+  NodeContext(Platform platform, Contact self, ClusterDirectory directory, NodeActors actors, GroupClient groups,
+      FolderLevel folder) {
     this.platform = platform;
     this.self = self;
     this.directory = directory;
     this.actors = actors;
     this.groups = groups;
+    this.folder = folder;
   }
 
   public Contact self() {
@@ -54,6 +61,30 @@ public final class NodeContext {
   /** Sends commands and queries to the leader of any group. */
   public GroupClient groups() {
     return groups;
+  }
+
+  /** The level of the data folder. It is raised only once all nodes run a program that knows the level. */
+  public int folderLevel() {
+    return folder.level();
+  }
+
+  /** Reads the id of the data folder from the disk. Empty while a new node starts. */
+  public Optional<String> folderId() {
+    return stored().map(StoredNode::folderId);
+  }
+
+  Optional<StoredNode> stored() {
+    Optional<byte[]> record = platform.nodeRecord().read();
+    try {
+      return record.isEmpty() ? Optional.empty() : Optional.of(StoredNode.decode(self.id(), record.get()));
+    } catch (MalformedException _) {
+      return Optional.empty(); // The manager reports the damage.
+    }
+  }
+
+  /** Whether the disk has room for more data. */
+  public boolean hasRoom() {
+    return platform.hasRoom();
   }
 
   public PlannerClient planner() {

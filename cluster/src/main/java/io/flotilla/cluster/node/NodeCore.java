@@ -28,7 +28,6 @@ import io.flotilla.cluster.upgrade.UpgradeAdmin;
 import io.flotilla.cluster.upgrade.Upgrader;
 import io.flotilla.cluster.upgrade.Upgrades;
 import io.flotilla.codec.Level;
-import io.flotilla.codec.MalformedException;
 import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.NodeBudget;
@@ -91,7 +90,7 @@ public final class NodeCore {
     ClusterDirectory directory = new ClusterDirectory(Views.configured(settings.contacts()));
     gate = platform.installGate(directory);
     NodeActors actors = actorsAt(gate::mayAsk);
-    node = new NodeContext(platform, settings.self(), directory, actors, startRouter(directory, actors));
+    node = new NodeContext(platform, settings.self(), directory, actors, startRouter(directory, actors), gate.folder());
     followViews();
     reachability = platform.watchNodes(node, gate);
     budget = new NodeBudget(settings.raft());
@@ -150,12 +149,7 @@ public final class NodeCore {
   }
 
   private List<StoredNode.Replica> storedReplicas() {
-    Optional<byte[]> record = platform.nodeRecord().read();
-    try {
-      return record.isEmpty() ? List.of() : StoredNode.decode(settings.self().id(), record.get()).replicas();
-    } catch (MalformedException _) {
-      return List.of(); // The manager reports the damage.
-    }
+    return node.stored().map(StoredNode::replicas).orElse(List.of());
   }
 
   /** A witness runs no state machine, so it can be a member of any group. */

@@ -1,6 +1,7 @@
 package io.flotilla.cluster.node;
 
 import io.flotilla.cluster.planner.ChunkMeter;
+import io.flotilla.cluster.planner.DrainCheck;
 import io.flotilla.cluster.planner.ShardMeter;
 import io.flotilla.raft.machine.StateMachine;
 import java.util.Collections;
@@ -50,6 +51,11 @@ public interface Service {
 
   /** Counts the chunks that a drain must wait for. Only the file store has a meter, even while it is off. */
   default Optional<ChunkMeter> chunkMeter() {
+    return Optional.empty();
+  }
+
+  /** Lets a drain wait for other data that the service keeps outside its groups. */
+  default Optional<DrainCheck> drainCheck() {
     return Optional.empty();
   }
 

@@ -2,6 +2,7 @@ package io.flotilla.cluster.node;
 
 import io.flotilla.cluster.Background;
 import io.flotilla.cluster.planner.ChunkMeter;
+import io.flotilla.cluster.planner.DrainCheck;
 import io.flotilla.cluster.planner.ShardMeter;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.registry.Registry;
@@ -79,7 +80,11 @@ final class ServiceList {
   }
 
   Optional<ChunkMeter> chunkMeter() {
-    return services.stream().flatMap(service -> service.chunkMeter().stream()).findFirst();
+    Optional<ChunkMeter> meter = services.stream().flatMap(service -> service.chunkMeter().stream()).findFirst();
+    for (DrainCheck check : services.stream().flatMap(service -> service.drainCheck().stream()).toList()) {
+      meter = Optional.of(check.addTo(meter.orElse(ChunkMeter.NO_CHUNKS)));
+    }
+    return meter;
   }
 
   List<String> whyNotReady() {

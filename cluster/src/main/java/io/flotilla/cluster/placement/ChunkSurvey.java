@@ -1,5 +1,6 @@
 package io.flotilla.cluster.placement;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,8 +11,9 @@ import java.util.Optional;
  * @param isKnown false if the file store has not answered. Then no node counts as empty
  * @param copies the length of a full chain
  * @param nodes those that take part in the file store
+ * @param otherRemainders by node, what else than replicas and chunks its drain waits for
  */
-public record ChunkSurvey(boolean isKnown, int copies, Map<String, Share> nodes) {
+public record ChunkSurvey(boolean isKnown, int copies, Map<String, Share> nodes, Map<String, String> otherRemainders) {
   /** That of a cluster without files. */
   public static final ChunkSurvey NONE = new ChunkSurvey(true, 0, Map.of());
   public static final ChunkSurvey UNKNOWN = new ChunkSurvey(false, 0, Map.of());
@@ -21,18 +23,30 @@ public record ChunkSurvey(boolean isKnown, int copies, Map<String, Share> nodes)
 
   public ChunkSurvey {
     nodes = Map.copyOf(nodes);
+    otherRemainders = Map.copyOf(otherRemainders);
+  }
+
+  public ChunkSurvey(boolean isKnown, int copies, Map<String, Share> nodes) {
+    this(isKnown, copies, nodes, Map.of());
+  }
+
+  public ChunkSurvey withOtherRemainders(Map<String, String> more) {
+    Map<String, String> all = new HashMap<>(more);
+    all.putAll(otherRemainders);
+    return new ChunkSurvey(isKnown, copies, nodes, all);
   }
 
   public Optional<Long> chunksOn(String node) {
     return isKnown ? Optional.of(nodes.containsKey(node) ? nodes.get(node).chunks : 0) : Optional.empty();
   }
 
-  /** Why the node does not count as free of chunks. Empty if it does. */
+  /** Why the node does not count as drained, apart from its replicas. Empty if it does. */
   public Optional<String> remainderOn(String node) {
     if (!isKnown) {
       return Optional.of("the file store does not answer, so %s may still have chunks".formatted(node));
     }
-    return chunksOn(node).filter(chunks -> chunks > 0).map(chunks -> "%s has %s of files left".formatted(node, count(chunks, "chunk")));
+    return chunksOn(node).filter(chunks -> chunks > 0).map(chunks -> "%s has %s of files left".formatted(node, count(chunks, "chunk")))
+        .or(() -> Optional.ofNullable(otherRemainders.get(node)));
   }
 
   private static String count(long number, String noun) {

@@ -2,11 +2,14 @@ package io.flotilla.cluster.planner;
 
 import io.flotilla.cluster.placement.ChunkSurvey;
 import io.flotilla.cluster.registry.Registry;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Asks the file store which nodes have chunks. It also works on a node whose own files are off. Thread-safe. */
 @FunctionalInterface
 public interface ChunkMeter {
+  ChunkMeter NO_CHUNKS = _ -> CompletableFuture.completedFuture(ChunkSurvey.NONE);
+
   /** Completes within seconds, and at once if the registry has no group for files. */
   CompletionStage<ChunkSurvey> measure(Registry registry);
 

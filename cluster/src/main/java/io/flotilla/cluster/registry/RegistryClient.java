@@ -26,6 +26,11 @@ public final class RegistryClient {
     return send(Kind.QUERY, ANY_REGISTRY, limit).thenApply(reply -> result(reply, Registry.CODEC));
   }
 
+  /** Reads the registry of any replica, which may be outdated. Empty if none replied in time. */
+  public CompletionStage<Optional<Registry>> readStale(Duration limit) {
+    return send(Kind.STALE_QUERY, ANY_REGISTRY, limit).thenApply(reply -> result(reply, Registry.CODEC));
+  }
+
   /** Waits for a registry with a higher number than this one. Empty if there is none within the limit, or no leader replied. */
   public CompletionStage<Optional<Registry>> readNewerThan(long number, Duration limit) {
     return send(Kind.LONG_QUERY, RegistryStateMachine.newerThan(number), limit).thenApply(reply -> result(reply, Registry.CODEC));

@@ -1,0 +1,109 @@
+package io.flotilla.cluster.register;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.client.GroupReply;
+import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.cluster.client.LevelClient;
+import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.registry.RegistryClient;
+import io.flotilla.codec.Level;
+import io.flotilla.codec.MalformedException;
+import io.flotilla.raft.PeerId;
+import io.flotilla.raft.machine.SectionedStateMachine;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+
+/** Reads and advances the epoch in {@code meta}. A result is empty if that group has not answered. Thread-safe. */
+final class EpochClient {
+  private static final Duration LIMIT = Duration.ofSeconds(3);
+
+  private final GroupClient groups;
+  /** The highest level that {@code meta} has reported, or 0. */
+  private final AtomicInteger level = new AtomicInteger();
+
+  EpochClient(GroupClient groups) {
+    this.groups = groups;
+  }
+
+  /** Sends nothing to the section at level 1, which lacks it. */
+  CompletionStage<Optional<RegisterEpoch>> read() {
+    if (level.get() >= EpochMachine.LEVEL) {
+      return send(GroupRequest.Kind.QUERY, new byte[0]);
+    }
+    return ifAnswered(new LevelClient(groups).read(Registry.META), read -> level.accumulateAndGet(read, Math::max) < EpochMachine.LEVEL
+        ? completedFuture(Optional.of(RegisterEpoch.NONE)) : read());
+  }
+
+  /** The epoch that this node's replica has, which may be outdated. Unlike {@link #read}, this lets the group rest. */
+  CompletionStage<Optional<RegisterEpoch>> peek() {
+    return level.get() >= EpochMachine.LEVEL ? send(GroupRequest.Kind.STALE_QUERY, new byte[0]) : read();
+  }
+
+  /** Whether this node's replica has other data voters than these acceptors. This lets the group rest too. */
+  CompletionStage<Boolean> seemsOutdated(RegisterEpoch epoch) {
+    return new RegistryClient(groups).readStale(LIMIT).thenApply(read ->
+        successorIn(read, epoch).filter(next -> !next.acceptors().equals(epoch.acceptors())).isPresent());
+  }
+
+  boolean isLevelTooLow() {
+    return level.get() == Level.FIRST;
+  }
+
+  /** The first request creates the first epoch. So a cluster that uses no registers never sweeps, and no drain waits. */
+  CompletionStage<Optional<RegisterEpoch>> readOrCreate() {
+    return ifAnswered(read(), epoch -> epoch.exists() || isLevelTooLow() ? completedFuture(Optional.of(epoch))
+        : ifAnswered(successorOf(epoch), this::advance));
+  }
+
+  /** The epoch that would lead from this one to the present data voters of {@code meta}. */
+  CompletionStage<Optional<RegisterEpoch>> successorOf(RegisterEpoch epoch) {
+    return new RegistryClient(groups).read(LIMIT).thenApply(read -> successorIn(read, epoch));
+  }
+
+  private static Optional<RegisterEpoch> successorIn(Optional<Registry> read, RegisterEpoch epoch) {
+    return read.map(registry -> registry.groups().get(Registry.META)).map(meta -> epoch.towards(foldersOfDataVoters(meta)));
+  }
+
+  private static SortedMap<String, String> foldersOfDataVoters(GroupEntry meta) {
+    SortedMap<String, String> folders = new TreeMap<>();
+    meta.replicas().forEach((node, replica) -> {
+      if (meta.inForce().voters().contains(node) && !PeerId.isWitness(node)) {
+        folders.put(node, replica.folderId());
+      }
+    });
+    return folders;
+  }
+
+  /** Also empty if another epoch came first. A full group accepts the command, because a drain waits for it. */
+  CompletionStage<Optional<RegisterEpoch>> advance(RegisterEpoch next) {
+    return send(GroupRequest.Kind.RECLAIMING_COMMAND, EpochMachine.Command.CODEC.encode(new EpochMachine.Advance(next)))
+        .thenApply(after -> after.filter(next::equals));
+  }
+
+  private CompletionStage<Optional<RegisterEpoch>> send(GroupRequest.Kind kind, byte[] payload) {
+    return groups.send(new GroupRequest(Registry.META, kind, SectionedStateMachine.tagged(EpochMachine.TAG, payload), LIMIT, true))
+        .thenApply(reply -> reply instanceof GroupReply.Answered(var result) ? decode(result) : Optional.empty());
+  }
+
+  private static Optional<RegisterEpoch> decode(byte[] result) {
+    try {
+      return Optional.of(RegisterEpoch.CODEC.decode(result));
+    } catch (MalformedException _) {
+      return Optional.empty(); // A stale query has reached a replica that is still at level 1, and lacks the section.
+    }
+  }
+
+  /** Takes the next step only if the first one has a result. */
+  static <A, B> CompletionStage<Optional<B>> ifAnswered(CompletionStage<Optional<A>> first,
+      Function<A, CompletionStage<Optional<B>>> next) {
+    return first.thenCompose(result -> result.map(next).orElseGet(() -> completedFuture(Optional.empty())));
+  }
+}
