@@ -79,9 +79,6 @@ public final class RegistryAdmin implements ClusterAdmin {
     this.reachability = reachability;
   }
 
-  /** The status of each replica of one group that replied, by node. */
-  private record Polled(GroupEntry group, SortedMap<String, ReplicaStatus> statuses) {}
-
   /** The reply of one replica. */
   private record Reported(ReplicaStatus status, Optional<Long> diskBytes, Optional<Failover> failover) {
     ReplicaView view() {
@@ -92,7 +89,7 @@ public final class RegistryAdmin implements ClusterAdmin {
 
   @Override
   public CompletionStage<List<NodeView>> nodes() {
-    return latest().thenCompose(registry -> poll(registry).thenApply(polled -> nodeViews(registry, polled)));
+    return latest().thenCompose(registry -> tolerances(registry).thenApply(tolerances -> nodeViews(registry, tolerances)));
   }
 
   private String addressOf(NodeEntry node) {
@@ -159,6 +156,10 @@ public final class RegistryAdmin implements ClusterAdmin {
 
   @Override
   public CompletionStage<AdminReply> changeMembers(String groupId, SortedSet<String> voters, SortedSet<String> learners) {
+    Optional<String> problem = new Members(voters, learners).witnessProblem();
+    if (problem.isPresent()) { // The registry checks this too, but a silent voter would be reported first.
+      return new AdminReply.Invalid(problem.get()).now();
+    }
     if (!GroupKinds.isOfService(groupId)) {
       return setMembers(groupId, voters, learners);
     }
@@ -218,11 +219,14 @@ public final class RegistryAdmin implements ClusterAdmin {
         return completed(new AdminReply.NotFound(
             "group %s does not exist; existing groups: %s".formatted(groupId, registry.groups().keySet())));
       }
+      if (PeerId.isWitness(node)) {
+        return completed(new AdminReply.Invalid("%s cannot lead %s: a witness stores no data".formatted(node, groupId)));
+      }
       if (!group.inForce().voters().contains(node)) {
         return completed(new AdminReply.Conflict("%s is not a voter of %s; its voters are %s".formatted(node, groupId,
             group.inForce().voters())));
       }
-      return poll(group).thenCompose(polled -> leader(polled.statuses.values())
+      return poll(group).thenCompose(replies -> leader(replies.stream().map(Reported::status).toList())
           .map(leader -> transfer(groupId, leader.self().node(), group.peer(node)))
           .orElseGet(() -> completed(new AdminReply.Unavailable("%s currently has no leader".formatted(groupId)))));
     });
@@ -316,16 +320,16 @@ public final class RegistryAdmin implements ClusterAdmin {
     return Asks.ask(system, manager, GroupManager.GetHosted::new, STATUS_LIMIT);
   }
 
-  private CompletionStage<List<Polled>> poll(Registry registry) {
-    return Asks.gather(registry.groups().values().stream().map(this::poll));
+  private CompletionStage<List<Tolerance>> tolerances(Registry registry) {
+    return Asks.gather(registry.groups().values().stream().map(group -> poll(group).thenApply(replies -> toleranceOf(group, replies))));
   }
 
-  private CompletionStage<Polled> poll(GroupEntry group) {
-    return Asks.gather(group.replicas().keySet().stream().map(node -> status(node, group.id()))).thenApply(answers -> {
-      SortedMap<String, ReplicaStatus> byNode = new TreeMap<>();
-      answers.stream().flatMap(Optional::stream).forEach(status -> byNode.put(status.self().node(), status));
-      return new Polled(group, byNode);
-    });
+  /** The replicas that reply. Only a group with a witness has a failover, and its cluster is never at level 1. */
+  private CompletionStage<List<Reported>> poll(GroupEntry group) {
+    Set<String> nodes = group.replicas().keySet();
+    Optional<Boolean> raised = nodes.stream().anyMatch(PeerId::isWitness) ? Optional.of(true) : Optional.empty();
+    return Asks.gather(nodes.stream().map(node -> report(node, group.id(), raised)))
+        .thenApply(replies -> replies.stream().flatMap(Optional::stream).toList());
   }
 
   private Optional<ActorRef<RaftPeer.Command>> replica(String node, String groupId) {
@@ -357,8 +361,7 @@ public final class RegistryAdmin implements ClusterAdmin {
         List.copyOf(members.learners()), replicas, group.pinned());
   }
 
-  private List<NodeView> nodeViews(Registry registry, List<Polled> polled) {
-    List<Tolerance> tolerances = polled.stream().map(RegistryAdmin::toleranceOf).toList();
+  private List<NodeView> nodeViews(Registry registry, List<Tolerance> tolerances) {
     return registry.currentNodes().stream().map(node -> {
       List<String> groups = registry.groupsOn(node.id());
       String state = reachability.isReachable(addressOf(node)) ? "up" : "unreachable";
@@ -369,13 +372,16 @@ public final class RegistryAdmin implements ClusterAdmin {
   }
 
   /** Only the leader knows whether the membership is joint. */
-  private static Tolerance toleranceOf(Polled polled) {
+  private static Tolerance toleranceOf(GroupEntry group, List<Reported> replies) {
+    List<ReplicaStatus> statuses = replies.stream().map(Reported::status).toList();
     Function<Stream<PeerId>, Set<String>> nodes = peers -> peers.map(PeerId::node).collect(Collectors.toSet());
-    List<Set<String>> halves = leader(polled.statuses.values()).map(ReplicaStatus::membership)
+    List<Set<String>> halves = leader(statuses).map(ReplicaStatus::membership)
         .map(members -> List.of(nodes.apply(members.voters().stream()), nodes.apply(members.outgoing().stream())))
-        .orElse(List.of(polled.group.inForce().voters()));
-    return new Tolerance(polled.group.id(), halves, nodes.apply(polled.statuses.values().stream()
-        .filter(status -> status.hasCaughtUp() && status.membership().isVoter(status.self())).map(ReplicaStatus::self)));
+        .orElse(List.of(group.inForce().voters()));
+    Set<String> upToDate = nodes.apply(statuses.stream()
+        .filter(status -> status.hasCaughtUp() && status.membership().isVoter(status.self())).map(ReplicaStatus::self));
+    boolean failoverWaits = replies.stream().anyMatch(reply -> reply.failover().equals(Optional.of(Failover.WAITING)));
+    return new Tolerance(group.id(), halves, upToDate, leader(statuses).filter(_ -> failoverWaits).map(status -> status.self().node()));
   }
 
   private static <T> CompletionStage<T> completed(T value) {

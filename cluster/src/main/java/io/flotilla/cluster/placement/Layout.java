@@ -2,8 +2,8 @@ package io.flotilla.cluster.placement;
 
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Members;
+import io.flotilla.raft.PeerId;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -13,11 +13,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Where the replicas will be after the steps planned so far, and which nodes are the best to gain or lose one. */
 final class Layout {
-  /** A replica could move. {@code zoneGain} is from -1 to 1, and {@code difference} is how many more replicas its present node has. */
+  /**
+   * A replica could move.
+   *
+   * @param zoneGain 1 if the group's zones become more even, -1 if they become less even, and otherwise 0
+   * @param difference how many more replicas its present node has
+   */
   record Swap(GroupEntry group, String from, String to, int zoneGain, int difference) {}
 
   private final Survey survey;
@@ -47,31 +53,61 @@ final class Layout {
     for (String node : next.all()) {
       replicas.merge(node, 1, Integer::sum);
       if (!before.contains(node)) {
-        long missingBytes = groupBytes.get(group.id()) - survey.replica(group, node).map(NodeReport.Replica::sizeBytes).orElse(0L);
+        long missingBytes = bytesOn(node, group.id()) - survey.replica(group, node).map(NodeReport.Replica::sizeBytes).orElse(0L);
         freeBytes.merge(node, -missingBytes, Long::sum);
       }
     }
     members.put(group.id(), next);
   }
 
-  /** These voters with nodes removed or added, until they have this size or no node is left to add. */
-  NavigableSet<String> resized(String groupId, Collection<String> voters, int size) {
-    NavigableSet<String> next = new TreeSet<>(voters);
-    while (next.size() > size) {
-      next.remove(Collections.min(next, Comparator.<String, Boolean>comparing(node -> !survey.hasFailed(survey.registry().groups().get(groupId), node))
-          .thenComparing(node -> !zonesWithout(node, next).contains(survey.zoneOf(node)))
-          .thenComparingInt(node -> -replicasOn(node)).thenComparingInt(node -> hash(groupId, node))));
-    }
-    for (int missing = size - next.size(); missing > 0; missing--) {
-      targets(groupId, next).min(Comparator.<String, Boolean>comparing(node -> zonesWithout(node, next).contains(survey.zoneOf(node)))
-          .thenComparingInt(this::replicasOn).thenComparingInt(node -> hash(groupId, node))).ifPresent(next::add);
+  /**
+   * The group's voters with other nodes in place of the leaving ones. If the others are too few, the first of the leaving
+   * nodes stay. A witness comes or goes only if all seats are filled then. So it is never left beside a single copy.
+   */
+  Set<String> replaced(GroupEntry group, List<String> leaving) {
+    Set<String> voters = membersOf(group).voters();
+    List<String> staying = voters.stream().filter(node -> !leaving.contains(node)).toList();
+    Seats present = Seats.of(voters);
+    Seats wanted = Seats.wantedBy(survey, group).withoutGrowthFrom(present);
+    boolean canFill = Seats.of(resized(group.id(), staying, wanted)).equals(wanted);
+    Seats seats = canFill || wanted.witnesses() == present.witnesses() ? wanted : present;
+    Set<String> next = resized(group.id(), staying, seats);
+    for (String node : leaving) {
+      if (voters.contains(node) && seats.haveRoomFor(node, next)) {
+        next.add(node);
+      }
     }
     return next;
   }
 
+  /** These voters with nodes removed or added, until they fill these seats or no node is left to add. */
+  NavigableSet<String> resized(String groupId, Collection<String> voters, Seats seats) {
+    NavigableSet<String> next = new TreeSet<>(voters);
+    resize(groupId, next, node -> !PeerId.isWitness(node), seats.data());
+    resize(groupId, next, PeerId::isWitness, seats.witnesses());
+    return next;
+  }
+
+  /** Removes from the zone with the most voters, and adds to the zone with the fewest. */
+  private void resize(String groupId, Set<String> voters, Predicate<String> isOfKind, int size) {
+    GroupEntry group = survey.registry().groups().get(groupId);
+    Comparator<String> emptiestFirst = Comparator.<String>comparingLong(node -> votersBeside(node, voters))
+        .thenComparingInt(this::replicasOn);
+    Comparator<String> byHash = Comparator.comparingInt(node -> hash(groupId, node));
+    Comparator<String> firstToLeave = Comparator.<String, Boolean>comparing(node -> !survey.hasFailed(group, node))
+        .thenComparing(emptiestFirst.reversed()).thenComparing(byHash);
+    long present = voters.stream().filter(isOfKind).count();
+    for (long surplus = present - size; surplus > 0; surplus--) {
+      voters.stream().filter(isOfKind).min(firstToLeave).ifPresent(voters::remove);
+    }
+    for (long missing = size - present; missing > 0; missing--) {
+      targets(groupId, voters).filter(isOfKind).min(emptiestFirst.thenComparing(byHash)).ifPresent(voters::add);
+    }
+  }
+
   /**
-   * A swap must add a zone, or keep the number of zones and go to a node with at least two fewer replicas. With a difference of one, the next plan
-   * would move the replica back.
+   * A swap must go to a zone with at least two fewer voters, or keep the zones as even and go to a node with at least two
+   * fewer replicas. With a difference of one, the next plan would move the replica back.
    */
   Optional<Swap> bestSwap(List<GroupEntry> groups) {
     return groups.stream().flatMap(this::swaps).filter(swap -> swap.zoneGain() > 0 || (swap.zoneGain() == 0 && swap.difference() >= 2))
@@ -80,20 +116,29 @@ final class Layout {
 
   private Stream<Swap> swaps(GroupEntry group) {
     SortedSet<String> voters = membersOf(group).voters();
-    return targets(group.id(), voters).flatMap(to -> voters.stream().map(from -> {
-      List<String> zones = zonesWithout(from, voters);
-      int zoneGain = Boolean.compare(zones.contains(survey.zoneOf(from)), zones.contains(survey.zoneOf(to)));
-      return new Swap(group, from, to, zoneGain, replicasOn(from) - replicasOn(to));
-    }));
+    return targets(group.id(), voters).flatMap(to -> voters.stream()
+        .filter(from -> PeerId.isWitness(from) == PeerId.isWitness(to)).map(from -> swap(group, from, to)));
+  }
+
+  private Swap swap(GroupEntry group, String from, String to) {
+    List<String> staying = membersOf(group).voters().stream().filter(node -> !node.equals(from)).toList();
+    int zoneGain = Long.signum(votersBeside(from, staying) - votersBeside(to, staying));
+    return new Swap(group, from, to, zoneGain, replicasOn(from) - replicasOn(to));
   }
 
   private Stream<String> targets(String groupId, Set<String> voters) {
-    return usable.stream().filter(node -> !voters.contains(node) && freeBytes.get(node) > groupBytes.getOrDefault(groupId, 0L))
+    return usable.stream().filter(node -> !voters.contains(node) && freeBytes.get(node) > bytesOn(node, groupId))
         .filter(node -> survey.canRun(groupId, node));
   }
 
-  private List<String> zonesWithout(String node, Set<String> voters) {
-    return voters.stream().filter(other -> !other.equals(node)).map(survey::zoneOf).toList();
+  private long bytesOn(String node, String groupId) {
+    return PeerId.isWitness(node) ? 0 : groupBytes.getOrDefault(groupId, 0L);
+  }
+
+  /** The other voters in the node's zone. A witness does not count. Otherwise its zone could be left without a copy. */
+  long votersBeside(String node, Collection<String> voters) {
+    return voters.stream().filter(other -> !other.equals(node) && !PeerId.isWitness(other))
+        .filter(other -> survey.zoneOf(other).equals(survey.zoneOf(node))).count();
   }
 
   private int replicasOn(String node) {

@@ -39,7 +39,7 @@ final class LeaderPlan {
         .toList();
     LeaderPlan plan = new LeaderPlan(survey);
     List<PlanStep> steps = new ArrayList<>();
-    Balance.plan(items, survey.usableNodes()).stream().filter(move -> move.item().mustLeave() || !replicasMove)
+    Balance.plan(items, survey.usableDataNodes()).stream().filter(move -> move.item().mustLeave() || !replicasMove)
         .forEach(move -> steps.add(plan.stepOf(move)));
     if (replicasMove) {
       steps.add(new PlanStep(Subject.LEADER, "all groups: spread the leaders", "replicas move", List.of(),

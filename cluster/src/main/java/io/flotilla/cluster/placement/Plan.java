@@ -4,6 +4,7 @@ import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.raft.PeerId;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -25,27 +26,40 @@ public record Plan(List<PlanStep> steps) {
   /** Why the node cannot be drained. Empty if it can. */
   public static Optional<String> obstacleToDrain(Survey survey, String node) {
     Survey draining = survey.withRegistry(survey.registry().apply(new RegistryCommand.SetNodeState(node, NodeState.DRAINING)).next());
-    List<String> others = draining.usableNodes();
-    long zonesLeft = others.stream().map(survey::zoneOf).distinct().count();
-    boolean losesZone = zonesLeft < survey.usableNodes().stream().map(survey::zoneOf).distinct().count();
-    List<GroupEntry> groups = survey.groups().stream().filter(group -> group.desired().voters().contains(node)).toList();
-    for (GroupEntry group : groups) {
-      int needed = Math.min(group.desired().voters().size(), draining.wantedVoters(group));
-      boolean mayShrink = group.id().equals(Registry.META);
-      if (!mayShrink && others.size() < needed) {
-        return Optional.of("%s needs %d nodes, but the other active nodes are only %s; add a node first".formatted(group.id(), needed, others));
-      }
-      List<String> able = others.stream().filter(other -> survey.canRun(group.id(), other)).toList();
-      if (!mayShrink && able.size() < needed) {
-        return Optional.of("%s needs %d nodes, but of the other active nodes only %s have its state machine; add a node first"
-            .formatted(group.id(), needed, able));
-      }
-      if (!mayShrink && losesZone && zonesLeft < needed) {
-        return Optional.of("it is the last active node in zone '%s', and the %d replicas of %s would have only %d zones; add a node there first"
-            .formatted(survey.zoneOf(node), needed, group.id(), zonesLeft));
-      }
+    return survey.groups().stream().filter(group -> group.desired().voters().contains(node))
+        .filter(group -> !group.id().equals(Registry.META)) // It may shrink.
+        .flatMap(group -> shortage(survey, draining, group, node).stream()).findFirst()
+        .or(() -> ReplicaPlan.firstWithoutTarget(draining, node).map("no other active node has room for the step '%s'"::formatted));
+  }
+
+  /** Which nodes or zones the group would lack after the drain. */
+  private static Optional<String> shortage(Survey before, Survey draining, GroupEntry group, String node) {
+    Seats needed = Seats.wantedBy(draining, group).withoutGrowthFrom(Seats.of(group.desired().voters()));
+    List<String> others = draining.usableDataNodes();
+    boolean hasWitness = others.size() < draining.usableNodes().size();
+    if (PeerId.isWitness(node) && !hasWitness && (needed.witnesses() > 0 || others.size() < needed.data())) {
+      return Optional.of("%s needs a witness, but no other one is active; add a witness first".formatted(group.id()));
     }
-    return ReplicaPlan.firstWithoutTarget(draining, node).map("no other active node has room for the step '%s'"::formatted);
+    String nodes = hasWitness ? "data nodes" : "nodes";
+    if (others.size() < needed.data()) {
+      return Optional.of("%s needs %d %s, but the other active %s are only %s; add a node first"
+          .formatted(group.id(), needed.data(), nodes, nodes, others));
+    }
+    List<String> able = others.stream().filter(other -> before.canRun(group.id(), other)).toList();
+    if (able.size() < needed.data()) {
+      return Optional.of("%s needs %d %s, but of the other active nodes only %s have its state machine; add a node first"
+          .formatted(group.id(), needed.data(), nodes, able));
+    }
+    long zonesLeft = zonesOf(draining);
+    if (zonesLeft < zonesOf(before) && zonesLeft < needed.zones()) {
+      return Optional.of("it is the last active node in zone '%s', and the %d replicas of %s would have only %d zones; add a node there first"
+          .formatted(before.zoneOf(node), needed.total(), group.id(), zonesLeft));
+    }
+    return Optional.empty();
+  }
+
+  private static long zonesOf(Survey survey) {
+    return survey.usableNodes().stream().map(survey::zoneOf).distinct().count();
   }
 
   /** The commands for the registry that start now. */

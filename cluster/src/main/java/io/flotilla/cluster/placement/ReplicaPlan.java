@@ -13,12 +13,12 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -58,8 +58,9 @@ final class ReplicaPlan {
   }
 
   static Optional<SortedSet<String>> nodesFor(Survey survey, String groupId) {
-    int size = Math.clamp(survey.possibleVoters(groupId), 1, survey.settings().replicationFactor());
-    return Optional.<SortedSet<String>>of(new Layout(survey).resized(groupId, List.of(), size)).filter(nodes -> nodes.size() == size);
+    Seats seats = Seats.wantedBy(survey, groupId, List.of());
+    SortedSet<String> nodes = new Layout(survey).resized(groupId, List.of(), seats);
+    return Optional.of(nodes).filter(_ -> Seats.of(nodes).equals(seats));
   }
 
   /** A step that finds no other node for a replica of this draining node. */
@@ -121,9 +122,7 @@ final class ReplicaPlan {
     if (leaving.isEmpty()) {
       return;
     }
-    int size = Math.min(now.voters().size(), survey.wantedVoters(group));
-    NavigableSet<String> voters = layout.resized(group.id(), without(now.voters(), leaving), size);
-    leaving.stream().filter(node -> now.voters().contains(node)).limit(size - voters.size()).forEach(voters::add);
+    Set<String> voters = layout.replaced(group, leaving);
     Members next = Members.of(voters, without(without(now.learners(), leaving), voters));
     String reason = leaving.stream().map(this::reasonToLeave).collect(Collectors.joining(", "));
     Optional<String> obstacle = obstacleToLeave(group, now, next);
@@ -142,8 +141,19 @@ final class ReplicaPlan {
     if (survey.leaderOf(group).isEmpty()) {
       return Optional.of(group.id() + " has no leader");
     }
+    if (wouldDependOnWitness(group, now, next)) {
+      return Optional.of("too few of the remaining %s have the data and answer".formatted(next));
+    }
     // The joint membership could never be committed, so the change would stop a group that still works.
     return survey.hasMajority(group, next) ? Optional.empty() : Optional.of("most of the remaining %s have failed".formatted(next));
+  }
+
+  /** Whether a good copy would be deleted, although the remaining ones are a majority only with the witness. */
+  private boolean wouldDependOnWitness(GroupEntry group, Members now, Members next) {
+    Predicate<String> hasCopy = node -> !PeerId.isWitness(node) && !survey.hasFailed(group, node);
+    boolean deletesCopy = without(now.voters(), next.voters()).stream().anyMatch(hasCopy);
+    boolean copiesAreMajority = 2 * next.voters().stream().filter(hasCopy).count() > next.voters().size();
+    return Seats.of(next.voters()).witnesses() > 0 && deletesCopy && !copiesAreMajority;
   }
 
   /** A node can lose a group's code by a restart, just after the planner has chosen it. */
@@ -162,14 +172,26 @@ final class ReplicaPlan {
         .noneMatch(node -> survey.hasFailed(group, node) || mustLeave(group, node));
   }
 
+  /** If the nodes are too few for all seats, the group grows as far as it can, but it gives up no seat. */
   private void resize(GroupEntry group) {
-    int size = survey.wantedVoters(group);
-    Members next = Members.ofVoters(layout.resized(group.id(), layout.membersOf(group).voters(), size));
-    if (next.voters().size() == size && !next.equals(layout.membersOf(group))) {
-      change(group, next, "it should have %d replicas".formatted(size), survey.isBalancing());
-    } else if (next.voters().size() < Math.min(size, survey.settings().replicationFactor())) {
-      steps.add(new PlanStep(Subject.REPLICAS, group.id() + ": grow", "it should have %d replicas".formatted(size), List.copyOf(next.voters()),
-          new Action.Waiting(NO_TARGET)));
+    Members now = layout.membersOf(group);
+    int factor = survey.settings().replicationFactor();
+    Seats wanted = Seats.wantedBy(survey, group);
+    Set<String> found = layout.resized(group.id(), now.voters(), wanted);
+    Seats possible = Seats.of(found).useful(factor);
+    String reason = "it should have " + wanted;
+    if (Seats.of(found).equals(wanted)) {
+      maybeChange(group, found, reason);
+    } else if (possible.total() > now.voters().size()) {
+      maybeChange(group, layout.resized(group.id(), now.voters(), possible), reason);
+    } else if (Math.max(found.size(), now.voters().size()) < Math.min(wanted.total(), factor)) {
+      steps.add(new PlanStep(Subject.REPLICAS, group.id() + ": grow", reason, List.copyOf(found), new Action.Waiting(NO_TARGET)));
+    }
+  }
+
+  private void maybeChange(GroupEntry group, Set<String> voters, String reason) {
+    if (!Members.ofVoters(voters).equals(layout.membersOf(group))) {
+      change(group, Members.ofVoters(voters), reason, survey.isBalancing());
     }
   }
 
@@ -179,9 +201,16 @@ final class ReplicaPlan {
       SortedSet<String> voters = new TreeSet<>(layout.membersOf(swap.group()).voters());
       voters.remove(swap.from());
       voters.add(swap.to());
-      change(swap.group(), Members.ofVoters(voters), swap.zoneGain() > 0 ? "it has no replica in zone '%s'".formatted(survey.zoneOf(swap.to()))
-          : "%s has %d replicas more than %s".formatted(swap.from(), swap.difference(), swap.to()), survey.isBalancing());
+      maybeChange(swap.group(), voters, reasonFor(swap, voters));
     }
+  }
+
+  private String reasonFor(Layout.Swap swap, Set<String> voters) {
+    if (swap.zoneGain() == 0) {
+      return "%s has %d replicas more than %s".formatted(swap.from(), swap.difference(), swap.to());
+    }
+    String few = layout.votersBeside(swap.to(), voters) == 0 ? "no replica" : "too few replicas";
+    return "it has %s in zone '%s'".formatted(few, survey.zoneOf(swap.to()));
   }
 
   private void change(GroupEntry group, Members next, String reason, boolean isAllowed) {

@@ -8,6 +8,7 @@ import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.ShardLoad;
+import io.flotilla.raft.PeerId;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -29,8 +30,6 @@ import java.util.TreeSet;
  */
 public record Survey(PlacementSettings settings, Registry registry, SortedMap<String, NodeReport> reports, SortedMap<String, Duration> silences,
     SortedSet<String> endedPauses, SortedMap<String, ShardLoad> loads, SortedSet<String> calmShards) {
-  private static final int META_REPLICAS = 5;
-
   public Survey withRegistry(Registry other) {
     return new Survey(settings, other, reports, silences, endedPauses, loads, calmShards);
   }
@@ -64,9 +63,14 @@ public record Survey(PlacementSettings settings, Registry registry, SortedMap<St
     return isIn(node, NodeState.DRAINING) || isIn(node, NodeState.LOST);
   }
 
-  /** The nodes that may get replicas and leaderships, ordered by id. */
+  /** The nodes that may get replicas, ordered by id. */
   List<String> usableNodes() {
     return reports.keySet().stream().filter(node -> isIn(node, NodeState.ACTIVE)).toList();
+  }
+
+  /** The nodes that may also get data and leaderships. */
+  List<String> usableDataNodes() {
+    return usableNodes().stream().filter(node -> !PeerId.isWitness(node)).toList();
   }
 
   String zoneOf(String node) {
@@ -83,9 +87,9 @@ public record Survey(PlacementSettings settings, Registry registry, SortedMap<St
 
   // Groups
 
-  /** Whether the node is known to lack the group's state machine. False for a silent node. */
+  /** Whether the node is known to lack the group's state machine. False for a silent node. A witness needs none. */
   boolean lacksCode(String groupId, String node) {
-    return GroupKinds.isOfService(groupId) && answers(node)
+    return GroupKinds.isOfService(groupId) && answers(node) && !PeerId.isWitness(node)
         && !reports.get(node).replicas().containsKey(GroupKinds.firstGroupOf(GroupKinds.of(groupId)));
   }
 
@@ -125,18 +129,10 @@ public record Survey(PlacementSettings settings, Registry registry, SortedMap<St
     return group.replicas().keySet().stream().flatMap(node -> replica(group, node).stream()).mapToLong(NodeReport.Replica::sizeBytes).max().orElse(0);
   }
 
-  /** The number of voters that the group should have. Draining nodes never reduces it below the replication factor. */
-  int wantedVoters(GroupEntry group) {
-    int current = group.desired().voters().size();
-    int factor = group.id().equals(Registry.META) ? Math.max(META_REPLICAS, settings.replicationFactor()) : settings.replicationFactor();
-    return group.pinned() ? current : Math.min(factor, Math.max(possibleVoters(group.id()), Math.min(current, settings.replicationFactor())));
-  }
-
-  /** An even number of voters survives no more failures than one voter fewer. But with two nodes, the second one protects against a lost disk. */
-  int possibleVoters(String groupId) {
-    int nodes = (int) registry.currentNodes().stream().filter(node -> node.state() != NodeState.DRAINING)
-        .filter(node -> !lacksCode(groupId, node.id())).count();
-    return nodes == 2 || nodes % 2 == 1 ? nodes : nodes - 1;
+  /** The nodes that could have a replica of the group, including those that are silent or lost. */
+  List<String> candidatesFor(String groupId) {
+    return registry.currentNodes().stream().filter(node -> node.state() != NodeState.DRAINING).map(NodeEntry::id)
+        .filter(node -> !lacksCode(groupId, node)).toList();
   }
 
   long liveVoters(GroupEntry group) {
@@ -144,12 +140,14 @@ public record Survey(PlacementSettings settings, Registry registry, SortedMap<St
   }
 
   public boolean isUnderreplicated(GroupEntry group) {
-    return liveVoters(group) < Math.min(wantedVoters(group), Math.max(group.inForce().voters().size(), settings.replicationFactor()));
+    int wanted = Seats.wantedBy(this, group).total();
+    return liveVoters(group) < Math.min(wanted, Math.max(group.inForce().voters().size(), settings.replicationFactor()));
   }
 
-  /** How much more the group can take: the least that one of its nodes has free. */
+  /** How much more the group can take: the least that one of its data nodes has free. */
   public long roomOf(GroupEntry group) {
-    return group.replicas().keySet().stream().filter(this::answers).mapToLong(node -> reports.get(node).freeBytes()).min().orElse(Long.MAX_VALUE);
+    return group.replicas().keySet().stream().filter(node -> answers(node) && !PeerId.isWitness(node))
+        .mapToLong(node -> reports.get(node).freeBytes()).min().orElse(Long.MAX_VALUE);
   }
 
   // Shards

@@ -1,8 +1,10 @@
 package io.flotilla.cluster.registry;
 
+import io.flotilla.raft.PeerId;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -38,6 +40,24 @@ public record Members(SortedSet<String> voters, SortedSet<String> learners) {
   /** Nodes that are in both sets, which is invalid. */
   List<String> namedTwice() {
     return voters.stream().filter(id -> learners.contains(id)).toList();
+  }
+
+  /** Which rule for witnesses these members break, if any. */
+  public Optional<String> witnessProblem() {
+    List<String> witnesses = all().stream().filter(PeerId::isWitness).toList();
+    if (witnesses.isEmpty()) {
+      return Optional.empty();
+    }
+    if (witnesses.size() > 1) {
+      return Optional.of("%s are witnesses, but a group can have at most one".formatted(witnesses));
+    }
+    String witness = witnesses.getFirst();
+    if (learners.contains(witness)) {
+      return Optional.of("%s cannot be a learner: a witness stores no data, so it must be a voter".formatted(witness));
+    }
+    int dataVoters = voters.size() - 1;
+    return dataVoters >= 2 ? Optional.empty()
+        : Optional.of("%s is a witness, so at least 2 other voters must store the data, not %d".formatted(witness, dataVoters));
   }
 
   @Override

@@ -221,6 +221,10 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
     if (add.voters().isEmpty()) {
       return refused(Reason.INVALID, "a group must have at least one replica");
     }
+    Optional<String> problem = Members.ofVoters(add.voters()).witnessProblem();
+    if (problem.isPresent()) {
+      return refused(Reason.INVALID, "%s", problem.get());
+    }
     GroupEntry known = groups.get(id);
     if (known != null) {
       return known.requestId().equals(add.requestId())
@@ -295,6 +299,10 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
     }
     if (!members.namedTwice().isEmpty()) {
       return refused(Reason.INVALID, "%s cannot be both voter and learner", members.namedTwice());
+    }
+    Optional<String> problem = members.witnessProblem();
+    if (problem.isPresent()) {
+      return refused(Reason.INVALID, "%s", problem.get());
     }
     List<String> unknown = unknownNodes(members.all());
     if (!unknown.isEmpty()) {

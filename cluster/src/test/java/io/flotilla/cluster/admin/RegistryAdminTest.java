@@ -12,6 +12,7 @@ import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryFixture;
 import io.flotilla.cluster.registry.RegistryStateMachine;
@@ -36,6 +37,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The replies to operators, with a working registry, and with replicas whose leader is n1. */
 class RegistryAdminTest {
@@ -107,6 +110,26 @@ class RegistryAdminTest {
     assertThat(group.voters()).containsExactly("n1", "n2", "n3");
     assertThat(group.replicas()).containsExactly(leaderWith(Optional.of(100L), Optional.of(900L)));
     assertThat(done(admin.nodes())).extracting(ClusterAdmin.NodeView::id).containsExactly("n1", "n2", "n3");
+  }
+
+  @ParameterizedTest(name = "voters {0}, learners {1}")
+  @CsvSource({"n1 n2 a.witness b.witness, n3, at most one", "n1 n2, a.witness, cannot be a learner",
+      "n1 a.witness, n2, 'at least 2 other voters must store the data, not 1'", "a.witness, n1, not 0"})
+  void membersThatMisuseAWitnessAreInvalid(String voters, String learner, String rule) {
+    Members members = Members.of(List.of(voters.split(" ")), List.of(learner));
+
+    assertInvalid(admin.changeMembers("g1", members.voters(), members.learners()), rule);
+    assertInvalid(new RegistryClient(meta.groups).execute(new RegistryCommand.PlaceGroup("g1", members), PATIENCE)
+        .thenApply(ClusterAdmin.AdminReply::of), rule);
+  }
+
+  @Test
+  void aTransferToAWitnessIsInvalid() {
+    assertInvalid(admin.transferLeadership("g1", "a.witness"), "a.witness cannot lead g1");
+  }
+
+  private static void assertInvalid(CompletionStage<ClusterAdmin.AdminReply> reply, String rule) {
+    assertThat(done(reply)).isInstanceOf(ClusterAdmin.AdminReply.Invalid.class).asString().contains(rule);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.flotilla.cluster.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.cluster.registry.RegistryReply;
@@ -13,6 +14,7 @@ import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.raft.PeerId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A cluster in which each planned change is complete at once. */
@@ -32,6 +35,7 @@ final class ModelCluster {
   final Map<String, ShardLoad> loads = new HashMap<>();
   final SortedSet<String> calmShards = new TreeSet<>();
   Registry registry = Registry.EMPTY;
+  int replicationFactor = 3;
   private final Map<String, SortedSet<PeerId>> voters = new HashMap<>();
   private final Map<String, String> leaders = new HashMap<>();
 
@@ -42,15 +46,39 @@ final class ModelCluster {
     IntStream.range(1, shards).forEach(number -> apply(new RegistryCommand.SplitShard("s1", "%03d".formatted(shards - number))));
   }
 
+  /** A cluster whose groups {@code meta} and g1 begin on all nodes, as in a real one. {@code zones} is like "a b c*". */
+  static ModelCluster founded(int replicationFactor, String zones) {
+    ModelCluster cluster = new ModelCluster(List.of(zones.split(" ")), 0, 1);
+    cluster.replicationFactor = replicationFactor;
+    List.of(Registry.META, "g1").forEach(id -> cluster.addGroupOn(id, cluster.registry.nodes().keySet()));
+    return cluster;
+  }
+
+  /** A star after the zone makes the node a witness. */
   String addNode(String zone) {
-    String id = "n" + (registry.nodes().size() + 1);
-    apply(new RegistryCommand.RegisterNode(id, "host", 1, Optional.empty(), zone, "folder"));
+    String id = "n" + (registry.nodes().size() + 1) + (zone.endsWith("*") ? PeerId.WITNESS_SUFFIX : "");
+    apply(new RegistryCommand.RegisterNode(id, "host", 1, Optional.empty(), zone.replace("*", ""), "folder"));
     return id;
   }
 
   /** Adds a group on the first three of these nodes. */
   void addGroup(String id, List<String> nodes) {
-    apply(new RegistryCommand.AddGroup(id, new TreeSet<>(nodes.subList(0, Math.min(3, nodes.size()))), "request", false));
+    addGroupOn(id, nodes.subList(0, Math.min(3, nodes.size())));
+  }
+
+  /** The sorted zones of the group's voters, with a star for a witness. */
+  String zonesOf(String groupId) {
+    return registry.groups().get(groupId).inForce().voters().stream()
+        .map(node -> registry.nodes().get(node).zone() + (PeerId.isWitness(node) ? "*" : "")).sorted().collect(Collectors.joining(" "));
+  }
+
+  void lose(String node) {
+    silences.put(node, Duration.ofHours(1));
+    apply(new RegistryCommand.SetNodeState(node, NodeState.LOST));
+  }
+
+  void addGroupOn(String id, Collection<String> nodes) {
+    apply(new RegistryCommand.AddGroup(id, new TreeSet<>(nodes), "request", false));
     apply(new RegistryCommand.MembersInForce(id, registry.number()));
   }
 
@@ -81,8 +109,8 @@ final class ModelCluster {
     });
     SortedMap<String, ShardLoad> all = new TreeMap<>(loads);
     registry.shards().shards().forEach(shard -> all.putIfAbsent(shard.id(), load(1, 10, 0)));
-    return new Survey(new PlacementSettings(3, Duration.ofMinutes(15), true, 0, MAX_SHARD_BYTES, 1), registry, reports, silences, new TreeSet<>(), all,
-        calmShards);
+    return new Survey(new PlacementSettings(replicationFactor, Duration.ofMinutes(15), true, 0, MAX_SHARD_BYTES, 1), registry, reports,
+        silences, new TreeSet<>(), all, calmShards);
   }
 
   /** A load for s1, whose size has its middle at "0", and whose operations have theirs at "00". */
@@ -91,8 +119,9 @@ final class ModelCluster {
   }
 
   private String leader(String groupId) {
-    List<String> alive = registry.groups().get(groupId).inForce().voters().stream().filter(node -> !silences.containsKey(node)).toList();
-    return alive.contains(leaders.getOrDefault(groupId, "")) ? leaders.get(groupId) : alive.getFirst();
+    List<String> alive = registry.groups().get(groupId).inForce().voters().stream()
+        .filter(node -> !silences.containsKey(node) && !PeerId.isWitness(node)).toList();
+    return alive.contains(leaders.getOrDefault(groupId, "")) ? leaders.get(groupId) : alive.stream().findFirst().orElse("");
   }
 
   List<PlanStep> plan(PlanStep.Subject subject) {

@@ -2,9 +2,12 @@ package io.flotilla.cluster.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,8 +18,17 @@ class ToleranceTest {
       "a b c/c d e, a b c d, c d",     // joint: each half needs its majority
       "a b c, a, a b c"})              // without a majority, it needs all
   void aGroupNeedsTheVotersOfItsLastMajority(String halves, String upToDate, String needed) {
-    Tolerance group = new Tolerance("g1", Stream.of(halves.split("/")).map(half -> Set.of(half.split(" "))).toList(), Set.of(upToDate.split(" ")));
+    Tolerance group = new Tolerance("g1", Stream.of(halves.split("/")).map(half -> Set.of(half.split(" "))).toList(),
+        Set.of(upToDate.split(" ")), Optional.empty());
 
     assertThat(Stream.of("a", "b", "c", "d", "e").filter(group::needs).collect(Collectors.joining(" "))).isEqualTo(needed);
+  }
+
+  @Test
+  void aGroupNeedsItsLeaderWhileFailoverWaits() {
+    Set<String> voters = Set.of("a", "b", "c.witness");
+    Tolerance group = new Tolerance("g1", List.of(voters), voters, Optional.of("b"));
+
+    assertThat(voters.stream().filter(group::needs)).containsExactly("b");
   }
 }
