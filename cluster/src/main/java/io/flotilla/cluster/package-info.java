@@ -14,6 +14,7 @@
  *   <li>{@code planner}: the actors that collect the facts for these decisions, and carry them out;
  *   <li>{@code admin}: the commands of operators;
  *   <li>{@code upgrade}: raises the cluster's level after all nodes have a new version;
+ *   <li>{@code recovery}: brings back the groups that have lost half of their voters;
  *   <li>{@code membership}: keeps Pekko Cluster's members equal to the nodes, for its failure detector;
  *   <li>{@code node}: wires these actors up for real and simulated nodes, and takes their services;
  *   <li>{@code access}: the names that may use the REST API, with their permissions and tokens;

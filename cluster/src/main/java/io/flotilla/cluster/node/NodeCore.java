@@ -23,6 +23,7 @@ import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.cluster.planner.Overview;
 import io.flotilla.cluster.planner.Planner;
 import io.flotilla.cluster.planner.Reporter;
+import io.flotilla.cluster.recovery.RecoveryAdmin;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.upgrade.UpgradeAdmin;
 import io.flotilla.cluster.upgrade.Upgrader;
@@ -70,7 +71,7 @@ public final class NodeCore {
 
   /** A node whose replicas run, with the interfaces for its operators. */
   public record Running(ActorRef<GroupManager.Command> manager, ClusterAdmin admin, PlacementAdmin placement,
-      UpgradeAdmin upgrades) {}
+      UpgradeAdmin upgrades, RecoveryAdmin recovery) {}
 
   /** A node that cannot carry out a change of the registry yet tries again after this time. */
   private static final Duration REGISTRY_RETRY_INTERVAL = Duration.ofMillis(250);
@@ -145,7 +146,8 @@ public final class NodeCore {
     ClusterAdmin admin = new RegistryAdmin(node.system(), node.directory(), node.actors(), node.groups(), node.self().id(),
         manager, reachability, node.clock());
     PlacementAdmin placement = new PlacementAdmin(node.groups(), node.planner(), services.chunkMeter(), node.time());
-    return new Running(manager, admin, placement, startUpgrader(own.foundsWithWitness()));
+    RecoveryAdmin recovery = new RecoveryAdmin(node.directory(), node.actors(), node.groups(), node.time(), gate.folder()::level);
+    return new Running(manager, admin, placement, startUpgrader(own.foundsWithWitness()), recovery);
   }
 
   private List<StoredNode.Replica> storedReplicas() {

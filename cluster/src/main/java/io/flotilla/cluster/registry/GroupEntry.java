@@ -2,10 +2,13 @@ package io.flotilla.cluster.registry;
 
 import io.flotilla.raft.PeerId;
 import java.util.Collections;
+import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * One Raft group in the registry. The registry has the <em>desired</em> members. The actual members are in the group's own log. The node that leads
@@ -75,6 +78,16 @@ public record GroupEntry(String id, long createdNumber, String requestId, Sorted
     SortedMap<String, ReplicaEntry> more = new TreeMap<>(fresh);
     more.putAll(replicas);
     return new GroupEntry(id, createdNumber, requestId, foundingVoters, members, number, inForce, false, more, departing, pinned, leaving);
+  }
+
+  /** The group on its surviving members. Voters that were about to leave stay, because few copies are left. Unchanged if no copy is left. */
+  GroupEntry withoutLost(Set<String> lost, long number) {
+    List<String> survivors = Stream.concat(inForce.voters().stream(), desired.voters().stream()).distinct()
+        .filter(node -> !lost.contains(node)).toList();
+    List<String> copies = survivors.stream().filter(node -> !PeerId.isWitness(node)).toList();
+    List<String> voters = copies.size() > 1 ? survivors : copies;
+    List<String> learners = desired.learners().stream().filter(node -> !lost.contains(node) && !voters.contains(node)).toList();
+    return copies.isEmpty() ? this : withDesired(Members.of(voters, learners), number, replicas);
   }
 
   /** The group with a new replica instead of the one that a node has lost. */

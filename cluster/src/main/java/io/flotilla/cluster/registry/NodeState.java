@@ -10,7 +10,7 @@ public enum NodeState {
   PAUSED,
   /** An operator wants the node to become empty. */
   DRAINING,
-  /** The node was silent for too long, so its replicas are replaced. It becomes active when it answers again. */
+  /** The node was silent for too long, or was named in a recovery, so its replicas are replaced. It becomes active when it answers again. */
   LOST,
   /** The node no longer belongs to the cluster. Its entry stays. Otherwise it would join again if its process still runs. */
   REMOVED;

@@ -118,7 +118,7 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
       case RegistryCommand.MembersInForce report -> Stream.of(report.id());
       case RegistryCommand.ReplicaRemoved(var id, var node) -> Stream.of(id, node);
       case RegistryCommand.ShardCommand _, RegistryCommand.SetNodeState _, RegistryCommand.SetBalancing _, RegistryCommand.Planned _,
-          RegistryCommand.PlaceGroup _, RegistryCommand.UnpinGroup _ -> Stream.empty();
+          RegistryCommand.PlaceGroup _, RegistryCommand.UnpinGroup _, RegistryCommand.RecoverGroups _ -> Stream.empty();
     };
   }
 
@@ -138,6 +138,7 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
           next(new Registry(number + 1, nodes, groups, removedGroups, shards, history, Optional.of(enabled)));
       case RegistryCommand.Planned planned -> onPlanned(planned);
       case RegistryCommand.RepairNode repair -> onRepairNode(repair.id(), repair.folderId());
+      case RegistryCommand.RecoverGroups recover -> onRecoverGroups(recover);
       case RegistryCommand.MembersInForce report -> onMembersInForce(report);
       case RegistryCommand.ReplicaRemoved removed -> onReplicaRemoved(removed.id(), removed.node());
       case RegistryCommand.ShardCommand shards -> ShardCommands.apply(this, shards);
@@ -328,6 +329,18 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
     groups.values().stream().filter(group -> group.replicas().containsKey(id) && !group.replicas().get(id).folderId().equals(folderId))
         .forEach(group -> repaired.put(group.id(), group.withReplaced(id, new ReplicaEntry(number + 1, folderId), number + 1)));
     return repaired.equals(groups) ? unchanged() : changed(nodes, repaired, removedGroups);
+  }
+
+  private Outcome<Registry, RegistryReply> onRecoverGroups(RegistryCommand.RecoverGroups recover) {
+    if (recover.number() != number) {
+      return refused(Reason.CONFLICT, "the recovery is for number %d of the registry, which now has number %d", recover.number(), number);
+    }
+    SortedMap<String, NodeEntry> marked = new TreeMap<>(nodes);
+    currentNodes().stream().filter(node -> recover.lost().contains(node.id()) && node.state() != NodeState.LOST)
+        .forEach(node -> marked.put(node.id(), node.withState(NodeState.LOST, number + 1, Duration.ZERO)));
+    SortedMap<String, GroupEntry> shrunk = new TreeMap<>(groups);
+    recover.groups().forEach(id -> shrunk.computeIfPresent(id, (_, group) -> group.withoutLost(recover.lost(), number + 1)));
+    return marked.equals(nodes) && shrunk.equals(groups) ? unchanged() : changed(marked, shrunk, removedGroups);
   }
 
   private Outcome<Registry, RegistryReply> onMembersInForce(RegistryCommand.MembersInForce report) {

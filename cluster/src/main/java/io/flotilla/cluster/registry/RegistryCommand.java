@@ -80,6 +80,18 @@ public sealed interface RegistryCommand {
   /** Replaces all replicas that a node has lost with its former data. {@code folderId} is its current data folder. */
   record RepairNode(String id, String folderId) implements RegistryCommand {}
 
+  /**
+   * Marks nodes as lost, and takes them out of these groups, even pinned ones. Applies only if the registry still has this number.
+   * Otherwise a late copy could take out nodes that have returned.
+   */
+  @Since(2)
+  record RecoverGroups(long number, SortedSet<String> lost, SortedSet<String> groups) implements RegistryCommand {
+    public RecoverGroups {
+      lost = Collections.unmodifiableSortedSet(new TreeSet<>(lost));
+      groups = Collections.unmodifiableSortedSet(new TreeSet<>(groups));
+    }
+  }
+
   /** Reports that the group's log has reached the membership desired at {@code desiredNumber}, and that it is committed. */
   record MembersInForce(String id, long desiredNumber) implements RegistryCommand {}
 
