@@ -53,6 +53,34 @@ paths:
           description: A node is old, or does not answer.
         default: {$ref: '#/components/responses/Problem'}
 
+  /v1/cluster/recover:
+    post:
+      operationId: recoverCluster
+      tags: [cluster]
+      summary: Bring back the groups that have lost half of their voters
+      description: Works without a leader, and can be repeated. Never send it to both halves of a cluster, because that makes two clusters.
+      security: [token: [admin]]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RecoveryRequest'}
+      responses:
+        '200':
+          description: Each group works without the named nodes, or is unrecoverable.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RecoveryResult'}
+        '202':
+          description: Not done after 50 seconds. The recovery goes on only if the request is repeated.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RecoveryProgress'}
+        '409':
+          $ref: '#/components/responses/Conflict'
+          description: A named node answers, another one does not, or the cluster is at level 1.
+        default: {$ref: '#/components/responses/Problem'}
+
   /v1/balance:
     get:
       operationId: getBalance
@@ -440,6 +468,23 @@ components:
       properties:
         level: {type: integer}
         finished: {type: boolean}
+    RecoveryRequest:
+      type: object
+      required: [lost]
+      properties:
+        lost: {type: array, items: {type: string}, minItems: 1, description: 'All nodes that are gone, each once. An unknown one gets 400.'}
+    RecoveryResult:
+      type: object
+      required: [recovered, unrecoverable]
+      properties:
+        recovered: {type: array, items: {type: string}, description: The groups that this request has recovered.}
+        unrecoverable: {type: array, items: {type: string}}
+    RecoveryProgress:
+      type: object
+      required: [detail, recovering]
+      properties:
+        detail: {type: string}
+        recovering: {type: array, items: {type: string}, description: The groups that this request has begun to recover.}
     BalanceRequest:
       type: object
       required: [enabled]

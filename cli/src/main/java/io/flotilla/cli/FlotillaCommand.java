@@ -6,6 +6,7 @@ import io.flotilla.cli.admin.BalanceCommand;
 import io.flotilla.cli.admin.GroupsCommand;
 import io.flotilla.cli.admin.MovesCommand;
 import io.flotilla.cli.admin.NodesCommand;
+import io.flotilla.cli.admin.RecoverCommand;
 import io.flotilla.cli.admin.RestoredCommand;
 import io.flotilla.cli.admin.ShardsCommand;
 import io.flotilla.cli.admin.TransactionsCommand;
@@ -44,7 +45,7 @@ import picocli.CommandLine.ScopeType;
     description = "A strongly consistent, replicated data platform.",
     subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class, UpgradeCommand.class, KvCommand.class, WatchCommand.class,
       LeaseCommand.class, LockCommand.class, GroupsCommand.class, NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class,
-      TransactionsCommand.class, AccessCommand.class, BackupCommand.class, RestoredCommand.class, ZkCommand.class,
+      TransactionsCommand.class, AccessCommand.class, BackupCommand.class, RestoredCommand.class, RecoverCommand.class, ZkCommand.class,
       TablesCommand.class, TableCommand.class, FilesCommand.class, MapReduceCommand.class,
       BenchCommand.class, SimulateCommand.class, CompletionCommand.class},
     footer = {"", "Exit status: 0 success, 1 failed, 2 wrong usage."})

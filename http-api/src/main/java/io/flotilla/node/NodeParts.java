@@ -15,6 +15,7 @@ import io.flotilla.http.cluster.ClusterRoutes;
 import io.flotilla.http.cluster.ConsoleRoutes;
 import io.flotilla.http.cluster.OperationsRoutes;
 import io.flotilla.http.cluster.PlacementRoutes;
+import io.flotilla.http.cluster.RecoveryRoutes;
 import io.flotilla.http.cluster.UpgradeRoutes;
 import io.flotilla.http.openapi.OpenApiRoutes;
 import io.flotilla.http.server.HttpServer;
@@ -112,6 +113,7 @@ final class NodeParts {
         new ClusterRoutes(running.admin(), core::standing, http.bodies()).routes(),
         new PlacementRoutes(running.placement(), running.admin(), samples, http.bodies()).routes(),
         new UpgradeRoutes(running.upgrades()).routes(),
+        new RecoveryRoutes(running.recovery(), http.bodies()).routes(),
         new OperationsRoutes(running.admin(), core::whyNotReady, metrics, gauges).routes(),
         OpenApiRoutes.routes(),
         ConsoleRoutes.routes());

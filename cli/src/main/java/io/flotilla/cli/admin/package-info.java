@@ -1,4 +1,4 @@
 /**
- * The commands of operators: groups, nodes, shards, access and upgrades.
+ * The commands of operators: groups, nodes, shards, access, upgrades and recovery.
  */
 package io.flotilla.cli.admin;

@@ -149,7 +149,7 @@ public final class ClusterRoutes {
     return id;
   }
 
-  private static NavigableSet<String> nodes(JsonFields body, String name, boolean required) {
+  static NavigableSet<String> nodes(JsonFields body, String name, boolean required) {
     List<String> listed = body.strings(name, required);
     NavigableSet<String> nodes = new TreeSet<>();
     listed.forEach(node -> nodes.add(nodeId(body, name, node)));

@@ -1,0 +1,43 @@
+package io.flotilla.http.cluster;
+
+import io.flotilla.cluster.recovery.RecoveryAdmin;
+import io.flotilla.cluster.recovery.RecoveryReply;
+import io.flotilla.http.Answers;
+import io.flotilla.http.Bodies;
+import io.flotilla.http.Call;
+import io.flotilla.http.Need;
+import io.flotilla.http.Problem;
+import io.flotilla.http.Route;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+
+/** {@code /v1/cluster/recover}: brings back the groups that have lost half of their voters. */
+public final class RecoveryRoutes {
+  private final RecoveryAdmin recovery;
+  private final Bodies bodies;
+
+  public RecoveryRoutes(RecoveryAdmin recovery, Bodies bodies) {
+    this.recovery = recovery;
+    this.bodies = bodies;
+  }
+
+  public List<Route> routes() {
+    return List.of(Route.post("/v1/cluster/recover", Need.ADMIN, this::recover));
+  }
+
+  private CompletionStage<HttpResponse> recover(Call call) {
+    return bodies.readObject(call, List.of("lost"),
+        body -> recovery.recover(ClusterRoutes.nodes(body, "lost", true)).thenApply(RecoveryRoutes::answer));
+  }
+
+  private static HttpResponse answer(RecoveryReply reply) {
+    return switch (reply) {
+      case RecoveryReply.Finished finished -> Answers.json(finished);
+      case RecoveryReply.InProgress progress -> Answers.json(progress).withStatus(StatusCodes.ACCEPTED);
+      case RecoveryReply.Conflict(var detail) -> Answers.problem(Problem.of(Problem.Kind.CONFLICT, detail));
+      case RecoveryReply.Invalid(var detail) -> Answers.problem(Problem.badRequest(detail));
+    };
+  }
+}
