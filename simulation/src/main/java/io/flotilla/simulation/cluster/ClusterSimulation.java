@@ -16,6 +16,7 @@ import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeCore;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.placement.PlacementSettings;
+import io.flotilla.cluster.recovery.RecoveryAdmin;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.upgrade.UpgradeAdmin;
@@ -299,6 +300,11 @@ public final class ClusterSimulation {
   /** The administration of upgrades through this node. */
   public UpgradeAdmin upgrades(String node) {
     return started.get(node).running().upgrades();
+  }
+
+  /** The recovery from lost nodes through this node. */
+  public RecoveryAdmin recovery(String node) {
+    return started.get(node).running().recovery();
   }
 
   /** The node's own client of the access list. */

@@ -12,6 +12,7 @@ import io.flotilla.simulation.scenario.cluster.MachineScenarios;
 import io.flotilla.simulation.scenario.cluster.MovePitfallScenarios;
 import io.flotilla.simulation.scenario.cluster.MoverScenarios;
 import io.flotilla.simulation.scenario.cluster.PlacementScenarios;
+import io.flotilla.simulation.scenario.cluster.RecoveryScenarios;
 import io.flotilla.simulation.scenario.cluster.RestScenarios;
 import io.flotilla.simulation.scenario.cluster.ShardScenarios;
 import io.flotilla.simulation.scenario.cluster.UpgradeScenarios;
@@ -62,7 +63,7 @@ import java.util.stream.Stream;
 public final class Scenarios {
   private static final List<Scenario> ALL = Stream.of(
       NetworkScenarios.all(), KvServerScenarios.all(), LockScenarios.all(), ExactlyOnceScenarios.all(), RaftElectionScenarios.all(),
-      RaftLogScenarios.all(), RaftPersistenceScenarios.all(), RaftSnapshotScenarios.all(), StateMachineScenarios.all(),
+      RaftLogScenarios.all(), RaftPersistenceScenarios.all(), RaftSnapshotScenarios.all(), StateMachineScenarios.all(), RecoveryScenarios.all(),
       ReplicatedKvScenarios.all(), ReplicatedKvDirectedScenarios.all(), LeaderPitfallScenarios.all(), QuorumPitfallScenarios.all(),
       SnapshotPitfallScenarios.all(), CatchUpScenarios.all(), NarrowLinkScenarios.all(), DiskPitfallScenarios.all(), FullDiskScenarios.all(), LogPitfallScenarios.all(),
       ReadPitfallScenarios.all(), WitnessScenarios.all(), LostHalfScenarios.all(),

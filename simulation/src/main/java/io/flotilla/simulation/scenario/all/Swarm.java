@@ -10,6 +10,7 @@ import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.backup.BackupSwarm;
 import io.flotilla.simulation.scenario.cache.CacheSwarm;
 import io.flotilla.simulation.scenario.cluster.PlacementSwarm;
+import io.flotilla.simulation.scenario.cluster.RecoverySwarm;
 import io.flotilla.simulation.scenario.cluster.ShardSwarm;
 import io.flotilla.simulation.scenario.coordination.CoordinationScenarios;
 import io.flotilla.simulation.scenario.files.FileScenarios;
@@ -56,6 +57,7 @@ public final class Swarm {
         BackupSwarm.backups(), BackupSwarm.restores(), AddSwarm.scenario(), CacheSwarm.scenario(), ZooKeeperScenarios.swarm(),
         RangeSwarm.scenario(), TableScenarios.swarm(), FileScenarios.swarm(),
         new Scenario("SWARM15", "RaftWithWitness", Swarm::playWitness),
+        RecoverySwarm.scenario(),
         new Scenario("SWARM19", "RaftWithLostNodes", Swarm::playLostNodes));
   }
 
