@@ -85,7 +85,7 @@ public record GroupEntry(String id, long createdNumber, String requestId, Sorted
     List<String> survivors = Stream.concat(inForce.voters().stream(), desired.voters().stream()).distinct()
         .filter(node -> !lost.contains(node)).toList();
     List<String> copies = survivors.stream().filter(node -> !PeerId.isWitness(node)).toList();
-    List<String> voters = copies.size() > 1 ? survivors : copies;
+    List<String> voters = Members.ofVoters(survivors).witnessProblem().isEmpty() ? survivors : copies;
     List<String> learners = desired.learners().stream().filter(node -> !lost.contains(node) && !voters.contains(node)).toList();
     return copies.isEmpty() ? this : withDesired(Members.of(voters, learners), number, replicas);
   }
