@@ -208,14 +208,25 @@ class CommandLineTest {
   }
 
   /** The process of this test takes the place of a node that is already running. */
-  @Test
-  @Timeout(80)   // less than the 90 s for which "up" waits for its nodes
-  void upFailsAtOnceIfANodeHasLostItsData() throws IOException {
+  private void playNodeThatLostItsData() throws IOException {
     ProcessHandle self = ProcessHandle.current();
     ClusterPlan.founding(1, 1).with(new ClusterPlan.Node("n1", node.getAddress().getPort(), freePort())).whenFormed().write(folder);
     NodesFile.write(folder, List.of(new NodesFile.Entry("n1", self.pid(), url(), "", self.info().startInstant().orElseThrow().toEpochMilli(), Map.of())));
     status = 503;
     body = "{\"detail\":\"g1: this node has lost its replica; to create a new one, run: flotilla nodes repair n1\"}";
+  }
+
+  @Test
+  void upSaysThatAnExistingClusterKeepsItsGroups() throws IOException {
+    playNodeThatLostItsData();
+    assertThat(flotilla.run("up", "--groups", "4", "--detach", "--data", folder.toString())).isEqualTo(1);
+    assertThat(flotilla.err()).contains("--groups has no effect");
+  }
+
+  @Test
+  @Timeout(80)   // less than the 90 s for which "up" waits for its nodes
+  void upFailsAtOnceIfANodeHasLostItsData() throws IOException {
+    playNodeThatLostItsData();
     assertThat(flotilla.run("up", "--nodes", "1", "--detach", "--data", folder.toString())).isEqualTo(1);
     assertThat(flotilla.err()).contains("n1: g1: this node has lost its replica; to create a new one, run: flotilla nodes repair n1", "n1 is still running");
     assertThat(NodesFile.read(folder)).hasSize(1);

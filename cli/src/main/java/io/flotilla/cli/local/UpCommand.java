@@ -203,6 +203,9 @@ public final class UpCommand implements Callable<Integer> {
     }
     plan.write(cluster.folder());
     RemovedNodes.write(cluster.folder(), removed);
+    if (groups != plan.groups() && spec.commandLine().getParseResult().hasMatchedOption("--groups")) {
+      say("--groups has no effect, because %s already has a cluster; use 'groups add' or 'groups remove'.".formatted(cluster.folder()));
+    }
     if (!running.isEmpty() && (heap != null || httpPort != null || !zones.isEmpty() || !settings.isEmpty())) {
       say("Running nodes keep their ports. The new heap, zones and settings apply to them after a restart.");
     }
