@@ -1,5 +1,7 @@
 package io.flotilla.kv;
 
+import io.flotilla.cluster.register.RegisterClient;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -38,6 +40,11 @@ public interface KvClient extends AutoCloseable {
   /** Only for {@code transact}. A client that wraps another one should pass this call on. */
   default Contender newContender() {
     return Contender.withoutPriority(this);
+  }
+
+  /** Only for {@code Registers.of}. A client that wraps another one should pass this call on. */
+  default Optional<RegisterClient> registerProposer() {
+    return Optional.empty();
   }
 
   default CompletionStage<KvReply> get(String key) {

@@ -15,7 +15,7 @@ final class OfferedClasses {
   private static final List<String> IN_GUIDES = List.of(
       "client.Flotilla", "client.ConditionFailedException", "client.OutcomeUnknownException",
       "kv.client.KvClients", "kv.coordination.CoordinationException", "kv.KvLimits",
-      "kv.table.Tables", "kv.table.TableException", "kv.row.TableLimits",
+      "kv.table.Tables", "kv.table.TableException", "kv.row.TableLimits", "kv.register.Registers",
       "raft.machine.StateMachine",
       "embedded.FlotillaNode", "embedded.MachineException", "junit.FlotillaTest", "junit.TestCluster",
       "spring.FlotillaLockRegistry",
@@ -30,14 +30,14 @@ final class OfferedClasses {
   /** Internal types that an offered signature names. Only their names stay, and their members may change. */
   private static final Pattern INTERNAL = below(
       "raft.(RaftState|RaftAlgorithm|Effect.*)", "raft.actor.(?!RaftClientProtocol.Reply).*", "raft.machine.Spilling.*",
-      "cluster.(ClusterDirectory|client..*)", "kv.(Contender|KvQuery|KvResult|ChangesQuery.*)", "kv.client.KvSettings",
+      "cluster.(ClusterDirectory|client..*|register.RegisterClient)", "kv.(Contender|KvQuery|KvResult|ChangesQuery.*)", "kv.client.KvSettings",
       "kv.row.(TableRules|StoredColumn.*)",
       "kv.transaction.Resolver", "kv.watch.Watches.*", "persistence.(DurableRecord|SnapshotFiles)",
       "simulation.(world.(Node|World)|raft..*)");
 
   /** Sealed types and enums that may get new cases. Programs only pass them in, or their Javadoc asks for a default. */
   private static final Pattern GROWING = below("kv.(KvRequest|KvAnswer|Check|Lifetime).*", "kv.row.Mutation.*",
-      "client..*");
+      "cluster.register.RegisterReply.Reason", "client..*");
 
   private static final List<String> MAIN_CLASSES = List.of("io.flotilla.node.NodeMain", "io.flotilla.cli.Main");
   private static final Pattern IMPORT = Pattern.compile("import (io\\.flotilla[.a-z0-9]+[A-Z]\\w*)");

@@ -2,6 +2,8 @@ package io.flotilla.embedded;
 
 import io.flotilla.cluster.machines.MachineService;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.register.ProposerClient;
+import io.flotilla.cluster.register.RegisterClient;
 import io.flotilla.http.HttpContext;
 import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvClient;
@@ -9,6 +11,7 @@ import io.flotilla.kv.KvReply;
 import io.flotilla.kv.client.GuardedClient;
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.kv.client.KvSettings;
+import io.flotilla.kv.client.OpenCalls;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.node.ServiceParts;
 import io.flotilla.raft.machine.StateMachine;
@@ -36,7 +39,8 @@ final class ApplicationParts implements ServiceParts {
   @Override
   public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
     KvSettings settings = KvSettings.from(node.system().settings().config());
-    KvClient store = new Store(KvClients.inNode(node.groups(), node.directory(), settings, node.time(), node.newRandom()));
+    KvClient store = new Store(KvClients.inNode(node.groups(), node.directory(), settings, node.time(), node.newRandom()),
+        () -> ProposerClient.start(node.time(), node.directory(), node.actors(), node.groups(), settings.requestTimeout()));
     CoordinationClient client = new CoordinationClient(store, node.groups(), node.directory(), node.time(), node.newRandom(),
         (hub, name) -> node.system().systemActorOf(hub, name, Props.empty()));
     MachineService service = new MachineService(node, machines);
@@ -71,22 +75,14 @@ final class ApplicationParts implements ServiceParts {
   }
 
   private final class Store extends GuardedClient {
-    private final KvClient routed;
-
-    Store(KvClient routed) {
-      super(routed);
-      this.routed = routed;
+    Store(KvClient routed, Supplier<RegisterClient> startProposer) {
+      super(routed, startProposer);
     }
 
     @Override
     protected CompletionStage<KvAnswer> guard(Supplier<CompletionStage<KvAnswer>> request) {
       return calls.make(request, () -> CompletableFuture.failedFuture(new IllegalStateException("the node has stopped")),
           new KvReply.OutcomeUnknown());
-    }
-
-    @Override
-    public void close() {
-      routed.close();
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.flotilla.kv.client;
 
 import io.flotilla.cluster.client.GroupRouter;
+import io.flotilla.cluster.register.RegisterClient;
 import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvClient;
 import java.util.concurrent.CompletableFuture;
@@ -15,13 +16,11 @@ final class ConnectedClient extends GuardedClient {
   private static final long CLOSE_SECONDS = 10;
 
   private final ActorSystem<GroupRouter.Command> system;
-  private final KvClient router;
   private volatile boolean closed;
 
-  ConnectedClient(ActorSystem<GroupRouter.Command> system, KvClient router) {
-    super(router);
+  ConnectedClient(ActorSystem<GroupRouter.Command> system, KvClient router, Supplier<RegisterClient> startProposer) {
+    super(router, startProposer);
     this.system = system;
-    this.router = router;
   }
 
   /** Checks {@code closed} again after sending. If the actor system has stopped meanwhile, the request would never get a reply. */
@@ -37,7 +36,7 @@ final class ConnectedClient extends GuardedClient {
       return;
     }
     closed = true;
-    router.close();
+    super.close();
     CompletableFuture<Void> givenUp = new CompletableFuture<>();
     system.tell(new GroupRouter.Close(givenUp));
     CompletionStage<?> ended = system.getWhenTerminated();

@@ -1,5 +1,6 @@
 package io.flotilla.kv.client;
 
+import io.flotilla.cluster.register.RegisterClient;
 import io.flotilla.kv.Claim;
 import io.flotilla.kv.Contender;
 import io.flotilla.kv.Key;
@@ -8,15 +9,19 @@ import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.SessionStamp;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** A client whose actor system can stop. It passes each request through {@link #guard}, because a stopped system never replies. */
 public abstract class GuardedClient implements KvClient {
   private final KvClient client;
+  private final GuardedProposer proposer;
 
-  protected GuardedClient(KvClient client) {
+  /** {@code startProposer} is called once, at the first use of a register. */
+  protected GuardedClient(KvClient client, Supplier<RegisterClient> startProposer) {
     this.client = client;
+    this.proposer = new GuardedProposer(startProposer);
   }
 
   /** Sends the request, or fails. */
@@ -75,5 +80,16 @@ public abstract class GuardedClient implements KvClient {
         contender.end();
       }
     };
+  }
+
+  @Override
+  public Optional<RegisterClient> registerProposer() {
+    return Optional.of(proposer);
+  }
+
+  @Override
+  public void close() {
+    proposer.close();
+    client.close();
   }
 }

@@ -13,6 +13,7 @@ import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRouter;
 import io.flotilla.cluster.client.Reconnector;
 import io.flotilla.cluster.client.ViewFollower;
+import io.flotilla.cluster.register.ProposerClient;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.net.Hosts;
@@ -96,7 +97,8 @@ public final class KvClients {
     }), CLIENT_SYSTEM, systemConfig);
     GroupClient groups = GroupClient.of(system);
     ClientTime time = new ClientTime(system, RaftClock.system());
-    KvClient store = new ConnectedClient(system, inNode(groups, directory, settings, time, new SecureRandom()));
+    KvClient store = new ConnectedClient(system, inNode(groups, directory, settings, time, new SecureRandom()),
+        () -> ProposerClient.start(time, directory, NodeActors.remote(system, NODES_SYSTEM), groups, settings.requestTimeout()));
     return new CoordinationClient(store, groups, directory, time, new SecureRandom(),
         (hub, name) -> system.systemActorOf(hub, name, Props.empty()));
   }

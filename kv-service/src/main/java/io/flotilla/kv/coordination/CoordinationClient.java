@@ -3,6 +3,7 @@ package io.flotilla.kv.coordination;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.register.RegisterClient;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.Claim;
 import io.flotilla.kv.Contender;
@@ -94,6 +95,11 @@ public final class CoordinationClient implements KvClient {
   @Override
   public Contender newContender() {
     return store.newContender();
+  }
+
+  @Override
+  public Optional<RegisterClient> registerProposer() {
+    return store.registerProposer();
   }
 
   // Ranges

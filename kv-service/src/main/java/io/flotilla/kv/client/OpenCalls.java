@@ -1,4 +1,4 @@
-package io.flotilla.embedded;
+package io.flotilla.kv.client;
 
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -6,18 +6,18 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** The application's calls in progress. A stopped actor system never replies, so this class ends them. Thread-safe. */
-final class OpenCalls {
+/** An application's calls in progress. A stopped actor system never replies, so this class ends them. Thread-safe. */
+public final class OpenCalls {
   private final Set<Runnable> enders = ConcurrentHashMap.newKeySet();
   private volatile boolean isClosed;
 
   /**
-   * Makes the call, unless the node has stopped.
+   * Makes the call, unless the system has stopped.
    *
-   * @param notSent the result if the node has stopped already
+   * @param notSent the result if the system has stopped already
    * @param cutOff the result if it stops during the call
    */
-  <T> CompletableFuture<T> make(Supplier<CompletionStage<T>> call, Supplier<CompletableFuture<T>> notSent, T cutOff) {
+  public <T> CompletableFuture<T> make(Supplier<CompletionStage<T>> call, Supplier<CompletableFuture<T>> notSent, T cutOff) {
     CompletableFuture<T> result = new CompletableFuture<>();
     Runnable ender = () -> result.complete(cutOff);
     enders.add(ender);
@@ -37,7 +37,7 @@ final class OpenCalls {
     }
   }
 
-  void close() {
+  public void close() {
     isClosed = true;
     enders.forEach(Runnable::run);
   }
