@@ -27,7 +27,9 @@ paths:
           description: The file. If the backup fails later, the connection breaks.
           headers:
             Flotilla-Left-Out:
-              description: '`files` if the cluster has a file store. The backup lacks its objects and the S3 keys.'
+              description: |
+                What the backup lacks, with commas between. `files`: the objects and S3 keys of a file store.
+                `registers`: the cluster has registers, or cannot list them now.
               schema: {type: string}
           content:
             application/gzip:

@@ -17,6 +17,8 @@ import org.apache.pekko.util.ByteString;
 
 /** Builds responses with JSON and with problems. Each family of typed replies has a class that maps it to these. */
 public final class Answers {
+  /** For users' values. Otherwise a browser could run a stored page or script with the user's rights. */
+  public static final HttpHeader NO_SNIFF = RawHeader.create("X-Content-Type-Options", "nosniff");
   private static final ContentType PROBLEM_JSON = ContentTypes.create(
       MediaTypes.customWithFixedCharset("application", "problem+json", HttpCharsets.UTF_8, Map.of(), false));
   private static final HttpResponse OK = HttpResponse.create();

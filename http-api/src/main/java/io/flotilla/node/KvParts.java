@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.placement.PlacementSettings;
+import io.flotilla.cluster.register.RegisterClient;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.Route;
 import io.flotilla.http.backup.BackupRoutes;
@@ -32,8 +33,10 @@ final class KvParts implements ServiceParts {
   private final KvSettings settings;
   private final long moveBytesPerSecond;
   private final ZnodeLimits znodeLimits;
+  private final Supplier<RegisterClient> registers;
 
-  KvParts(Config config) {
+  KvParts(Config config, Supplier<RegisterClient> registers) {
+    this.registers = registers;
     settings = KvSettings.from(config);
     moveBytesPerSecond = PlacementSettings.from(config).moveBytesPerSecond();
     znodeLimits = ZnodeLimits.from(config);
@@ -53,7 +56,7 @@ final class KvParts implements ServiceParts {
         new TableRoutes(store.tables(), http).routes(),
         new CacheRoutes(store.caches(), http, metrics).routes(),
         new BackupRoutes(store.backups(), access, () -> node.directory().latest().members().keySet(), Optional.of(trees),
-            blocking).routes(),
+            registers.get(), blocking).routes(),
         new RestoreRoutes(store.restores(), access, http, blocking).routes()).flatMap(List::stream).toList();
     return new Started(List.of(store), routes, new StoreGauges(metrics, node.groups()));
   }

@@ -137,7 +137,9 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   private static Stream<ServiceParts> servicesOf(Config given, boolean isWitness) {
     Config config = isWitness ? OFF_ON_A_WITNESS.withFallback(given) : given;
     FileParts files = new FileParts(config);
-    return Stream.of(new KvParts(config), files, JobParts.read(config, files::objects, isWitness), new ZooKeeperParts(config));
+    RegisterParts registers = new RegisterParts(config);
+    return Stream.of(registers, new KvParts(config, registers::client), files,
+        JobParts.read(config, files::objects, isWitness), new ZooKeeperParts(config));
   }
 
   /** The ports of the services. */

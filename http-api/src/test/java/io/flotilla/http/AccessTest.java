@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.flotilla.cluster.register.RegisterReply;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.LeaseId;
 import java.io.IOException;
@@ -115,6 +116,14 @@ class AccessTest {
       assertThat(send(token, "POST", "/v1/batch", "{'then':[{'op':'get','key':'c'}]}").body()).contains("/then/0");
     }
     assertThat(server.store.stamps()).hasSize(2).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void theListOfRegistersHasOnlyThoseThatTheNameMayRead() {
+    server.registers.reply = new RegisterReply.Listed(List.of("a/1", "b/1", "c/1"), List.of("n1"), 3);
+    String token = add("ann", "{'read':['a/'],'write':['c/']}", "");
+    assertThat(send(token, "GET", "/v1/registers", "").body().replace('"', '\''))
+        .isEqualTo("{'names':['a/1','c/1'],'acceptors':['n1'],'epoch':3}");
   }
 
   @Test

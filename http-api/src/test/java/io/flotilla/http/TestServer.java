@@ -32,6 +32,7 @@ import io.flotilla.http.files.BucketRoutes;
 import io.flotilla.http.files.FileStatusRoutes;
 import io.flotilla.http.jobs.JobRoutes;
 import io.flotilla.http.openapi.OpenApiRoutes;
+import io.flotilla.http.register.RegisterRoutes;
 import io.flotilla.http.server.HttpServer;
 import io.flotilla.http.store.CacheRoutes;
 import io.flotilla.http.store.StoreRoutes;
@@ -68,6 +69,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -93,6 +95,7 @@ final class TestServer implements AutoCloseable {
   final FakeStore store = new FakeStore();
   final FakeCluster cluster = new FakeCluster();
   final FakeJobs jobs = new FakeJobs();
+  final FakeRegisters registers = new FakeRegisters();
   final LocalTree tree = new LocalTree();
   /** Has the tables. */
   final LocalGroup group = new LocalGroup();
@@ -109,17 +112,18 @@ final class TestServer implements AutoCloseable {
     testKit = ActorTestKit.create("http", root);
     groupClient = KvClients.inNode(group, new ClusterDirectory(ClusterView.EMPTY), KvSettings.from(root),
         new ClientTime(testKit.system(), RaftClock.system()), new Random());
-    HttpServer.Setup setup = setup(testKit.system(), store, cluster, jobs, tree, Tables.of(groupClient));
+    HttpServer.Setup setup = setup(testKit.system(), store, cluster, jobs, tree, Tables.of(groupClient), registers);
     routes = setup.routes();
     binding = HttpServer.start(testKit.system(), setup).toCompletableFuture().join();
   }
 
   static HttpServer.Binding start(ActorSystem<?> system, KvClient store, FakeCluster cluster, FakeJobs jobs) {
-    return HttpServer.start(system, setup(system, store, cluster, jobs, new LocalTree(), Tables.of(store))).toCompletableFuture().join();
+    return HttpServer.start(system, setup(system, store, cluster, jobs, new LocalTree(), Tables.of(store), new FakeRegisters()))
+        .toCompletableFuture().join();
   }
 
   private static HttpServer.Setup setup(ActorSystem<?> system, KvClient store, FakeCluster cluster, FakeJobs jobs,
-      LocalTree tree, Tables tables) {
+      LocalTree tree, Tables tables, FakeRegisters registers) {
     Config config = system.settings().config();
     HttpSettings settings = HttpSettings.from(config);
     HttpContext http = HttpContext.of(system, settings, new LoadMeter(Path.of(".")));
@@ -138,8 +142,10 @@ final class TestServer implements AutoCloseable {
     List<Route> routes = Stream.of(
         StoreRoutes.of(client, new ShardAdmin(NO_GROUPS, NO_PLANNER, clock), directory, http, metrics),
         new TableRoutes(tables, http).routes(),
+        new RegisterRoutes(registers, http).routes(),
         new CacheRoutes(new NearCaches(store, NO_GROUPS, directory), http, metrics).routes(),
-        new BackupRoutes(new Backups(NO_GROUPS, new ClientTime(system, clock), Random::new), access, Runnable::run).routes(),
+        new BackupRoutes(new Backups(NO_GROUPS, new ClientTime(system, clock), Random::new), access, Set::of, Optional.empty(),
+            registers, Runnable::run).routes(),
         new RestoreRoutes(new Restores(NO_GROUPS, NO_PLANNER, new ClientTime(system, clock), settings.maxValueBytes()),
             access, http, Runnable::run).routes(),
         new ImportRoutes(new TreeClient(NO_GROUPS, new ClientTime(system, clock)), directory, ZnodeLimits.from(config),

@@ -8,10 +8,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.cluster.register.RegisterReply;
 import io.flotilla.embedded.MachineException.Outcome;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.coordination.Lease;
+import io.flotilla.kv.register.Registers;
 import io.flotilla.node.ListeningPorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,6 +55,8 @@ class FlotillaNodeTest {
     try (FlotillaNode node = Nodes.withCounter(config)) {
       assertThat(node.httpUrl()).isEmpty();
       assertThat(node.client().put("greeting", "hello".getBytes(UTF_8)).toCompletableFuture().join()).isInstanceOf(KvReply.Written.class);
+      assertThat(Registers.of(node.client()).put("site", "east".getBytes(UTF_8)).toCompletableFuture().join())
+          .isEqualTo(new RegisterReply.Written(1));
       node.group("counter").propose(Counter.INCREMENT, stamp).join();
       for (int count = 2; count <= 20; count++) {
         assertThat(Counter.countIn(node.group("counter").propose(Counter.INCREMENT).join())).isEqualTo(count);
@@ -65,6 +69,8 @@ class FlotillaNodeTest {
     try (FlotillaNode node = Nodes.withCounter(config)) {
       assertThat(node.client().get("greeting").toCompletableFuture().join())
           .isInstanceOfSatisfying(KvReply.Found.class, found -> assertThat(found.value()).asString(UTF_8).isEqualTo("hello"));
+      assertThat(Registers.of(node.client()).get("site").toCompletableFuture().join()).isInstanceOfSatisfying(
+          RegisterReply.Found.class, found -> assertThat(found.value()).asString(UTF_8).isEqualTo("east"));
       assertThat(Counter.countIn(node.group("counter").propose(Counter.INCREMENT, stamp).join())).isEqualTo(1);
       assertThat(Nodes.count(node)).isEqualTo(20);
     }
@@ -116,6 +122,7 @@ class FlotillaNodeTest {
 
     assertThat(node.ended()).isCompleted();
     assertThat(lease.isValid()).isFalse();
+    assertThat(Registers.of(node.client()).get("site")).isCompletedExceptionally();
     assertFails(waiting, Outcome.NOT_APPLIED, "");
     assertFails(counter.propose(Counter.INCREMENT), Outcome.NOT_APPLIED, "the node has stopped");
     assertFails(counter.propose(Counter.INCREMENT, stamp), Outcome.UNKNOWN, "the node has stopped");

@@ -4,6 +4,8 @@ import io.flotilla.backup.BackupHeader;
 import io.flotilla.cluster.Background;
 import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.AccessList;
+import io.flotilla.cluster.register.RegisterClient;
+import io.flotilla.cluster.register.RegisterReply;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.files.node.TableClient;
 import io.flotilla.http.AdminAnswers;
@@ -20,6 +22,7 @@ import io.flotilla.zookeeper.gateway.TreeClient;
 import io.flotilla.zookeeper.transfer.TreeBackup;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -49,23 +52,15 @@ public final class BackupRoutes {
   private final AccessClient access;
   private final Supplier<? extends Set<String>> groupIds;
   private final Optional<Supplier<TreeBackup>> trees;
+  private final RegisterClient registers;
   private final Executor blocking;
 
-  /** For a cluster whose groups all store keys. {@code blocking} compresses the file. */
-  public BackupRoutes(Backups backups, AccessClient access, Executor blocking) {
-    this(backups, access, Set::of, blocking);
-  }
-
-  /** The same for a cluster with these groups. */
-  public BackupRoutes(Backups backups, AccessClient access, Supplier<? extends Set<String>> groupIds, Executor blocking) {
-    this(backups, access, groupIds, Optional.empty(), blocking);
-  }
-
-  /** The same for a cluster that may have ZooKeeper's tree. {@code trees} creates a reader for each backup. */
+  /** {@code trees} creates a reader of ZooKeeper's tree for each backup. {@code blocking} compresses the file. */
   public BackupRoutes(Backups backups, AccessClient access, Supplier<? extends Set<String>> groupIds,
-      Optional<Supplier<TreeBackup>> trees, Executor blocking) {
+      Optional<Supplier<TreeBackup>> trees, RegisterClient registers, Executor blocking) {
     this.groupIds = groupIds;
     this.trees = trees;
+    this.registers = registers;
     this.backups = backups;
     this.access = access;
     this.blocking = blocking;
@@ -86,13 +81,36 @@ public final class BackupRoutes {
     }
     UUID owner = query.string("id").map(id -> UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8)))
         .orElseGet(UUID::randomUUID);
+    return leftOut().thenCompose(leftOut -> begin(call, owner, wantsTree, leftOut));
+  }
+
+  /** What the cluster has, but the file will not. */
+  private CompletionStage<List<String>> leftOut() {
+    return registers.list().thenApply(listed -> {
+      List<String> parts = new ArrayList<>();
+      if (groupIds.get().contains(TableClient.GROUP)) {
+        parts.add("files");
+      }
+      if (mayHaveRegisters(listed)) {
+        parts.add("registers");
+      }
+      return parts;
+    });
+  }
+
+  private static boolean mayHaveRegisters(RegisterReply reply) {
+    return reply instanceof RegisterReply.Listed listed ? !listed.names().isEmpty()
+        : !reply.equals(new RegisterReply.NotApplied(RegisterReply.Reason.LEVEL_TOO_LOW));
+  }
+
+  private CompletionStage<HttpResponse> begin(Call call, UUID owner, boolean wantsTree, List<String> leftOut) {
     if (call.request().method().equals(HttpMethods.HEAD)) {
       // The body would never be read, so the backup would block others for a minute.
-      return CompletableFuture.completedFuture(fileOf(Source.empty()));
+      return CompletableFuture.completedFuture(fileOf(Source.empty(), leftOut));
     }
     return AdminAnswers.show(access.read(), names -> BackupAnswers.of(Answer.after(backups.begin(owner), keys ->
         wantsTree && groupIds.get().stream().anyMatch(this::isTree) ? withTree(keys, names)
-            : new Answer.Done<>(streamOf(keys, Optional.empty(), names)).now()), stream -> fileOf(stream.source())));
+            : new Answer.Done<>(streamOf(keys, Optional.empty(), names)).now()), stream -> fileOf(stream.source(), leftOut)));
   }
 
   private boolean isTree(String groupId) {
@@ -129,8 +147,8 @@ public final class BackupRoutes {
     return value.equals("true");
   }
 
-  private HttpResponse fileOf(Source<ByteString, ?> bytes) {
+  private static HttpResponse fileOf(Source<ByteString, ?> bytes, List<String> leftOut) {
     HttpResponse file = HttpResponse.create().withEntity(HttpEntities.createChunked(GZIP, bytes));
-    return groupIds.get().contains(TableClient.GROUP) ? file.addHeader(RawHeader.create("Flotilla-Left-Out", "files")) : file;
+    return leftOut.isEmpty() ? file : file.addHeader(RawHeader.create("Flotilla-Left-Out", String.join(", ", leftOut)));
   }
 }

@@ -31,9 +31,6 @@ import org.apache.pekko.util.ByteString;
 
 /** Maps the store's replies to status codes and JSON. */
 final class StoreAnswers {
-  /** Otherwise a browser could run a stored page or script with the user's rights. */
-  private static final HttpHeader NO_SNIFF = RawHeader.create("X-Content-Type-Options", "nosniff");
-
   private StoreAnswers() {}
 
   /** The response to one key-value operation. */
@@ -192,7 +189,7 @@ final class StoreAnswers {
 
   private static HttpResponse found(KvReply.Found found) {
     HttpHeader version = RawHeader.create("Flotilla-Version", Long.toString(found.version()));
-    return HttpResponse.create().withHeaders(List.of(entityTag(found.revision()), version, NO_SNIFF))
+    return HttpResponse.create().withHeaders(List.of(entityTag(found.revision()), version, Answers.NO_SNIFF))
         .withEntity(HttpEntities.create(ContentTypes.APPLICATION_OCTET_STREAM, ByteString.fromArrayUnsafe(found.value())));
   }
 

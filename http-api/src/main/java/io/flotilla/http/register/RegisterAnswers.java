@@ -1,0 +1,51 @@
+package io.flotilla.http.register;
+
+import static io.flotilla.http.Answers.json;
+import static io.flotilla.http.Answers.problem;
+
+import io.flotilla.cluster.register.RegisterReply;
+import io.flotilla.cluster.register.RegisterRequest;
+import io.flotilla.http.Answers;
+import io.flotilla.http.Problem;
+import io.flotilla.http.Problem.Kind;
+import java.util.List;
+import java.util.Map;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+
+/** Maps the replies of registers to status codes and JSON. */
+final class RegisterAnswers {
+  private static final long RETRY_AFTER_SECONDS = 1;
+
+  private RegisterAnswers() {}
+
+  static HttpResponse of(RegisterReply reply) {
+    return switch (reply) {
+      case RegisterReply.Found found -> found(found);
+      case RegisterReply.Written written -> json(written);
+      case RegisterReply.Deleted(var existed) -> json(Map.of("deleted", existed));
+      case RegisterReply.Listed listed -> json(listed);
+      case RegisterReply.NotFound _ -> problem(Problem.of(Kind.NOT_FOUND, "the register does not exist"));
+      case RegisterReply.VersionMismatch(var version) -> problem(mismatch(version));
+      case RegisterReply.Invalid(var message) -> problem(Problem.badRequest(message));
+      case RegisterReply.TooLarge(var bytes) -> problem(Problem.of(Kind.TOO_LARGE,
+          "value: %d bytes, but at most %d are allowed".formatted(bytes, RegisterRequest.MAX_VALUE_BYTES)));
+      case RegisterReply.NotApplied(var reason) -> problem(Problem.unavailable(reason.message(), RETRY_AFTER_SECONDS));
+      case RegisterReply.OutcomeUnknown _ -> problem(Problem.outcomeUnknown(
+          "the write may have been applied, or may still be; read the register, or repeat the write if it has a version"));
+    };
+  }
+
+  private static HttpResponse found(RegisterReply.Found found) {
+    return HttpResponse.create()
+        .withHeaders(List.of(RawHeader.create("Flotilla-Version", Long.toString(found.version())), Answers.NO_SNIFF))
+        .withEntity(ContentTypes.APPLICATION_OCTET_STREAM, found.value());
+  }
+
+  private static Problem mismatch(long version) {
+    String state = version == 0 ? "does not exist" : "has version " + version;
+    return Problem.of(Kind.PRECONDITION_FAILED, "the condition does not hold: the register " + state)
+        .with(Map.of("version", version));
+  }
+}

@@ -1,0 +1,36 @@
+package io.flotilla.node;
+
+import com.typesafe.config.Config;
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.register.RegisterClient;
+import io.flotilla.cluster.register.RegisterService;
+import io.flotilla.http.HttpContext;
+import io.flotilla.http.register.RegisterRoutes;
+import io.flotilla.kv.client.KvSettings;
+import io.flotilla.metrics.RegisterMetrics;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The registers on a real node. Their requests have the same time limit as those for keys. */
+final class RegisterParts implements ServiceParts {
+  private final Duration requestLimit;
+  private volatile Optional<RegisterClient> client = Optional.empty();
+
+  RegisterParts(Config config) {
+    requestLimit = KvSettings.from(config).requestTimeout();
+  }
+
+  @Override
+  public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
+    RegisterService registers = new RegisterService(node, requestLimit, new RegisterMetrics(metrics));
+    client = Optional.of(registers.client());
+    return new Started(List.of(registers), new RegisterRoutes(registers.client(), http).routes());
+  }
+
+  /** For the services that start after this one. */
+  RegisterClient client() {
+    return client.orElseThrow();
+  }
+}
