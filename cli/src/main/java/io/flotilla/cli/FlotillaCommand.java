@@ -22,6 +22,7 @@ import io.flotilla.cli.simulate.SimulateCommand;
 import io.flotilla.cli.store.KvCommand;
 import io.flotilla.cli.store.LeaseCommand;
 import io.flotilla.cli.store.LockCommand;
+import io.flotilla.cli.store.RegisterCommand;
 import io.flotilla.cli.store.WatchCommand;
 import io.flotilla.cli.table.TableCommand;
 import io.flotilla.cli.table.TablesCommand;
@@ -46,7 +47,7 @@ import picocli.CommandLine.ScopeType;
     subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class, UpgradeCommand.class, KvCommand.class, WatchCommand.class,
       LeaseCommand.class, LockCommand.class, GroupsCommand.class, NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class,
       TransactionsCommand.class, AccessCommand.class, BackupCommand.class, RestoredCommand.class, RecoverCommand.class, ZkCommand.class,
-      TablesCommand.class, TableCommand.class, FilesCommand.class, MapReduceCommand.class,
+      TablesCommand.class, TableCommand.class, RegisterCommand.class, FilesCommand.class, MapReduceCommand.class,
       BenchCommand.class, SimulateCommand.class, CompletionCommand.class},
     footer = {"", "Exit status: 0 success, 1 failed, 2 wrong usage."})
 final class FlotillaCommand {

@@ -2,18 +2,8 @@ package io.flotilla.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,36 +13,12 @@ class KvRangeCommandsTest {
   private static final String FIRST_PAGE = "200 {'deleted':1000,'cursor':'c'}";
 
   private final CapturedCommandLine flotilla = new CapturedCommandLine();
-  /** Method, target and sequence number. */
-  private final List<String> requests = new CopyOnWriteArrayList<>();
-  private final Queue<String> answers = new ConcurrentLinkedQueue<>();
-  private HttpServer node;
-
-  @BeforeEach
-  void startNode() throws IOException {
-    node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    node.createContext("/", this::answer);
-    node.start();
-  }
-
-  @AfterEach
-  void stopNode() {
-    node.stop(0);
-  }
-
-  private void answer(HttpExchange exchange) throws IOException {
-    requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
-        + exchange.getRequestHeaders().getFirst("Flotilla-Sequence"));
-    String[] answer = answers.remove().split(" ", 2);
-    byte[] body = answer[1].replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-    exchange.sendResponseHeaders(Integer.parseInt(answer[0]), body.length);
-    exchange.getResponseBody().write(body);
-    exchange.close();
-  }
+  @AutoClose
+  private final ScriptedNode node = new ScriptedNode();
+  private final List<String> requests = node.requests;
 
   private int run(String line, String... responses) {
-    answers.addAll(List.of(responses));
-    return flotilla.run((line + " --endpoint http://127.0.0.1:" + node.getAddress().getPort()).split(" "));
+    return node.run(flotilla, line, responses);
   }
 
   @Test

@@ -77,10 +77,14 @@ final class CreateCommand implements Callable<Integer> {
   }
 
   private static void sayWhatIsLeftOut(Map<String, String> headers, PrintWriter err) {
-    if (headers.getOrDefault("flotilla-left-out", "").contains("files")) {
+    String leftOut = headers.getOrDefault("flotilla-left-out", "");
+    if (leftOut.contains("files")) {
       err.println("The backup leaves out the files and the S3 keys. Copy the files with an S3 client, such as 'rclone sync'.");
-      err.flush();
     }
+    if (leftOut.contains("registers")) {
+      err.println("The backup leaves out the registers. Copy them with 'flotilla register list', 'get' and 'put'.");
+    }
+    err.flush();
   }
 
   private static void copy(InputStream body, NewBackupFile target, PrintWriter err) throws IOException {

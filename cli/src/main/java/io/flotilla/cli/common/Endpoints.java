@@ -135,6 +135,9 @@ public final class Endpoints {
     }
   }
 
+  /** What follows when a request has reached a node, but no response comes. */
+  private enum AfterLoss { TRY_NEXT_NODE, FAIL }
+
   private interface Sending {
     Answer send() throws IOException;
   }
@@ -215,7 +218,7 @@ public final class Endpoints {
    *     is unknown, even if other nodes refused the change: they cannot know whether the first node applied it
    */
   public Answer send(Request request) throws IOException {
-    return send(request, Optional.empty());
+    return send(request, Optional.empty(), AfterLoss.TRY_NEXT_NODE);
   }
 
   /**
@@ -230,7 +233,7 @@ public final class Endpoints {
   /** The same. {@code onHeaders} gets the headers of a successful response, by their names in lower case. */
   public InputStream download(Request request, Consumer<Map<String, String>> onHeaders) throws IOException {
     AtomicReference<InputStream> body = new AtomicReference<>();
-    Answer answer = skippingOlder(() -> send(request, Optional.of(body::set)));
+    Answer answer = skippingOlder(() -> send(request, Optional.of(body::set), AfterLoss.TRY_NEXT_NODE));
     if (!answer.isOk()) {
       throw new CommandFailedException(answer.problem());
     }
@@ -239,7 +242,7 @@ public final class Endpoints {
   }
 
   /** {@code reader} gets the unread body of a successful response. */
-  private Answer send(Request request, Optional<Consumer<InputStream>> reader) throws IOException {
+  private Answer send(Request request, Optional<Consumer<InputStream>> reader, AfterLoss afterLoss) throws IOException {
     long deadline = System.nanoTime() + timeout.toNanos();
     IOException refused = new IOException("no endpoint");
     IOException lost = null;
@@ -268,6 +271,9 @@ public final class Endpoints {
         unavailable = answer;
       } catch (IOException e) {
         lost = new IOException("%s: %s%s".formatted(node, e.getMessage(), request.isChange() ? " (unknown)" : ""), e);
+        if (afterLoss == AfterLoss.FAIL) {
+          throw lost;
+        }
       }
     }
     if (unavailable != null && (lost == null || !request.isChange())) {
@@ -279,6 +285,11 @@ public final class Endpoints {
   /** Like {@link #send}, but skips the nodes that do not know the path, because they run an older version. */
   public Answer sendToNewer(Request request) throws IOException {
     return skippingOlder(() -> send(request));
+  }
+
+  /** Like {@link #sendToNewer}, but tries the next node only if the change has certainly not been applied. */
+  public Answer sendAtMostOnce(Request request) throws IOException {
+    return skippingOlder(() -> send(request, Optional.empty(), AfterLoss.FAIL));
   }
 
   private Answer skippingOlder(Sending sending) throws IOException {

@@ -14,7 +14,6 @@ import io.flotilla.cli.transfer.ImportCommand;
 import io.flotilla.kv.Decimal;
 import io.flotilla.kv.Key;
 import io.flotilla.terminal.Interruption;
-import io.flotilla.terminal.Terminal;
 import io.flotilla.text.Printable;
 import io.flotilla.text.RawText;
 import java.io.IOException;
@@ -46,18 +45,17 @@ import picocli.CommandLine.TypeConversionException;
       "Put '--' before a key or value that begins with a hyphen: put -- KEY -VALUE",
       "Exit status: 0 success, 1 failed or key not found, 2 wrong usage."})
 public final class KvCommand {
-  private static final String STANDARD_INPUT = "-";
   private static final byte[] NO_BODY = new byte[0];
   private static final int NOT_FOUND = 404;
   private static final int PAGE_ITEMS = 1_000;
 
-  /** The options of all subcommands. */
+  /** The options of all subcommands, also of those for registers. */
   static final class Common {
     @Mixin
-    private EndpointOptions endpoints;
+    EndpointOptions endpoints;
 
     @Option(names = "--json", description = "print JSON")
-    private boolean json;
+    boolean json;
   }
 
   /** The condition of a conditional write. */
@@ -248,7 +246,7 @@ public final class KvCommand {
       found.put("revision", Long.parseLong(answer.headers().getOrDefault("etag", "\"0\"").replace("\"", "")));
       out().println(found);
     } else {
-      printRaw(value);
+      Values.print(value, out());
     }
     return 0;
   }
@@ -303,28 +301,12 @@ public final class KvCommand {
 
   private int write(Common common, Request request) throws IOException {
     JsonNode done = Endpoints.ok(common.endpoints.open().write(request));
-    if (common.json) {
-      out().println(done);
-    } else {
-      StringJoiner text = new StringJoiner(" ");
-      done.properties().forEach(field -> text.add(field.getKey() + " " + field.getValue().asText()));
-      out().println(text);
-    }
+    out().println(common.json ? done : Values.describe(done));
     return 0;
   }
 
-  /** Redirected output is exactly the value. A terminal gets escapes and a final newline. */
-  private void printRaw(byte[] value) {
-    if (Terminal.showsOutput()) {
-      out().println(RawText.of(value));
-    } else {
-      System.out.write(value, 0, value.length);
-      System.out.flush();
-    }
-  }
-
   private static byte[] bytes(String argument) throws IOException {
-    return argument.equals(STANDARD_INPUT) ? System.in.readAllBytes() : RawText.bytesOf(argument);
+    return Values.open(argument).readAllBytes();
   }
 
   private static String keyPath(String key) {

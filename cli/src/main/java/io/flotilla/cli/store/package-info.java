@@ -1,4 +1,4 @@
 /**
- * The commands for keys, leases, locks and watches. Start at {@code KvCommand}.
+ * The commands for keys, leases, locks, watches and registers. Start at {@code KvCommand}.
  */
 package io.flotilla.cli.store;

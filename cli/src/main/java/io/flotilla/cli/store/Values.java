@@ -1,0 +1,37 @@
+package io.flotilla.cli.store;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.terminal.Terminal;
+import io.flotilla.text.RawText;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.util.stream.Collectors;
+
+/** Reads and prints the values of keys and registers. */
+final class Values {
+  private static final String STANDARD_INPUT = "-";
+
+  private Values() {}
+
+  /** The bytes of the argument, or standard input if it is {@code -}. */
+  static InputStream open(String argument) {
+    return argument.equals(STANDARD_INPUT) ? System.in : new ByteArrayInputStream(RawText.bytesOf(argument));
+  }
+
+  /** Redirected output is exactly the value. A terminal gets escapes and a final newline. */
+  static void print(byte[] value, PrintWriter out) {
+    if (Terminal.showsOutput()) {
+      out.println(RawText.of(value));
+    } else {
+      System.out.write(value, 0, value.length);
+      System.out.flush();
+    }
+  }
+
+  /** The answer to a write as words, such as {@code version 2 revision 17}. */
+  static String describe(JsonNode answer) {
+    return answer.propertyStream().map(field -> field.getKey() + " " + field.getValue().asText())
+        .collect(Collectors.joining(" "));
+  }
+}
