@@ -26,6 +26,12 @@ final class KvHttp {
   private static final ObjectMapper JSON = new ObjectMapper();
   private final HttpClient http = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).version(HttpClient.Version.HTTP_1_1)
       .build();
+  private final String basePath;
+
+  /** {@code basePath} comes before each key. Registers have the same requests and responses as keys. */
+  KvHttp(String basePath) {
+    this.basePath = basePath;
+  }
 
   /**
    * Sends the call to one node, once.
@@ -66,8 +72,8 @@ final class KvHttp {
     return Optional.of(found);
   }
 
-  private static HttpRequest.Builder request(URI node, String key, Call call) {
-    String path = "/v1/kv/" + key;
+  private HttpRequest.Builder request(URI node, String key, Call call) {
+    String path = basePath + key;
     return switch (call) {
       case Call.Put put -> HttpRequest.newBuilder(node.resolve(path)).PUT(BodyPublishers.ofString(put.value()));
       case Call.Get _ -> HttpRequest.newBuilder(node.resolve(path)).GET();

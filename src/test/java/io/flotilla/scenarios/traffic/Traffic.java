@@ -33,7 +33,7 @@ public final class Traffic implements AutoCloseable {
 
   private final String prefix;
   private final Supplier<List<URI>> nodes;
-  private final KvHttp http = new KvHttp();
+  private final KvHttp http = new KvHttp("/v1/kv/");
   private final List<Client> clients = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
   private final AtomicLong answered = new AtomicLong();
