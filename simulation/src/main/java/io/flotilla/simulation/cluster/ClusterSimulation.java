@@ -105,7 +105,7 @@ public final class ClusterSimulation {
   /** Creates a cluster like {@link #of(World, int, int)}, with this many groups for keys. */
   public static ClusterSimulation of(World world, int initial, int others, int groups) {
     Machines machines = new Machines();
-    List<String> founders = IntStream.rangeClosed(1, initial).mapToObj(number -> "n" + number).toList();
+    List<String> founders = IntStream.rangeClosed(1, initial).mapToObj(world::idOf).toList();
     ClusterSimulation cluster = new ClusterSimulation(world, machines, founders, groups);
     machines.add(world, initial + others, cluster);
     return cluster;

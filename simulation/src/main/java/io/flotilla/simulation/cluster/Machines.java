@@ -1,6 +1,7 @@
 package io.flotilla.simulation.cluster;
 
 import io.flotilla.cluster.Contact;
+import io.flotilla.raft.PeerId;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.util.HashMap;
@@ -18,7 +19,7 @@ final class Machines {
   /** Adds the machines n1 to n{@code count}, each with today's program and the cluster's configuration. */
   void add(World world, int count, ClusterSimulation cluster) {
     for (int number = 1; number <= count; number++) {
-      String name = "n" + number;
+      String name = world.idOf(number);
       assign(name, cluster, Installation.of(name));
       byAddress.put(contactOf(name).address(), world.addNode(name, this::start));
     }
@@ -42,7 +43,7 @@ final class Machines {
   }
 
   static int numberOf(String machine) {
-    return Integer.parseInt(machine.substring(1));
+    return Integer.parseInt(machine.substring(1).replace(PeerId.WITNESS_SUFFIX, ""));
   }
 
   static Contact contactOf(String machine) {

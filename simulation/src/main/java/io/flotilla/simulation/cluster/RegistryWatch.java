@@ -49,9 +49,19 @@ final class RegistryWatch {
     }
     latest.shards().shards().forEach(shard -> world.check(latest.groups().isEmpty() || latest.groups().containsKey(shard.group()), "One owner",
         "the group of %s was removed", shard));
+    if (command instanceof RegistryCommand.Planned plan) {
+      plan.commands().forEach(this::checkWitness);
+    }
     if (command instanceof RegistryCommand.Planned(var number, var commands) && latest.number() > before.number()) {
       world.check(number == before.number(), "Current plans", "a plan for number %d changed number %d", number, before.number());
       commands.forEach(planned -> checkPins(before, planned));
+    }
+  }
+
+  /** The registry would skip such a step, and the planner would repeat it forever. */
+  private void checkWitness(RegistryCommand planned) {
+    if (planned instanceof RegistryCommand.PlaceGroup(var groupId, var members)) {
+      world.check(members.witnessProblem().isEmpty(), "Placement", "the planner wants %s for %s", members, groupId);
     }
   }
 

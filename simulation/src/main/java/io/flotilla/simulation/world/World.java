@@ -1,5 +1,6 @@
 package io.flotilla.simulation.world;
 
+import io.flotilla.raft.PeerId;
 import io.flotilla.simulation.kernel.Digest;
 import io.flotilla.simulation.kernel.Kernel;
 import io.flotilla.simulation.law.LawBroken;
@@ -8,10 +9,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -39,6 +42,7 @@ public final class World implements AutoCloseable {
   private final Network network;
   private final RecordLimits recordLimits;
   private final Map<String, Node> nodes = new LinkedHashMap<>();
+  private final Set<Integer> witnesses = new HashSet<>();
   private final List<Runnable> afterStep = new ArrayList<>();
   private Optional<Throwable> failure = Optional.empty();
   private Observer observer = Observer.NONE;
@@ -160,6 +164,16 @@ public final class World implements AutoCloseable {
 
   public Node node(String id) {
     return nodes.get(id);
+  }
+
+  /** Makes the node with this number a witness, in a cluster that is created afterwards. */
+  public void declareWitness(int number) {
+    witnesses.add(number);
+  }
+
+  /** The id of a cluster's node with this number, from 1. */
+  public String idOf(int number) {
+    return "n" + number + (witnesses.contains(number) ? PeerId.WITNESS_SUFFIX : "");
   }
 
   /** The nodes, in the order in which they were added. */

@@ -16,6 +16,8 @@ import io.flotilla.simulation.scenario.cluster.RecoveryScenarios;
 import io.flotilla.simulation.scenario.cluster.RestScenarios;
 import io.flotilla.simulation.scenario.cluster.ShardScenarios;
 import io.flotilla.simulation.scenario.cluster.UpgradeScenarios;
+import io.flotilla.simulation.scenario.cluster.WitnessFailures;
+import io.flotilla.simulation.scenario.cluster.WitnessPlacement;
 import io.flotilla.simulation.scenario.coordination.CoordinationScenarios;
 import io.flotilla.simulation.scenario.files.FileScenarios;
 import io.flotilla.simulation.scenario.kv.ExactlyOnceScenarios;
@@ -73,6 +75,7 @@ public final class Scenarios {
       CoordinationScenarios.all(), TransactionFailures.all(), TransactionScenarios.all(), QueueScenarios.all(),
       MapReduceScenarios.all(),
       RangeScenarios.all(),
+      WitnessFailures.all(), WitnessPlacement.all(), WithWitness.scenarios(),
       SpillScenarios.all(), ClusterSpillScenarios.all(),
       BackupScenarios.all(), RestoreScenarios.all(),
       List.of(AccessScenario.scenario(), Playground.scenario(), SalvageScenario.scenario()), AddScenarios.all(),

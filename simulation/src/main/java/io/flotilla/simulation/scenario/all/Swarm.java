@@ -56,7 +56,7 @@ public final class Swarm {
     return List.of(raft(), store(), shards(), PlacementSwarm.scenario(), CoordinationScenarios.swarm(), TransactionSwarm.scenario(),
         BackupSwarm.backups(), BackupSwarm.restores(), AddSwarm.scenario(), CacheSwarm.scenario(), ZooKeeperScenarios.swarm(),
         RangeSwarm.scenario(), TableScenarios.swarm(), FileScenarios.swarm(),
-        new Scenario("SWARM15", "RaftWithWitness", Swarm::playWitness),
+        new Scenario("SWARM15", "RaftWithWitness", Swarm::playWitness), WithWitness.swarm(),
         RecoverySwarm.scenario(),
         new Scenario("SWARM19", "RaftWithLostNodes", Swarm::playLostNodes));
   }

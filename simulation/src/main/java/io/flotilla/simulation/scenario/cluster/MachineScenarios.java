@@ -10,6 +10,7 @@ import io.flotilla.cluster.machines.MachineService;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.raft.PeerId;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.law.LawBroken;
 import io.flotilla.simulation.scenario.Scenario;
@@ -18,6 +19,7 @@ import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,7 @@ public final class MachineScenarios {
   private static final String NAME = "tally";
   private static final String GROUP = "tally_1";
   private static final String CLIENT = "n4";
+  private static final String WITNESS = "n3.witness";
   private static final String CODE = "Nodes with the code";
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final byte[] ANY = new byte[0];
@@ -43,23 +46,24 @@ public final class MachineScenarios {
   private final Set<String> withCode = new TreeSet<>();
   private final Map<String, MachineService> services = new HashMap<>();
 
-  private MachineScenarios(World world, String... nodesWithCode) {
+  private MachineScenarios(World world, String... voters) {
     this.world = world;
-    withCode.addAll(List.of(nodesWithCode));
+    withCode.addAll(dataNodesOf(List.of(voters)));
     cluster = ClusterSimulation.of(world, 3, 2).config("flotilla.raft.snapshot-after-entries = 8").with(node -> {
       String id = node.self().id();
       services.put(id, new MachineService(node, withCode.contains(id) ? Map.of(NAME, () -> new TallyMachine(world)) : Map.of()));
       return services.get(id);
     });
-    List.of("n1", "n2", "n3", CLIENT).forEach(node -> world.node(node).start());
-    awaitVoters(nodesWithCode);
+    List.of("n1", "n2", world.idOf(3), CLIENT).forEach(node -> world.node(node).start());
+    awaitVoters(voters);
   }
 
   public static List<Scenario> all() {
     return List.of(
         new Scenario("UM1", "MachineCountsOnce", world -> new MachineScenarios(world, "n1", "n2", "n3").countOnce()),
         new Scenario("UM2", "StampKeepsItsOutcome", world -> new MachineScenarios(world, "n1", "n2", "n3").repeatStamps()),
-        new Scenario("UM3", "MachineFollowsItsCode", world -> new MachineScenarios(world, "n2").followCode()));
+        new Scenario("UM3", "MachineFollowsItsCode", world -> new MachineScenarios(world, "n2").followCode()),
+        new Scenario("UM4", "WitnessNeedsNoCode", world -> new MachineScenarios(world, "n1", "n2", WITNESS).failOver()).withWitnesses(3));
   }
 
   /** Bursts of commands on a bad network, while leaders crash and a new node replaces an old one. */
@@ -126,6 +130,20 @@ public final class MachineScenarios {
     expectCount(1);
   }
 
+  /** The witness lacks the machine. It starts with its replica all the same, and its vote elects the backup. */
+  private void failOver() {
+    IntStream.range(0, 20).forEach(number -> countOf(client(CLIENT).propose(TallyMachine.command(number, 0), LIMIT)));
+    restart(WITNESS);
+    world.advance(Duration.ofSeconds(1));
+    world.node(cluster.leader(GROUP).orElseThrow()).crash();
+    countOf(client(CLIENT).propose(TallyMachine.command(20, 0), LIMIT));
+    expectCount(21);
+  }
+
+  private static List<String> dataNodesOf(Collection<String> nodes) {
+    return nodes.stream().filter(node -> !PeerId.isWitness(node)).toList();
+  }
+
   private void expectNoStartWithoutCode(Node node) {
     withCode.remove(node.id());
     try {
@@ -154,7 +172,7 @@ public final class MachineScenarios {
   private void awaitVoters(String... nodes) {
     Members wanted = Members.ofVoters(List.of(nodes));
     boolean isThere = world.kernel().until(() -> group().filter(group -> {
-      require(withCode.containsAll(group.replicas().keySet()), CODE, "only %s have the code of %s", withCode, group);
+      require(withCode.containsAll(dataNodesOf(group.replicas().keySet())), CODE, "only %s have the code of %s", withCode, group);
       return group.settled() && group.inForce().equals(wanted);
     }).isPresent(), LIMIT);
     require(isThere, "Progress", "the group should be on %s: %s", wanted, group());

@@ -22,6 +22,8 @@ public final class PlacementScenarios {
   private static final int GROUPS = 6;
   /** n3 is the only node in its zone, until n6 starts. */
   private static final Stage FIVE_NODES = new Stage(5, 1, GROUPS, GROUPS, "");
+  private static final String SIX = "flotilla.cluster.replication-factor = 6";
+  private static final Stage CROWDED_ZONE = new Stage(6, 2, 1, 1, SIX, List.of("a", "a", "a", "a", "b", "c", "b", "c"));
 
   private PlacementScenarios() {}
 
@@ -34,7 +36,9 @@ public final class PlacementScenarios {
         PlannerStory.of("PL5", "RollingRestart", new Stage(3, 0, GROUPS, 1, ""), PlacementScenarios::rollingRestart),
         PlannerStory.of("PL6", "StoreGrows", new Stage(3, 0, 3, 1, "flotilla.kv.max-shard-size = 2 KiB"), PlacementScenarios::growth),
         PlannerStory.of("PL7", "AllFoundersLeave", new Stage(3, 3, 1, 1, ""), PlacementScenarios::foundersLeave),
-        PlannerStory.of("PL8", "NewNodeDies", FIVE_NODES, PlacementScenarios::newNodeDies));
+        PlannerStory.of("PL8", "NewNodeDies", FIVE_NODES, PlacementScenarios::newNodeDies),
+        PlannerStory.of("PL9", "SixReplicasSpreadOverZones", CROWDED_ZONE, PlacementScenarios::spreadSix),
+        PlannerStory.of("PL10", "SixReplicasGrowNodeByNode", new Stage(3, 2, 1, 1, SIX), PlacementScenarios::growToSix));
   }
 
   /** The new node gets exactly the replicas that the dry run showed. A pinned group stays, and an outdated plan has no effect. */
@@ -141,15 +145,32 @@ public final class PlacementScenarios {
       String founder = "n" + number;
       story.world().node("n" + (number + 3)).start();
       story.settle();
-      story.done(() -> story.placement().drain(founder, RegistryChanges.WAIT));
-      story.done(() -> story.placement().remove(founder));
-      story.world().node(founder).crash();
+      story.retire(founder);
     }
     List<Node> heirs = Stream.of("n4", "n5", "n6").map(story.world()::node).toList();
     heirs.forEach(Node::crash);
     heirs.forEach(Node::start);
     story.settle();
     story.expectAllZones();
+  }
+
+  /** 4 + 1 + 1 becomes 2 + 2 + 2, which survives the loss of the crowded zone. */
+  private static void spreadSix(PlannerStory story) {
+    Stream.of("n7", "n8").map(story.world()::node).forEach(Node::start);
+    story.settle();
+    story.registry().groups().values().forEach(group -> story.expectZones(group, "a", "a", "b", "b", "c", "c"));
+    Stream.of("n1", "n2", "n3", "n4").map(story.world()::node).forEach(Node::crash);
+    story.store().readAndAppend();
+  }
+
+  /** The groups should have five replicas, but only four nodes can take one. */
+  private static void growToSix(PlannerStory story) {
+    story.done(() -> story.placement().setBalancing(false));
+    Stream.of("n4", "n5").map(story.world()::node).forEach(Node::start);
+    story.done(() -> story.placement().pause("n5", Duration.ofHours(1)));
+    story.done(() -> story.placement().setBalancing(true));
+    story.awaitNoStep(step -> step.subject() == PlanStep.Subject.REPLICAS && !step.change().endsWith("grow"));
+    story.expectVoters("n1", "n2", "n3", "n4");
   }
 
   private static void newNodeDies(PlannerStory story) {

@@ -32,7 +32,7 @@ public final class PlacementSwarm {
     world.nodes().stream().filter(node -> !node.isUp()).forEach(Node::start);
     world.network().setConditions(Faults.swarm(random.nextLong()).links());
     for (int event = 0; event < EVENTS; event++) {
-      String node = "n" + (1 + random.nextInt(NODES));
+      String node = world.idOf(1 + random.nextInt(NODES));
       String group = "g" + (1 + random.nextInt(GROUPS));
       switch (random.nextInt(6)) {
         case 0 -> story.placement().drain(node, Duration.ZERO);
@@ -45,7 +45,7 @@ public final class PlacementSwarm {
     }
     world.network().setConditions(LinkConditions.RELIABLE);
     story.store().advance(8000); // All nodes are back then, and all requests have arrived or timed out.
-    IntStream.rangeClosed(1, NODES).forEach(number -> story.done(() -> story.placement().resume("n" + number)));
+    IntStream.rangeClosed(1, NODES).forEach(number -> story.done(() -> story.placement().resume(world.idOf(number))));
     story.settle();
     story.expectAllZones();
     require(story.storeGroups().stream().noneMatch(GroupEntry::leaving), "Progress", "a group is still leaving");

@@ -5,11 +5,13 @@ import static io.flotilla.simulation.law.LawBroken.require;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.admin.PlacementAdmin;
+import io.flotilla.cluster.admin.RegistryChanges;
 import io.flotilla.cluster.placement.Plan;
 import io.flotilla.cluster.placement.PlanStep;
 import io.flotilla.cluster.placement.Survey;
 import io.flotilla.cluster.planner.Overview;
 import io.flotilla.cluster.registry.GroupEntry;
+import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
@@ -37,16 +39,21 @@ final class PlannerStory {
   private final String door;
 
   /**
-   * The stage of a scenario. The nodes are in the zones a, b and c, in turn.
+   * The stage of a scenario.
    *
    * @param spares further nodes, which are not started yet
    * @param config settings in the format of {@code application.conf}
+   * @param zones the nodes get them in turn
    */
-  record Stage(int founders, int spares, int groups, int shards, String config) {}
+  record Stage(int founders, int spares, int groups, int shards, String config, List<String> zones) {
+    Stage(int founders, int spares, int groups, int shards, String config) {
+      this(founders, spares, groups, shards, config, List.of("a", "b", "c"));
+    }
+  }
 
   private PlannerStory(World world, Stage stage) {
     this.world = world;
-    cluster = ClusterSimulation.of(world, stage.founders(), stage.spares() + 1, stage.groups()).zones("a", "b", "c")
+    cluster = ClusterSimulation.of(world, stage.founders(), stage.spares() + 1, stage.groups()).zones(stage.zones().toArray(String[]::new))
         .config("flotilla.cluster { balance = off, repair-after = %d s }%n%s".formatted(REPAIR_AFTER.toSeconds(), stage.config()));
     door = "n" + world.nodes().size();
     world.nodes().stream().limit(stage.founders()).forEach(Node::start);
@@ -135,6 +142,17 @@ final class PlannerStory {
         "no step waits because '%s': %s", reason, plan);
   }
 
+  /** The nodes that some group cannot lose now. */
+  List<String> neededNodes() {
+    return world.kernel().await(admin().nodes()).stream().filter(node -> !node.neededBy().isEmpty())
+        .map(ClusterAdmin.NodeView::id).toList();
+  }
+
+  /** Waits until any node may fail, as an operator does before a restart. */
+  void awaitTolerance() {
+    store.expect(() -> neededNodes().isEmpty(), "some node stays needed");
+  }
+
   int replicasOn(String node) {
     return registry().groupsOn(node).size();
   }
@@ -145,10 +163,27 @@ final class PlannerStory {
 
   /** Checks that each group for keys has one replica in each zone, all on running nodes. */
   void expectAllZones() {
-    for (GroupEntry group : storeGroups()) {
-      List<String> zones = group.inForce().voters().stream().filter(node -> world.node(node).isUp())
-          .map(node -> registry().nodes().get(node).zone()).sorted().toList();
-      require(zones.equals(List.of("a", "b", "c")), "Placement", "%s is on %s, in the zones %s", group.id(), group.inForce(), zones);
+    storeGroups().forEach(group -> expectZones(group, "a", "b", "c"));
+  }
+
+  void expectZones(GroupEntry group, String... expected) {
+    List<String> zones = group.inForce().voters().stream().filter(node -> world.node(node).isUp())
+        .map(node -> registry().nodes().get(node).zone()).sorted().toList();
+    require(zones.equals(List.of(expected)), "Placement", "%s is on %s, in the zones %s", group.id(), group.inForce(), zones);
+  }
+
+  /** Checks that each group has exactly these voters, and is not changing. */
+  void expectVoters(String... nodes) {
+    Members expected = Members.ofVoters(List.of(nodes));
+    for (GroupEntry group : registry().groups().values()) {
+      require(group.settled() && group.inForce().equals(expected), "Placement", "expected %s: %s", expected, group);
     }
+  }
+
+  /** Drains the node, removes it and stops it. */
+  void retire(String node) {
+    done(() -> placement().drain(node, RegistryChanges.WAIT));
+    done(() -> placement().remove(node));
+    world.node(node).crash();
   }
 }

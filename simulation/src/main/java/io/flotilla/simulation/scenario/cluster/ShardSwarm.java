@@ -50,7 +50,7 @@ public final class ShardSwarm {
     long untilNanos = world.nowNanos() + CHAOS.toNanos();
     while (world.nowNanos() < untilNanos) {
       if (random.nextInt(10) < faultsIn10) {
-        fail(world.node("n" + (1 + random.nextInt(NODES))), random);
+        fail(world.node(world.idOf(1 + random.nextInt(NODES))), random);
       } else {
         changeShards();
         repeatOldCommand();

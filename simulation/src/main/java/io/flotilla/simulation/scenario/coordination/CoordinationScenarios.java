@@ -75,7 +75,7 @@ public final class CoordinationScenarios {
   }
 
   private static void useEverything(CoordinationStory story) {
-    story.watch(() -> story.anyOf(SERVERS));
+    story.watch(() -> story.world.idOf(1 + story.random.nextInt(SERVERS.size())));
     story.repeat(150, story::writeAnything);
     story.contend(UNIT, 1, 2);
     story.contend(UNITS.getLast(), 2, 3);
