@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -39,6 +40,7 @@ public final class Node {
   private final IdentityHashMap<ActorRef<?>, ActorRef<Object>> returnPaths = new IdentityHashMap<>();
   private MessageGate gate = MessageGate.OPEN;
   private BiPredicate<Node, Object> behindGate = (_, _) -> true;
+  private Predicate<Object> screen = _ -> true;
   private final List<Runnable> crashActions = new ArrayList<>();
   private CompletableFuture<Void> resumed = CompletableFuture.completedFuture(null);
   private boolean up;
@@ -124,6 +126,11 @@ public final class Node {
   public void guardWith(MessageGate next, BiPredicate<Node, Object> behind) {
     gate = next;
     behindGate = behind;
+  }
+
+  /** Only the requests that pass this test reach the node's services, even its own requests, and also after a restart. */
+  public void screenWith(Predicate<Object> test) {
+    screen = test;
   }
 
   // Start, crash, pause
@@ -244,7 +251,7 @@ public final class Node {
   /** Passes a message directly to a service of the node, without the network. Has no effect if the node is not running. */
   public void deliver(String service, Object message) {
     ActorRef<Object> receiver = services.get(service);
-    if (receiver != null) {
+    if (screen.test(message) && receiver != null) {
       receiver.tell(message);
     }
   }

@@ -49,6 +49,7 @@ import io.flotilla.simulation.scenario.raft.SnapshotPitfallScenarios;
 import io.flotilla.simulation.scenario.raft.WitnessScenarios;
 import io.flotilla.simulation.scenario.records.ClusterSpillScenarios;
 import io.flotilla.simulation.scenario.records.SpillScenarios;
+import io.flotilla.simulation.scenario.register.RegisterScenarios;
 import io.flotilla.simulation.scenario.table.TableScenarios;
 import io.flotilla.simulation.scenario.transaction.AddScenarios;
 import io.flotilla.simulation.scenario.transaction.QueueScenarios;
@@ -75,7 +76,7 @@ public final class Scenarios {
       CoordinationScenarios.all(), TransactionFailures.all(), TransactionScenarios.all(), QueueScenarios.all(),
       MapReduceScenarios.all(),
       RangeScenarios.all(),
-      WitnessFailures.all(), WitnessPlacement.all(), WithWitness.scenarios(),
+      WitnessFailures.all(), WitnessPlacement.all(), WithWitness.scenarios(), RegisterScenarios.all(),
       SpillScenarios.all(), ClusterSpillScenarios.all(),
       BackupScenarios.all(), RestoreScenarios.all(),
       List.of(AccessScenario.scenario(), Playground.scenario(), SalvageScenario.scenario()), AddScenarios.all(),

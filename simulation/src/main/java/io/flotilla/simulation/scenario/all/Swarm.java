@@ -15,6 +15,7 @@ import io.flotilla.simulation.scenario.cluster.ShardSwarm;
 import io.flotilla.simulation.scenario.coordination.CoordinationScenarios;
 import io.flotilla.simulation.scenario.files.FileScenarios;
 import io.flotilla.simulation.scenario.raft.LostHalfScenarios;
+import io.flotilla.simulation.scenario.register.RegisterScenarios;
 import io.flotilla.simulation.scenario.table.TableScenarios;
 import io.flotilla.simulation.scenario.transaction.AddSwarm;
 import io.flotilla.simulation.scenario.transaction.RangeSwarm;
@@ -57,7 +58,7 @@ public final class Swarm {
         BackupSwarm.backups(), BackupSwarm.restores(), AddSwarm.scenario(), CacheSwarm.scenario(), ZooKeeperScenarios.swarm(),
         RangeSwarm.scenario(), TableScenarios.swarm(), FileScenarios.swarm(),
         new Scenario("SWARM15", "RaftWithWitness", Swarm::playWitness), WithWitness.swarm(),
-        RecoverySwarm.scenario(),
+        RegisterScenarios.swarm(), RecoverySwarm.scenario(),
         new Scenario("SWARM19", "RaftWithLostNodes", Swarm::playLostNodes));
   }
 
