@@ -81,7 +81,7 @@ final class Proposer {
         yield endAttempt();
       }
       case Answer.Crowded _ -> {
-        noteNoRoom(from, Reason.TOO_MANY_NAMES);
+        noteNoRoom(from, Reason.TOO_MANY_TOMBSTONES);
         yield waitForRoom();
       }
       case Answer.OtherEpoch(var other) -> other.number() > epoch.number() ? endAttempt() : new Wait();

@@ -44,9 +44,12 @@ final class ProposerActor extends AbstractMatchingBehavior<ProposerActor.Command
     Running(Run run) {
       this.run = run;
       this.proposer = new Proposer(run.request(), run.isSweep());
+      this.timeouts = run.isSweep() ? SWEEP_DOUBLINGS : 0;
     }
   }
 
+  /** A sweep waits longer. Otherwise it would never remove a tombstone if one acceptor is far away or slow. */
+  private static final int SWEEP_DOUBLINGS = 3;
   /** The actor system's scheduler rounds shorter delays up to this. */
   private static final Duration SCHEDULER_TICK = Duration.ofMillis(10);
 
@@ -113,7 +116,8 @@ final class ProposerActor extends AbstractMatchingBehavior<ProposerActor.Command
     }
     find(reply.id()).ifPresent(running -> {
       Proposer.Step step = running.proposer.onAnswer(reply.from(), reply.answer());
-      if (step instanceof Proposer.Send || step instanceof Proposer.Finish) {
+      boolean hasQuorum = step instanceof Proposer.Send || step instanceof Proposer.Finish;
+      if (hasQuorum && !running.run.isSweep()) {
         pacing.onQuorum(time.nanos() - running.askedNanos);
       }
       carryOut(running, step);

@@ -44,7 +44,8 @@ public sealed interface RegisterReply {
     CONTENDED("other requests for this register came first until the time was up"),
     OVERLOADED("overloaded: too many requests for registers in progress"),
     TOO_MANY_NAMES("a cluster has at most 10,000 registers; delete unused ones first"),
-    DISKS_FULL("the disks of too many nodes that store the registers are full");
+    DISKS_FULL("the disks of too many nodes that store the registers are full"),
+    TOO_MANY_TOMBSTONES("too many deleted registers are still stored; they are removed once all their nodes answer");
 
     private final String message;
 

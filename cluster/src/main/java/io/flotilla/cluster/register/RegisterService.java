@@ -3,7 +3,6 @@ package io.flotilla.cluster.register;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.planner.DrainCheck;
-import io.flotilla.raft.PeerId;
 import io.flotilla.raft.machine.StateMachine;
 import java.time.Duration;
 import java.util.List;
@@ -27,9 +26,9 @@ public final class RegisterService implements Service {
         () -> node.folderLevel() >= EpochMachine.LEVEL);
     client = new ProposerClient(acceptors,
         node.spawn(ProposerActor.create(acceptors, node.newRandom(), events), "register-proposer"), requestLimit);
-    if (!PeerId.isWitness(node.self().id())) {
+    if (!node.isWitness()) {
       node.spawn(AcceptorActor.create(node, limits, events), AcceptorProtocol.NAME);
-      node.spawn(Sweeper.create(node, () -> new Sweep(acceptors, client, limits), events), "register-sweeper");
+      node.spawn(Sweeper.create(node, onStuck -> new Sweep(acceptors, client, limits, onStuck), events), "register-sweeper");
     }
   }
 

@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 
 /**
  * One attempt to bring all registers to the data voters of {@code meta}, and to remove tombstones. It may stop after any
@@ -28,13 +29,16 @@ final class Sweep {
   private final EpochClient meta;
   private final ProposerClient proposer;
   private final RegisterLimits limits;
+  private final Consumer<RegisterEpoch> onStuck;
   private final SortedMap<String, Ballot> tombstones = new ConcurrentSkipListMap<>();
 
-  Sweep(Acceptors acceptors, ProposerClient proposer, RegisterLimits limits) {
+  /** {@code onStuck} gets the epoch of a sweep that finds no quorum. */
+  Sweep(Acceptors acceptors, ProposerClient proposer, RegisterLimits limits, Consumer<RegisterEpoch> onStuck) {
     this.acceptors = acceptors;
     this.meta = acceptors.meta();
     this.proposer = proposer;
     this.limits = limits;
+    this.onStuck = onStuck;
   }
 
   /** Returns the epoch after the sweep. Empty if no sweep was due, or if it could not end. */
@@ -68,9 +72,18 @@ final class Sweep {
   /** The listing raises the epoch of a quorum. So no write of an earlier epoch can add a name afterwards. */
   private CompletionStage<Optional<RegisterEpoch>> run(RegisterEpoch joint) {
     acceptors.learn(joint);
-    CompletionStage<Optional<RegisterEpoch>> ended = ifAnswered(Listing.ofAll(acceptors, joint), names ->
+    CompletionStage<Optional<RegisterEpoch>> ended = ifAnswered(list(joint), names ->
         rewrite(names, joint).thenCompose(isDone -> isDone ? meta.advance(joint.settled()) : completedFuture(Optional.empty())));
     return ifAnswered(ended, settled -> forget(joint, settled).thenApply(_ -> Optional.of(settled)));
+  }
+
+  private CompletionStage<Optional<List<ListedName>>> list(RegisterEpoch joint) {
+    return Listing.ofAll(acceptors, joint).thenApply(names -> {
+      if (names.isEmpty() && acceptors.epoch().equals(joint)) {
+        onStuck.accept(joint);
+      }
+      return names;
+    });
   }
 
   private CompletionStage<Boolean> rewrite(List<ListedName> names, RegisterEpoch joint) {

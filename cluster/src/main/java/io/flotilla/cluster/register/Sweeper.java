@@ -8,7 +8,7 @@ import io.flotilla.raft.actor.ReplicaStatus;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractMatchingBehavior;
@@ -19,21 +19,29 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class Sweeper extends AbstractMatchingBehavior<Sweeper.Command> {
   sealed interface Command {}
 
+  @FunctionalInterface
+  interface Sweeps {
+    Sweep create(Consumer<RegisterEpoch> onStuck);
+  }
+
   private enum Look implements Command { INSTANCE }
 
   private record MetaStatus(ReplicaStatus status) implements Command {}
+
+  private record Stuck(RegisterEpoch epoch) implements Command {}
 
   private record Ended(Optional<RegisterEpoch> swept, long viewVersion) implements Command {}
 
   private static final Duration INTERVAL = Duration.ofSeconds(2);
 
   private final NodeContext node;
-  private final Supplier<Sweep> sweeps;
+  private final Sweeps sweeps;
   private final RegisterEvents events;
   private final ActorRef<ReplicaStatus> statuses;
   private boolean isBusy;
+  private long warnedEpoch;
 
-  private Sweeper(ActorContext<Command> context, NodeContext node, Supplier<Sweep> sweeps, RegisterEvents events) {
+  private Sweeper(ActorContext<Command> context, NodeContext node, Sweeps sweeps, RegisterEvents events) {
     super(context);
     context.setLoggerName(Sweeper.class);
     this.node = node;
@@ -42,7 +50,7 @@ final class Sweeper extends AbstractMatchingBehavior<Sweeper.Command> {
     this.statuses = context.messageAdapter(ReplicaStatus.class, MetaStatus::new);
   }
 
-  static Behavior<Command> create(NodeContext node, Supplier<Sweep> sweeps, RegisterEvents events) {
+  static Behavior<Command> create(NodeContext node, Sweeps sweeps, RegisterEvents events) {
     return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
       ActorRef<Command> self = context.getSelf();
       node.directory().follow(_ -> self.tell(Look.INSTANCE));
@@ -56,6 +64,7 @@ final class Sweeper extends AbstractMatchingBehavior<Sweeper.Command> {
     switch (command) {
       case Look _ -> look();
       case MetaStatus(var status) -> maybeSweep(status);
+      case Stuck(var epoch) -> onStuck(epoch);
       case Ended ended -> onEnded(ended);
     }
     return this;
@@ -71,9 +80,18 @@ final class Sweeper extends AbstractMatchingBehavior<Sweeper.Command> {
     if (meta.isLeader() && !isBusy) {
       isBusy = true;
       long viewVersion = node.directory().latest().version();
-      CompletionStage<Optional<RegisterEpoch>> sweep = sweeps.get().maybeRun();
+      ActorRef<Command> self = getContext().getSelf();
+      CompletionStage<Optional<RegisterEpoch>> sweep = sweeps.create(epoch -> self.tell(new Stuck(epoch))).maybeRun();
       Background.watch("The sweep of the registers", sweep);
       getContext().pipeToSelf(sweep, (swept, failure) -> new Ended(failure == null ? swept : Optional.empty(), viewVersion));
+    }
+  }
+
+  private void onStuck(RegisterEpoch epoch) {
+    if (epoch.number() > warnedEpoch) {
+      warnedEpoch = epoch.number();
+      getContext().getLog().warn("{} cannot sweep the registers until more of {} answer, with the data folders that they had",
+          node.self().id(), epoch.nodes());
     }
   }
 

@@ -9,17 +9,22 @@ import io.flotilla.cluster.register.RegisterEpoch;
 import io.flotilla.cluster.register.RegisterReply;
 import io.flotilla.cluster.register.RegisterReply.Reason;
 import io.flotilla.cluster.register.RegisterService;
+import io.flotilla.cluster.registry.Registry;
 import io.flotilla.codec.Level;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.cluster.Installation;
 import io.flotilla.simulation.linearizability.Call;
 import io.flotilla.simulation.scenario.Scenario;
+import io.flotilla.simulation.world.Delay;
 import io.flotilla.simulation.world.DiskConditions;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
@@ -45,7 +50,8 @@ public final class RegisterScenarios {
         RegisterStory.of("PX5", "QuietSweep", 0, RegisterScenarios::quietSweep),
         RegisterStory.of("PX6", "AcceptorIsDrained", 1, RegisterScenarios::drain),
         RegisterStory.of("PX7", "AcceptorsAreRepaired", 0, RegisterScenarios::repair),
-        new Scenario("PX8", "RegistersAtLevelOne", RegisterScenarios::levelOne)), PaxosScenarios.all().stream()).toList();
+        new Scenario("PX8", "RegistersAtLevelOne", RegisterScenarios::levelOne),
+        new Scenario("PX9", "RegistersAfterRecover", RegisterScenarios::recover)), PaxosScenarios.all().stream()).toList();
   }
 
   public static Scenario swarm() {
@@ -134,8 +140,11 @@ public final class RegisterScenarios {
     story.get("n3", NAME);
   }
 
+  /** One disk is always slower than a proposer's first timeout. */
   private static void quietSweep(RegisterStory story) {
     story.put("n1", NAME);
+    Node slow = story.world.node(story.cluster.leader(Registry.META).equals(Optional.of("n3")) ? "n2" : "n3");
+    slow.disk().become(new DiskConditions(Delay.millis(110, 120), DiskConditions.FAST.read(), DiskConditions.Space.ENOUGH));
     NAMES.forEach(name -> story.put("n2", name));
     story.awaitSweepAfter(() -> NAMES.forEach(name -> story.delete("n3", name)));
     THREE.forEach(node -> require(story.namesOn(node) == 1, "No tombstones", "%s has %d names", node, story.namesOn(node)));
@@ -185,6 +194,22 @@ public final class RegisterScenarios {
       cluster.expectDone(RegisterStory.LIMIT, () -> cluster.upgrades("n1").finish());
       require(story.list("n2").equals(new RegisterReply.Listed(List.of(), THREE, 0)), "Levels", "no empty list at level 2");
       story.put("n1", NAME);
+    });
+  }
+
+  /** Only one of the three survivors has the last write. */
+  private static void recover(World world) {
+    new RegisterStory(world, ClusterSimulation.of(world, 6, 0).config("flotilla.cluster.replication-factor = 6")).play(story -> {
+      story.askOnly("n3", "n4", "n5", "n6");
+      story.put("n1", NAME);
+      story.advance(500);
+      SortedSet<String> lost = new TreeSet<>(List.of("n4", "n5", "n6"));
+      lost.forEach(node -> world.node(node).crash());
+      story.holdNothing();
+      world.kernel().await(story.cluster.recovery("n1").recover(lost));
+      story.awaitAcceptors("n1", "n2", "n3");
+      world.node("n3").crash();
+      story.get("n2", NAME);
     });
   }
 

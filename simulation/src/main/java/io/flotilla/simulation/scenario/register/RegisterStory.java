@@ -59,8 +59,12 @@ final class RegisterStory {
   private boolean isLoaded;
 
   RegisterStory(World world, ClusterSimulation cluster) {
+    this(world, cluster, LIMITS);
+  }
+
+  RegisterStory(World world, ClusterSimulation cluster, RegisterLimits limits) {
     this.world = world;
-    this.cluster = cluster.config("flotilla.cluster.balance = off").with(this::startService);
+    this.cluster = cluster.config("flotilla.cluster.balance = off").with(node -> startService(node, limits));
     world.nodes().forEach(node -> node.screenWith(message -> lets(node, message)));
   }
 
@@ -77,7 +81,7 @@ final class RegisterStory {
     expectLinearizable();
   }
 
-  private Service startService(NodeContext context) {
+  private Service startService(NodeContext context, RegisterLimits limits) {
     String node = context.self().id();
     SimulatedStorage.get(world.kernel().system()).keep(RegisterService.persistenceIdOf(node), world.node(node));
     RegisterService service = new RegisterService(context, REQUEST_LIMIT, new RegisterEvents() {
@@ -90,7 +94,7 @@ final class RegisterStory {
       public void swept() {
         sweeps++;
       }
-    }, LIMITS);
+    }, limits);
     clients.put(node, service.client());
     return service;
   }
