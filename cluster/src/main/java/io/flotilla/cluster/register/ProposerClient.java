@@ -26,8 +26,8 @@ public final class ProposerClient implements RegisterClient {
   /** A list may have megabytes, so it counts as this many requests. */
   private static final int WEIGHT_OF_LIST = 32;
   private static final Duration EPOCH_POLL = Duration.ofMillis(10);
-  /** A new cluster reaches its level a moment after its start, and its first request should not fail for that. */
-  private static final Duration LEVEL_WAIT = Duration.ofSeconds(2);
+  /** A new cluster may take over three seconds to reach its level, and its first request should not fail for that. */
+  private static final Duration LEVEL_WAIT = Duration.ofSeconds(4);
 
   private final Acceptors acceptors;
   private final ClientTime time;

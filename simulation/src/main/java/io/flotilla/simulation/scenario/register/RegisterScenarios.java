@@ -51,7 +51,9 @@ public final class RegisterScenarios {
         RegisterStory.of("PX6", "AcceptorIsDrained", 1, RegisterScenarios::drain),
         RegisterStory.of("PX7", "AcceptorsAreRepaired", 0, RegisterScenarios::repair),
         new Scenario("PX8", "RegistersAtLevelOne", RegisterScenarios::levelOne),
-        new Scenario("PX9", "RegistersAfterRecover", RegisterScenarios::recover)), PaxosScenarios.all().stream()).toList();
+        new Scenario("PX9", "RegistersAfterRecover", RegisterScenarios::recover),
+        RegisterStory.of("PX10", "RegistersBesideAWitness", 0, RegisterScenarios::witness).withWitnesses(3)),
+        PaxosScenarios.all().stream()).toList();
   }
 
   public static Scenario swarm() {
@@ -211,6 +213,17 @@ public final class RegisterScenarios {
       world.node("n3").crash();
       story.get("n2", NAME);
     });
+  }
+
+  /** Both data nodes must answer. If one loses its disk, the other one still has all values. */
+  private static void witness(RegisterStory story) {
+    story.put("n1", NAME);
+    story.awaitAcceptors("n1", "n2");
+    story.askOnly("n1");
+    expectRefusal(story, Reason.NO_QUORUM);
+    story.holdNothing();
+    story.replaceDisk("n2", "n1");
+    story.get("n2", NAME);
   }
 
   private static void expectRefusal(RegisterStory story, Reason reason) {

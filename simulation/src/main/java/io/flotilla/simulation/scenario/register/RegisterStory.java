@@ -13,6 +13,7 @@ import io.flotilla.cluster.register.RegisterLimits;
 import io.flotilla.cluster.register.RegisterReply;
 import io.flotilla.cluster.register.RegisterService;
 import io.flotilla.cluster.registry.Registry;
+import io.flotilla.codec.Level;
 import io.flotilla.raft.PeerId;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.linearizability.Call;
@@ -76,6 +77,8 @@ final class RegisterStory {
   void play(Consumer<RegisterStory> script) {
     world.nodes().forEach(Node::start);
     await("all nodes join", () -> cluster.registry().nodes().size() == world.nodes().size());
+    boolean isNew = world.node("n1").disk().folderLevel(Level.HIGHEST).creatorLevel() > Level.FIRST;
+    await("a new cluster reaches its level", () -> !isNew || cluster.levels().of(Registry.META) > Level.FIRST);
     script.accept(this);
     endLoad();
     expectLinearizable();
