@@ -62,21 +62,19 @@ final class Witnesses {
 
   private static WitnessFeed release(RaftState state, WitnessFeed feed, boolean isHeartbeat) {
     if (feed.alone()) {
-      return feed.releasing(storedByACandidate(state));
+      return feed.releasing(lacksOnlyWitness(state));
     }
     return isHeartbeat ? feed.releasing(state.commitIndex()) : feed;
   }
 
   /**
-   * The witness must never know more than some server that can campaign has on its disk. Otherwise it would refuse them all.
-   * That server is the leader, unless the leader is leaving the group.
+   * The last entry on the leader's disk that lacks only the witness for its commit. If the witness got more, it could refuse the
+   * leader after a restart, or a data voter that has every acknowledged write.
    */
-  private static long storedByACandidate(RaftState state) {
-    long own = state.writes().durableIndex();
-    if (state.membership().isVoter(state.self())) {
-      return own;
-    }
-    return Math.min(own, state.membership().voters().stream().mapToLong(voter -> commandsOf(state, voter)).max().orElseThrow());
+  private static long lacksOnlyWitness(RaftState state) {
+    long withWitness = Quorum.reached(state.membership(), state.lostNodes(),
+        voter -> voter.isWitness() ? Long.MAX_VALUE : commandsOf(state, voter));
+    return Math.min(state.writes().durableIndex(), withWitness);
   }
 
   static Optional<Failover> failover(RaftState state) {

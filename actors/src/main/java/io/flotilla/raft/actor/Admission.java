@@ -85,11 +85,13 @@ final class Admission {
   /**
    * Whether the leader must refuse commands that make the state larger. Once a disk is full, the leader accepts them only if a majority of the
    * members have room and have answered recently. Otherwise a majority would soon be unable to write anything, deletions included. One full disk
-   * of three does no harm: if it is the leader's, another member takes over once the leader fails.
+   * of three does no harm: if it is the leader's, another member takes over once the leader fails. But a witness cannot take over, so it
+   * does not make up for a full leader.
    */
   private boolean forbidGrowth(RaftState state, Role.Leader leader) {
     long oldest = replica.clock().nanos() - state.settings().electionTimeoutMax().toNanos();
     return !full.isEmpty() && !state.hasQuorum(member -> !full.contains(member)
+        && !(member.isWitness() && full.contains(state.self()))
         && (member.equals(state.self()) || leader.followers().get(member).lastHeardNanos() >= oldest));
   }
 }

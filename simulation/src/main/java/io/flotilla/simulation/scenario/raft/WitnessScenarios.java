@@ -10,6 +10,7 @@ import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.simulation.Simulation;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.world.Delay;
+import io.flotilla.simulation.world.DiskConditions;
 import io.flotilla.simulation.world.LinkConditions;
 import io.flotilla.simulation.world.World;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +60,8 @@ public final class WitnessScenarios {
         scenario("WI4", "GroupLosesLink", WitnessScenarios::linkBreaks),
         scenario("WI5", "GroupLosesBothSides", WitnessScenarios::backupDiesAndThenPrimary),
         scenario("WI6", "WitnessAheadOfCommit", WitnessScenarios::witnessAheadOfCommit),
-        new Scenario("WI7", "LoneLeaderLeaves", world -> new WitnessScenarios(world, 1).loneLeaderLeaves()));
+        new Scenario("WI7", "LoneLeaderLeaves", world -> new WitnessScenarios(world, 1).loneLeaderLeaves()),
+        new Scenario("WI8", "FullLeaderWithWitness", world -> new WitnessScenarios(world, 1).leaderFillsUp()));
   }
 
   private static Scenario scenario(String id, String title, Consumer<WitnessScenarios> story) {
@@ -140,6 +142,18 @@ public final class WitnessScenarios {
     group.advance(THREE_HEARTBEATS);
     group.crash(leader);
     group.expectService(LIMIT);
+  }
+
+  /** The backup answers, but is behind. If the leader filled its disk until it fails, the group could not even delete. */
+  private void leaderFillsUp() {
+    backupDies();
+    backup.forEach(peer -> group.node(peer).disk().become(DiskConditions.SLOW));
+    backup.forEach(group::restart);
+    RaftProbes.await(group, backup.getFirst(), "follow", state -> state.leaderId().isPresent());
+    group.node(leader).disk().become(DiskConditions.FAST.with(DiskConditions.Space.LITTLE));
+    group.advance(NO_PAUSE);
+    Reply reply = group.await(group.client().submit(leader, new byte[] {1}));
+    require(reply instanceof Reply.DisksFull, "Witness", "the full leader answers %s", reply);
   }
 
   private void expectGoesAlone() {
