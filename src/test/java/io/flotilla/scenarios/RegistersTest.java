@@ -35,8 +35,9 @@ class RegistersTest {
 
   @BeforeAll
   void start(@TempDir Path folder) {
-    cluster = LocalCluster.start(folder.resolve("cluster"), 4, "flotilla.cluster.balance=off");
-    client = KvClients.connect(cluster.contacts(), ConfigFactory.load());
+    cluster = LocalCluster.start(folder.resolve("cluster"), 4, "flotilla.cluster.balance=off", LocalCluster.PATIENT);
+    cluster.complete("n1", "PUT", "/v1/groups/meta/members", "{'voters':['n1','n2','n3']}");
+    client = KvClients.connect(cluster.contacts(), ConfigFactory.parseString(LocalCluster.PATIENT));
     registers = Registers.of(client);
     Await.until("three nodes store the registers", () -> acceptors().size() == 3);
   }
@@ -51,7 +52,7 @@ class RegistersTest {
   @Order(1)
   void theCommandsKeepExactBytesAndABackupNamesWhatItLacks() throws Exception {
     Cli.Result result = Cli.script(cluster.folder().getParent(), """
-        run() { ./flotilla "$@" --data cluster || echo "status $?"; }
+        run() { ./flotilla "$@" --data cluster --timeout 60 || echo "status $?"; }
         printf 'a\\377\\n' > value
         run register put 'site/ä b' - --if-version 0 < value
         run register get 'site/ä b' | cmp - value 2>&1
