@@ -10,6 +10,12 @@ say() { echo "$@" >&2; }
 
 refuse() { say "$1"; exit 2; }
 
+fail() { say "$1"; exit 1; }
+
+quietly() { "$@" > "$WORK/output" 2>&1 || fail "$(cat "$WORK/output")"; }
+
+has() { [[ ,$1, == *,$2,* ]]; } # list, item
+
 require() { # option, value, pattern, rule
   [[ $2 =~ ^($3)$ ]] || refuse "$1 = $2: must be $4"
 }
@@ -229,6 +235,6 @@ job_millis() { # JSON of a job that ended
   echo $(($(date -d "$(json_field ended <<< "$1")" +%s%3N) - $(date -d "$(json_field submitted <<< "$1")" +%s%3N)))
 }
 
-ratio() { awk -v a="$1" -v b="$2" 'BEGIN { printf "%.2f", a / b }'; }
+ratio() { awk -v a="$1" -v b="$2" -v format="%.${3:-2}f" 'BEGIN { printf format, a / b }'; } # dividend, divisor, decimals
 
 median() { sort -n | awk '{ v[NR] = $1 } END { print NR % 2 ? v[(NR + 1) / 2] : (v[NR / 2] + v[NR / 2 + 1]) / 2 }'; }

@@ -69,6 +69,9 @@ public final class BenchCommand implements Callable<Integer> {
       description = "with --client http: ${COMPLETION-CANDIDATES} (its JSON gateway, for comparison) (default: ${DEFAULT-VALUE})")
   private Api api;
 
+  @Option(names = "--registers", description = "put and get registers instead of keys. They stay in the cluster")
+  private boolean registers;
+
   @Option(names = "--s3", description = "put and get objects of --value-size bytes, in the file store or any other S3 server")
   private boolean s3;
 
@@ -162,11 +165,18 @@ public final class BenchCommand implements Callable<Integer> {
     require(write == WriteKind.put || api == Api.flotilla, "--write add needs --api flotilla");
     require(!s3 || valueSizeBytes <= MAX_OBJECT_BYTES, "--value-size = %d: must be at most %d", valueSizeBytes, MAX_OBJECT_BYTES);
     for (String option : List.of("--client", "--target", "--api", "--write")) {
-      require(!s3 || !spec.commandLine().getParseResult().hasMatchedOption(option), "--s3 cannot be combined with %s", option);
+      require(!s3 || !isGiven(option), "--s3 cannot be combined with %s", option);
+    }
+    for (String option : List.of("--client", "--api", "--write", "--s3")) {
+      require(!registers || !isGiven(option), "--registers cannot be combined with %s", option);
     }
     require(bucket.matches("[a-z0-9.-]{3,63}"), "--bucket = %s: must have 3 to 63 lowercase letters, digits, dots and hyphens", bucket);
     require(json || serverPids.isEmpty(), "--server-pids needs --json");
     serverPids.forEach(pid -> require(ProcessHandle.of(pid).isPresent(), "--server-pids = %d: must be a running process", pid));
+  }
+
+  private boolean isGiven(String option) {
+    return spec.commandLine().getParseResult().hasMatchedOption(option);
   }
 
   private void require(boolean holds, String rule, Object... values) {
@@ -178,8 +188,9 @@ public final class BenchCommand implements Callable<Integer> {
   private LoadEngine httpEngine(List<URI> nodes) throws IOException, InterruptedException {
     List<URI> used = target == Target.any ? nodes : List.of(Cluster.leader(nodes, "g1"));
     Values values = new Values(valueSizeBytes);
+    Namespace namespace = registers ? Namespace.REGISTERS : Namespace.KEYS;
     Dialect dialect = switch (api) {
-      case flotilla -> write == WriteKind.add ? new Dialect.Counters() : new Dialect.Flotilla(values, valueSizeBytes);
+      case flotilla -> write == WriteKind.add ? new Dialect.Counters() : new Dialect.Flotilla(namespace, values, valueSizeBytes);
       case etcd -> new Dialect.Etcd(values);
     };
     return engineFor(used, dialect);

@@ -28,13 +28,15 @@ interface Dialect {
 
   /** Flotilla's API: keys in the path, raw values. */
   final class Flotilla implements Dialect {
-    private static final byte[] GET = ascii("GET /v1/kv/");
-    private static final byte[] PUT = ascii("PUT /v1/kv/");
+    private final byte[] get;
+    private final byte[] put;
     private final byte[] getTail;
     private final byte[] putTail;
     private final ByteBuffer[] bodies;
 
-    Flotilla(Values values, int valueSizeBytes) {
+    Flotilla(Namespace namespace, Values values, int valueSizeBytes) {
+      get = ascii("GET " + namespace.path());
+      put = ascii("PUT " + namespace.path());
       String common = commonHeaders();
       getTail = ascii(common + "\r\n");
       putTail = ascii(common + "Content-Type: application/octet-stream\r\nContent-Length: %d\r\n\r\n".formatted(valueSizeBytes));
@@ -47,7 +49,7 @@ interface Dialect {
     @Override
     public void writeHead(Operation operation, ByteBuffer target) {
       boolean read = operation.kind() == Operation.Kind.READ;
-      target.put(read ? GET : PUT).put(Keys.name(operation.key())).put(read ? getTail : putTail);
+      target.put(read ? get : put).put(Keys.name(operation.key())).put(read ? getTail : putTail);
     }
 
     @Override
@@ -58,6 +60,7 @@ interface Dialect {
 
   /** Flotilla's API, where each write adds 1 to a counter. */
   final class Counters implements Dialect {
+    private static final byte[] GET = ascii("GET /v1/kv/");
     private static final byte[] POST = ascii("POST /v1/kv/");
 
     private final byte[] getTail = ascii(commonHeaders() + "\r\n");
@@ -66,7 +69,7 @@ interface Dialect {
     @Override
     public void writeHead(Operation operation, ByteBuffer target) {
       boolean read = operation.kind() == Operation.Kind.READ;
-      target.put(read ? Flotilla.GET : POST).put(Keys.counter(operation.key())).put(read ? getTail : addTail);
+      target.put(read ? GET : POST).put(Keys.counter(operation.key())).put(read ? getTail : addTail);
     }
 
     @Override

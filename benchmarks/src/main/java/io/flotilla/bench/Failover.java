@@ -26,18 +26,31 @@ final class Failover {
   private static final long PAUSE_AFTER_FAILURE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final List<URI> endpoints;
+  private final Namespace namespace;
   private final Gaps gaps = new Gaps();
   private long failures;
   private long abandoned;
 
-  Failover(List<URI> endpoints) {
+  Failover(List<URI> endpoints, Namespace namespace) {
     this.endpoints = List.copyOf(endpoints);
+    this.namespace = namespace;
   }
 
-  Result run(Duration duration, int valueSizeBytes) throws InterruptedException {
+  /** Without a warm-up, the first write is a gap of its own, because the client loads its classes and connects. */
+  Result run(Duration warmup, Runnable afterWarmup, Duration duration, int valueSizeBytes) throws InterruptedException {
     Values values = new Values(valueSizeBytes);
     // Not closed at the end: close() would wait for abandoned requests, and those to a killed node may never end.
     HttpClient http = HttpClient.newBuilder().connectTimeout(SILENCE).version(HttpClient.Version.HTTP_1_1).build();
+    if (warmup.isPositive()) {
+      new Failover(endpoints, namespace).writeFor(warmup, http, values);
+      afterWarmup.run();
+    }
+    writeFor(duration, http, values);
+    http.shutdownNow();
+    return gaps.result(failures, abandoned);
+  }
+
+  private void writeFor(Duration duration, HttpClient http, Values values) throws InterruptedException {
     long end = System.nanoTime() + duration.toNanos();
     gaps.begin();
     int at = 0;
@@ -46,12 +59,10 @@ final class Failover {
         at++;
       }
     }
-    http.shutdownNow();
-    return gaps.result(failures, abandoned);
   }
 
   private boolean write(HttpClient http, URI endpoint, int n, Values values) throws InterruptedException {
-    HttpRequest request = Cluster.newRequest().uri(endpoint.resolve("/v1/kv/failover-" + n % 100))
+    HttpRequest request = Cluster.newRequest().uri(endpoint.resolve(namespace.path() + "failover-" + n % 100))
         .PUT(HttpRequest.BodyPublishers.ofByteArray(values.get(n))).build();
     CompletableFuture<Boolean> written = http.sendAsync(request, HttpResponse.BodyHandlers.discarding())
         .thenApply(response -> response.statusCode() == 200 && gaps.success());

@@ -22,6 +22,13 @@ final class FailoverCommand implements Callable<Integer> {
   @Mixin
   private NodeOptions cluster;
 
+  @Option(names = "--registers", description = "write 100 registers instead of 100 keys. They stay in the cluster")
+  private boolean registers;
+
+  @Option(names = "--warmup", defaultValue = "0s", converter = DurationOption.class,
+      description = "writes before the run that are not counted; a message says when they end (default: ${DEFAULT-VALUE})")
+  private Duration warmup;
+
   @Option(names = "--duration", defaultValue = "15s", converter = DurationOption.class,
       description = "duration of the run (default: ${DEFAULT-VALUE})")
   private Duration duration;
@@ -38,8 +45,14 @@ final class FailoverCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "--value-size = %d: must not be negative".formatted(valueSizeBytes));
     }
     List<URI> nodes = cluster.urls();
-    Failover.Result result = new Failover(nodes).run(duration, valueSizeBytes);
+    Failover.Result result = new Failover(nodes, registers ? Namespace.REGISTERS : Namespace.KEYS)
+        .run(warmup, this::announceRun, duration, valueSizeBytes);
     new Report(spec.commandLine().getOut(), json, "http").printGaps(result);
     return result.successes() > 0 && result.recovered() ? 0 : 1;
+  }
+
+  private void announceRun() {
+    spec.commandLine().getErr().println("The warm-up has ended. Kill a node now.");
+    spec.commandLine().getErr().flush();
   }
 }

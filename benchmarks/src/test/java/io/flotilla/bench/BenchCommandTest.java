@@ -37,7 +37,7 @@ class BenchCommandTest {
   void start() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setExecutor(threads);
-    server.createContext("/v1/kv/", exchange -> {
+    server.createContext("/v1/", exchange -> {
       try (exchange) {
         byte[] body = exchange.getRequestBody().readAllBytes();
         String key = exchange.getRequestURI().getPath();
@@ -113,6 +113,26 @@ class BenchCommandTest {
     assertThat(values).containsOnlyKeys("/v1/kv/bench-n000000000/add");
     assertThat(out.toString()).contains("\"write\":\"add\"");
     assertThat(run("--write", "add", "--api", "etcd")).isEqualTo(2);
+  }
+
+  @Test
+  void registersTakeThePlaceOfKeys() {
+    measureUntil(0, () -> true, "--registers", "--keys", "1", "--read-share", "1");
+
+    assertThat(values).containsOnlyKeys("/v1/registers/bench-000000000");
+    assertThat(run("--endpoint", url(), "--registers", "--write", "add")).isEqualTo(2);
+    assertThat(out.toString()).contains("--registers cannot be combined with --write");
+  }
+
+  @Test
+  void failoverDoesNotCountItsWarmUp() {
+    for (int millis = 100; values.isEmpty() && millis < 60_000; millis *= 2) {
+      out.getBuffer().setLength(0);
+      run("failover", "--endpoint", url(), "--registers", "--warmup", millis + "ms", "--duration", "0ms", "--json");
+    }
+
+    assertThat(values.keySet()).isNotEmpty().allMatch(path -> path.startsWith("/v1/registers/failover-"));
+    assertThat(out.toString()).containsSubsequence("Kill a node now", "\"successes\":0,");
   }
 
   @Test

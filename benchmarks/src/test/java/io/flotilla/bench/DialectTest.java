@@ -28,7 +28,7 @@ class DialectTest {
   @ParameterizedTest
   @EnumSource(Operation.Kind.class)
   void flotilla(Operation.Kind kind) {
-    Spelled spelled = spell(new Dialect.Flotilla(values, VALUE_BYTES), new Operation(kind, 1_234, 7));
+    Spelled spelled = spell(new Dialect.Flotilla(Namespace.KEYS, values, VALUE_BYTES), new Operation(kind, 1_234, 7));
     assertThat(spelled.head()).startsWith((kind == Operation.Kind.READ ? "GET" : "PUT") + " /v1/kv/bench-000001234 HTTP/1.1\r\n");
     assertThat(spelled.body()).isEqualTo(kind == Operation.Kind.READ ? new byte[0] : values.get(7));
     if (kind == Operation.Kind.WRITE) {
