@@ -11,6 +11,7 @@ const OUTLINES = {
   stop: `${circle(6.5)}M5.8 5.8l4.4 4.4M10.2 5.8l-4.4 4.4`,
   cross: 'M4 4l8 8M12 4l-8 8',
   ring: circle(4),
+  diamond: 'M8 3l5 5-5 5-5-5z',
   behind: 'M7.5 4l-4 4 4 4M12.5 4l-4 4 4 4',
   question: 'M5.5 5.5a2.5 2.5 0 1 1 3.7 2.2C8.4 8.2 8 8.6 8 9.8M8 12.5v.1',
   plus: 'M8 4v8M4 8h8',

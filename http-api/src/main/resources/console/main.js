@@ -13,6 +13,7 @@ import { keys } from './keys.js';
 import { locks } from './locks.js';
 import { login } from './login.js';
 import { overview } from './overview.js';
+import { registers } from './registers.js';
 import { isAdmin, mayOperate, mayReadFiles, mayReadKeys, mayReadTables, mayRunJobs } from './rights.js';
 import { shards } from './shards.js';
 import { tables } from './tables.js';
@@ -25,6 +26,7 @@ const LATE_MILLIS = 4000;
 const SCREENS = [
   { name: 'overview', title: 'Overview', open: overview, isFor: () => true },
   { name: 'keys', title: 'Keys', open: keys, isFor: mayReadKeys },
+  { name: 'registers', title: 'Registers', open: registers, isFor: mayReadKeys },
   { name: 'tables', title: 'Tables', open: tables, isFor: mayReadTables },
   { name: 'files', title: 'Files', open: files, isFor: session => mayReadFiles(session) || mayOperate(session) },
   { name: 'shards', title: 'Shards', open: shards, isFor: mayOperate },

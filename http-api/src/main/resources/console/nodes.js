@@ -6,6 +6,7 @@ import { ask } from './dialog.js';
 import { classes, html } from './dom.js';
 import { byNumber, bytes, count, plural, someIds, visible } from './format.js';
 import { mayOperate } from './rights.js';
+import { isWitness, zoneTolerance } from './survival.js';
 import { badge, card, facts, note, swatch } from './widgets.js';
 
 /**
@@ -41,7 +42,7 @@ export function nodeCards(nodes, groups, session) {
     return html.section({ class: 'stack' }, hasZones(nodes) && html.h3(zoneName(name), ' ', tally),
       html.div({ class: 'nodes' }, members.map(node => nodeCard(node, groups, session))));
   };
-  return card({ title: hasZones(nodes) ? 'Nodes by zone' : 'Nodes' },
+  return card(hasZones(nodes) ? { title: 'Nodes by zone', about: zoneTolerance(nodes, groups) } : { title: 'Nodes' },
     html.div({ class: 'zones' }, byZone(nodes).map(zone)));
 }
 
@@ -56,11 +57,13 @@ function nodeCard(node, groups, session) {
       isSpecial && badge('warning', placement.state),
       mayOperate(session) && placement && (RESUMABLE.includes(placement.state) ? resumeButton(node) : drainButton(node))),
     facts({
-      Replicas: count(node.groups.length),
-      Leads: count(groups.filter(group => group.leader === id).length),
+      [isWitness(id) ? 'Groups' : 'Replicas']: count(node.groups.length),
+      Leads: isWitness(id) ? 'never' : count(groups.filter(group => group.leader === id).length),
       Heap: current ? bytes(current.heap.usedBytes) : '–',
       'Free disk': current ? bytes(current.disk.freeBytes) : '–',
     }),
+    isWitness(id) && note(badge('accent', 'witness'), ' It votes, but stores no keys or values.'),
+    placement?.state === 'lost' && note('The cluster no longer waits for this node. It takes replicas again if it returns.'),
     isNeeded && html.p({ class: 'warning' }, `Do not stop: needed by ${someIds(node.neededBy)}`),
     (isSpecial || !isUp(node)) && placement?.waiting.length > 0 && waitingSteps(id, placement.waiting));
 }

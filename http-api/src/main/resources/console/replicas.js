@@ -8,22 +8,26 @@ import { byNumber, bytes, count } from './format.js';
 import { icon } from './icons.js';
 import { byZone, hasZones, isUp, zoneName } from './nodes.js';
 import { mayOperate } from './rights.js';
+import { FAILOVER, isWitness } from './survival.js';
 import { badge, card, legend, marked, note, numeric, table } from './widgets.js';
 
 /**
  * @typedef {{ node: string, health: keyof MARKS, text: string, isUpToDate: boolean, replica?: object }} Member
- * @typedef {{ id: string, leader: ?string, term: number, committed?: number, members: Member[] }} Group
+ * @typedef {{ id: string, leader: ?string, term: number, committed?: number, members: Member[],
+ *   voters: string[], failover?: keyof FAILOVER }} Group
  */
 
 const MARKS = {
   leader: { tone: 'accent', picture: 'star', name: 'leader' },
   follower: { tone: 'quiet', picture: 'dot', name: 'follower' },
   learner: { tone: 'quiet', picture: 'ring', name: 'learner' },
+  witness: { tone: 'quiet', picture: 'diamond', name: 'witness' },
   planned: { tone: 'quiet', picture: 'plus', name: 'being added' },
   lagging: { tone: 'warning', picture: 'behind', name: 'lagging' },
   unsettled: { tone: 'warning', picture: 'question', name: 'candidate or recovering' },
   dead: { tone: 'failure', picture: 'cross', name: 'no answer' },
 };
+const UP_TO_DATE = ['leader', 'follower', 'learner', 'witness'];
 /** Replicas answer at slightly different times, so a busy group always shows a smaller lag. */
 const MAX_NORMAL_LAG = 1000;
 /** With more nodes, the marks have no room for their text. */
@@ -32,17 +36,19 @@ const MAX_SHORT_ID = 4;
 
 /**
  * Judges each replica. One lags if it is far behind, or has not applied what was committed at the previous reading.
+ * A witness gets its entries only with the heartbeats, so under load it is always far behind.
  * @type {(groups: object[], previous: Group[]) => Group[]}
  */
 export function withHealth(groups, previous) {
   const committedBefore = new Map(previous.map(group => [group.id, group.committed]));
   return groups.map(group => {
     const committed = group.replicas.length ? Math.max(...group.replicas.map(each => each.commitIndex)) : undefined;
-    const due = Math.max(Math.min(committedBefore.get(group.id) ?? 0, committed), committed - MAX_NORMAL_LAG);
+    const earlier = Math.min(committedBefore.get(group.id) ?? 0, committed);
     const members = [...group.voters, ...group.learners].sort(byNumber).map(node => {
       const replica = group.replicas.find(each => each.node === node);
+      const due = isWitness(node) ? earlier : Math.max(earlier, committed - MAX_NORMAL_LAG);
       const [health, text = MARKS[health].name] = healthOf(replica, group, committed, due);
-      return { node, replica, health, text, isUpToDate: ['leader', 'follower', 'learner'].includes(health) };
+      return { node, replica, health, text, isUpToDate: UP_TO_DATE.includes(health) };
     });
     return { ...group, committed, members };
   });
@@ -54,6 +60,7 @@ function healthOf(replica, group, committed, due) {
   if (replica.node === group.leader) return ['leader'];
   if (replica.role !== 'follower') return ['unsettled', replica.role === 'leader' ? 'former leader' : replica.role];
   if (replica.lastApplied < due) return ['lagging', `${count(committed - replica.lastApplied)} behind`];
+  if (isWitness(replica.node)) return ['witness'];
   return [group.learners.includes(replica.node) ? 'learner' : 'follower'];
 }
 
@@ -68,9 +75,10 @@ export function replicaGrid(nodes, groups, session) {
   const grid = html.table({ class: classes('replicas', isRoomy && 'roomy', hasLongIds && 'long-ids') },
     html.thead(hasZones(nodes) && zoneRow(zones), nodeRow(columns)),
     html.tbody(leaderlessFirst.map(group => groupRow(group, columns, session))));
+  const marks = Object.entries(MARKS).filter(([health]) => health !== 'witness' || nodes.some(({ id }) => isWitness(id)));
   return card({ title: 'Replicas', about },
     html.div({ class: 'scroller', role: 'region', 'aria-label': 'Groups and nodes', tabindex: 0 }, grid),
-    legend(Object.entries(MARKS).map(([health, { name }]) => [mark(health), name])));
+    legend(marks.map(([health, { name }]) => [mark(health), name])));
 }
 
 const zoneRow = zones => html.tr(html.td(), zones.map(([zone, members]) =>
@@ -92,7 +100,8 @@ function groupRow(group, columns, session) {
   const open = button(group.id, () => showGroup(group, session), { class: 'plain', 'aria-label': `Group ${group.id}` });
   const isKnown = group.committed !== undefined;
   return html.tr(
-    html.th({ class: 'group', scope: 'row' }, open, !group.leader && html.small({ class: 'failure' }, 'no leader')),
+    html.th({ class: 'group', scope: 'row' }, open, !group.leader && html.small({ class: 'failure' }, 'no leader'),
+      group.failover && html.small({ class: FAILOVER[group.failover].tone }, `failover ${group.failover}`)),
     columns.map(cell), html.td({ class: 'number first-of-zone' }, isKnown ? count(group.term) : '–'),
     html.td({ class: 'number' }, isKnown ? count(group.committed) : '–'));
 }
@@ -100,14 +109,22 @@ function groupRow(group, columns, session) {
 const mark = (health, text) =>
   marked(`mark ${MARKS[health].tone}`, icon(MARKS[health].picture), text && marked('spoken', text));
 
+function sizeOn(node, size) {
+  if (isWitness(node)) return 'no data';
+  return Number.isFinite(size) ? bytes(size) : '–';
+}
+
+const failoverNote = state => html.p(badge(FAILOVER[state].tone, `failover ${state}`), ` ${FAILOVER[state].meaning}.`);
+
 function showGroup(group, session) {
   const row = ({ node, health, text, replica }) => [node, badge(MARKS[health].tone, text),
     ...['term', 'commitIndex', 'lastApplied', 'snapshotIndex'].map(name => replica ? count(replica[name]) : '–'),
-    ...[replica?.memoryBytes, replica?.diskBytes].map(size => Number.isFinite(size) ? bytes(size) : '–')];
+    ...[replica?.memoryBytes, replica?.diskBytes].map(size => sizeOn(node, size))];
   const figures = ['Term', 'Committed', 'Applied', 'Snapshot', 'Memory', 'Disk'];
-  const details = table(['Node', 'State', ...figures.map(numeric)], group.members.map(row));
+  const details = [table(['Node', 'State', ...figures.map(numeric)], group.members.map(row)),
+    group.failover && failoverNote(group.failover)];
   const successors = group.members.filter(({ health }) => health !== 'leader' && health !== 'dead')
-    .map(member => member.node).filter(node => group.voters.includes(node));
+    .map(member => member.node).filter(node => group.voters.includes(node) && !isWitness(node));
   const mayTransfer = mayOperate(session) && group.leader && successors.length > 0;
   if (!mayTransfer) return inform(`Group ${group.id}`, details);
   ask(`Group ${group.id}`, 'Transfer', node => send('POST', `groups/${group.id}/leader`, node), details,

@@ -1,4 +1,4 @@
-// Shows and changes one key.
+// Shows and changes one key. Other screens use its views and its editor for their values.
 
 import { get, link, query, request, unlessMissing } from './api.js';
 import { button, field } from './controls.js';
@@ -12,15 +12,20 @@ import { badge, card, empty, facts, keyText, note } from './widgets.js';
 const SHOWN_LENGTH = 16 * 1024;
 const EDITED_BYTES = 256 * 1024;
 
-function pathOf(key) {
-  if (key === '.' || key === '..') {
-    throw Object.assign(new Error('A browser cannot address the keys . and .., so use the command line.'), { status: 400 });
+/** @type {(collection: 'kv' | 'registers', name: string) => string} */
+export function pathIn(collection, name) {
+  if (name === '.' || name === '..') {
+    throw Object.assign(new Error('A browser cannot address the names . and .., so use the command line.'), { status: 400 });
   }
-  return `kv/${encodeURIComponent(key)}`;
+  return `${collection}/${encodeURIComponent(name)}`;
 }
 
-async function read(key) {
-  const response = await request(pathOf(key)).catch(unlessMissing);
+const pathOf = key => pathIn('kv', key);
+const read = key => readValue(pathOf(key));
+
+/** Returns null if there is no value. */
+export async function readValue(path) {
+  const response = await request(path).catch(unlessMissing);
   if (!response) return null;
   const value = new Uint8Array(await response.arrayBuffer());
   const { headers } = response;
@@ -30,6 +35,8 @@ async function read(key) {
 /** Writes only if the key is still as the user has seen it. Without a TTL, the key keeps its lease. */
 const write = (key, seen, body, ttl) => request(`${pathOf(key)}?${query(ttl ? { ttl } : { lease: 'keep' })}`,
   { method: 'PUT', body, headers: seen ? { 'If-Match': seen.tag } : { 'If-None-Match': '*' } });
+
+const KEYS = { read, write, ifGone: 'The key has expired or was deleted. Save again to create it as a permanent key.' };
 
 /** Returns a function that returns the panel. It fetches the value only after a change. */
 export function valuePanel(key, { session, refresh }) {
@@ -57,7 +64,7 @@ export function valuePanel(key, { session, refresh }) {
 
 const writeButtons = (key, seen, view) => [
   seen.value.length <= EDITED_BYTES
-    ? button('Edit', () => edit(key, seen, view === 'Hex')) : note('Too large to edit here.'),
+    ? button('Edit', () => edit(KEYS, key, seen, view === 'Hex')) : note('Too large to edit here.'),
   button('Set TTL', () => setTtl(key, seen)), button('Delete', () => remove(key, seen))];
 
 export function viewsOf({ text }) {
@@ -84,15 +91,18 @@ export function create(prefix) {
     field('TTL, such as 30s or 2h (optional)', 'ttl'));
 }
 
-function edit(key, seen, isHex) {
-  const save = ({ value }) => write(key, seen, isHex ? fromHex(value) : value).catch(async error => {
+/**
+ * Edits the value that the user has seen. If it has changed meanwhile, the dialog shows both values.
+ * @param {{ read: Function, write: Function, ifGone: string }} store `write` fails with 412 after such a change
+ */
+export function edit(store, name, seen, isHex) {
+  const save = ({ value }) => store.write(name, seen, isHex ? fromHex(value) : value).catch(async error => {
     if (error.status !== 412) throw error;
-    seen = await read(key);
-    throw Object.assign(new Error(seen ? 'Somebody else has stored the value below. Save again to replace it.'
-      : 'The key has expired or was deleted. Save again to create it as a permanent key.'),
-      { content: seen && preview(seen, viewsOf(seen)[0]) });
+    seen = await store.read(name);
+    const message = seen ? 'Somebody else has stored the value below. Save again to replace it.' : store.ifGone;
+    throw Object.assign(new Error(message), { content: seen && preview(seen, viewsOf(seen)[0]) });
   });
-  ask(`Edit ${visible(key)}`, 'Save', save,
+  ask(`Edit ${visible(name)}`, 'Save', save,
     isHex ? valueField('Your value, in hexadecimal', hexOf(seen.value)) : valueField('Your value', seen.text));
 }
 

@@ -3,14 +3,37 @@
 import { html } from './dom.js';
 import { someIds } from './format.js';
 import { isUp } from './nodes.js';
+import { FAILOVER, recoverableGroups } from './survival.js';
 import { notice } from './widgets.js';
+
+const REGISTERS_AND_WITNESS = 'Registers cannot use the witness, so they need a majority of the data nodes';
 
 const idsOf = items => items.map(item => item.id);
 
 /** @type {(nodes: import('./nodes.js').ClusterNode[], groups: import('./replicas.js').Group[]) => HTMLElement} */
 export function verdict(nodes, groups) {
   const [tone, headline, ...details] = judge(nodes, groups);
-  return notice(tone, html.h1(headline), details.map(detail => html.p(`${detail}.`)));
+  return notice(tone, html.h1(headline), [...details, ...failover(groups)].map(detail => html.p(`${detail}.`)),
+    howToRecover(nodes, groups));
+}
+
+/** Only a group with a witness and a leader has this state. */
+function failover(groups) {
+  const waiting = idsOf(groups.filter(group => group.failover === 'waiting'));
+  if (waiting.length > 0) return [`Failover is waiting in ${someIds(waiting)}. ${FAILOVER.waiting.meaning}`];
+  const isReady = groups.some(group => group.failover) && groups.every(group => group.leader);
+  return isReady ? [`Failover is ready. ${FAILOVER.ready.meaning}`, REGISTERS_AND_WITNESS] : [];
+}
+
+/** This is no button, because the console cannot tell dead nodes from nodes that are only cut off. */
+function howToRecover(nodes, groups) {
+  const dead = idsOf(nodes.filter(node => !isUp(node)));
+  const halved = idsOf(recoverableGroups(groups, dead));
+  return halved.length > 0 && [
+    html.p(`Exactly half of the voters of ${someIds(halved)} are gone. If they will not return soon, `,
+      'this command brings back writes, and keeps every acknowledged one:'),
+    html.p(html.code(`flotilla recover --lost ${dead.join(',')}`)),
+    html.p('Never run it on both halves of a divided cluster. That would make two clusters.')];
 }
 
 /** Returns a tone and the findings, the most important one first. */

@@ -117,6 +117,51 @@ class ConsoleTest {
   }
 
   @Test
+  @Order(0)
+  void aWitnessNeitherLeadsNorHoldsData() throws IOException {
+    String ids = "ids: ['n1', 'n2', 'n3.witness'], ";
+    try {
+      pretend(ids + "failover: 'ready'", "Failover is ready");
+      assertThat(browser.textOf("[aria-label='Node n3.witness']")).contains("Leads never", "stores no keys or values");
+      assertThat(browser.textOf(".replicas tbody tr")).contains("g1 failover ready leader follower witness");
+      assertThat(browser.text()).contains("Replicas up to date 6 of 6", "You can lose any one zone.").doesNotContain("one more node");
+      browser.check("witness");
+      browser.press("g1");
+      assertThat(browser.textOf("dialog option")).isEqualTo("n2");
+      assertThat(browser.textOf("dialog tbody tr:last-child")).endsWith("no data no data");
+      browser.check("witness-group");
+      browser.press("Close");
+
+      pretend(ids + "failover: 'waiting', dead: ['n2']", "Failover is waiting in g1 and meta. The latest writes may have only one copy");
+      assertThat(browser.text()).contains("Writes would stop if the zone a or c failed now");
+      browser.check("witness-waiting");
+    } finally {
+      browser.driver.navigate().refresh();
+    }
+  }
+
+  @Test
+  @Order(0)
+  void recoverIsNamedOnlyIfExactlyHalfOfTheVotersAreGone() throws IOException {
+    String ids = "ids: ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'], ";
+    try {
+      pretend(ids, "You can lose any one zone. If one more node fails then");
+      browser.check("six");
+      pretend(ids + "dead: ['n1', 'n4']", "Writes would stop if the zone b or c failed now");
+      assertThat(browser.text()).doesNotContain("flotilla recover");
+      pretend(ids + "dead: ['n1', 'n4', 'n2']", "flotilla recover --lost n1,n2,n4 Never run it on both halves");
+      browser.check("six-halved");
+      pretend(ids + "dead: ['n1', 'n4', 'n2', 'n5']", "n1, n2, n4 and n5 do not answer");
+      assertThat(browser.text()).doesNotContain("flotilla recover");
+      pretend(ids + "lost: ['n1', 'n4', 'n2']", "n4 does not answer lost");
+      browser.awaitText("Writes would stop if the zone c failed now");
+      browser.check("six-recovered");
+    } finally {
+      browser.driver.navigate().refresh();
+    }
+  }
+
+  @Test
   @Order(1)
   void aKeyIsFoundFollowedAndEditedWithoutLosingAnything() throws IOException {
     for (String key : List.of("limits?ttl=1h", "banner", "regions%2Feu")) {
@@ -155,6 +200,38 @@ class ConsoleTest {
     browser.press("New key");
     browser.type("new?#", Keys.TAB, "<b>bold</b>", Keys.TAB, Keys.ENTER);
     browser.awaitText("<b>bold</b>");
+  }
+
+  @Test
+  @Order(2)
+  void aRegisterChangesOnlyInTheVersionThatTheUserHasSeen() throws IOException {
+    String path = "/v1/registers/%3Ci%3Esite%2F%3F%23";
+    open("registers");
+    browser.awaitText("No registers yet");
+    browser.press("New register");
+    browser.type("<i>site/?#", Keys.TAB, "<b>east</b>", Keys.TAB, Keys.ENTER);
+    browser.awaitText("<i>site/?# Version 1 Size 11 B <b>east</b>");
+    browser.press("Edit");
+    cluster.expect(200, "PUT", path, "west");
+    browser.type(Keys.END, "!", Keys.TAB, Keys.ENTER);
+    browser.awaitText("Save again to replace it. west");
+    browser.press("Save");
+    browser.awaitText("Size 12 B <b>east</b>!");
+    browser.awaitClosed();
+    assertThat(browser.textOf("main td a")).isEqualTo("<i>site/?#");
+    browser.awaitText("Acceptors n1, n2, n3 Epoch");
+    browser.check("registers");
+
+    browser.press("Delete");
+    cluster.expect(200, "PUT", path, "north");
+    browser.press("Delete");
+    Await.until("the deletion is refused", () -> browser.textOf("dialog .failure").contains("version"));
+    browser.press("Close");
+    browser.awaitClosed();
+    browser.awaitText("Size 5 B north");
+    browser.press("Delete");
+    browser.press("Delete");
+    browser.awaitText("This register does not exist");
   }
 
   @Test
@@ -230,7 +307,7 @@ class ConsoleTest {
     cluster.expect(200, "PUT", "/v1/kv/config%2Fshop", "open");
     changeName("shop", cluster.expect(201, "POST", "/v1/access/shop/tokens", "").path("token").asText());
     try {
-      assertThat(browser.textOf("nav a")).isEqualTo("Overview Keys Locks Theatre");
+      assertThat(browser.textOf("nav a")).isEqualTo("Overview Keys Registers Locks Theatre");
       browser.press("Keys");
       browser.press("config/shop");
       browser.awaitText("read only");
@@ -238,6 +315,7 @@ class ConsoleTest {
       browser.check("few-rights");
       Map.of("overview", "Nodes by zone", "locks", "No lock is held", "keys?prefix=", "You may not read all keys",
           "jobs", "Jobs The name shop has no permission", "shards", "Shards The name shop has no permission",
+          "registers?name=secret", "You may not read this register",
           "files", "Files The name shop has no permission",
           "zookeeper", "ZooKeeper The name shop has no permission").forEach((screen, text) -> {
             open(screen);
@@ -326,6 +404,15 @@ class ConsoleTest {
     } finally {
       theatre.destroyForcibly();
     }
+  }
+
+  /** Shows the overview of a cluster that exists only in the page, and waits for a text. */
+  private void pretend(String properties, String text) throws IOException {
+    open("overview");
+    browser.awaitText("Nodes by zone");
+    browser.driver.executeScript(Files.readString(Path.of("src/test/resources/console/zoned-cluster.js")));
+    browser.driver.executeScript("pretend({ %s })".formatted(properties));
+    browser.awaitText(text);
   }
 
   private void changeName(String name, String token) {
