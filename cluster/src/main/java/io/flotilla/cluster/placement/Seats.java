@@ -32,7 +32,9 @@ record Seats(int data, int witnesses) {
     boolean hasWitness = of(present).witnesses > 0;
     // If no witness is left, a data node must take its seat.
     int least = Math.min(hasWitness ? of(voters).data : voters.size(), factor);
-    if (hasWitness && needsTieBreaker(dataZones)) {
+    // With an even factor, the witness's seat is an additional one, which only another witness can take.
+    boolean awaitsWitness = factor % 2 == 0 && of(voters).witnesses > 0;
+    if ((hasWitness || awaitsWitness) && needsTieBreaker(dataZones)) {
       Seats paired = new Seats(Math.clamp(2L * pairsIn(dataZones), least, most), 1).useful(factor);
       if (paired.witnesses > 0) {
         return paired;

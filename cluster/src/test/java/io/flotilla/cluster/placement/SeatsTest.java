@@ -84,7 +84,8 @@ class SeatsTest {
 
   @ParameterizedTest(name = "factor {0}, nodes {1}, then {2}, without {3}")
   @CsvSource({"3, a b c*, , n1, needs 2 data nodes", "3, a b c*, d*, n2, needs 2 data nodes",
-      "3, a b c*, , n3.witness, add a witness first", "5, a b a b c*, , n1, needs 4 data nodes"})
+      "3, a b c*, , n3.witness, add a witness first", "5, a b a b c*, , n1, needs 4 data nodes",
+      "2, a b c*, , n3.witness, add a witness first", "4, a b a b c*, , n5.witness, add a witness first"})
   void aNodeWithoutASuccessorKeepsItsSeats(int factor, String founders, String further, String node, String refusal) {
     ModelCluster cluster = settled(factor, founders, further);
     assertThat(Plan.obstacleToDrain(cluster.survey(), node).orElseThrow()).contains(refusal);
