@@ -38,7 +38,8 @@ public final class RecoveryScenarios {
         RecoveryStory.of("RV6", "Refused recoveries change nothing", 4, RecoveryScenarios::refusals),
         RecoveryStory.of("RV7", "Each of two nodes is lost in turn", 2, RecoveryScenarios::twoNodes),
         new Scenario("RV8", "No recovery at level 1", RecoveryScenarios::atFirstLevel),
-        new Scenario("RV9", "A recovery includes the groups of services", RecoveryScenarios::ofService));
+        new Scenario("RV9", "A recovery includes the groups of services", RecoveryScenarios::ofService),
+        RecoveryStory.of("RV10", "A recovery that runs out of time says what it waits for", 4, RecoveryScenarios::outOfTime));
   }
 
   private static void zoneAndNode(RecoveryStory story) {
@@ -165,6 +166,19 @@ public final class RecoveryScenarios {
     world.advance(Duration.ofMillis(world.random().nextInt(1000))); // The group may not have had a leader yet.
     world.node("n2").crash();
     expectRecovered(world, cluster.recovery("n1").recover(new TreeSet<>(Set.of("n2"))), List.of("g1", Registry.META, "tally_1"));
+  }
+
+  private static void outOfTime(RecoveryStory story) {
+    story.write();
+    story.crash(story.lost);
+    CompletableFuture<RecoveryReply> request = story.request(story.lost);
+    story.store.advance(1500); // The survivors have answered.
+    story.crash(List.of(story.door()));
+    RecoveryReply reply = story.world.kernel().await(request);
+    require(reply instanceof RecoveryReply.InProgress progress && progress.detail().contains(story.door()), "Contract",
+        "the recovery should wait for %s: %s", story.door(), reply);
+    story.start(story.survivors);
+    story.expectRecovery(story.lost, ALL_GROUPS, NONE);
   }
 
   private static void expectRecovered(World world, CompletionStage<RecoveryReply> request, List<String> groups) {
