@@ -113,7 +113,7 @@ final class NodeParts {
         new ClusterRoutes(running.admin(), core::standing, http.bodies()).routes(),
         new PlacementRoutes(running.placement(), running.admin(), samples, http.bodies()).routes(),
         new UpgradeRoutes(running.upgrades()).routes(),
-        new RecoveryRoutes(running.recovery(), http.bodies()).routes(),
+        new RecoveryRoutes(running.recovery()::recover, http.bodies()).routes(),
         new OperationsRoutes(running.admin(), core::whyNotReady, metrics, gauges).routes(),
         OpenApiRoutes.routes(),
         ConsoleRoutes.routes());

@@ -14,9 +14,8 @@ import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.planner.PlannerClient;
-import io.flotilla.cluster.recovery.RecoveryAdmin;
+import io.flotilla.cluster.recovery.RecoveryReply;
 import io.flotilla.cluster.upgrade.Upgrades;
-import io.flotilla.codec.Level;
 import io.flotilla.http.access.AccessRoutes;
 import io.flotilla.http.access.Credentials;
 import io.flotilla.http.access.Logins;
@@ -160,8 +159,7 @@ final class TestServer implements AutoCloseable {
         new PlacementRoutes(new PlacementAdmin(NO_GROUPS, NO_PLANNER, Optional.empty(), new ClientTime(system, clock)), cluster,
             new Samples(system, directory, actors), http.bodies()).routes(),
         new UpgradeRoutes(new Upgrades(system, directory, actors, NO_GROUPS)).routes(),
-        new RecoveryRoutes(new RecoveryAdmin(directory, actors, NO_GROUPS, new ClientTime(system, clock), () -> Level.HIGHEST),
-            http.bodies()).routes(),
+        new RecoveryRoutes(_ -> new RecoveryReply.Finished(List.of("meta"), List.of("g1")).now(), http.bodies()).routes(),
         new OperationsRoutes(cluster, whyNotReady, metrics, GaugeRefresh.NONE).routes(),
         OpenApiRoutes.routes(),
         ConsoleRoutes.routes()).flatMap(List::stream).toList();

@@ -1,6 +1,5 @@
 package io.flotilla.http.cluster;
 
-import io.flotilla.cluster.recovery.RecoveryAdmin;
 import io.flotilla.cluster.recovery.RecoveryReply;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Bodies;
@@ -9,16 +8,19 @@ import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
 import io.flotilla.http.Route;
 import java.util.List;
+import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** {@code /v1/cluster/recover}: brings back the groups that have lost half of their voters. */
 public final class RecoveryRoutes {
-  private final RecoveryAdmin recovery;
+  private final Function<SortedSet<String>, CompletionStage<RecoveryReply>> recovery;
   private final Bodies bodies;
 
-  public RecoveryRoutes(RecoveryAdmin recovery, Bodies bodies) {
+  /** {@code recovery} gets the names of the lost nodes. */
+  public RecoveryRoutes(Function<SortedSet<String>, CompletionStage<RecoveryReply>> recovery, Bodies bodies) {
     this.recovery = recovery;
     this.bodies = bodies;
   }
@@ -29,7 +31,7 @@ public final class RecoveryRoutes {
 
   private CompletionStage<HttpResponse> recover(Call call) {
     return bodies.readObject(call, List.of("lost"),
-        body -> recovery.recover(ClusterRoutes.nodes(body, "lost", true)).thenApply(RecoveryRoutes::answer));
+        body -> recovery.apply(ClusterRoutes.nodes(body, "lost", true)).thenApply(RecoveryRoutes::answer));
   }
 
   private static HttpResponse answer(RecoveryReply reply) {
