@@ -130,7 +130,7 @@ public final class FakeMeta implements AutoCloseable {
         case Requests asked -> asked.replyTo().tell(new Replies(asked.requests().stream()
             .filter(request -> !silent || request instanceof Request.AskWhetherLeader).map(this::reply).toList()));
         case RaftPeer.GetStatus(var replyTo) -> replyTo.tell(status(groupId));
-        case RaftPeer.GetSizedStatus(var replyTo) -> replyTo.tell(new SizedStatus(status(groupId), 900, Optional.empty()));
+        case RaftPeer.GetSizedStatus(var replyTo) -> replyTo.tell(new SizedStatus(status(groupId), 900, Optional.empty(), 1));
         case RaftPeer.ChangeMembership change -> change.replyTo().tell(new ChangeOutcome.Done());
         case RaftPeer.TransferLeadership transfer -> transfer.replyTo().tell(new ChangeOutcome.Done());
         default -> { }

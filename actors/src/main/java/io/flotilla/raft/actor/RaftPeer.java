@@ -338,7 +338,7 @@ public final class RaftPeer {
       case TransferLeadership transfer -> transfer.replyTo().tell(new Effect.ChangeOutcome.NotLeader(Optional.empty()));
       case GetStatus(var replyTo) -> replyTo.tell(ReplicaStatus.idle(replica.groupId(), replica.self(), status));
       case GetSizedStatus(var replyTo) ->
-          replyTo.tell(new SizedStatus(ReplicaStatus.idle(replica.groupId(), replica.self(), status), 0, Optional.empty()));
+          replyTo.tell(new SizedStatus(ReplicaStatus.idle(replica.groupId(), replica.self(), status), 0, Optional.empty(), 0));
       case PeerMessage _, DeclareLost _, TimerFired _, Rest.Wake _, SnapshotCycle.Retry _, RaftLog.Reply _,
           StateMachineActor.Report _, SnapshotTransfers.Event _ -> log.debug("{} is {} and drops {}", replica, status, command);
     }
@@ -424,7 +424,7 @@ public final class RaftPeer {
   }
 
   private Behavior<Command> onGetSizedStatus(RaftState state, ActorRef<SizedStatus> replyTo) {
-    replyTo.tell(new SizedStatus(statusOf(state), budget.records().diskBytes(), Failover.of(state)));
+    replyTo.tell(new SizedStatus(statusOf(state), budget.records().diskBytes(), Failover.of(state), state.log().lastTerm()));
     return Behaviors.same();
   }
 

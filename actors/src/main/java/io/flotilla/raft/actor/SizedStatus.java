@@ -9,6 +9,7 @@ import java.util.Optional;
  *
  * @param diskBytes how much of {@link ReplicaStatus#stateSizeBytes} is in the files of its records
  * @param failover empty unless the replica leads a group with a witness
+ * @param lastLogTerm the term of the entry at {@link ReplicaStatus#lastIndex}
  */
 @Since(2)
-public record SizedStatus(ReplicaStatus status, long diskBytes, Optional<Failover> failover) {}
+public record SizedStatus(ReplicaStatus status, long diskBytes, Optional<Failover> failover, long lastLogTerm) {}

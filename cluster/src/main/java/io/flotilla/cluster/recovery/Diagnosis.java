@@ -6,7 +6,9 @@ import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.Quorum;
 import io.flotilla.raft.actor.ReplicaStatus;
+import io.flotilla.raft.actor.SizedStatus;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -25,14 +27,17 @@ final class Diagnosis {
     UNRECOVERABLE
   }
 
-  private static final Comparator<ReplicaStatus> MOST_RECENT = Comparator.comparingLong(ReplicaStatus::term)
-      .thenComparing(ReplicaStatus::isLeader).thenComparingLong(ReplicaStatus::lastIndex);
+  /** The order of elections (§5.4.1). A witness votes for a log that equals its own, so it comes first then. */
+  private static final Comparator<SizedStatus> BY_LOG = Comparator.comparingLong(SizedStatus::lastLogTerm)
+      .thenComparingLong(sized -> sized.status().lastIndex()).thenComparing(sized -> !sized.status().self().isWitness());
 
   private final Set<String> lost;
+  /** The most up-to-date log is the last. */
   private final List<ReplicaStatus> running;
   private final boolean isRestoring;
 
-  Diagnosis(Set<String> lost, List<ReplicaStatus> statuses) {
+  Diagnosis(Set<String> lost, List<SizedStatus> replies) {
+    List<ReplicaStatus> statuses = replies.stream().sorted(BY_LOG).map(SizedStatus::status).toList();
     this.lost = lost;
     this.running = statuses.stream().filter(status -> !isRestoring(status) && !status.role().equals("stopped")).toList();
     this.isRestoring = statuses.stream().anyMatch(Diagnosis::isRestoring);
@@ -46,10 +51,10 @@ final class Diagnosis {
     return running.stream().anyMatch(ReplicaStatus::isLeader);
   }
 
-  /** The membership in the log that is most likely to win an election. */
+  /** The membership in the most up-to-date log. */
   Membership logged() {
-    return running.stream().filter(status -> !status.membership().voters().isEmpty()).max(MOST_RECENT)
-        .map(ReplicaStatus::membership).orElse(Membership.NONE);
+    return running.reversed().stream().map(ReplicaStatus::membership).filter(membership -> !membership.voters().isEmpty())
+        .findFirst().orElse(Membership.NONE);
   }
 
   /** Those of the nodes that are not lost, and have reported no running replica. */
@@ -73,8 +78,7 @@ final class Diagnosis {
       return Condition.UNKNOWN;
     }
     Condition byLog = of(logged(), exists);
-    // An earlier recovery may have left the group to the nodes that are lost now. The survivors' logs would not show that.
-    boolean wasLeftToLost = group.desired().voters().stream().allMatch(node -> lost.contains(node) || PeerId.isWitness(node));
+    boolean wasLeftToLost = wasLeftToLost(logged().voters(), group) || wasLeftToLost(logged().outgoing(), group);
     if (byLog == Condition.RECOVERABLE && wasLeftToLost) {
       return Condition.UNRECOVERABLE;
     }
@@ -90,14 +94,19 @@ final class Diagnosis {
     return Quorum.has(membership, lost, votes) ? Condition.RECOVERABLE : Condition.UNRECOVERABLE;
   }
 
+  /**
+   * Whether half of these voters survive, and the registry has dropped that whole half. An earlier recovery may have done that, and
+   * the other half may have acknowledged writes since. The survivors' logs would not show it.
+   */
+  private boolean wasLeftToLost(Set<PeerId> voters, GroupEntry group) {
+    List<String> survivors = voters.stream().map(PeerId::node).filter(node -> !lost.contains(node)).toList();
+    return !voters.isEmpty() && 2 * survivors.size() == voters.size() && Collections.disjoint(survivors, group.desired().voters());
+  }
+
   /** A witness refuses all survivors if it knows of entries that only the lost nodes had. */
   private boolean isWitnessAhead(PeerId peer, Membership membership) {
     return peer.isWitness() && !hasLeader() && absent(nodesOf(membership)).isEmpty()
-        && lastIndexOf(peer::equals) > lastIndexOf(other -> !other.isWitness() && membership.isVoter(other));
-  }
-
-  private long lastIndexOf(Predicate<PeerId> peers) {
-    return running.stream().filter(status -> peers.test(status.self())).mapToLong(ReplicaStatus::lastIndex).max().orElse(-1);
+        && running.reversed().stream().map(ReplicaStatus::self).filter(membership::isVoter).limit(1).anyMatch(peer::equals);
   }
 
   static List<String> nodesOf(Membership membership) {

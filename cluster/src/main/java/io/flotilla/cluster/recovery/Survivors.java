@@ -3,7 +3,7 @@ package io.flotilla.cluster.recovery;
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.raft.actor.RaftPeer;
-import io.flotilla.raft.actor.ReplicaStatus;
+import io.flotilla.raft.actor.SizedStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,9 +37,9 @@ final class Survivors {
   }
 
   /** The statuses of the group's replicas on these nodes. Replicas that do not reply in time are left out. */
-  CompletionStage<List<ReplicaStatus>> statuses(String groupId, Set<String> nodes) {
+  CompletionStage<List<SizedStatus>> statuses(String groupId, Set<String> nodes) {
     return Asks.gather(replicas(groupId, nodes)
-            .map(replica -> Asks.<RaftPeer.Command, ReplicaStatus>maybeAsk(system, replica, RaftPeer.GetStatus::new, STATUS_LIMIT)))
+            .map(replica -> Asks.<RaftPeer.Command, SizedStatus>maybeAsk(system, replica, RaftPeer.GetSizedStatus::new, STATUS_LIMIT)))
         .thenApply(replies -> replies.stream().flatMap(Optional::stream).toList());
   }
 

@@ -87,7 +87,7 @@ public record GroupEntry(String id, long createdNumber, String requestId, Sorted
     List<String> copies = survivors.stream().filter(node -> !PeerId.isWitness(node)).toList();
     List<String> voters = Members.ofVoters(survivors).witnessProblem().isEmpty() ? survivors : copies;
     List<String> learners = desired.learners().stream().filter(node -> !lost.contains(node) && !voters.contains(node)).toList();
-    return copies.isEmpty() ? this : withDesired(Members.of(voters, learners), number, replicas);
+    return copies.isEmpty() ? this : withDesired(Members.of(voters, learners), number, replicas).withPin(false);
   }
 
   /** The group with a new replica instead of the one that a node has lost. */

@@ -336,7 +336,8 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
       return refused(Reason.CONFLICT, "the recovery is for number %d of the registry, which now has number %d", recover.number(), number);
     }
     SortedMap<String, NodeEntry> marked = new TreeMap<>(nodes);
-    currentNodes().stream().filter(node -> recover.lost().contains(node.id()) && node.state() != NodeState.LOST)
+    currentNodes().stream().filter(node -> recover.lost().contains(node.id()))
+        .filter(node -> node.state() == NodeState.ACTIVE || node.state() == NodeState.PAUSED)
         .forEach(node -> marked.put(node.id(), node.withState(NodeState.LOST, number + 1, Duration.ZERO)));
     SortedMap<String, GroupEntry> shrunk = new TreeMap<>(groups);
     recover.groups().forEach(id -> shrunk.computeIfPresent(id, (_, group) -> group.withoutLost(recover.lost(), number + 1)));

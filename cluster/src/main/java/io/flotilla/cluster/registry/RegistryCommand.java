@@ -81,8 +81,10 @@ public sealed interface RegistryCommand {
   record RepairNode(String id, String folderId) implements RegistryCommand {}
 
   /**
-   * Marks nodes as lost, and takes them out of these groups, even pinned ones. Applies only if the registry still has this number.
-   * Otherwise a late copy could take out nodes that have returned.
+   * Marks nodes as lost, and takes them out of these groups. The groups lose their pins, so that they can grow again.
+   * A draining node stays draining. Otherwise it would get replicas when it returns.
+   *
+   * <p>Applies only if the registry still has this number. Otherwise a late copy could take out nodes that have returned.
    */
   @Since(2)
   record RecoverGroups(long number, SortedSet<String> lost, SortedSet<String> groups) implements RegistryCommand {

@@ -13,6 +13,7 @@ import io.flotilla.cluster.registry.RegistryFixture;
 import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.ReplicaStatus;
+import io.flotilla.raft.actor.SizedStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -39,17 +40,17 @@ class DiagnosisTest {
       "a b w.witness, '', a b, UNRECOVERABLE"})
   void halfOfBothPartsOfAMembershipMustSurvive(String voters, String outgoing, String lost, Condition expected) {
     Membership membership = new Membership(peers(voters), peers(outgoing), peers(""));
-    List<ReplicaStatus> statuses = membership.members().stream().filter(peer -> !ids(lost).contains(peer.node()))
+    List<SizedStatus> statuses = membership.members().stream().filter(peer -> !ids(lost).contains(peer.node()))
         .map(peer -> status(peer.node(), "follower", 5, membership)).toList();
 
     assertThat(new Diagnosis(ids(lost), statuses).byLogs()).isEqualTo(expected);
   }
 
   @ParameterizedTest
-  @CsvSource({"5, UNKNOWN", "6, UNRECOVERABLE"})
-  void aWitnessThatIsAheadOfTheLastCopyIsNoHelp(long witnessIndex, Condition expected) {
+  @CsvSource({"1, 5, UNKNOWN", "1, 6, UNRECOVERABLE", "2, 4, UNRECOVERABLE"})
+  void aWitnessThatIsAheadOfTheLastCopyIsNoHelp(long witnessTerm, long witnessIndex, Condition expected) {
     Membership all = Membership.ofVoters(peers("a b w.witness"));
-    List<ReplicaStatus> statuses = List.of(status("b", "pre-candidate", 5, all), status("w.witness", "follower", witnessIndex, all));
+    List<SizedStatus> statuses = List.of(status("b", "pre-candidate", 5, all), status("w.witness", "follower", witnessTerm, witnessIndex, all));
 
     assertThat(new Diagnosis(ids("a"), statuses).of(group(founded("a b w.witness")))).isEqualTo(expected);
   }
@@ -83,6 +84,29 @@ class DiagnosisTest {
   }
 
   @Test
+  void aNewcomerDoesNotHideThatAGroupWasLeftToTheLostHalf() {
+    Registry moving = RegistryFixture.after(founded("a b"), RegistryFixture.register("c", ""),
+        new RegistryCommand.SetMembers("g1", Members.ofVoters(ids("a c"))));
+    List<SizedStatus> statuses = List.of(status("b", "follower", 5, Membership.ofVoters(peers("a b"))), status("c", "follower", 0, Membership.NONE));
+
+    assertThat(new Diagnosis(ids("a"), statuses).of(group(without("b", moving)))).isEqualTo(Condition.UNRECOVERABLE);
+  }
+
+  @Test
+  void aDrainContinues() {
+    Registry draining = RegistryFixture.after(founded("a b"), new RegistryCommand.SetNodeState("a", NodeState.DRAINING));
+
+    assertThat(without("a", draining).nodes().get("a").state()).isEqualTo(NodeState.DRAINING);
+  }
+
+  @Test
+  void aRecoveredGroupLosesItsPin() {
+    Registry pinned = RegistryFixture.after(founded("a b"), new RegistryCommand.SetMembers("g1", Members.ofVoters(ids("a b"))));
+
+    assertThat(group(without("a", pinned)).pinned()).isFalse();
+  }
+
+  @Test
   void aLateCommandChangesNothing() {
     Registry registry = founded("a b");
 
@@ -102,8 +126,13 @@ class DiagnosisTest {
     return registry.groups().get("g1");
   }
 
-  private static ReplicaStatus status(String node, String role, long lastIndex, Membership membership) {
-    return new ReplicaStatus("g1", PeerId.of(node), role, Optional.empty(), 1, 0, 0, lastIndex, 0, membership, false, 0, 0, 0, 0);
+  private static SizedStatus status(String node, String role, long lastIndex, Membership membership) {
+    return status(node, role, 1, lastIndex, membership);
+  }
+
+  private static SizedStatus status(String node, String role, long lastTerm, long lastIndex, Membership membership) {
+    return new SizedStatus(new ReplicaStatus("g1", PeerId.of(node), role, Optional.empty(), 2, 0, 0, lastIndex, 0, membership, false, 0, 0, 0, 0),
+        0, Optional.empty(), lastTerm);
   }
 
   private static NavigableSet<String> ids(String words) {

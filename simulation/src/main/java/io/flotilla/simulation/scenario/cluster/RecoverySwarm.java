@@ -7,20 +7,27 @@ import io.flotilla.simulation.Faults;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.world.LinkConditions;
 import io.flotilla.simulation.world.World;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
  * Members and leaders change at random, until half of the nodes are lost. The recovery runs on a bad network, while survivors fail.
- * A group may end as unrecoverable only if the operator has given most of its seats to the lost nodes.
+ * A group may end as unrecoverable only if the operator has given most of its seats to the lost nodes, or has dropped all survivors
+ * of an earlier membership.
  */
 public final class RecoverySwarm {
   private final RecoveryStory story;
   private final World world;
   private final RandomGenerator random;
   private final Set<String> endangered = new TreeSet<>();
+  /** By group, the survivors among each choice of voters so far. */
+  private final Map<String, List<List<String>>> earlierSurvivors = new TreeMap<>();
 
   private RecoverySwarm(World world) {
     this.world = world;
@@ -59,9 +66,12 @@ public final class RecoverySwarm {
       story.cluster.admin(story.door()).transferLeadership(groupId, story.anyOf(story.allNodes()));
       return;
     }
-    if (2 * voters.stream().filter(story.lost::contains).count() > voters.size()) {
+    List<String> survivors = voters.stream().filter(story.survivors::contains).toList();
+    List<List<String>> earlier = earlierSurvivors.computeIfAbsent(groupId, _ -> new ArrayList<>());
+    if (2 * survivors.size() < voters.size() || earlier.stream().anyMatch(former -> Collections.disjoint(former, survivors))) {
       endangered.add(groupId);
     }
+    earlier.add(survivors);
     story.beginChange(groupId, voters);
   }
 
