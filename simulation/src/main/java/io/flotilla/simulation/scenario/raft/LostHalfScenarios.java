@@ -55,7 +55,7 @@ public final class LostHalfScenarios {
 
     group.heal();
     CompletionStage<?> _ = group.client().changeMembership(raft.findLeader(), peers, List.of());
-    raft.awaitEntered(lost.getFirst(), Membership.ofVoters(peers));
+    raft.awaitEntered(survivors.getFirst(), Membership.ofVoters(peers));
     lost.forEach(group::crash);
     expectNoLeader(group, raft);
   }
