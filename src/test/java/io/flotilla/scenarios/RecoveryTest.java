@@ -24,8 +24,7 @@ class RecoveryTest {
 
   @Test
   void everyAcknowledgedWriteSurvivesAZoneAndOneMoreNode() throws Exception {
-    try (LocalCluster cluster = LocalCluster.start(folder, 6, "--zones=a,b,c", "flotilla.cluster.replication-factor=6",
-        "flotilla.cluster.groups=1")) {
+    try (LocalCluster cluster = LocalCluster.start(folder, 6, "--zones=a,b,c", "flotilla.cluster.replication-factor=6")) {
       Await.until("the cluster has raised itself", () -> cluster.expect(200, "GET", "/v1/cluster/upgrade", "").path("finished").asBoolean());
       cluster.kill(List.of("n1", "n4"));
       expectRefusals(cluster);

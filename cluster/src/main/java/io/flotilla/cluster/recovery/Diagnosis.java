@@ -48,7 +48,13 @@ final class Diagnosis {
   }
 
   boolean hasLeader() {
-    return running.stream().anyMatch(ReplicaStatus::isLeader);
+    return running.stream().anyMatch(status -> status.isLeader() || followsNamedNode(status));
+  }
+
+  /** A named node may have returned and won the election. Only a replica that can campaign forgets a dead leader. */
+  private boolean followsNamedNode(ReplicaStatus status) {
+    boolean canCampaign = status.membership().isVoter(status.self()) && !status.self().isWitness();
+    return canCampaign && status.leaderId().filter(leader -> lost.contains(leader.node())).isPresent();
   }
 
   /** The membership in the most up-to-date log. */

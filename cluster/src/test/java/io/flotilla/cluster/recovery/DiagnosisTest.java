@@ -92,6 +92,15 @@ class DiagnosisTest {
     assertThat(new Diagnosis(ids("a"), statuses).of(group(without("b", moving)))).isEqualTo(Condition.UNRECOVERABLE);
   }
 
+  @ParameterizedTest
+  @CsvSource({"b, true", "w.witness, false", "learner, false"})
+  void aNamedNodeLeadsIfADataVoterFollowsIt(String follower, boolean hasLeader) {
+    ReplicaStatus status = new ReplicaStatus("g1", PeerId.of(follower), "follower", Optional.of(PeerId.of("a")), 2, 0, 0, 5, 0,
+        Membership.of(peers("a b w.witness"), peers("learner")), true, 0, 0, 0, 0);
+
+    assertThat(new Diagnosis(ids("a"), List.of(new SizedStatus(status, 0, Optional.empty(), 2))).hasLeader()).isEqualTo(hasLeader);
+  }
+
   @Test
   void aDrainContinues() {
     Registry draining = RegistryFixture.after(founded("a b"), new RegistryCommand.SetNodeState("a", NodeState.DRAINING));
