@@ -114,7 +114,9 @@ public final class RegistryAdmin implements ClusterAdmin {
     });
   }
 
-  private CompletionStage<GroupView> groupView(GroupEntry group, Optional<Boolean> raised) {
+  private CompletionStage<GroupView> groupView(GroupEntry group, Optional<Boolean> known) {
+    // A witness proves the level, so its group shows the failover even while meta has no leader.
+    Optional<Boolean> raised = group.replicas().keySet().stream().anyMatch(PeerId::isWitness) ? Optional.of(true) : known;
     return Asks.gather(group.replicas().keySet().stream().map(node -> report(node, group.id(), raised))).thenApply(replies -> {
       SortedMap<String, Reported> byNode = new TreeMap<>();
       replies.stream().flatMap(Optional::stream).forEach(reply -> byNode.put(reply.status.self().node(), reply));

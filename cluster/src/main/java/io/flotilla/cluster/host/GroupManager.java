@@ -414,23 +414,13 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
     maybeAdoptFounders();
     publishStanding();
     if (news.groups().isEmpty() && !settings.founding().isEmpty()) {
-      found();
+      tell(new RegistryCommand.Found(settings.founding(), record.founders()));
     }
     if (!isRegistered()) {
       maybeRegister();
       return; // a replica belongs to a data folder, so the registry must first know this node's folder
     }
     Reconciliation.plan(settings.self().id(), news, record.replicas()).forEach(this::carryOut);
-  }
-
-  private void found() {
-    RegistryCommand found = new RegistryCommand.Found(settings.founding(), record.founders());
-    if (settings.foundsWithWitness()) {
-      // The registry refuses this until the upgrader has raised meta. That is expected, so it is not logged.
-      context.pipeToSelf(meta.execute(found, COMMAND_LIMIT), (_, _) -> new Told());
-    } else {
-      tell(found);
-    }
   }
 
   /** Stores only registered addresses. Otherwise a wrong contact would stay after the configuration is corrected. */
@@ -569,8 +559,10 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
 
   /** Sends a command without waiting for the reply. If it fails, a later poll sends it again. */
   private void tell(RegistryCommand command) {
+    // While a cluster with a witness is founded, a command may reach meta before or after its raise.
+    boolean expectsRefusal = registry.groups().isEmpty() && settings.foundsWithWitness();
     context.pipeToSelf(meta.execute(command, COMMAND_LIMIT), (reply, _) -> {
-      if (reply != null && reply.isPresent() && reply.get() instanceof RegistryReply.Refused refused) {
+      if (!expectsRefusal && reply != null && reply.isPresent() && reply.get() instanceof RegistryReply.Refused refused) {
         context.getLog().warn("The registry refused {}: {}", command, refused.detail());
       }
       return new Told();

@@ -2,6 +2,7 @@ package io.flotilla.cluster.host;
 
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterId;
+import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.client.ViewProtocol;
 import io.flotilla.cluster.planner.Planner;
 import io.flotilla.codec.Level;
@@ -95,6 +96,9 @@ public class NodeGate implements MessageGate {
   private Optional<MessageRefusal> refusalWithoutIds(Object message, OptionalLong stamp) {
     if (message instanceof Requests) { // Clients of level 1 must keep working, so they need no id at any level.
       return unless(standing.isConfirmed(), "this node may have the data of another cluster");
+    }
+    if (message instanceof ClusterView && stamp.isEmpty()) { // With a witness, one founder is raised before the others have the id.
+      return unless(folder.level() == Level.FIRST, "the sender has not shown that it belongs to this cluster");
     }
     if (stamp.isEmpty() && folder.level() > Level.FIRST) {
       String reason = "refused a message without a cluster's id, because this node is at level " + folder.level();
