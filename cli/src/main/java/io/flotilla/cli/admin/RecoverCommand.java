@@ -6,8 +6,7 @@ import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
-import io.flotilla.cluster.Background;
-import io.flotilla.cluster.registry.Registry;
+import io.flotilla.node.NodeIds;
 import io.flotilla.terminal.Terminal;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -76,8 +75,8 @@ public final class RecoverCommand implements Callable<Integer> {
       throw usage("--lost: must name at least one node");
     }
     for (String node : lost) {
-      if (!Registry.isValidNodeId(node)) {
-        throw usage("--lost '%s': must be %s".formatted(node, Registry.NODE_ID_RULE));
+      if (!NodeIds.isValid(node)) {
+        throw usage("--lost '%s': must be %s".formatted(node, NodeIds.RULE));
       }
       if (Collections.frequency(lost, node) > 1) {
         throw usage("--lost '%s': must be named only once".formatted(node));
@@ -105,8 +104,9 @@ public final class RecoverCommand implements Callable<Integer> {
         }
       }, "on-interrupt"));
       cluster.sayProgress("recovering without " + listed(lost));
-      Background.repeat("The report of progress", timer, PROGRESS_EVERY,
-          () -> cluster.sayProgress("recovering for %s s".formatted(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos))));
+      var _ = timer.scheduleWithFixedDelay(
+          () -> cluster.sayProgress("recovering for %s s".formatted(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos))),
+          PROGRESS_EVERY.toSeconds(), PROGRESS_EVERY.toSeconds(), TimeUnit.SECONDS);
       return recover();
     }
   }
@@ -129,7 +129,7 @@ public final class RecoverCommand implements Callable<Integer> {
   }
 
   private static String advice(List<String> unrecoverable) {
-    String reason = unrecoverable.contains(Registry.META) ? "Too few replicas of meta are left, and no group can be recovered without it"
+    String reason = unrecoverable.contains("meta") ? "Too few replicas of meta are left, and no group can be recovered without it"
         : "Too few replicas are left to be sure of every acknowledged write";
     return "Unrecoverable: %s. %s.%nBring a lost node back, or rescue the remaining data with 'flotilla backup salvage'."
         .formatted(listed(unrecoverable), reason);

@@ -4,7 +4,7 @@ import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import io.flotilla.raft.PeerId;
+import io.flotilla.node.NodeIds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,13 +35,13 @@ public record ClusterPlan(List<String> founders, int groups, boolean formed, Str
 
   /** n10 comes after n9. */
   public static final Comparator<String> BY_NUMBER = Comparator
-      .<String>comparingInt(id -> id.replace(PeerId.WITNESS_SUFFIX, "").length()).thenComparing(Comparator.naturalOrder());
+      .<String>comparingInt(id -> id.replace(NodeIds.WITNESS_SUFFIX, "").length()).thenComparing(Comparator.naturalOrder());
 
   /** One node's ports on this machine. */
   public record Node(String id, int httpPort, int remotingPort) {
     @JsonIgnore
     public boolean isWitness() {
-      return PeerId.isWitness(id);
+      return NodeIds.isWitness(id);
     }
 
     public String url() {

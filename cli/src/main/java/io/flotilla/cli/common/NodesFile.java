@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.type.TypeReference;
-import io.flotilla.raft.PeerId;
+import io.flotilla.node.NodeIds;
 import io.flotilla.zookeeper.ZooKeeperSettings;
 import java.io.IOException;
 import java.net.URI;
@@ -95,7 +95,7 @@ public final class NodesFile {
       throw new CommandFailedException("no cluster is running in %s (there is no %s): start one with 'up', or use --endpoint"
           .formatted(folder, folder.resolve(NAME)));
     }
-    List<Entry> withData = nodes.stream().filter(node -> !PeerId.isWitness(node.id())).toList();
+    List<Entry> withData = nodes.stream().filter(node -> !NodeIds.isWitness(node.id())).toList();
     return (withData.isEmpty() ? nodes : withData).stream().map(node -> URI.create(node.http())).toList();
   }
 }

@@ -3,7 +3,7 @@ package io.flotilla.cli.local;
 import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.LocalNode;
-import io.flotilla.raft.PeerId;
+import io.flotilla.node.NodeIds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ record ClusterPlanner(Optional<Integer> nodes, Optional<Integer> httpPort, int g
     int usual = witness ? DEFAULT_NODES_WITH_WITNESS : DEFAULT_NODES;
     int wanted = Math.max(nodes.orElse(known > 0 ? known : usual), known);
     ClusterPlan plan = before.orElseGet(() -> ClusterPlan.founding(wanted, groups));
-    removed.stream().filter(id -> !PeerId.isWitness(id) && !Files.exists(folder.resolve(id)))
+    removed.stream().filter(id -> !NodeIds.isWitness(id) && !Files.exists(folder.resolve(id)))
         .limit(wanted - known).toList().forEach(removed::remove);
     Set<Integer> taken = new HashSet<>();
     plan.nodes().forEach(node -> taken.addAll(List.of(node.httpPort(), node.remotingPort())));
@@ -60,7 +60,7 @@ record ClusterPlanner(Optional<Integer> nodes, Optional<Integer> httpPort, int g
     int count = dataNodes + removed.size() + (witness || plan.witnessWithout(removed).isPresent() ? 1 : 0);
     boolean addsWitness = witness && plan.witnessWithout(removed).isEmpty();
     return IntStream.rangeClosed(1, count).mapToObj(number -> {
-      String asWitness = "n" + number + PeerId.WITNESS_SUFFIX;
+      String asWitness = "n" + number + NodeIds.WITNESS_SUFFIX;
       return plan.find(asWitness).isPresent() || (addsWitness && number == count) ? asWitness : "n" + number;
     }).toList();
   }

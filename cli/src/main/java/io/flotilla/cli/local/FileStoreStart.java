@@ -8,7 +8,7 @@ import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.LocalNode;
-import io.flotilla.raft.PeerId;
+import io.flotilla.node.NodeIds;
 import io.flotilla.terminal.Pause;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -48,7 +48,7 @@ final class FileStoreStart {
     this.file = KeyFile.in(folder);
     this.serving = running.stream().filter(node -> !node.entry().s3().isEmpty()).sorted(Comparator.comparing(LocalNode::id)).toList();
     this.others = running.stream().filter(node -> !serving.contains(node)).map(LocalNode::id)
-        .filter(id -> !PeerId.isWitness(id)).sorted().toList();
+        .filter(id -> !NodeIds.isWitness(id)).sorted().toList();
     this.tell = tell;
   }
 

@@ -4,8 +4,8 @@ import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.LocalNode;
 import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.cli.common.NodesFile;
+import io.flotilla.node.NodeIds;
 import io.flotilla.os.PrivateFolders;
-import io.flotilla.raft.PeerId;
 import io.flotilla.terminal.Pause;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -64,7 +64,7 @@ public final class LocalCluster {
   void refuseForeignFiles() throws IOException {
     List<Path> endangered = new ArrayList<>(List.of(folder.resolve(NodesFile.NAME)));
     List<String> possibleIds = IntStream.rangeClosed(1, UpCommand.MAX_NODES).boxed()
-        .flatMap(number -> Stream.of("n" + number, "n" + (number + 1) + PeerId.WITNESS_SUFFIX)).toList();
+        .flatMap(number -> Stream.of("n" + number, "n" + (number + 1) + NodeIds.WITNESS_SUFFIX)).toList();
     for (String id : possibleIds) {
       if (!NodeConfig.isOurs(NodeConfig.fileOf(folder, id))) {
         endangered.addAll(List.of(NodeConfig.fileOf(folder, id), LocalNode.logFile(folder, id), LocalNode.outputFile(folder, id)));

@@ -12,7 +12,7 @@ import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.LocalNode;
 import io.flotilla.cli.common.NodesFile;
 import io.flotilla.cli.common.Tables;
-import io.flotilla.raft.PeerId;
+import io.flotilla.node.NodeIds;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -134,7 +134,7 @@ public final class StatusCommand implements Callable<Integer> {
     ArrayNode nodes = all.putArray("nodes");
     for (Row row : rows) {
       ObjectNode entry = nodes.addObject().put("id", row.id).put("http", row.url).put("running", row.isRunning);
-      if (PeerId.isWitness(row.id)) {
+      if (NodeIds.isWitness(row.id)) {
         entry.put("witness", true);
       }
       row.pid.ifPresent(pid -> entry.put("pid", pid));
