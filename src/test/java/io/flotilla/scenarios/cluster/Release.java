@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A released commit with its jars. It is built from the git history once, and kept in {@code target/releases}.
@@ -22,6 +23,11 @@ public final class Release {
 
   private Release(Path home) {
     this.home = home;
+  }
+
+  /** The levels whose commits are known. A commit cannot name itself, so the latest recorded level may be missing. */
+  public static Stream<Integer> levels() {
+    return COMMITS.keySet().stream().sorted();
   }
 
   /** The release of this level. Skips the calling test if the history does not have it, as in a shallow clone. */

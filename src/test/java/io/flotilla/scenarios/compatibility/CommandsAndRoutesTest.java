@@ -42,7 +42,7 @@ class CommandsAndRoutesTest {
   @MethodSource("io.flotilla.scenarios.compatibility.Levels#released")
   void everyReleasedCommandAndRouteHasARecordedExchange(int level) throws IOException {
     List<String> recorded = Exchange.readAll(Levels.file(level, ExchangesTest.FILE)).stream().map(Exchange::title).toList();
-    List<String> subjects = ledger.lines().stream().filter(line -> line.level() <= level).map(Line::subject).toList();
+    List<String> subjects = ledger.lines().stream().filter(line -> line.level() == level).map(Line::subject).toList();
     Stream<String> leaves = subjects.stream().filter(subject -> subject.matches("(route|command) .*"))
         .filter(subject -> subjects.stream().noneMatch(below -> below.startsWith(subject + " ")));
 
@@ -50,8 +50,10 @@ class CommandsAndRoutesTest {
         .as("without a recorded exchange of level %d", level).isEmpty();
   }
 
+  /** The name of a table stands between {@code table} and its subcommand. */
   private static String patternOf(String subject) {
-    return subject.substring(subject.indexOf(' ') + 1).replaceAll("\\{\\w+}", "[^/?]+") + "([ ?].*)?";
+    return subject.substring(subject.indexOf(' ') + 1).replaceFirst("^table ", "table [^ ]+ ")
+        .replaceAll("\\{\\w+}", "[^/?]+") + "([ ?].*)?";
   }
 
   /** Only a running node has its routes. So this reads the guide's table, which {@code ManualTest} compares with a node. */

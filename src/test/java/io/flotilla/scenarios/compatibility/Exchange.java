@@ -19,6 +19,8 @@ import java.util.Objects;
  *
  * @param request the method and the path. A line has either this or {@code command}
  * @param command the arguments of {@code flotilla}, with spaces between them
+ * @param s3Key {@code ID:SECRET}. With it, the request is signed and goes to the S3 port
+ * @param kill the id of a node of {@code up}, which is killed first
  * @param body a text is sent as it is, and an object as JSON
  * @param files are written into the working folder first
  * @param until a pattern. The exchange is repeated until its answer contains it. A stream or a process is ended then
@@ -28,7 +30,7 @@ import java.util.Objects;
  * @param answer the status, some headers, and the body or output
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-record Exchange(String request, String command, Map<String, String> headers,
+record Exchange(String request, String command, String s3Key, String kill, Map<String, String> headers,
     @JsonInclude(JsonInclude.Include.NON_NULL) JsonNode body, Map<String, String> files,
     String until, Map<String, String> keep, String words, List<String> varies, JsonNode answer) {
   static final ObjectMapper JSON = new ObjectMapper();
@@ -65,6 +67,6 @@ record Exchange(String request, String command, Map<String, String> headers,
   }
 
   Exchange withAnswer(JsonNode next) {
-    return new Exchange(request, command, headers, body, files, until, keep, words, varies, next);
+    return new Exchange(request, command, s3Key, kill, headers, body, files, until, keep, words, varies, next);
   }
 }

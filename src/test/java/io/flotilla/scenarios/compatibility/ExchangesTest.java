@@ -1,14 +1,21 @@
 package io.flotilla.scenarios.compatibility;
 
 import io.flotilla.scenarios.cluster.LocalCluster;
+import io.flotilla.scenarios.files.FilesCluster;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Replays the REST requests and the command lines that were recorded from each release. Those that need access control
+ * Replays the REST requests and the command lines that each release has added. Those that need access control
  * are among the answers of {@link GoldenFolderTest}.
  */
 @Tag("slow")
@@ -18,7 +25,7 @@ class ExchangesTest {
   @ParameterizedTest
   @MethodSource("io.flotilla.scenarios.compatibility.Levels#released")
   void statusesAndFieldsStay(int level, @TempDir Path folder) throws Exception {
-    try (LocalCluster cluster = startCluster(folder); Player player = playerOf(cluster)) {
+    try (LocalCluster cluster = startCluster(level, folder); Player player = playerOf(cluster)) {
       player.replay(Levels.file(level, FILE));
     }
   }
@@ -27,9 +34,16 @@ class ExchangesTest {
    * Starts n1 with all replicas, and n2 without any, in the default folder of the commands. Nothing moves by itself. A
    * group with one voter keeps its leader, and so the answers do not depend on the speed of the machine.
    */
-  static LocalCluster startCluster(Path folder) {
-    LocalCluster cluster = LocalCluster.start(folder.resolve(".flotilla"), 1,
-        "flotilla.cluster.replication-factor=1", "flotilla.cluster.balance=off", LocalCluster.PATIENT);
+  static LocalCluster startCluster(int level, Path folder) throws IOException {
+    List<String> settings = new ArrayList<>(
+        List.of("flotilla.cluster.replication-factor=1", "flotilla.cluster.balance=off", LocalCluster.PATIENT));
+    if (level > 1) {
+      int port = LocalCluster.freePorts(4);
+      settings.addAll(List.of("--files", "--s3-port=" + port, "--zookeeper-port=" + (port + 2),
+          "flotilla.files.replication-factor=1", "flotilla.files.reserve=0", "flotilla.http.cached-prefixes=config/"));
+      writeZooKeeperData(folder.resolve("zookeeper"));
+    }
+    LocalCluster cluster = LocalCluster.start(folder.resolve(".flotilla"), 1, settings.toArray(String[]::new));
     try {
       cluster.up(2);
       return cluster;
@@ -39,7 +53,15 @@ class ExchangesTest {
     }
   }
 
+  /** The folder of a new ZooKeeper, for {@code zk import}. */
+  private static void writeZooKeeperData(Path folder) throws IOException {
+    FileTxnSnapLog files = new FileTxnSnapLog(folder.toFile(), folder.toFile());
+    files.save(new DataTree(), new ConcurrentHashMap<>(), true);
+    files.close();
+  }
+
   static Player playerOf(LocalCluster cluster) {
-    return new Player(cluster.url("n1"), cluster.folder().resolve("n1"), cluster.folder().getParent());
+    return new Player(cluster.url("n1"), new FilesCluster(cluster).endpoint("n1"),
+        cluster.folder().resolve("n1"), cluster.folder().getParent());
   }
 }

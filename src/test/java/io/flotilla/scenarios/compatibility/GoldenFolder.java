@@ -1,34 +1,51 @@
 package io.flotilla.scenarios.compatibility;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.cluster.register.RegisterLimits;
 import io.flotilla.node.LocalToken;
+import io.flotilla.scenarios.cluster.Await;
+import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.Callable;
+import org.apache.zookeeper.ZooKeeper;
 
 /**
  * Records a data folder, and the answers that its own release gives after it has opened the folder. The folder has
  * table files, small and large snapshots, and a log after them. Its node is killed while a map task runs, a move is
  * frozen, and a transaction has all its votes but no commit.
+ *
+ * <p>What the node stores before its restart is in snapshots, and what it stores afterwards is only in logs. The group
+ * g4 has its records on disk, and g2 has no snapshot.
  */
 final class GoldenFolder {
   static final String DATA = "data.zip";
   static final String ANSWERS = "data-answers.jsonl";
+  private static final String BACKUP = "backup.gz";
+  private static final long MAX_BYTES = 500_000;
 
-  /** Early snapshots and a small folder. The held threads must leave others for the rest of the node. */
+  /** Early snapshots and spills, and a small folder. */
   private static final String SETTINGS = """
       raft { snapshot-after-size = 16 KiB, retain-log-size = 0 }
-      kv.history-size = 64 KiB
+      kv { history-size = 64 KiB, records-in-memory = 512 KiB }
+      files.chunk-size = 128 KiB
       persistence.disk-reserve = 0
       """;
+  private static final String WITHOUT_SNAPSHOTS = SETTINGS + "raft.snapshot-after-entries = 0";
+  /** The held threads must leave others for the rest of the node. */
   private static final String MORE_THREADS = "-XX:ActiveProcessorCount=4";
   /** More than one chunk of a snapshot, so that the snapshot gets files of its own. */
   private static final String LARGE_VALUE = "0123456789".repeat(27_000);
   /** A snapshot is due only when the log is larger than the state. Requests with this text make the log grow. */
   private static final String FILLER = "A".repeat(4000);
+  /** The groups whose logs the lines of the script {@code fillers} go to. */
+  private static final List<String> FILLED_GROUPS = List.of("g1", "g3", "g4", "meta", "files_1");
 
   private GoldenFolder() {}
 
@@ -37,11 +54,21 @@ final class GoldenFolder {
     String questions = fillAndKill(level, first);
     Files.delete(SingleNode.dataIn(first).resolve(LocalToken.FILE));
     Zips.pack(SingleNode.dataIn(first), Levels.file(level, DATA));
+    assertThat(Files.size(Levels.file(level, DATA))).isLessThan(MAX_BYTES);
+    Files.write(Levels.file(level, BACKUP), Files.readAllBytes(first.resolve(BACKUP)));
 
     Path second = Files.createDirectory(scratch.resolve("second"));
-    Zips.unpack(Levels.file(level, DATA), SingleNode.dataIn(second));
+    unpack(level, second);
     try (SingleNode node = new SingleNode(second, level); Player player = node.player()) {
       Exchange.writeAll(player.record(Exchange.parseAll(questions)), Levels.file(level, ANSWERS));
+    }
+  }
+
+  /** Prepares the folder of a {@link SingleNode} for the questions. */
+  static void unpack(int level, Path folder) throws IOException {
+    Zips.unpack(Levels.file(level, DATA), SingleNode.dataIn(folder));
+    if (level > 1) {
+      Files.copy(Levels.file(level, BACKUP), folder.resolve(BACKUP));
     }
   }
 
@@ -49,15 +76,23 @@ final class GoldenFolder {
   private static String fillAndKill(int level, Path folder) throws Exception {
     String afterRestart;
     String questions;
-    try (SingleNode node = new SingleNode(folder, level, SETTINGS, List.of()); Player player = node.player()) {
-      succeed(player, script("1-before-restart").replace("LARGE_VALUE", LARGE_VALUE).replace("FILLER", FILLER));
+    try (GoldenTree tree = new GoldenTree(); SingleNode node = new SingleNode(folder, level, SETTINGS, List.of());
+        Player player = node.player()) {
+      succeed(player, script("1-before-restart"));
+      snapshotGroups(player);
+      ZooKeeper client = tree.write(node, "/early");
+      fillUntilSnapshot(player, "zk_1", () -> client.setData("/", FILLER.getBytes(UTF_8), -1));
+      snapshotRegisters(player);
       afterRestart = player.expand(script("2-after-restart"));
       questions = player.expand(script("4-questions"));
     }
     int port = LocalCluster.freePorts(1);
-    try (SingleNode node = new SingleNode(folder, level, SETTINGS, List.of(Debugger.jvmOption(port), MORE_THREADS));
+    try (GoldenTree tree = new GoldenTree();
+        SingleNode node = new SingleNode(folder, level, WITHOUT_SNAPSHOTS, List.of(Debugger.jvmOption(port), MORE_THREADS));
         Player player = node.player()) {
+      tree.write(node, "/late").delete("/early/null", -1);
       succeed(player, afterRestart);
+      backUp(node, folder);
       List<Exchange> unfinished = Exchange.parseAll(script("3-unfinished"));
       Debugger debugger = new Debugger(port);
       debugger.holdThread("io.flotilla.mapreduce.engine.MapTask", "run", () -> player.begin(unfinished.get(0)));
@@ -67,12 +102,47 @@ final class GoldenFolder {
     }
   }
 
-  private static void succeed(Player player, String script) throws IOException, InterruptedException {
-    assertThat(player.record(Exchange.parseAll(script)))
-        .allSatisfy(exchange -> assertThat(exchange.answer().path("status").asInt()).isBetween(200, 299));
+  private static void snapshotGroups(Player player) throws Exception {
+    Iterator<String> groups = FILLED_GROUPS.iterator();
+    for (String filler : script("fillers").lines().toList()) {
+      fillUntilSnapshot(player, groups.next(), () -> succeed(player, filler));
+    }
+  }
+
+  /** Returns once a snapshot has everything that the group has committed so far. */
+  private static void fillUntilSnapshot(Player player, String group, Callable<?> filler) throws Exception {
+    long commitIndex = numberOf(player, group, "commitIndex");
+    Await.until("a snapshot of " + group, () -> {
+      filler.call();
+      return numberOf(player, group, "snapshotIndex") >= commitIndex;
+    });
+  }
+
+  private static long numberOf(Player player, String group, String field) throws IOException, InterruptedException {
+    return succeed(player, "{\"request\":\"GET /v1/groups/%s\"}".formatted(group)).getFirst().answer().findValue(field).asLong();
+  }
+
+  /** No setting makes this snapshot come earlier. Each write is two changes, and the last ones give it time to be saved. */
+  private static void snapshotRegisters(Player player) throws IOException, InterruptedException {
+    succeed(player, """
+        {"request":"PUT /v1/registers/filler","body":"x"}
+        """.repeat(RegisterLimits.STANDARD.snapshotAfter() / 2 + 200));
+  }
+
+  private static void backUp(SingleNode node, Path folder) throws IOException, InterruptedException {
+    Cli.Result result = Cli.run(folder, "backup", "create", BACKUP, "--endpoint", node.url().toString(),
+        "--token-file", SingleNode.dataIn(folder).resolve(LocalToken.FILE).toString());
+    assertThat(result.status()).as(result.err()).isZero();
+  }
+
+  private static List<Exchange> succeed(Player player, String script) throws IOException, InterruptedException {
+    List<Exchange> answered = player.record(Exchange.parseAll(script));
+    assertThat(answered).filteredOn(exchange -> exchange.answer().path("status").asInt() / 100 != 2).isEmpty();
+    return answered;
   }
 
   private static String script(String name) throws IOException {
-    return Files.readString(Levels.FOLDER.resolve("golden-script").resolve(name + ".jsonl"));
+    return Files.readString(Levels.FOLDER.resolve("golden-script").resolve(name + ".jsonl"))
+        .replace("LARGE_VALUE", LARGE_VALUE).replace("FILLER", FILLER);
   }
 }

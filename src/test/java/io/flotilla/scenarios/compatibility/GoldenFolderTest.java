@@ -18,7 +18,7 @@ class GoldenFolderTest {
   @ParameterizedTest
   @MethodSource("io.flotilla.scenarios.compatibility.Levels#released")
   void theFolderOpensWithEverythingInIt(int level, @TempDir Path folder) throws Exception {
-    Zips.unpack(Levels.file(level, GoldenFolder.DATA), SingleNode.dataIn(folder));
+    GoldenFolder.unpack(level, folder);
     try (SingleNode node = new SingleNode(folder, level); Player player = node.player()) {
       player.replay(Levels.file(level, GoldenFolder.ANSWERS));
       if (level == 1) {

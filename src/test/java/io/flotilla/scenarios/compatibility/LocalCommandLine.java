@@ -11,7 +11,8 @@ import picocli.CommandLine;
 final class LocalCommandLine {
   /** The other commands need a process, for its standard output, its working folder or its signals. */
   private static final String SUPPORTED =
-      "(access|groups|nodes|shards|moves|balance|transactions|restored|lease|kv (put|cas|append|delete)|mr (?!run)).*";
+      "(access|groups|nodes|shards|moves|balance|transactions|restored|lease|kv (put|cas|append|delete)|mr (?!run)"
+          + "|kv add|table|register (put|delete|list)|recover).*";
 
   private LocalCommandLine() {}
 

@@ -8,6 +8,7 @@ import io.flotilla.http.ApiContract;
 import io.flotilla.node.LocalToken;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
+import io.flotilla.scenarios.cluster.LocalCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,19 +31,21 @@ import java.util.stream.Stream;
 
 /** Sends the requests and runs the commands of exchanges. It sets the variables {@code url} and {@code folder}. */
 final class Player implements AutoCloseable {
-  private static final List<String> HEADERS =
-      List.of("Content-Type", "ETag", "Flotilla-Version", "Location", "Allow", "Set-Cookie", "WWW-Authenticate");
+  private static final List<String> HEADERS = List.of("Content-Type", "ETag", "Flotilla-Version", "Location", "Allow",
+      "Set-Cookie", "WWW-Authenticate", "Flotilla-Cacheable", "Flotilla-Offset");
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
 
   private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final Map<String, String> variables = new HashMap<>();
   private final URI url;
+  private final URI s3Url;
   private final Path nodeFolder;
   private final Path workingFolder;
 
   /** Requests have the local token of the node in {@code nodeFolder}, unless they have their own. */
-  Player(URI url, Path nodeFolder, Path workingFolder) {
+  Player(URI url, URI s3Url, Path nodeFolder, Path workingFolder) {
     this.url = url;
+    this.s3Url = s3Url;
     this.nodeFolder = nodeFolder;
     this.workingFolder = workingFolder;
     variables.put("url", url.toString());
@@ -88,8 +91,11 @@ final class Player implements AutoCloseable {
     for (Map.Entry<String, String> file : exchange.files().entrySet()) {
       Files.writeString(workingFolder.resolve(file.getKey()), expand(file.getValue()));
     }
+    if (exchange.kill() != null) {
+      LocalCluster.of(nodeFolder.getParent()).kill(exchange.kill());
+    }
     if (exchange.request() != null) {
-      HttpRequest request = request(exchange);
+      HttpRequest request = exchange.s3Key() == null ? request(exchange) : s3Request(exchange);
       return untilFinal(exchange, () -> send(request, exchange));
     }
     if (LocalCommandLine.supports(exchange.command())) {
@@ -146,8 +152,10 @@ final class Player implements AutoCloseable {
     try (InputStream body = response.body()) {
       boolean isStream = headers.getOrDefault("Content-Type", "").startsWith("text/event-stream");
       String text = isStream ? readEvents(exchange, body) : new String(body.readAllBytes(), UTF_8);
-      ApiContract.check(new ApiContract.Request(request.method(), request.uri().toString(), bodyOf(exchange)),
-          new ApiContract.Response(response.statusCode(), response.headers(), text));
+      if (exchange.s3Key() == null) {
+        ApiContract.check(new ApiContract.Request(request.method(), request.uri().toString(), bodyOf(exchange)),
+            new ApiContract.Response(response.statusCode(), response.headers(), text));
+      }
       return new Answer(response.statusCode(), headers, text, "");
     }
   }
@@ -177,6 +185,11 @@ final class Player implements AutoCloseable {
     }
     exchange.headers().forEach((name, value) -> request.setHeader(name, expand(value)));
     return request.method(line[0], HttpRequest.BodyPublishers.ofString(bodyOf(exchange))).build();
+  }
+
+  private HttpRequest s3Request(Exchange exchange) {
+    String[] line = expand(exchange.request()).split(" ", 2);
+    return S3Key.parse(expand(exchange.s3Key())).sign(line[0], s3Url.resolve(line[1]), exchange.headers(), bodyOf(exchange));
   }
 
   private String bodyOf(Exchange exchange) {

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Records the files of a level at its release, from the jars of this checkout. No build runs it by itself: {@code mvn
- * verify -Dtest=Recorder -Dlevel=2 -Dexchanges=FILE}. FILE has the requests and commands to record. Begin with a copy
- * of the former level's file, and add what is new.
+ * verify -Dtest=Recorder -Dlevel=N -Dexchanges=FILE}. FILE has the requests and commands that the level adds.
+ * Those of former levels are replayed from their own files.
  */
 class Recorder {
   @Test
@@ -27,7 +27,9 @@ class Recorder {
     Files.copy(home.resolve(ReleasedConfigurationTest.FILE), Levels.file(level, ReleasedConfigurationTest.FILE));
     Zips.pack(home.resolve("examples/src"), Levels.file(level, ReleasedExamplesTest.SOURCES));
     GoldenFolder.record(level, scratch);
-    try (LocalCluster cluster = ExchangesTest.startCluster(scratch); Player player = ExchangesTest.playerOf(cluster)) {
+    GoldenMachineTest.record(level, scratch.resolve("embedded"));
+    try (LocalCluster cluster = ExchangesTest.startCluster(level, scratch);
+        Player player = ExchangesTest.playerOf(cluster)) {
       Exchange.writeAll(player.record(Exchange.readAll(Path.of(System.getProperty("exchanges")))), exchanges);
     }
   }

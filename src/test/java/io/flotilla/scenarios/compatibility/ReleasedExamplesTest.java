@@ -66,7 +66,7 @@ class ReleasedExamplesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.flotilla.scenarios.compatibility.Levels#released")
+  @MethodSource("io.flotilla.scenarios.cluster.Release#levels")
   void theyRunWithTheJarsOfTheirRelease(int level) throws Exception {
     Release release = Release.ofLevel(level);
 

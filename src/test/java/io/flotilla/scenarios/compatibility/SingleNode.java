@@ -12,10 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A cluster of one node with four groups and access control. It has new ports at each start. */
+/** A cluster of one node with four groups, access control, and the services of its level. It has new ports at each start. */
 final class SingleNode implements AutoCloseable {
+  /** The name and the password of the only user of ZooKeeper's port. */
+  static final String SASL_USER = "shop";
+
   private final Path folder;
-  private final int httpPort = LocalCluster.freePorts(2);
+  private final int httpPort = LocalCluster.freePorts(4);
+  private final int s3Port = httpPort + 2;
+  private final int zooKeeperPort = httpPort + 3;
   private final Process process;
 
   /**
@@ -38,7 +43,7 @@ final class SingleNode implements AutoCloseable {
           kv { shards = 1, request-timeout = 50 s }
           %4$s
         }
-        """.formatted(released, httpPort, httpPort + 1, settings));
+        """.formatted(released, httpPort, httpPort + 1, level == 1 ? settings : services() + settings));
     Path output = folder.resolve("node.out");
     process = Cli.startNode(folder, output, jvmOptions,
         List.of("--id", "n1", "--data", dataIn(folder).toString(), "--config", config.toString()));
@@ -59,6 +64,15 @@ final class SingleNode implements AutoCloseable {
     return folder.resolve("data");
   }
 
+  private String services() throws IOException {
+    Path users = Files.writeString(folder.resolve("users.txt"), SASL_USER + ":" + SASL_USER);
+    return """
+        files { enabled = on, s3.port = %d, reserve = 0, request-timeout = 50 s }
+        zookeeper { port = %d, sasl-users = "%s", max-session-timeout = 1 d, container-delay = 1 d }
+        http.cached-prefixes = ["config/"]
+        """.formatted(s3Port, zooKeeperPort, users);
+  }
+
   private boolean isReady() throws IOException {
     HttpURLConnection connection = (HttpURLConnection) url().resolve("/readyz").toURL().openConnection();
     connection.setReadTimeout((int) Await.LIMIT.toMillis());
@@ -74,8 +88,12 @@ final class SingleNode implements AutoCloseable {
     return "127.0.0.1:" + (httpPort + 1);
   }
 
+  String zooKeeperAddress() {
+    return "127.0.0.1:" + zooKeeperPort;
+  }
+
   Player player() {
-    return new Player(url(), dataIn(folder), folder);
+    return new Player(url(), URI.create("http://127.0.0.1:" + s3Port), dataIn(folder), folder);
   }
 
   /** Kills the node with {@code kill -9}. */

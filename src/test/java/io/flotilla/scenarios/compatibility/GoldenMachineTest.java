@@ -1,0 +1,70 @@
+package io.flotilla.scenarios.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.example.stock.Stock;
+import com.typesafe.config.ConfigFactory;
+import io.flotilla.embedded.FlotillaNode;
+import io.flotilla.kv.SessionStamp;
+import io.flotilla.scenarios.cluster.Await;
+import io.flotilla.scenarios.cluster.LocalCluster;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Opens the folder of an embedded node of each release, with a user's state machine and its sessions. It is apart from
+ * the {@link GoldenFolder}, because a node without that machine refuses it.
+ */
+@Tag("slow")
+class GoldenMachineTest {
+  private static final String FILE = "machine.zip";
+  private static final SessionStamp IN_SNAPSHOT = new SessionStamp(new UUID(0, 1), 0);
+  private static final SessionStamp IN_LOG = new SessionStamp(new UUID(0, 2), 0);
+  /** Enough commands for several snapshots. */
+  private static final int FILLERS = 200;
+
+  static IntStream levels() {
+    return Levels.released().filter(level -> level > 1);
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("levels")
+  void theMachineHasItsStateAndAppliesNoCommandTwice(int level, @TempDir Path folder) throws Exception {
+    try (FlotillaNode node = start(Zips.unpack(Levels.file(level, FILE), folder), 0)) {
+      assertThat(change(node, 50, IN_SNAPSHOT)).isEqualTo(50);
+      assertThat(change(node, -8, IN_LOG)).isEqualTo(42);
+      assertThat(change(node, 1, new SessionStamp(UUID.randomUUID(), 0))).isEqualTo(43);
+    }
+  }
+
+  static void record(int level, Path folder) throws Exception {
+    try (FlotillaNode node = start(folder, 10)) {
+      change(node, 50, IN_SNAPSHOT);
+      for (int i = 0; i < FILLERS; i++) {
+        node.group("stock").propose(Stock.change(0)).join();
+      }
+    }
+    try (FlotillaNode node = start(folder, 0)) {
+      change(node, -8, IN_LOG);
+    }
+    Zips.pack(folder, Levels.file(level, FILE));
+  }
+
+  private static long change(FlotillaNode node, long items, SessionStamp stamp) {
+    return Stock.itemsIn(node.group("stock").withTimeout(Await.LIMIT).propose(Stock.change(items), stamp).join());
+  }
+
+  private static FlotillaNode start(Path folder, int snapshotAfterEntries) throws Exception {
+    return FlotillaNode.builder(ConfigFactory.parseString("""
+        flotilla {
+          remoting.port = %d
+          persistence { directory = "%s", disk-reserve = 0 }
+          raft { max-state-size = 64 MiB, snapshot-after-entries = %d, retain-log-size = 0 }
+        }""".formatted(LocalCluster.freePorts(1), folder, snapshotAfterEntries))).machine("stock", Stock::new).start();
+  }
+}
