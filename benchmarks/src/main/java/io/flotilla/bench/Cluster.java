@@ -26,7 +26,7 @@ final class Cluster {
 
   private Cluster() {}
 
-  /** The URLs of the nodes that {@code up} started with this data folder. */
+  /** The URLs of the data nodes that {@code up} started with this data folder. */
   static List<URI> ofFolder(Path data) throws IOException {
     Path nodes = data.resolve("nodes.json");
     if (!Files.exists(nodes)) {
@@ -34,7 +34,9 @@ final class Cluster {
     }
     List<URI> urls = new ArrayList<>();
     for (JsonNode node : JSON.readTree(nodes.toFile())) {
-      urls.add(URI.create(node.path("http").asText()));
+      if (!node.path("id").asText().endsWith(".witness")) {
+        urls.add(URI.create(node.path("http").asText()));
+      }
     }
     return urls;
   }
