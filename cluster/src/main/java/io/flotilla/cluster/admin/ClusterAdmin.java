@@ -5,7 +5,6 @@ import io.flotilla.cluster.registry.RegistryReply;
 import io.flotilla.raft.Failover;
 import io.flotilla.raft.PeerId;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -71,7 +70,13 @@ public interface ClusterAdmin {
         List<ReplicaView> replicas, boolean pinned) {
       this(id, leader, term, voters, learners, replicas, pinned, GroupKinds.of(id),
           replicas.stream().filter(replica -> leader.equals(Optional.of(replica.node()))).findFirst()
-              .flatMap(ReplicaView::failover).map(state -> state.name().toLowerCase(Locale.ROOT)));
+              .flatMap(ReplicaView::failover).map(state -> state == Failover.READY && backupAnswers(voters, replicas) ? "ready" : "waiting"));
+    }
+
+    /** The leader of an idle group does not notice a dead backup, because no entry waits for it. */
+    private static boolean backupAnswers(List<String> voters, List<ReplicaView> replicas) {
+      long answering = replicas.stream().map(ReplicaView::node).filter(node -> voters.contains(node) && !PeerId.isWitness(node)).count();
+      return 2 * answering > voters.size();
     }
   }
 
