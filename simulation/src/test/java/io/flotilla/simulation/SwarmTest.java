@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class SwarmTest {
   private static final int SEEDS = 8;
-  private static final Set<String> WITHOUT_STORE = Set.of("SWARM1", "SWARM11", "SWARM14", "SWARM17");
+  private static final Set<String> WITHOUT_STORE = Set.of("SWARM1", "SWARM11", "SWARM14", "SWARM15", "SWARM17", "SWARM19");
 
   /**
    * Seeds that once found a mistake in the product or in a law, in this order:
