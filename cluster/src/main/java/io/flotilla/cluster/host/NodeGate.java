@@ -2,9 +2,7 @@ package io.flotilla.cluster.host;
 
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterId;
-import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.client.ViewProtocol;
-import io.flotilla.cluster.planner.Planner;
 import io.flotilla.codec.Level;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.kryo.MessageGate;
@@ -97,13 +95,10 @@ public class NodeGate implements MessageGate {
     if (message instanceof Requests) { // Clients of level 1 must keep working, so they need no id at any level.
       return unless(standing.isConfirmed(), "this node may have the data of another cluster");
     }
-    if (message instanceof ClusterView && stamp.isEmpty()) { // With a witness, one founder is raised before the others have the id.
-      return unless(folder.level() == Level.FIRST, "the sender has not shown that it belongs to this cluster");
-    }
     if (stamp.isEmpty() && folder.level() > Level.FIRST) {
       String reason = "refused a message without a cluster's id, because this node is at level " + folder.level();
-      // A node that joins may ask the planner before it has learned the id. It then asks again.
-      return Optional.of(message instanceof Planner.GetOverview ? MessageRefusal.expected(reason) : MessageRefusal.of(reason));
+      // A starting node may ask and answer before it knows the id. But a replica without one belongs to a program of level 1.
+      return Optional.of(message instanceof RaftPeer.PeerMessage ? MessageRefusal.of(reason) : MessageRefusal.expected(reason));
     }
     if (message instanceof RaftPeer.PeerMessage received) {
       // A foreign node may have the name of one of ours. If ours stamps its messages, it has not sent this one.

@@ -7,6 +7,7 @@ import io.flotilla.cluster.MemoryFolder;
 import io.flotilla.cluster.planner.Planner;
 import io.flotilla.cluster.planner.Reporter;
 import io.flotilla.persistence.kryo.MessageRefusal;
+import io.flotilla.raft.actor.RaftPeer;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -20,12 +21,13 @@ class NodeGateTest {
   }
 
   @Test
-  void theQuestionOfAJoiningNodeToThePlannerIsRefusedQuietly() {
-    assertThat(refusalAtLevel2(new Planner.GetOverview(null)).isExpected()).isTrue();
+  void theQuestionsAndAnswersOfAStartingNodeAreRefusedQuietly() {
+    assertThat(List.of(new Planner.GetOverview(null), new Reporter.GetReport(null), Views.configured(List.of())))
+        .allMatch(message -> refusalAtLevel2(message).isExpected());
   }
 
   @Test
-  void otherMessagesWithoutAnIdAreWorthALineInTheLog() {
-    assertThat(refusalAtLevel2(new Reporter.GetReport(null)).isExpected()).isFalse();
+  void aReplicaWithoutAnIdIsWorthALineInTheLog() {
+    assertThat(refusalAtLevel2(new RaftPeer.PeerMessage(null, null, true)).isExpected()).isFalse();
   }
 }
