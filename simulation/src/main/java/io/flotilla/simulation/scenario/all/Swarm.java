@@ -25,6 +25,7 @@ import io.flotilla.simulation.world.NoLeftovers;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 
@@ -134,6 +135,15 @@ public final class Swarm {
     group.runUntil(Simulation::converged, RECOVERY);
     group.expectService(RECOVERY);
     store.checkLinearizable();
+    readmitAll(group);
+  }
+
+  /** Here no node deletes a removed replica, which may have a part of a snapshot. So it must catch up as a learner. */
+  private static void readmitAll(Simulation group) {
+    PeerId leader = group.leader().orElseThrow();
+    Set<PeerId> voters = group.state(leader).orElseThrow().membership().voters();
+    group.await(group.client().changeMembership(leader, voters, group.peers().stream().filter(peer -> !voters.contains(peer)).toList()));
+    group.runUntil(Simulation::converged, RECOVERY);
   }
 
   /** Clients that use a few keys at random, each with one call at a time. After the faults have ended, their last calls must succeed. */

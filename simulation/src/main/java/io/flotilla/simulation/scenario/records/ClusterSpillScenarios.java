@@ -14,6 +14,7 @@ import io.flotilla.simulation.scenario.Gate;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.cluster.ShardStory;
 import io.flotilla.simulation.scenario.transaction.SalvageScenario;
+import io.flotilla.simulation.world.NoLeftovers;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.SimulatedRecords.Step;
 import io.flotilla.simulation.world.World;
@@ -35,9 +36,9 @@ public final class ClusterSpillScenarios {
   private final ClusterSimulation cluster;
   private final ShardStory story;
 
-  private ClusterSpillScenarios(World world) {
+  private ClusterSpillScenarios(World world, String config) {
     this.world = world;
-    cluster = ClusterSimulation.of(world, 3, 1, 2).config("flotilla.cluster.balance = off");
+    cluster = ClusterSimulation.of(world, 3, 1, 2).config("flotilla.cluster.balance = off\n" + config);
     world.nodes().forEach(Node::start);
     story = new ShardStory(world, cluster, DOOR, 2, 1);
   }
@@ -48,12 +49,18 @@ public final class ClusterSpillScenarios {
         of("RD9", "SpillsDuringVote", ClusterSpillScenarios::vote),
         of("RD10", "SpillsDuringLease", ClusterSpillScenarios::lease),
         of("RD11", "RemovedReplica", ClusterSpillScenarios::removedReplica),
-        new Scenario("RD12", "SalvageOfFiles", ClusterSpillScenarios::salvage));
+        new Scenario("RD12", "SalvageOfFiles", ClusterSpillScenarios::salvage),
+        of("RD14", "RemovedDuringTransfer", "flotilla.raft { retain-log-size = 0, log-cache-size = 0 }",
+            ClusterSpillScenarios::removedDuringTransfer));
   }
 
   private static Scenario of(String id, String title, Consumer<ClusterSpillScenarios> play) {
+    return of(id, title, "", play);
+  }
+
+  private static Scenario of(String id, String title, String config, Consumer<ClusterSpillScenarios> play) {
     return Spills.during(new Scenario(id, title, world -> {
-      ClusterSpillScenarios scenario = new ClusterSpillScenarios(world);
+      ClusterSpillScenarios scenario = new ClusterSpillScenarios(world, config);
       play.accept(scenario);
       scenario.cluster.expectAllWrites(DOOR, Spills.LIMIT);
       scenario.story.end();
@@ -111,7 +118,32 @@ public final class ClusterSpillScenarios {
   private void removedReplica() {
     spill(FIRST);
     story.expect(() -> cluster.registry().nodes().containsKey(DOOR), "n4 does not join");
-    story.executeAll(Stream.of(new RegistryCommand.SetMembers("g1", Members.ofVoters(List.of("n2", "n3", DOOR)))));
+    setVoters(List.of("n2", "n3", DOOR));
+    awaitVoters();
+  }
+
+  /** The replica never learns of its removal from a leader, so it would keep the first files of the snapshot forever. */
+  private void removedDuringTransfer() {
+    Node newcomer = world.node("n3");
+    setVoters(Spills.ON_DISK);
+    awaitVoters();
+    spill(FIRST);
+    int verified = newcomer.disk().records().count(Step.VERIFY);
+    CompletionStage<?> _ = story.changes().execute(new RegistryCommand.SetMembers("g1", Members.ofVoters(List.of("n1", "n2", "n3"))));
+    Spills.await(newcomer, Step.RECEIVE);
+    world.network().disconnect(newcomer);
+    setVoters(Spills.ON_DISK);
+    awaitVoters();
+    world.network().reconnect(newcomer);
+    NoLeftovers.expect(world);
+    require(newcomer.disk().records().count(Step.VERIFY) == verified, "Contract", "the transfer has ended before the removal");
+  }
+
+  private void setVoters(List<String> voters) {
+    story.executeAll(Stream.of(new RegistryCommand.SetMembers("g1", Members.ofVoters(voters))));
+  }
+
+  private void awaitVoters() {
     story.expect(() -> cluster.registry().groups().get("g1").settled(), "the replica does not move");
   }
 
