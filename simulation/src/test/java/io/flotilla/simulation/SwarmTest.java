@@ -38,11 +38,12 @@ class SwarmTest {
    *   <li>SWARM1: a leader that had removed itself from its group crashed, and did not campaign after its restart.
    *   <li>SWARM8: a late command closed a group that had got its first shard after the restore.
    *   <li>SWARM2: a learner was removed while it received a snapshot, and kept its first files.
+   *   <li>SWARM10: two writes were applied with claims, and repeated without them in the other order.
    * </ol>
    */
   private static final Map<String, List<Long>> TELLING_SEEDS =
       Map.of("SWARM2", List.of(200_340L, 300_002L, 440_217L), "SWARM1", List.of(323_767L, 324_181L, 403_467L),
-          "SWARM6", List.of(3_111L), "SWARM8", List.of(22L));
+          "SWARM6", List.of(3_111L), "SWARM8", List.of(22L), "SWARM10", List.of(440_751L));
 
   static Stream<Arguments> runs() {
     return Swarm.all().stream().flatMap(scenario -> seeds(scenario).mapToObj(seed -> Arguments.of(scenario, seed)));

@@ -75,8 +75,9 @@ public final class MoveWatch {
         switch (decoded) {
           case MoveCommand move -> onMove(groupId, move, before.orElseThrow(), MoveState.CODEC.decodeTrusted(result));
           case WriteCommand write -> onWrite(write, phaseOf(write.write().keys().getFirst()), KvResult.CODEC.decodeTrusted(result));
+          case KvCommand.ClaimedWrite(var write, _) -> checkRevision(write, KvResult.CODEC.decodeTrusted(result));
           case VoteCommand vote -> votes.onApplied(vote, Vote.Reply.CODEC.decodeTrusted(result).vote());
-          case KvCommand.ClaimedWrite _, KvCommand.ClaimedRead _, KvCommand.Refuse _, KvCommand.CheckDeadlines _, KvCommand.RaiseRevision _,
+          case KvCommand.ClaimedRead _, KvCommand.Refuse _, KvCommand.CheckDeadlines _, KvCommand.RaiseRevision _,
               BackupCommand _, RestoreCommand _, CacheHold.Take _, CacheHold.Release _ -> { }
         }
         return result;
@@ -143,9 +144,14 @@ public final class MoveWatch {
   }
 
   private void onWrite(WriteCommand command, Phase phase, KvResult result) {
-    Key key = command.write().keys().getFirst();
-    checkAnswer(key, phase, result);
+    checkAnswer(command.write().keys().getFirst(), phase, result);
+    checkRevision(command, result);
+  }
+
+  /** Only the first reply to a write counts, because a retry gets the same revision again. */
+  private void checkRevision(WriteCommand command, KvResult result) {
     if (result instanceof KvReply.Written reply && written.add(command.stamp())) {
+      Key key = command.write().keys().getFirst();
       Long former = revisions.put(key, reply.revision());
       world.check(former == null || former < reply.revision(), "Revisions", "%s gets revision %d after %d", key, reply.revision(), former);
     }
