@@ -141,6 +141,9 @@ final class ReplicaPlan {
     if (survey.leaderOf(group).isEmpty()) {
       return Optional.of(group.id() + " has no leader");
     }
+    if (group.settled() && !survey.hasMajority(group, group.inForce())) { // The leader's report may be older than the others' silence.
+      return Optional.of(group.id() + " has lost its majority");
+    }
     if (wouldDependOnWitness(group, now, next)) {
       return Optional.of("too few of the remaining %s have the data and answer".formatted(next));
     }

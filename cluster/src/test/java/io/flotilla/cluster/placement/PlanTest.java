@@ -61,6 +61,17 @@ class PlanTest {
   }
 
   @Test
+  void aGroupWithoutAMajorityStaysEvenIfAnOldReportShowsALeader() {
+    ModelCluster cluster = new ModelCluster(Collections.nCopies(4, ""), 1, 1);
+    for (String node : List.of("n2", "n3")) {
+      cluster.silences.put(node, Duration.ZERO);
+      cluster.apply(new RegistryCommand.SetNodeState(node, NodeState.LOST));
+    }
+
+    assertThat(cluster.plan(Subject.REPLICAS).getFirst().waitingFor()).contains("g1 has lost its majority");
+  }
+
+  @Test
   void aNodeThatDiesDuringItsRepairIsReplaced() {
     ModelCluster cluster = new ModelCluster(Collections.nCopies(4, ""), 1, 1);
     cluster.apply(new RegistryCommand.RepairNode("n3", "new folder"));
