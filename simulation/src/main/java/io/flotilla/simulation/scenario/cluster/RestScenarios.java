@@ -3,6 +3,7 @@ package io.flotilla.simulation.scenario.cluster;
 import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.cluster.admin.ClusterAdmin;
+import io.flotilla.codec.Level;
 import io.flotilla.simulation.linearizability.Call;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.world.Node;
@@ -34,6 +35,9 @@ public final class RestScenarios {
 
   /** Heartbeats would take 80 messages a second for each group. */
   private static void rest(ShardStory story) {
+    story.expect(() -> story.cluster().registry().groups().keySet().stream().allMatch(id -> story.cluster().levels().of(id) > Level.FIRST),
+        "the cluster is not raised");
+    story.advance(1000);
     List<ClusterAdmin.GroupView> before = groups(story, "n1");
     long messages = story.world().network().messages();
     story.advance(5000);
