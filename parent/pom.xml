@@ -22,7 +22,7 @@
     <kryo.version>5.6.2</kryo.version>
     <rocksdb.version>10.10.1.1</rocksdb.version>
     <jackson.version>2.22.4</jackson.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <micrometer.version>1.18.0</micrometer.version>
     <selenium.version>4.53.0</selenium.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <picocli.version>4.7.7</picocli.version>
@@ -33,7 +33,7 @@
     <zstd.version>1.5.7-28</zstd.version>
     <netty.version>4.2.21.Final</netty.version>
     <!-- The version that Micrometer uses. -->
-    <prometheus.version>1.7.0</prometheus.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <zookeeper.version>3.9.5</zookeeper.version>
     <dropwizard-metrics.version>4.2.30</dropwizard-metrics.version>

@@ -3,7 +3,10 @@ package io.flotilla.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.cluster.admin.ClusterAdmin.ReplicaView;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -34,6 +37,16 @@ class ReplicaGaugesTest {
     assertThat(value("term", "g1")).isEqualTo(5);
     assertThat(value("leader", "g1")).isZero();
     assertThat(registry.find("flotilla.raft.term").tag("group", "g2").gauge()).as("no replica here any more").isNull();
+  }
+
+  /** A gauge that is removed and added again can be missing from a scrape, or fail it as a duplicate. Micrometer before 1.18 does that. */
+  @Test
+  void aGaugeStaysRegisteredWhileItsValueIsReplaced() {
+    List<Meter.Id> removed = new ArrayList<>();
+    registry.config().onMeterRemoved(meter -> removed.add(meter.getId()));
+    gauges.show(Map.of("g1", replica("leader", 4)));
+    gauges.show(Map.of("g1", replica("follower", 5)));
+    assertThat(removed).isEmpty();
   }
 
   private static ReplicaView replica(String role, long term) {
