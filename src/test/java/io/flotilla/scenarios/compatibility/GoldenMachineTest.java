@@ -32,7 +32,7 @@ class GoldenMachineTest {
     return Levels.released().filter(level -> level > 1);
   }
 
-  @ParameterizedTest(allowZeroInvocations = true)
+  @ParameterizedTest
   @MethodSource("levels")
   void theMachineHasItsStateAndAppliesNoCommandTwice(int level, @TempDir Path folder) throws Exception {
     try (FlotillaNode node = start(Zips.unpack(Levels.file(level, FILE), folder), 0)) {

@@ -17,7 +17,10 @@ class ReleasedFilesTest {
   @CsvSource({
       "1, formats.txt, 182f574ec27c6ea9",
       "1, api.txt, 053440f1658a438f",
-      "1, commands.txt, 9fc66c72a828f1db"})
+      "1, commands.txt, 9fc66c72a828f1db",
+      "2, formats.txt, 800f232c722b721b",
+      "2, api.txt, e37b8ed55c5841fc",
+      "2, commands.txt, c89fadb675de1ca9"})
   void theLinesOfAReleasedLevelAreUnchanged(int level, String name, String digest) throws IOException {
     String lines = new Ledger(Levels.FOLDER.resolve(name)).lines().stream().filter(line -> line.level() == level)
         .map(line -> line + "\n").collect(joining());
@@ -32,7 +35,14 @@ class ReleasedFilesTest {
       "1, data.zip, 83e21cb67d34b92e",
       "1, data-answers.jsonl, 9eb91edcc767ec6c",
       "1, examples.zip, a032db41ce7593e7",
-      "1, exchanges.jsonl, 0d745d43f7d9fde1"})
+      "1, exchanges.jsonl, 0d745d43f7d9fde1",
+      "2, application.conf, 73a242c69683b83a",
+      "2, backup.gz, 5be14fb7bf553561",
+      "2, data-answers.jsonl, a6a3f7acc433285f",
+      "2, data.zip, 81ccc63e0ce241b3",
+      "2, examples.zip, b3fa21fce359e046",
+      "2, exchanges.jsonl, febfa973ad41a353",
+      "2, machine.zip, 2752d57071eb8bd0"})
   void theFilesOfAReleasedLevelAreUnchanged(int level, String name, String digest) throws IOException {
     assertThat(Digest.of(Files.readAllBytes(Levels.file(level, name))))
         .as("%s is never recorded again. Restore it, and change the code instead", Levels.file(level, name))
