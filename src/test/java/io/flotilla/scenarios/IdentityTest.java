@@ -132,7 +132,7 @@ class IdentityTest {
       n4.start("n4", NodeProcess.listed("contacts", List.of(n1)));
       n1.awaitStates(Map.of("n1", "up", "n2", "up", "n3", "up", "n4", "up"));
       Await.until("n4 has learned the id", () -> idOf(n4).equals(clusterId));
-      assertThat(folder.resolve("n4/FORMAT")).content().contains("format=3");
+      assertThat(folder.resolve("n4/FORMAT")).content().contains("format=4");
       n1.expect("DELETE", "/v1/nodes/n4", "");
 
       n4.awaitRefusal("n4 was removed from cluster " + clusterId);

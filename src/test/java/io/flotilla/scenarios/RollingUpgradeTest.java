@@ -88,8 +88,8 @@ class RollingUpgradeTest {
     replaceOldProgram(n2);
 
     Await.until("the last step is offered", () -> upgrade().out().contains("Next: run: flotilla upgrade finish"));
-    Await.until("finish succeeds", () -> upgrade("finish").out().contains("The cluster is at level 2."));
-    assertThat(n1.json("GET", "/v1/cluster/upgrade", "").findValuesAsText("level")).containsOnly("2");
+    Await.until("finish succeeds", () -> upgrade("finish").out().contains("The cluster is at level 3."));
+    assertThat(n1.json("GET", "/v1/cluster/upgrade", "").findValuesAsText("level")).containsOnly("3");
     for (NodeProcess node : nodes) { // In the end, the client has no node left that it has not seen stop.
       node.stop();
       startNewProgram(node);
@@ -204,7 +204,7 @@ class RollingUpgradeTest {
     node.stop();
     node.start(release, node.id(), config);
     assertThat(node.awaitExit()).isEqualTo(1);
-    assertThat(node.log()).contains("its format is 3");
+    assertThat(node.log()).contains("its format is 4");
 
     node.start(release, "empty", config);
     Await.until("the registry refuses the old node", () -> node.log().contains("an older version cannot join"));

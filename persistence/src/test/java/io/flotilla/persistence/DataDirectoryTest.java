@@ -44,8 +44,8 @@ class DataDirectoryTest {
   @Test
   void aFolderOfANewerFormatIsRefusedAndUnchanged() throws IOException {
     Files.createDirectories(path);
-    Files.writeString(path.resolve("FORMAT"), "format=4\nnodeId=n1\n");
-    assertRefusedAndUnchanged("its format is 4, this program knows only formats up to 3");
+    Files.writeString(path.resolve("FORMAT"), "format=5\nnodeId=n1\n");
+    assertRefusedAndUnchanged("its format is 5, this program knows only formats up to 4");
   }
 
   @Test

@@ -44,8 +44,8 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
 
   private record MetaStatus(ReplicaStatus status) implements Command {}
 
-  /** The registry whose groups all have the highest level now. Empty if some do not. */
-  private record Raised(Optional<Registry> registry) implements Command {}
+  /** The registry whose groups all have this level now. Empty if some do not. */
+  private record Raised(Optional<Registry> registry, int level) implements Command {}
 
   private record RaiseFailed(Throwable cause) implements Command {}
 
@@ -66,8 +66,9 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
   private final Setup setup;
   private final FolderLevel folder;
   private final ActorRef<ReplicaStatus> statuses;
-  /** All groups of this registry have the highest level. */
+  /** All groups of this registry have {@link #raisedLevel}. */
   private Registry raised = Registry.EMPTY;
+  private int raisedLevel = Level.FIRST;
   private boolean isRaising;
 
   private Upgrader(ActorContext<Command> context, Setup setup) {
@@ -94,10 +95,7 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
       case RaiseFolder(var level, var replyTo) -> onRaiseFolder(level, replyTo);
       case Tick _ -> onTick();
       case MetaStatus(var status) -> onMetaStatus(status);
-      case Raised(var registry) -> {
-        isRaising = false;
-        raised = registry.orElse(raised);
-      }
+      case Raised(var registry, var level) -> onRaised(registry, level);
       case RaiseFailed(var cause) -> {
         isRaising = false;
         getContext().getLog().error("{} cannot raise the levels of the groups", setup.self().id(), cause);
@@ -124,10 +122,20 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
   }
 
   private void onTick() {
-    boolean mayBeRaised = folder.level() >= Level.HIGHEST || isOfNewCluster();
-    if (mayBeRaised && !isRaising && setup.directory().latest().version() > raised.number()) {
+    int level = wantedLevel();
+    if (level > Level.FIRST && !isRaising && setup.directory().latest().version() > raisedTo(level).number()) {
       setup.actors().replica(setup.self().address(), Registry.META).tell(new RaftPeer.GetStatus(statuses));
     }
+  }
+
+  /** Until the operator finishes an upgrade, the cluster keeps the level of its folders. New groups must get that level too. */
+  private int wantedLevel() {
+    return isOfNewCluster() ? Level.HIGHEST : folder.level();
+  }
+
+  /** The last registry whose groups are all known to have this level. */
+  private Registry raisedTo(int level) {
+    return level == raisedLevel ? raised : Registry.EMPTY;
   }
 
   /** A cluster that this version has founded has no older version to go back to. */
@@ -140,12 +148,21 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
       return;
     }
     isRaising = true;
-    getContext().pipeToSelf(raise(raised, isOfNewCluster()),
-        (registry, failure) -> failure == null ? new Raised(registry) : new RaiseFailed(failure));
+    int level = wantedLevel();
+    getContext().pipeToSelf(raise(raisedTo(level), level, isOfNewCluster()),
+        (registry, failure) -> failure == null ? new Raised(registry, level) : new RaiseFailed(failure));
   }
 
-  /** Returns the registry if all of its groups have the highest level afterwards. Runs on other threads. */
-  private CompletionStage<Optional<Registry>> raise(Registry before, boolean isNew) {
+  private void onRaised(Optional<Registry> registry, int level) {
+    isRaising = false;
+    if (registry.isPresent()) {
+      raised = registry.get();
+      raisedLevel = level;
+    }
+  }
+
+  /** Returns the registry if all of its groups have the level afterwards. Runs on other threads. */
+  private CompletionStage<Optional<Registry>> raise(Registry before, int level, boolean isNew) {
     Upgrades upgrades = setup.upgrades();
     return upgrades.readRegistry().thenCompose(read -> {
       if (read.isEmpty() && setup.foundsWithWitness()) {
@@ -153,7 +170,7 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
       }
       List<String> added = read.stream().flatMap(registry -> registry.groups().values().stream())
           .filter(group -> !isIn(before, group)).map(GroupEntry::id).toList();
-      CompletionStage<AdminReply> outcome = isNew && added.contains(Registry.META) ? upgrades.finish() : upgrades.catchUp(added);
+      CompletionStage<AdminReply> outcome = isNew && added.contains(Registry.META) ? upgrades.finish() : upgrades.catchUp(added, level);
       return outcome.thenApply(reply -> read.filter(_ -> reply instanceof AdminReply.Done));
     });
   }

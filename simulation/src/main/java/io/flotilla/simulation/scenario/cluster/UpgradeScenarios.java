@@ -3,6 +3,7 @@ package io.flotilla.simulation.scenario.cluster;
 import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
+import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
@@ -35,6 +36,7 @@ public final class UpgradeScenarios {
   /** A replica takes a snapshot only once its log is as large as its state. */
   private static final String FILLER = "x".repeat(8_000);
   private static final int WRITES = 12;
+  private static final int SECOND_LEVEL = 2;
   private static final String LAW = "Levels";
 
   private UpgradeScenarios() {}
@@ -44,7 +46,8 @@ public final class UpgradeScenarios {
         new Scenario("UP1", "RollingUpgrade", UpgradeScenarios::rollingUpgrade),
         new Scenario("UP2", "OldNodeJoinsDuringFinish", UpgradeScenarios::oldNodeJoins),
         new Scenario("UP3", "FinishUnderFailures", UpgradeScenarios::finishUnderFailures),
-        new Scenario("UP4", "NewClusterAndNewGroup", UpgradeScenarios::newClusterAndNewGroup));
+        new Scenario("UP4", "NewClusterAndNewGroup", UpgradeScenarios::newClusterAndNewGroup),
+        new Scenario("UP5", "NewGroupBeforeFinish", UpgradeScenarios::newGroupBeforeFinish));
   }
 
   /** The nodes get the new program one by one, and one goes back and forth. After {@code finish}, no old program takes part. */
@@ -128,6 +131,30 @@ public final class UpgradeScenarios {
     cluster.expectAllWrites("n2", LIMIT);
   }
 
+  /** A cluster of level 2 gets a group before {@code finish}. That group is then down during {@code finish}. */
+  private static void newGroupBeforeFinish(World world) {
+    ClusterSimulation cluster = ClusterSimulation.of(world, 3, 0).config("flotilla.cluster.balance = off");
+    for (Node node : world.nodes()) {
+      node.disk().folderLevel(SECOND_LEVEL).raiseTo(SECOND_LEVEL);
+      node.start();
+    }
+    write(cluster, "n1", "first");
+    LevelClient levels = new LevelClient(cluster.groups("n1"));
+    world.kernel().await(levels.raise(Registry.META, SECOND_LEVEL));
+    cluster.expectDone(LIMIT, () -> cluster.admin("n1").addGroup("g2", new TreeSet<>(List.of("n3"))));
+    expectLevel(world, cluster, SECOND_LEVEL);
+
+    cluster.expectDone(LIMIT, () -> cluster.admin("n1").transferLeadership(Registry.META, "n1"));
+    world.advance(Duration.ofSeconds(5));
+    world.nodes().forEach(node -> node.disk().folderLevel(SECOND_LEVEL).raiseTo(Level.HIGHEST));
+    world.advance(Duration.ofSeconds(5));
+    world.node("n3").crash();
+    world.kernel().await(levels.raise(Registry.META, Level.HIGHEST));
+    world.node("n3").start();
+    expectAllRaised(world, cluster);
+    cluster.expectAllWrites("n2", LIMIT);
+  }
+
   private static ClusterSimulation startOld(World world, int spares) {
     ClusterSimulation cluster = ClusterSimulation.of(world, THREE.size(), spares, 2).config(MANY_SNAPSHOTS);
     for (String node : THREE) {
@@ -172,8 +199,12 @@ public final class UpgradeScenarios {
   }
 
   private static void expectAllRaised(World world, ClusterSimulation cluster) {
-    BooleanSupplier areRaised = () -> cluster.levels().of(Registry.META) == Level.HIGHEST
-        && cluster.registry().groups().keySet().stream().allMatch(group -> cluster.levels().of(group) == Level.HIGHEST);
-    require(world.kernel().until(areRaised, LIMIT), "Progress", "not all groups reach level %d", Level.HIGHEST);
+    expectLevel(world, cluster, Level.HIGHEST);
+  }
+
+  private static void expectLevel(World world, ClusterSimulation cluster, int level) {
+    BooleanSupplier areRaised = () -> cluster.levels().of(Registry.META) == level
+        && cluster.registry().groups().keySet().stream().allMatch(group -> cluster.levels().of(group) == level);
+    require(world.kernel().until(areRaised, LIMIT), "Progress", "not all groups reach level %d", level);
   }
 }
