@@ -3,24 +3,24 @@ package io.flotilla.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.codec.Level;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.cluster.NodeProcess;
 import io.flotilla.scenarios.cluster.Release;
+import io.flotilla.scenarios.traffic.CheckedThinWork;
 import io.flotilla.scenarios.traffic.CheckedWork;
-import java.io.File;
+import io.flotilla.scenarios.traffic.WorkProcess;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -29,10 +29,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Three nodes of the release of level 1 get today's version, while a client of that release checks its work. */
+/** Three nodes of a release get today's version, while the Java clients of that release check their work. */
 @Tag("slow")
 class RollingUpgradeTest {
   /** A node that was down needs a snapshot from a node that may have the other version. */
@@ -40,36 +41,38 @@ class RollingUpgradeTest {
       flotilla.cluster.groups = 2
       flotilla.raft { snapshot-after-size = 400 KiB, retain-log-size = 0, log-cache-size = 0 }
       """;
-  private static final int ROUNDS_PER_STEP = 3;
   private static final int FILLER_BYTES = 500_000;
   private static final long UNREACHED_VERSION = 1_000_000_000;
 
   @TempDir
   private Path folder;
+  private int level;
   private Release release;
   private List<NodeProcess> nodes = List.of();
   private String config;
-  private Optional<Process> client = Optional.empty();
+  private final List<WorkProcess> clients = new ArrayList<>();
 
   @AfterEach
   void stop() {
-    client.ifPresent(Process::destroyForcibly);
+    clients.forEach(WorkProcess::close);
     nodes.forEach(NodeProcess::close);
   }
 
-  @Test
-  void noOperationIsLostAndTheOldClientKeepsWorking() throws IOException, InterruptedException {
+  @ParameterizedTest(name = "from level {0}")
+  @MethodSource("io.flotilla.scenarios.cluster.Release#levels")
+  void noOperationIsLostAndTheOldClientKeepsWorking(int releasedLevel) throws IOException, InterruptedException {
+    level = releasedLevel;
     startOldCluster();
     NodeProcess n1 = nodes.get(0);
     NodeProcess n2 = nodes.get(1);
     NodeProcess n3 = nodes.get(2);
-    assertThat(upgrade().err()).contains("run an older version");
-    startOldClient();
+    if (level == Level.FIRST) {
+      assertThat(upgrade().err()).contains("run an older version");
+    }
+    startOldClients();
 
     replaceOldProgram(n2);
-    assertThat(upgrade().out()).containsPattern("n1 +older +1").contains("at level 1", "n1 runs an older version");
-    Await.until("an add is refused", () -> Cli.run(folder, "kv", "add", "visits", "1", "--endpoint", n2.url())
-        .err().contains("run: flotilla upgrade finish"));
+    assertThatTheFormerLevelIsInForce(n2);
     replaceOldProgram(n1);
     Cli.Result refused = upgrade("finish");
     assertThat(refused.status()).isEqualTo(1);
@@ -94,13 +97,23 @@ class RollingUpgradeTest {
       node.stop();
       startNewProgram(node);
     }
-    verifyClient();
+    for (WorkProcess client : clients) {
+      client.verify();
+    }
     Await.until("all replicas are equal", () -> ownRecords(n1).equals(ownRecords(n2)) && ownRecords(n1).equals(ownRecords(n3)));
     assertThatTheOldProgramIsRefused(n3);
   }
 
+  private void assertThatTheFormerLevelIsInForce(NodeProcess upgraded) throws IOException, InterruptedException {
+    assertThat(Cli.run(folder, "upgrade", "--endpoint", upgraded.url()).out())
+        .containsPattern(level == Level.FIRST ? "n1 +older +1" : "n1 +1\\.0\\.0 +2")
+        .contains("at level " + level, "n1 runs an older version");
+    String[] add = {"kv", "add", "visits", "1", "--endpoint", upgraded.url()};
+    Cli.until(result -> level == Level.FIRST ? result.err().contains("run: flotilla upgrade finish") : result.status() == 0, folder, add);
+  }
+
   private void startOldCluster() throws IOException, InterruptedException {
-    release = Release.ofLevel(1);
+    release = Release.ofLevel(level);
     int port = LocalCluster.freePorts(6);
     nodes = IntStream.range(0, 3).mapToObj(i -> new NodeProcess(folder, "n" + (i + 1), port + 2 * i)).toList();
     config = SETTINGS + NodeProcess.listed("initial-nodes", nodes);
@@ -108,24 +121,31 @@ class RollingUpgradeTest {
       node.start(release, node.id(), config);
     }
     nodes.forEach(NodeProcess::awaitReady);
+    if (level > Level.FIRST) {
+      Await.until("the cluster has reached its level", () -> nodes.getFirst().json("GET", "/v1/cluster/upgrade", "").path("finished").asBoolean());
+    }
     nodes.getFirst().expect("POST", "/v1/shards/s1/split", "{\"at\":\"account/10\"}");
     Await.until("both groups have accounts",
         () -> Set.copyOf(nodes.getFirst().json("GET", "/v1/shards", "").findValuesAsText("group")).size() == 2);
   }
 
-  private void startOldClient() throws IOException {
-    List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "--sun-misc-unsafe-memory-access=allow", "-cp",
-        release.clientClassPath() + File.pathSeparator + CheckedWork.class.getProtectionDomain().getCodeSource().getLocation().getPath(),
-        CheckedWork.class.getName()));
-    nodes.forEach(node -> command.add(node.address()));
-    client = Optional.of(new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(folder.resolve("client.out").toFile()).start());
+  private void startOldClients() throws IOException {
+    List<String> addresses = nodes.stream().map(NodeProcess::address).toList();
+    clients.add(new WorkProcess(CheckedWork.class, release.clientClassPath(), addresses, folder));
+    if (level > Level.FIRST) {
+      List<String> urls = nodes.stream().map(NodeProcess::url).toList();
+      clients.add(new WorkProcess(CheckedThinWork.class, release.thinClientJar().toString(), urls, folder));
+    }
     awaitWork();
   }
 
-  /** The old program must be killed. After SIGTERM it would tell the old client never to use its address again. */
+  /** The program of level 1 must be killed. After SIGTERM it would tell the old client never to use its address again. */
   private void replaceOldProgram(NodeProcess node) throws IOException {
-    node.kill();
+    if (level == Level.FIRST) {
+      node.kill();
+    } else {
+      node.stop();
+    }
     startNewProgram(node);
   }
 
@@ -169,25 +189,10 @@ class RollingUpgradeTest {
     return byGroup;
   }
 
-  /** Waits until the client has made further transfers, has counted under its lock, and has seen that in its watch. */
   private void awaitWork() throws IOException {
-    long wanted = rounds() + ROUNDS_PER_STEP;
-    Await.until("the client advances or fails", () -> rounds() >= wanted || !client.orElseThrow().isAlive());
-    assertThat(client.orElseThrow().isAlive()).as(clientOutput()).isTrue();
-  }
-
-  private long rounds() throws IOException {
-    return clientOutput().lines().filter("round"::equals).count();
-  }
-
-  private String clientOutput() throws IOException {
-    return Files.readString(folder.resolve("client.out"));
-  }
-
-  private void verifyClient() throws IOException {
-    client.orElseThrow().getOutputStream().close();
-    Await.until("the client has checked its work", () -> !client.orElseThrow().isAlive());
-    assertThat(clientOutput()).contains("verified").doesNotContain("failed:");
+    for (WorkProcess client : clients) {
+      client.awaitWork();
+    }
   }
 
   /** The value and the revision of each account and of the counter, as the node's own replicas have them. */

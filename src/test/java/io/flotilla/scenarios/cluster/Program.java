@@ -35,7 +35,7 @@ public enum Program {
     return jars(HOME);
   }
 
-  private List<Path> jars(Path home) {
+  List<Path> jars(Path home) {
     Path target = home.resolve(module).resolve("target");
     return Stream.concat(jarsIn(target), jarsIn(target.resolve("lib")).sorted(Comparator.comparing(jar -> !isOurs(jar)))).toList();
   }

@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,11 +14,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A released commit with its jars. It is built from the git history once, and kept in {@code target/releases}.
- * {@code -Dflotilla.release.1=DIR} names a checkout of level 1 that is already built. That folder is only read.
+ * A released commit with its jars. It is built from the git history once, and kept in the user's folder of caches.
+ * {@code -Dflotilla.release.N=DIR} names a checkout of level N that is already built. That folder is only read.
  */
 public final class Release {
-  private static final Map<Integer, String> COMMITS = Map.of(1, "83f65c3452d237054650eef01e52f3cae470310e");
+  private static final Map<Integer, String> COMMITS = Map.of(
+      1, "83f65c3452d237054650eef01e52f3cae470310e",
+      2, "51f73c8c8db5b61d9eea1535b4eedfc8f6cce325"); // version 1.0.0
 
   private final Path home;
 
@@ -37,16 +40,23 @@ public final class Release {
       return new Release(Path.of(System.getProperty(property)).toAbsolutePath());
     }
     String commit = COMMITS.get(level);
-    Path home = Program.HOME.resolve("target/releases").resolve(commit);
-    Path stamp = home.resolve("built");
-    if (!Files.exists(stamp)) {
-      assumeTrue(isInHistory(commit), """
-          This test needs the jars of commit %s, which is not in the git history here. \
-          Use a full clone, or name a built checkout with -D%s=DIR.""".formatted(commit, property));
-      build(commit, home);
-      Files.createFile(stamp);
+    Path home = folderOfReleases().resolve(commit);
+    if (!Files.exists(home)) {
+      assumeTrue(isInHistory(commit),
+          "needs commit %.8s in the git history, or its built checkout as -D%s=DIR".formatted(commit, property));
+      // Another checkout may look for the same release at the same time, and must not find half of it.
+      Path unfinished = Files.createTempDirectory(home.getParent(), "unfinished-");
+      build(commit, unfinished);
+      Files.move(unfinished, home, StandardCopyOption.ATOMIC_MOVE);
     }
     return new Release(home);
+  }
+
+  /** It is outside the checkout, so that neither {@code mvn clean} nor a new clone costs another build. */
+  private static Path folderOfReleases() throws IOException {
+    Path caches = Optional.ofNullable(System.getenv("XDG_CACHE_HOME")).map(Path::of).filter(Files::isDirectory)
+        .orElse(Path.of(System.getProperty("user.home"), ".cache"));
+    return Files.createDirectories(caches.resolve("flotilla/releases"));
   }
 
   /** The class path of the release's node or command line. */
@@ -57,6 +67,12 @@ public final class Release {
   /** The class path of a program that uses the release's Java client. It includes the release's examples. */
   public String clientClassPath() {
     return classPath(Program.COMMAND) + File.pathSeparator + examplesJar();
+  }
+
+  /** The one jar of the thin client, which exists from level 2 on. */
+  public Path thinClientJar() {
+    return Program.COMMAND.jars(home).stream().filter(jar -> jar.getFileName().toString().startsWith("flotilla-client-"))
+        .findFirst().orElseThrow();
   }
 
   public Path examplesJar() {
@@ -82,7 +98,7 @@ public final class Release {
 
   /** Uses the release's own poms, so that its libraries are the released ones too. Leaves out tests and checks. */
   private static void build(String commit, Path home) throws IOException, InterruptedException {
-    Path log = Files.createDirectories(home).resolve("build.log");
+    Path log = home.resolve("build.log");
     run(Program.HOME, log, List.of("git", "archive", "--output", home.resolve("source.tar").toString(), commit));
     run(home, log, List.of("tar", "xf", "source.tar"));
     List<String> maven = new ArrayList<>(List.of("mvn", "-B", "package", "-pl", "cli,examples", "-am",

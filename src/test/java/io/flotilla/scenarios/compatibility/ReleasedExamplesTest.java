@@ -2,6 +2,7 @@ package io.flotilla.scenarios.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.codec.Level;
 import io.flotilla.node.LocalToken;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
@@ -62,7 +63,7 @@ class ReleasedExamplesTest {
     runTool("javac", arguments);
     runTool("jar", List.of("--create", "--file", jar.toString(), "-C", classes.toString(), "."));
 
-    runAll(withTodaysJars(jar), jar);
+    runAll(level, withTodaysJars(jar), jar);
   }
 
   @ParameterizedTest
@@ -70,7 +71,7 @@ class ReleasedExamplesTest {
   void theyRunWithTheJarsOfTheirRelease(int level) throws Exception {
     Release release = Release.ofLevel(level);
 
-    runAll(release.clientClassPath(), release.examplesJar());
+    runAll(level, release.clientClassPath(), release.examplesJar());
   }
 
   private static String withTodaysJars(Path jar) {
@@ -85,7 +86,7 @@ class ReleasedExamplesTest {
     assertThat(status).as("Released programs must compile unchanged, so keep what they use:%n%s", output).isZero();
   }
 
-  private void runAll(String classPath, Path jar) throws IOException, InterruptedException {
+  private void runAll(int level, String classPath, Path jar) throws IOException, InterruptedException {
     String name = folder.getFileName().toString();
     command("kv", "put", name, "41");
     awaitLine(classPath, "42", "com.example.counter.Counter", node.contact(), name);
@@ -96,10 +97,23 @@ class ReleasedExamplesTest {
     awaitLine(classPath, "[1-9]\\d* of 200 transfers committed, total: Committed\\[\\w+=10000]",
         "com.example.bank.Transfers", node.contact());
 
+    if (level > Level.FIRST) {
+      runShop(level, classPath);
+    }
+
     Files.writeString(folder.resolve("words.txt"), "Least of all stale tales\n");
     command("mr", "run", "com.example.anagrams.Anagrams", "--jar", jar.toString(), "--input", "words.txt",
         "--output", "anagrams", "--reducers", "1");
     assertThat(folder.resolve("anagrams/part-r-00000")).hasContent("aelst\tleast,stale,tales");
+  }
+
+  /** This example of the thin client has no token, so it needs a node without access control. */
+  private void runShop(int level, String classPath) throws IOException, InterruptedException {
+    try (SingleNode open = new SingleNode(Files.createDirectory(folder.resolve("open")), level, "access = off", List.of())) {
+      String url = open.url().toString();
+      Cli.until(result -> result.status() == 0, folder, "kv", "put", "stock/lamp", "3", "--endpoint", url);
+      awaitLine(classPath, "order-1: one lamp, 2 left", "com.example.shop.Shop", url, "order-1", "lamp");
+    }
   }
 
   private void command(String... arguments) throws IOException, InterruptedException {
