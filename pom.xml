@@ -36,7 +36,7 @@
     <module>clients/spring</module>
     <module>examples</module>
     <module>cli</module>
-    <module>bom</module>
+    <module>dist/bom</module>
     <module>dist</module>
   </modules>
 
