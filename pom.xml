@@ -26,7 +26,7 @@
     <module>kv-service</module>
     <module>file-store</module>
     <module>mapreduce</module>
-    <module>zookeeper</module>
+    <module>protocols/zookeeper</module>
     <module>simulation</module>
     <module>benchmarks</module>
     <module>http-api</module>

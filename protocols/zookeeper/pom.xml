@@ -6,7 +6,7 @@
     <groupId>io.flotilla</groupId>
     <artifactId>flotilla-parent</artifactId>
     <version>1.1.0</version>
-    <relativePath>../parent/pom.xml</relativePath>
+    <relativePath>../../parent/pom.xml</relativePath>
   </parent>
   <artifactId>flotilla-zookeeper</artifactId>
   <name>Flotilla zookeeper</name>
