@@ -102,15 +102,10 @@
             <!-- There are no main classes here, and so no folder of them on the class path. -->
             <arg>-Xlint:-path</arg>
           </compilerArgs>
-          <!-- The scenarios share one class with the tests of http-api. -->
           <compileSourceRoots>
             <root>${project.basedir}/src/test/java</root>
-            <root>${project.basedir}/http-api/src/test/java</root>
+            <root>${project.basedir}/src/test/shared/openapi</root>
           </compileSourceRoots>
-          <testIncludes>
-            <include>io/flotilla/scenarios/**/*.java</include>
-            <include>io/flotilla/http/ApiContract.java</include>
-          </testIncludes>
         </configuration>
         <executions><execution><phase>test-compile</phase><goals><goal>testCompile</goal></goals></execution></executions>
       </plugin>

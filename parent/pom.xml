@@ -321,6 +321,7 @@
         <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.1.0</version>
         <configuration>
           <java>
+            <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include><include>src/test/shared/**/*.java</include></includes>
             <!-- No parser-based formatter: they parse with the JDK that runs Maven, which may be older than our source. -->
             <importOrder/>
             <forbidWildcardImports/>

@@ -3,7 +3,7 @@ package io.flotilla.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.flotilla.node.Authority;
+import io.flotilla.testing.Authority;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.tls.TlsSettings;
 import java.io.IOException;

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.flotilla.http.ApiContract;
 import io.flotilla.http.Route;
 import io.flotilla.persistence.DataDirectory;
+import io.flotilla.testing.Authority;
 import io.flotilla.tls.TlsSettings;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.flotilla.testing.Authority;
 import io.flotilla.tls.CertificateExpiry;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.tls.TlsSettings;

@@ -11,6 +11,7 @@ import io.flotilla.mapreduce.job.MapOutput;
 import io.flotilla.mapreduce.job.TaskId;
 import io.flotilla.mapreduce.shuffle.SegmentServer;
 import io.flotilla.mapreduce.shuffle.Shuffle;
+import io.flotilla.testing.Authority;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.tls.TlsSettings;
 import java.io.DataInputStream;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.net.ConnectionLimit;
-import io.flotilla.node.Authority;
+import io.flotilla.testing.Authority;
 import io.flotilla.tls.TlsFiles;
 import java.io.IOException;
 import java.io.OutputStream;

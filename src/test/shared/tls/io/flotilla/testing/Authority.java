@@ -1,4 +1,4 @@
-package io.flotilla.node;
+package io.flotilla.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,7 +34,7 @@ public record Authority(Path folder) {
   }
 
   /** Runs a command in the authority's folder. */
-  void run(String command) throws IOException, InterruptedException {
+  public void run(String command) throws IOException, InterruptedException {
     Process process = new ProcessBuilder(command.split(" ")).directory(folder.toFile()).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor()).as(output).isZero();
