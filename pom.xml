@@ -27,6 +27,7 @@
     <module>file-store</module>
     <module>mapreduce</module>
     <module>protocols/zookeeper</module>
+    <module>protocols/s3</module>
     <module>simulation</module>
     <module>benchmarks</module>
     <module>http-api</module>
