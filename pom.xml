@@ -31,6 +31,7 @@
     <module>simulation</module>
     <module>benchmarks</module>
     <module>http-api</module>
+    <module>node</module>
     <module>embedded/node</module>
     <module>embedded/junit</module>
     <module>clients/pekko-lease</module>
@@ -38,6 +39,7 @@
     <module>examples</module>
     <module>cli</module>
     <module>dist/bom</module>
+    <module>dist/former-http-api</module>
     <module>dist</module>
   </modules>
 
@@ -46,10 +48,10 @@
     <!-- The scenarios come last in the reactor because they depend on the topmost module. -->
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cli</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-client</artifactId><scope>test</scope></dependency>
-    <!-- The command line already brings the classes of http-api. -->
+    <!-- The command line already brings the classes of the node. -->
     <dependency>
       <groupId>io.flotilla</groupId><artifactId>flotilla-embedded</artifactId><scope>test</scope>
-      <exclusions><exclusion><groupId>io.flotilla</groupId><artifactId>flotilla-http-api</artifactId></exclusion></exclusions>
+      <exclusions><exclusion><groupId>io.flotilla</groupId><artifactId>flotilla-node</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
       <groupId>io.flotilla</groupId><artifactId>flotilla-junit</artifactId><scope>test</scope>

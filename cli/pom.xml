@@ -17,7 +17,7 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-http-api</artifactId></dependency>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-node</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-simulation</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-benchmarks</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -15,7 +15,7 @@
 
   <dependencies>
     <!-- First, so that a library which both programs need counts as the node's. -->
-    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-http-api</artifactId></dependency>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-node</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cli</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-examples</artifactId><version>${project.version}</version></dependency>
   </dependencies>

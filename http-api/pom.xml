@@ -8,9 +8,9 @@
     <version>1.1.0</version>
     <relativePath>../parent/pom.xml</relativePath>
   </parent>
-  <artifactId>flotilla-http-api</artifactId>
+  <artifactId>flotilla-rest</artifactId>
   <name>Flotilla http-api</name>
-  <description>REST interface, metrics, the node's main class.</description>
+  <description>The REST API with the backup file that it streams, the console and the metrics.</description>
 
   <properties>
     <surefire.jit>-XX:TieredStopAtLevel=1</surefire.jit>
@@ -27,9 +27,8 @@
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
-    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId></dependency>
-    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_${scala.binary}</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><scope>test</scope></dependency>
@@ -60,22 +59,6 @@
                 <root>${project.basedir}/../src/test/shared/openapi</root>
                 <root>${project.basedir}/../src/test/shared/tls</root>
               </compileSourceRoots>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- The class path of nodes: see 'flotilla'. -->
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- The same classes for flotilla-embedded. With logback.xml, they would configure an application's log. -->
-            <id>library</id><goals><goal>jar</goal></goals>
-            <configuration>
-              <classifier>library</classifier>
-              <excludes><exclude>logback.xml</exclude></excludes>
-              <outputDirectory>${project.build.directory}/attached</outputDirectory>
             </configuration>
           </execution>
         </executions>

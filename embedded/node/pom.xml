@@ -19,7 +19,7 @@
   <dependencies>
     <!-- The application chooses and configures the logging backend, and has its own command line. -->
     <dependency>
-      <groupId>io.flotilla</groupId><artifactId>flotilla-http-api</artifactId><version>${project.version}</version>
+      <groupId>io.flotilla</groupId><artifactId>flotilla-node</artifactId><version>${project.version}</version>
       <classifier>library</classifier>
       <exclusions>
         <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>

@@ -8,9 +8,9 @@
   <files>
     <file><source>../flotilla</source><outputDirectory>bin</outputDirectory></file>
     <file><source>../application.conf</source><outputDirectory>conf</outputDirectory></file>
-    <file><source>../http-api/jvm/node.options</source><outputDirectory>conf</outputDirectory></file>
-    <file><source>../http-api/jvm/start-node</source><outputDirectory>lib</outputDirectory></file>
-    <file><source>../http-api/target/flotilla-http-api-${project.version}.jar</source><outputDirectory>lib</outputDirectory></file>
+    <file><source>../node/jvm/node.options</source><outputDirectory>conf</outputDirectory></file>
+    <file><source>../node/jvm/start-node</source><outputDirectory>lib</outputDirectory></file>
+    <file><source>../node/target/flotilla-node-${project.version}.jar</source><outputDirectory>lib</outputDirectory></file>
     <file><source>target/rocksdbjni-${rocksdb.version}.jar</source><outputDirectory>lib</outputDirectory></file>
     <file><source>../examples/target/flotilla-examples.jar</source><outputDirectory>examples</outputDirectory></file>
     <file><source>../README.md</source></file>
@@ -19,7 +19,7 @@
   <fileSets>
     <fileSet>
       <!-- The class path of nodes. -->
-      <directory>../http-api/target/lib</directory><outputDirectory>lib</outputDirectory>
+      <directory>../node/target/lib</directory><outputDirectory>lib</outputDirectory>
       <excludes><exclude>rocksdbjni-*</exclude></excludes>
     </fileSet>
     <fileSet>
@@ -40,7 +40,7 @@
       <outputDirectory>lib/cli</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
       <useTransitiveFiltering>true</useTransitiveFiltering>
-      <excludes><exclude>io.flotilla:flotilla-http-api</exclude><exclude>io.flotilla:flotilla-examples</exclude></excludes>
+      <excludes><exclude>io.flotilla:flotilla-node</exclude><exclude>io.flotilla:flotilla-examples</exclude></excludes>
     </dependencySet>
   </dependencySets>
 </assembly>

@@ -26,7 +26,8 @@ class ArchitectureTest {
       .layer("cli").definedBy("io.flotilla.cli..")
       .layer("convert").definedBy("io.flotilla.convert..", "io.flotilla.salvage..")
       .layer("tls").definedBy("io.flotilla.tls..", "io.flotilla.net..")
-      .layer("http-api").definedBy("io.flotilla.http..", "io.flotilla.metrics..", "io.flotilla.node..")
+      .layer("node").definedBy("io.flotilla.node..")
+      .layer("http-api").definedBy("io.flotilla.http..", "io.flotilla.metrics..")
       .layer("embedded").definedBy("io.flotilla.embedded..")
       .layer("backup").definedBy("io.flotilla.backup..")
       .layer("benchmarks").definedBy("io.flotilla.bench..", "io.flotilla.terminal..")
@@ -43,20 +44,21 @@ class ArchitectureTest {
       .whereLayer("cli").mayNotBeAccessedByAnyLayer()
       .whereLayer("convert").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("embedded").mayNotBeAccessedByAnyLayer()
-      .whereLayer("http-api").mayOnlyBeAccessedByLayers("cli", "embedded")
+      .whereLayer("node").mayOnlyBeAccessedByLayers("cli", "embedded")
+      .whereLayer("http-api").mayOnlyBeAccessedByLayers("cli", "embedded", "node")
       .whereLayer("backup").mayOnlyBeAccessedByLayers("cli", "convert", "http-api")
       .whereLayer("benchmarks").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("simulation").mayOnlyBeAccessedByLayers("cli")
-      .whereLayer("mapreduce").mayOnlyBeAccessedByLayers("http-api", "simulation")
-      .whereLayer("zookeeper").mayOnlyBeAccessedByLayers("cli", "convert", "http-api", "backup", "simulation")
-      .whereLayer("s3").mayOnlyBeAccessedByLayers("cli", "http-api")
-      .whereLayer("file-store").mayOnlyBeAccessedByLayers("cli", "http-api", "s3", "simulation", "mapreduce")
+      .whereLayer("mapreduce").mayOnlyBeAccessedByLayers("node", "http-api", "simulation")
+      .whereLayer("zookeeper").mayOnlyBeAccessedByLayers("cli", "convert", "node", "http-api", "backup", "simulation")
+      .whereLayer("s3").mayOnlyBeAccessedByLayers("cli", "node", "http-api")
+      .whereLayer("file-store").mayOnlyBeAccessedByLayers("cli", "node", "http-api", "s3", "simulation", "mapreduce")
       .whereLayer("kv-service").mayOnlyBeAccessedByLayers("cli", "convert", "http-api", "backup", "benchmarks", "simulation", "mapreduce",
-          "embedded")
+          "embedded", "node")
       .whereLayer("cluster").mayOnlyBeAccessedByLayers("convert", "http-api", "backup", "simulation", "mapreduce", "kv-service", "embedded",
-          "zookeeper", "file-store", "s3")
+          "zookeeper", "file-store", "s3", "node")
       .whereLayer("actors").mayOnlyBeAccessedByLayers("convert", "http-api", "simulation", "mapreduce", "kv-service", "cluster", "embedded",
-          "zookeeper", "file-store");
+          "zookeeper", "file-store", "node");
 
   @ArchTest
   static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.flotilla.(**)").should().beFreeOfCycles()

@@ -30,9 +30,9 @@ class FloodTest {
 
   @Test
   void requestsBeyondTheMemoryBudgetAreRefused() throws IOException, InterruptedException {
-    Process server = new ProcessBuilder("bash", Path.of("jvm", "start-node").toString(), "",
+    Process server = new ProcessBuilder("bash", Path.of("../node/jvm", "start-node").toString(), "",
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "@" + Path.of("jvm", "node.options"), "-Xmx256m", "-XX:MaxDirectMemorySize=128m", "-cp", System.getProperty("java.class.path"),
+        "@" + Path.of("../node/jvm", "node.options"), "-Xmx256m", "-XX:MaxDirectMemorySize=128m", "-cp", System.getProperty("java.class.path"),
         FloodedServer.class.getName()).redirectErrorStream(true).start();
     try (BufferedReader output = server.inputReader(StandardCharsets.UTF_8)) {
       int port = port(output);

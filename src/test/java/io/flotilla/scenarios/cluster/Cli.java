@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /** Runs the command line in a separate process. It starts like the launcher, but with the classes under test. */
 public final class Cli {
-  private static final Path NODE_OPTIONS = Program.HOME.resolve("http-api/jvm/node.options");
+  private static final Path NODE_OPTIONS = Program.HOME.resolve("node/jvm/node.options");
 
   private Cli() {}
 
@@ -105,7 +105,7 @@ public final class Cli {
     StartupCache.of(program).ifPresent(cache ->
         command.addAll(List.of("-XX:AOTCache=" + cache, "-Xlog:aot=off", "-Xlog:cds=off")));
     StartupCache.of(Program.NODE).ifPresent(cache -> command.add("-Dflotilla.node.aot=" + cache));
-    command.add("-Dflotilla.node.script=" + Program.HOME.resolve("http-api/jvm/start-node"));
+    command.add("-Dflotilla.node.script=" + Program.HOME.resolve("node/jvm/start-node"));
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Dflotilla.node.jvm-options=" + NODE_OPTIONS,
         "-Dflotilla.node.classpath=" + Program.NODE.classPath(), "-cp", program.classPath(), program.mainClass()));
     command.addAll(arguments);

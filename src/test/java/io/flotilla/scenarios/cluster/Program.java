@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** The two programs that the launcher starts, each with the JAR files of its module. */
 public enum Program {
-  NODE("http-api", "io.flotilla.node.NodeMain"), COMMAND("cli", "io.flotilla.cli.Main");
+  NODE("node", "io.flotilla.node.NodeMain"), COMMAND("cli", "io.flotilla.cli.Main");
 
   /** The project's folder. */
   static final Path HOME = Path.of(System.getProperty("flotilla.home", "")).toAbsolutePath();
@@ -35,8 +35,9 @@ public enum Program {
     return jars(HOME);
   }
 
+  /** The JAR files in the built checkout at {@code home}. Up to version 1.0.0, the node was in the module http-api. */
   List<Path> jars(Path home) {
-    Path target = home.resolve(module).resolve("target");
+    Path target = home.resolve(Files.exists(home.resolve(module)) ? module : "http-api").resolve("target");
     return Stream.concat(jarsIn(target), jarsIn(target.resolve("lib")).sorted(Comparator.comparing(jar -> !isOurs(jar)))).toList();
   }
 
