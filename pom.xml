@@ -28,7 +28,8 @@
     <module>mapreduce</module>
     <module>protocols/zookeeper</module>
     <module>protocols/s3</module>
-    <module>simulation</module>
+    <module>simulation/engine</module>
+    <module>simulation/scenarios</module>
     <module>benchmarks</module>
     <module>http-api</module>
     <module>node</module>

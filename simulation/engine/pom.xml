@@ -6,19 +6,15 @@
     <groupId>io.flotilla</groupId>
     <artifactId>flotilla-parent</artifactId>
     <version>1.1.0</version>
-    <relativePath>../parent/pom.xml</relativePath>
+    <relativePath>../../parent/pom.xml</relativePath>
   </parent>
-  <artifactId>flotilla-simulation</artifactId>
-  <name>Flotilla simulation</name>
-  <description>Deterministic simulation of whole clusters of the real actors, in virtual time.</description>
+  <artifactId>flotilla-simulation-engine</artifactId>
+  <name>Flotilla simulation engine</name>
+  <description>Whole clusters of the real actors in virtual time, with their laws and checkers.</description>
 
   <dependencies>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-kv-service</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-mapreduce</artifactId></dependency>
-    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-zookeeper</artifactId></dependency>
-    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-file-store</artifactId></dependency>
-    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-client</artifactId></dependency>
-    <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -28,8 +28,8 @@ import java.util.Set;
 record Mutant(String name, String pitfall, String source, String find, String put, String hunt, Set<String> laws, long firstSeed,
     int seeds) {
   /** Tests run in the folder of their module. */
-  static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
-  static final String FOLDER = "simulation/src/test/resources/mutants";
+  static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
+  static final String FOLDER = "simulation/scenarios/src/test/resources/mutants";
   static final String ENDING = ".mutant";
 
   private static final String FIND = "---- find\n";
