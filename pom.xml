@@ -30,6 +30,7 @@
     <module>protocols/s3</module>
     <module>simulation/engine</module>
     <module>simulation/scenarios</module>
+    <module>cli/support</module>
     <module>benchmarks</module>
     <module>http-api</module>
     <module>node</module>

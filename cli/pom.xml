@@ -19,6 +19,7 @@
   <dependencies>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-node</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-simulation</artifactId></dependency>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cli-support</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-benchmarks</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

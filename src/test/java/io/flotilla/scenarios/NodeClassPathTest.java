@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class NodeClassPathTest {
   private static final String NEVER_ON_A_NODE =
-      "(io/flotilla/(cli|convert|simulation|bench|terminal)|org/junit|org/assertj|org/apache/pekko/(actor/testkit|testkit|persistence/testkit))/.*";
+      "(io/flotilla/(cli|convert|simulation|bench|terminal|signer)|org/junit|org/assertj|org/apache/pekko/(actor/testkit|testkit|persistence/testkit))/.*";
 
   @Test
   void theClassPathOfANodeContainsNoToolsAndNoTestCode() throws IOException {

@@ -1,9 +1,9 @@
 package io.flotilla.bench;
 
 import com.typesafe.config.ConfigFactory;
-import io.flotilla.bench.s3.S3Target;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.client.KvClients;
+import io.flotilla.signer.S3Target;
 import io.flotilla.terminal.Interruption;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,6 +1,7 @@
 package io.flotilla.bench;
 
-import io.flotilla.bench.s3.S3Target;
+import io.flotilla.signer.S3Target;
+import io.flotilla.terminal.EndpointVariable;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.flotilla.bench;
 
+import io.flotilla.terminal.NodeUrl;
 import java.net.URI;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

@@ -1,8 +1,8 @@
 package io.flotilla.bench;
 
-import io.flotilla.bench.s3.RequestSigner;
-import io.flotilla.bench.s3.S3Endpoint;
-import io.flotilla.bench.s3.S3Target;
+import io.flotilla.signer.RequestSigner;
+import io.flotilla.signer.S3Endpoint;
+import io.flotilla.signer.S3Target;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;

@@ -3,12 +3,12 @@ package io.flotilla.cli.admin;
 import static io.flotilla.cli.common.AdminRequests.path;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.flotilla.bench.s3.ClientKey;
-import io.flotilla.bench.s3.CredentialsFile;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.Tables;
+import io.flotilla.signer.ClientKey;
+import io.flotilla.signer.CredentialsFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.flotilla.cli.common;
 
-import io.flotilla.bench.EndpointVariable;
-import io.flotilla.bench.NodeUrl;
 import io.flotilla.node.LocalToken;
 import io.flotilla.os.UserPaths;
+import io.flotilla.terminal.EndpointVariable;
+import io.flotilla.terminal.NodeUrl;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.tls.TlsSettings;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.flotilla.cli.files;
 
-import io.flotilla.bench.s3.S3Endpoint;
-import io.flotilla.bench.s3.S3Target;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Retries;
+import io.flotilla.signer.S3Endpoint;
+import io.flotilla.signer.S3Target;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.tls.TlsSettings;

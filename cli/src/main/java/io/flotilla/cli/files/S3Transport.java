@@ -1,7 +1,7 @@
 package io.flotilla.cli.files;
 
-import io.flotilla.bench.s3.RequestSigner;
-import io.flotilla.bench.s3.S3Target;
+import io.flotilla.signer.RequestSigner;
+import io.flotilla.signer.S3Target;
 import io.flotilla.terminal.Pause;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,6 +1,6 @@
 package io.flotilla.cli.files;
 
-import io.flotilla.bench.s3.RequestSigner;
+import io.flotilla.signer.RequestSigner;
 import io.flotilla.text.Printable;
 import java.net.URLConnection;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.flotilla.cli.files;
 
-import io.flotilla.bench.s3.RequestSigner;
+import io.flotilla.signer.RequestSigner;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package io.flotilla.cli.local;
 
-import io.flotilla.bench.s3.ClientKey;
-import io.flotilla.bench.s3.CredentialsFile;
-import io.flotilla.bench.s3.S3Target;
+import io.flotilla.signer.ClientKey;
+import io.flotilla.signer.CredentialsFile;
+import io.flotilla.signer.S3Target;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.flotilla.bench.s3.ClientKey;
-import io.flotilla.bench.s3.S3Target;
+import io.flotilla.signer.ClientKey;
+import io.flotilla.signer.S3Target;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;

@@ -1,4 +1,4 @@
-package io.flotilla.bench.s3;
+package io.flotilla.signer;
 
 import io.flotilla.text.TextFile;
 import java.io.IOException;

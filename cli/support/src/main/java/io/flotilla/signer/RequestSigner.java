@@ -1,4 +1,4 @@
-package io.flotilla.bench.s3;
+package io.flotilla.signer;
 
 import java.net.URI;
 import java.net.URLEncoder;

@@ -1,4 +1,4 @@
-package io.flotilla.bench.s3;
+package io.flotilla.signer;
 
 import java.io.IOException;
 

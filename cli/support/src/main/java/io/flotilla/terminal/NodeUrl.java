@@ -1,4 +1,4 @@
-package io.flotilla.bench;
+package io.flotilla.terminal;
 
 import io.flotilla.settings.SettingsReader;
 import java.net.URI;

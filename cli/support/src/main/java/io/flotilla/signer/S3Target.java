@@ -1,4 +1,4 @@
-package io.flotilla.bench.s3;
+package io.flotilla.signer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;

@@ -1,4 +1,4 @@
-package io.flotilla.bench;
+package io.flotilla.terminal;
 
 import java.net.URI;
 import java.util.List;
