@@ -40,6 +40,7 @@
     <module>clients/spring</module>
     <module>examples</module>
     <module>cli</module>
+    <module>cli/simulator</module>
     <module>dist/bom</module>
     <module>dist/former-http-api</module>
     <module>dist</module>
@@ -48,7 +49,7 @@
   <dependencies>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-simulation</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <!-- The scenarios come last in the reactor because they depend on the topmost module. -->
-    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cli</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cli-simulator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-client</artifactId><scope>test</scope></dependency>
     <!-- The command line already brings the classes of the node. -->
     <dependency>

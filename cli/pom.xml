@@ -10,7 +10,7 @@
   </parent>
   <artifactId>flotilla-cli</artifactId>
   <name>Flotilla command line</name>
-  <description>The command line: speaks HTTP to nodes, and starts nodes, simulations and benchmarks.</description>
+  <description>The command line: speaks HTTP to nodes, and starts nodes and benchmarks.</description>
 
   <properties>
     <surefire.jit>-XX:TieredStopAtLevel=1</surefire.jit>
@@ -18,9 +18,10 @@
 
   <dependencies>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-node</artifactId></dependency>
-    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-simulation</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cli-support</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-benchmarks</artifactId></dependency>
+    <!-- For the examples, which run with this class path. -->
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-client</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>me.tongfei</groupId><artifactId>progressbar</artifactId></dependency>
@@ -32,6 +33,20 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/test/java</root>
+                <root>${project.basedir}/../src/test/shared/commands</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The class path of commands: see 'flotilla'. -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
     </plugins>

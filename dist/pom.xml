@@ -16,7 +16,11 @@
   <dependencies>
     <!-- First, so that a library which both programs need counts as the node's. -->
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-node</artifactId></dependency>
-    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cli</artifactId><version>${project.version}</version></dependency>
+    <dependency>
+      <groupId>io.flotilla</groupId><artifactId>flotilla-cli-simulator</artifactId>
+      <!-- The commands reach it by a shorter path than the node, so Maven would count it as theirs. -->
+      <exclusions><exclusion><groupId>io.flotilla</groupId><artifactId>flotilla-persistence</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-examples</artifactId><version>${project.version}</version></dependency>
   </dependencies>
 

@@ -85,6 +85,8 @@
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-simulation-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-benchmarks</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cli-support</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cli-simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-rest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-embedded</artifactId><version>${project.version}</version></dependency>

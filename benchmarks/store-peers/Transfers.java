@@ -5,7 +5,8 @@ import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.transaction.Outcome;
-import io.flotilla.simulation.kv.Bank;
+import io.flotilla.kv.transaction.Transaction;
+import java.nio.charset.StandardCharsets;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -85,10 +86,25 @@ int any(int accounts) {
   return ThreadLocalRandom.current().nextInt(accounts / 2);
 }
 
+/** An empty account has no key, so transfers also insert and delete keys. */
+long change(Transaction tx, String account, long amount) {
+  long balance = tx.get(account).map(value -> Long.parseLong(new String(value, StandardCharsets.UTF_8))).orElse(0L) + amount;
+  if (balance == 0) {
+    tx.delete(account);
+  } else {
+    tx.put(account, Long.toString(balance).getBytes(StandardCharsets.UTF_8));
+  }
+  return balance;
+}
+
 void transact(CoordinationClient client, int accounts) {
   String from = "account" + any(accounts);
   String to = "z-account" + any(accounts);
-  Outcome<Long> outcome = client.transact(tx -> new Bank(List.of(from, to)).transfer(tx, from, to));
+  Outcome<Long> outcome = client.transact(tx -> {
+    tx.getAll(List.of(from, to));
+    change(tx, from, -1);
+    return change(tx, to, 1);
+  });
   if (!(outcome instanceof Outcome.Committed)) {
     throw new IllegalStateException("a transfer has failed: " + outcome);
   }

@@ -10,19 +10,20 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The two programs that the launcher starts, each with the JAR files of its module. */
+/** The two programs that the launcher starts, each with the JAR files of its modules. */
 public enum Program {
-  NODE("node", "io.flotilla.node.NodeMain"), COMMAND("cli", "io.flotilla.cli.Main");
+  NODE("io.flotilla.node.NodeMain", "node"), COMMAND("io.flotilla.cli.Main", "cli", "cli/simulator");
 
   /** The project's folder. */
   static final Path HOME = Path.of(System.getProperty("flotilla.home", "")).toAbsolutePath();
 
-  private final String module;
   private final String mainClass;
+  @SuppressWarnings("ImmutableEnumChecker") // List.of
+  private final List<String> modules;
 
-  Program(String module, String mainClass) {
-    this.module = module;
+  Program(String mainClass, String... modules) {
     this.mainClass = mainClass;
+    this.modules = List.of(modules);
   }
 
   String mainClass() {
@@ -35,10 +36,16 @@ public enum Program {
     return jars(HOME);
   }
 
-  /** The JAR files in the built checkout at {@code home}. Up to version 1.0.0, the node was in the module http-api. */
+  /** The JAR files in the built checkout at {@code home}. */
   List<Path> jars(Path home) {
-    Path target = home.resolve(Files.exists(home.resolve(module)) ? module : "http-api").resolve("target");
-    return Stream.concat(jarsIn(target), jarsIn(target.resolve("lib")).sorted(Comparator.comparing(jar -> !isOurs(jar)))).toList();
+    return modulesIn(home).stream().map(module -> home.resolve(module).resolve("target"))
+        .flatMap(target -> Stream.concat(jarsIn(target), jarsIn(target.resolve("lib"))))
+        .sorted(Comparator.comparing(jar -> !isOurs(jar))).toList();
+  }
+
+  /** Up to version 1.0.0, the node was in http-api, and the simulator in cli. */
+  private List<String> modulesIn(Path home) {
+    return Files.exists(home.resolve("node/pom.xml")) ? modules : List.of(this == NODE ? "http-api" : "cli");
   }
 
   String classPath() {

@@ -4,11 +4,11 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** A range of seeds, both ends included: {@code 1..100}, or {@code 7}. */
-record SeedRange(long from, long to) {
+public record SeedRange(long from, long to) {
   /** More seeds than anyone needs, and few enough that seeds times scenarios fits into a {@code long}. */
   private static final long MOST = 1_000_000_000;
 
-  long count() {
+  public long count() {
     return to - from + 1;
   }
 

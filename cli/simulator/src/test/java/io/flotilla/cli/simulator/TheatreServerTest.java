@@ -1,4 +1,4 @@
-package io.flotilla.cli.simulate;
+package io.flotilla.cli.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

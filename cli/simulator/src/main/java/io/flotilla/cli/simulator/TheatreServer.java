@@ -1,4 +1,4 @@
-package io.flotilla.cli.simulate;
+package io.flotilla.cli.simulator;
 
 import static io.flotilla.cli.common.Json.JSON;
 

@@ -1,5 +1,6 @@
-package io.flotilla.cli.simulate;
+package io.flotilla.cli.simulator;
 
+import io.flotilla.cli.simulate.SeedRange;
 import io.flotilla.simulation.kernel.Kernel;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.ScenarioRun;
