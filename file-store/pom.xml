@@ -10,7 +10,7 @@
   </parent>
   <artifactId>flotilla-file-store</artifactId>
   <name>Flotilla file-store</name>
-  <description>The file store: the table of names, chunks on chains of nodes, and their repair.</description>
+  <description>The file store: the namespace, chunks on chains of nodes, and their repair.</description>
 
   <properties>
     <surefire.jit>-XX:TieredStopAtLevel=1</surefire.jit>

@@ -3,15 +3,15 @@ package io.flotilla.files;
 import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.files.chunk.Frame;
 import io.flotilla.files.chunk.NodeStatus;
+import io.flotilla.files.namespace.ObjectName;
+import io.flotilla.files.namespace.Piece;
+import io.flotilla.files.namespace.TableQuery;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileNode;
 import io.flotilla.files.node.Roster;
 import io.flotilla.files.round.Rounds;
 import io.flotilla.files.round.Scrubber;
 import io.flotilla.files.stream.Streams;
-import io.flotilla.files.table.ObjectName;
-import io.flotilla.files.table.Piece;
-import io.flotilla.files.table.TableQuery;
-import io.flotilla.files.table.TableReply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +59,7 @@ public final class FileAdmin {
   public TableReply.Summary summary() {
     List<String> lost = node.presence().roster().sites().values().stream()
         .filter(site -> site.state() == NodeState.LOST).map(Roster.Site::node).toList();
-    return node.table().ask(new TableQuery.Summarize(lost), TableReply.Summary.class);
+    return node.namespace().ask(new TableQuery.Summarize(lost), TableReply.Summary.class);
   }
 
   private Status askAll(Frame.Probe probe) {
@@ -79,14 +79,14 @@ public final class FileAdmin {
   public List<ObjectName> damagedObjects(Status status, int maxObjects) {
     List<Piece> pieces = status.nodes.values().stream().flatMap(other -> other.repairs().firstUnreadable().stream()).distinct()
         .limit(NodeStatus.MAX_LISTED_PIECES).toList();
-    return pieces.isEmpty() ? List.of() : node.table().ask(new TableQuery.ListBuckets(), TableReply.BucketList.class).buckets().stream()
+    return pieces.isEmpty() ? List.of() : node.namespace().ask(new TableQuery.ListBuckets(), TableReply.BucketList.class).buckets().stream()
         .flatMap(bucket -> owners(bucket.name(), pieces, maxObjects).stream()).limit(maxObjects).toList();
   }
 
   private List<ObjectName> owners(String bucket, List<Piece> pieces, int maxObjects) {
     List<ObjectName> owners = new ArrayList<>();
     for (Optional<String> after = Optional.of(""); after.isPresent() && owners.size() < maxObjects; ) {
-      TableReply.ObjectPage page = node.table().ask(new TableQuery.ListOwners(bucket, after.get(), pieces), TableReply.ObjectPage.class);
+      TableReply.ObjectPage page = node.namespace().ask(new TableQuery.ListOwners(bucket, after.get(), pieces), TableReply.ObjectPage.class);
       page.objects().forEach(object -> owners.add(new ObjectName(bucket, object.key())));
       after = page.next();
     }

@@ -7,14 +7,14 @@ import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.files.chunk.ChunkServer;
 import io.flotilla.files.chunk.NodeStatus;
+import io.flotilla.files.namespace.NamespaceMachine;
 import io.flotilla.files.node.FileNode;
 import io.flotilla.files.node.FileSettings;
-import io.flotilla.files.node.TableClient;
+import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.files.platform.FilePlatform;
 import io.flotilla.files.round.Rounds;
 import io.flotilla.files.round.Scrubber;
 import io.flotilla.files.stream.Streams;
-import io.flotilla.files.table.TableMachine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +28,9 @@ import java.util.concurrent.Executor;
 
 /** The file store on a node. It uses only its {@link NodeContext} and its {@link FilePlatform}, so it also runs in the simulation. */
 public final class FileService implements Service {
-  /** A node without the file store must have these too, because it may get a replica of the table. */
+  /** A node without the file store must have these too, because it may get a replica of the namespace. */
   public static final Map<String, MachineFactory> KINDS =
-      Map.of(TableClient.KIND, (_, _) -> new SessionMachine(TableClient.KIND, new TableMachine()));
+      Map.of(NamespaceClient.KIND, (_, _) -> new SessionMachine(NamespaceClient.KIND, new NamespaceMachine()));
 
   private static final Duration START_PAUSE = Duration.ofMillis(200);
 
@@ -59,11 +59,11 @@ public final class FileService implements Service {
     return service;
   }
 
-  /** Nothing reads, writes or deletes a chunk until the node knows that its folder belongs to the table. */
+  /** Nothing reads, writes or deletes a chunk until the node knows that its folder belongs to the namespace. */
   private void becomeReady() {
     while (node.presence().whyNotReady().isPresent()) {
       node.threads().sleep(START_PAUSE);
-      if (context.directory().latest().members().containsKey(TableClient.GROUP)) {
+      if (context.directory().latest().members().containsKey(NamespaceClient.GROUP)) {
         node.attempt("announcement", node.presence()::refresh);
       }
     }
@@ -93,12 +93,12 @@ public final class FileService implements Service {
 
   @Override
   public SortedSet<String> wantedGroups() {
-    return new TreeSet<>(Set.of(TableClient.GROUP));
+    return new TreeSet<>(Set.of(NamespaceClient.GROUP));
   }
 
   @Override
   public Optional<ChunkMeter> chunkMeter() {
-    return Optional.of(new TableMeter(context, node.settings(), this::askNodes));
+    return Optional.of(new NamespaceMeter(context, node.settings(), this::askNodes));
   }
 
   /** Empty while this node cannot ask. */

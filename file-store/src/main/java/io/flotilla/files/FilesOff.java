@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A node whose files are off. It may still get a replica of the table, and an operator may ask it to drain a node with chunks. */
+/** A node whose files are off. It may still get a replica of the namespace, and an operator may ask it to drain a node with chunks. */
 public record FilesOff(NodeContext node, FileSettings settings) implements Service {
   @Override
   public Map<String, Service.MachineFactory> kinds() {
@@ -17,6 +17,6 @@ public record FilesOff(NodeContext node, FileSettings settings) implements Servi
 
   @Override
   public Optional<ChunkMeter> chunkMeter() {
-    return Optional.of(new TableMeter(node, settings, () -> CompletableFuture.completedFuture(Map.of())));
+    return Optional.of(new NamespaceMeter(node, settings, () -> CompletableFuture.completedFuture(Map.of())));
   }
 }

@@ -1,26 +1,26 @@
 package io.flotilla.files;
 
+import io.flotilla.files.namespace.Checksum;
+import io.flotilla.files.namespace.Chunk;
+import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.Content;
+import io.flotilla.files.namespace.FolderName;
+import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.ObjectInfo;
+import io.flotilla.files.namespace.ObjectName;
+import io.flotilla.files.namespace.Piece;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.Stamp;
+import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.TableCommand.Deletion;
+import io.flotilla.files.namespace.TableCommand.PartTag;
+import io.flotilla.files.namespace.TableQuery;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileNode;
-import io.flotilla.files.node.TableClient;
+import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.files.stream.Draft;
 import io.flotilla.files.stream.ObjectStream;
 import io.flotilla.files.stream.Streams;
-import io.flotilla.files.table.Checksum;
-import io.flotilla.files.table.Chunk;
-import io.flotilla.files.table.Condition;
-import io.flotilla.files.table.Content;
-import io.flotilla.files.table.FolderName;
-import io.flotilla.files.table.Listing;
-import io.flotilla.files.table.ObjectInfo;
-import io.flotilla.files.table.ObjectName;
-import io.flotilla.files.table.Piece;
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.Stamp;
-import io.flotilla.files.table.TableCommand;
-import io.flotilla.files.table.TableCommand.Deletion;
-import io.flotilla.files.table.TableCommand.PartTag;
-import io.flotilla.files.table.TableQuery;
-import io.flotilla.files.table.TableReply;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HashMap;
@@ -67,24 +67,24 @@ public final class ObjectStore {
   // Buckets
 
   public void createBucket(String bucket) {
-    table().execute(new TableCommand.CreateBucket(bucket, MAX_BUCKETS), TableReply.Done.class);
+    namespace().execute(new TableCommand.CreateBucket(bucket, MAX_BUCKETS), TableReply.Done.class);
   }
 
   public void deleteBucket(String bucket) {
-    table().execute(new TableCommand.DeleteBucket(bucket), TableReply.Done.class);
+    namespace().execute(new TableCommand.DeleteBucket(bucket), TableReply.Done.class);
   }
 
   public TableReply.Bucket bucket(String bucket) {
-    return table().ask(new TableQuery.GetBucket(bucket), TableReply.Bucket.class);
+    return namespace().ask(new TableQuery.GetBucket(bucket), TableReply.Bucket.class);
   }
 
   public List<TableReply.Bucket> buckets() {
-    return table().ask(new TableQuery.ListBuckets(), TableReply.BucketList.class).buckets();
+    return namespace().ask(new TableQuery.ListBuckets(), TableReply.BucketList.class).buckets();
   }
 
   /** Each page shows one moment. */
   public TableReply.ObjectPage list(Listing listing) {
-    return table().ask(new TableQuery.ListObjects(listing), TableReply.ObjectPage.class);
+    return namespace().ask(new TableQuery.ListObjects(listing), TableReply.ObjectPage.class);
   }
 
   // Objects
@@ -108,7 +108,7 @@ public final class ObjectStore {
 
   /** The current version. Begin to {@link #read} it within a few seconds. */
   public TableReply.Found find(ObjectName name) {
-    return table().ask(new TableQuery.GetObject(name), TableReply.Found.class);
+    return namespace().ask(new TableQuery.GetObject(name), TableReply.Found.class);
   }
 
   /** The range must lie within the object. */
@@ -123,7 +123,7 @@ public final class ObjectStore {
 
   /** Deletes up to 1,000 objects in one step. Returns for each why its condition does not hold. Without one, a missing key is no error. */
   public List<Optional<Refusal>> delete(List<Deletion> deletions) {
-    return table().execute(new TableCommand.Delete(deletions), TableReply.Deleted.class).refusals();
+    return namespace().execute(new TableCommand.Delete(deletions), TableReply.Deleted.class).refusals();
   }
 
   /** The members of the object's chunks, by id. */
@@ -131,7 +131,7 @@ public final class ObjectStore {
     Map<Long, List<String>> chains = new HashMap<>();
     found.chunks().forEach(chunk -> chains.put(chunk.id(), chunk.chain()));
     for (Piece piece : found.object().pieces()) {
-      chains.computeIfAbsent(piece.chunk(), id -> table().chunk(id).map(Chunk::chain).orElse(List.of()));
+      chains.computeIfAbsent(piece.chunk(), id -> namespace().chunk(id).map(Chunk::chain).orElse(List.of()));
     }
     return chains;
   }
@@ -142,29 +142,29 @@ public final class ObjectStore {
   public TableReply.Appended append(ObjectName name, Draft record, SortedMap<String, String> headers, Condition condition,
       Optional<Long> offset, Optional<Stamp> stamp) {
     return record.name(Optional.empty(), content ->
-        table().execute(new TableCommand.Append(name, content, headers, condition, offset, APPEND_LIMITS, stamp), TableReply.Appended.class));
+        namespace().execute(new TableCommand.Append(name, content, headers, condition, offset, APPEND_LIMITS, stamp), TableReply.Appended.class));
   }
 
   /** An object replaces the target. A folder's target must not exist. See {@link TableCommand.Rename}. */
   public void rename(ObjectName source, Condition ofSource, ObjectName target, Condition ofTarget, Optional<Stamp> stamp) {
-    table().execute(new TableCommand.Rename(source, ofSource, target, ofTarget, stamp), TableReply.Done.class);
+    namespace().execute(new TableCommand.Rename(source, ofSource, target, ofTarget, stamp), TableReply.Done.class);
   }
 
   /** Copies a folder or bucket at one moment into a new folder, without moving bytes. Returns the number of objects. */
   public long snapshot(FolderName source, ObjectName target, Optional<Stamp> stamp) {
     TableCommand begin = new TableCommand.BeginSnapshot(source, target, node.settings().snapshotLimits(), stamp);
-    return table().awaitSnapshot(table().execute(begin, TableReply.SnapshotState.class).id());
+    return namespace().awaitSnapshot(namespace().execute(begin, TableReply.SnapshotState.class).id());
   }
 
   // Uploads in parts
 
   public TableReply.UploadInfo createUpload(ObjectName name, SortedMap<String, String> headers) {
-    return table().execute(new TableCommand.CreateUpload(name, headers, node.settings().uploadLifetime()), TableReply.UploadInfo.class);
+    return namespace().execute(new TableCommand.CreateUpload(name, headers, node.settings().uploadLifetime()), TableReply.UploadInfo.class);
   }
 
   public TableReply.PartInfo putPart(ObjectName name, long uploadId, int number, Draft draft, Optional<Checksum> checksum) {
     return draft.name(checksum,
-        content -> table().execute(new TableCommand.PutPart(name, uploadId, number, content), TableReply.PartInfo.class));
+        content -> namespace().execute(new TableCommand.PutPart(name, uploadId, number, content), TableReply.PartInfo.class));
   }
 
   /** The ETags of the parts are without quotation marks. */
@@ -185,25 +185,25 @@ public final class ObjectStore {
   }
 
   public void abortUpload(ObjectName name, long uploadId) {
-    table().execute(new TableCommand.AbortUpload(name, uploadId), TableReply.Done.class);
+    namespace().execute(new TableCommand.AbortUpload(name, uploadId), TableReply.Done.class);
   }
 
   public TableReply.PartPage listParts(ObjectName name, long uploadId, int afterNumber, int maxItems) {
-    return table().ask(new TableQuery.ListParts(name, uploadId, afterNumber, maxItems), TableReply.PartPage.class);
+    return namespace().ask(new TableQuery.ListParts(name, uploadId, afterNumber, maxItems), TableReply.PartPage.class);
   }
 
   /** With {@code afterId}, the page begins with the later uploads of the key {@code listing.after}. */
   public TableReply.UploadPage listUploads(Listing listing, Optional<Long> afterId) {
-    return table().ask(new TableQuery.ListUploads(listing, afterId), TableReply.UploadPage.class);
+    return namespace().ask(new TableQuery.ListUploads(listing, afterId), TableReply.UploadPage.class);
   }
 
   private ObjectInfo write(TableCommand command) {
-    return table().execute(command, TableReply.Written.class).info();
+    return namespace().execute(command, TableReply.Written.class).info();
   }
 
-  /** A node that is not ready serves nothing. Its files may belong to another table. */
-  private TableClient table() {
+  /** A node that is not ready serves nothing. Its files may belong to another namespace. */
+  private NamespaceClient namespace() {
     var _ = node.presence().roster();
-    return node.table();
+    return node.namespace();
   }
 }

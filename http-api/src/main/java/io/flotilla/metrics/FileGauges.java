@@ -2,8 +2,8 @@ package io.flotilla.metrics;
 
 import io.flotilla.files.FileAdmin;
 import io.flotilla.files.chunk.NodeStatus;
-import io.flotilla.files.table.StoreException;
-import io.flotilla.files.table.TableReply;
+import io.flotilla.files.namespace.StoreException;
+import io.flotilla.files.namespace.TableReply;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
-/** Metrics of this node's chunks, and of the file store's table. Thread-safe. */
+/** Metrics of this node's chunks, and of the file store's namespace. Thread-safe. */
 public final class FileGauges implements GaugeRefresh {
   private static final String PREFIX = "flotilla.files.";
   private static final long REFRESH_MILLIS = 250;
@@ -47,7 +47,7 @@ public final class FileGauges implements GaugeRefresh {
     gauge("scrub.age.seconds", "time since the last pass of scrubbing ended", () -> own.scrubbing().sincePass().toSeconds());
   }
 
-  /** While the disk or the table is slow, the gauges keep their former values, and no second read starts. */
+  /** While the disk or the namespace is slow, the gauges keep their former values, and no second read starts. */
   @Override
   public synchronized CompletionStage<?> refresh(Set<String> groupIds) {
     if (reading.isDone()) {
@@ -60,8 +60,8 @@ public final class FileGauges implements GaugeRefresh {
     try {
       own = admin.ownStatus();
       totals = admin.roster().map(roster -> {
-        TableReply.Summary table = admin.summary();
-        return new Totals(table.objects(), table.all().liveBytes(), table.shortChains(roster.fullChainSize()));
+        TableReply.Summary namespace = admin.summary();
+        return new Totals(namespace.objects(), namespace.all().liveBytes(), namespace.shortChains(roster.fullChainSize()));
       });
     } catch (StoreException | CancellationException _) {
       totals = Optional.empty();

@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.joining;
 import io.flotilla.cluster.access.AccessStateMachine;
 import io.flotilla.cluster.registry.RegistryStateMachine;
 import io.flotilla.cluster.sharding.KeyRange;
-import io.flotilla.files.table.TableMachine;
+import io.flotilla.files.namespace.NamespaceMachine;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.ScanCursor;
@@ -42,7 +42,7 @@ final class HandWrittenFormats {
     formats.addAll(ofLog("keys", () -> new KvStateMachine("g1", 0), SampleLogs.ofKeys()));
     formats.addAll(ofLog("meta", HandWrittenFormats::meta, SampleLogs.ofMeta()));
     formats.addAll(ofLog("tree", TreeSampleLog::machine, TreeSampleLog.entries()));
-    formats.addAll(ofLog("files", TableMachine::new, FileSamples.log()));
+    formats.addAll(ofLog("files", NamespaceMachine::new, FileSamples.log()));
     formats.add(Format.writtenBy("chunk file", () -> HEX.formatHex(FileSamples.chunk())));
     formats.add(Format.writtenBy("chunk placement", FileSamples::placement));
     return formats;

@@ -2,7 +2,7 @@ package io.flotilla.scenarios.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.files.node.TableClient;
+import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import java.util.Comparator;
@@ -44,11 +44,11 @@ abstract class AppendFailoverCases extends BucketFixture {
   @Test
   void eachRecordIsAtItsOffsetOnceAndTheObjectHasNothingElse() {
     LocalCluster nodes = cluster.nodes();
-    String follower = nodes.follower(TableClient.GROUP);
+    String follower = nodes.follower(NamespaceClient.GROUP);
     appendDuring(() -> nodes.kill(follower));
     nodes.restart(follower);
     nodes.awaitReady(nodes.ids());
-    appendDuring(() -> nodes.kill(nodes.leader(TableClient.GROUP)));
+    appendDuring(() -> nodes.kill(nodes.leader(NamespaceClient.GROUP)));
 
     StringBuilder expected = new StringBuilder();
     for (Acknowledged record : acknowledged.stream().sorted(Comparator.comparingLong(Acknowledged::offset)).toList()) {

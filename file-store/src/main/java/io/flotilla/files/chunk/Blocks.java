@@ -1,9 +1,9 @@
 package io.flotilla.files.chunk;
 
-import static io.flotilla.files.table.Piece.BLOCK_BYTES;
-import static io.flotilla.files.table.Piece.BLOCK_HEADER_BYTES;
+import static io.flotilla.files.namespace.Piece.BLOCK_BYTES;
+import static io.flotilla.files.namespace.Piece.BLOCK_HEADER_BYTES;
 
-import io.flotilla.files.table.Piece;
+import io.flotilla.files.namespace.Piece;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,6 +1,6 @@
 package io.flotilla.files.chunk;
 
-import io.flotilla.files.table.Piece;
+import io.flotilla.files.namespace.Piece;
 
 /** A member of an open chunk, with all members after it. One thread uses it. After a failure it can only be closed. */
 public interface Chain extends AutoCloseable {

@@ -1,7 +1,7 @@
 package io.flotilla.files.chunk;
 
+import io.flotilla.files.namespace.ChunkPort;
 import io.flotilla.files.platform.FilePlatform;
-import io.flotilla.files.table.ChunkPort;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.flotilla.files.chunk;
 
+import io.flotilla.files.namespace.ChunkPort;
+import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.platform.FilePlatform;
-import io.flotilla.files.table.ChunkPort;
-import io.flotilla.files.table.Piece;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

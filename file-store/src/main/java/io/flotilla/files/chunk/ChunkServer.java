@@ -1,8 +1,8 @@
 package io.flotilla.files.chunk;
 
 import io.flotilla.codec.MalformedException;
+import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.platform.Link;
-import io.flotilla.files.table.Piece;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.flotilla.files.chunk;
 
 import io.flotilla.codec.RecordCodec;
-import io.flotilla.files.table.ChunkPort;
-import io.flotilla.files.table.Piece;
+import io.flotilla.files.namespace.ChunkPort;
+import io.flotilla.files.namespace.Piece;
 import java.util.List;
 
 /** The messages of the chunk port. A connection begins with {@link Hello}. Then it carries questions, or the writes of one chunk. */

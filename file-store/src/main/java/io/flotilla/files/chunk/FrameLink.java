@@ -2,10 +2,10 @@ package io.flotilla.files.chunk;
 
 import io.flotilla.cluster.access.Secrets;
 import io.flotilla.codec.MalformedException;
+import io.flotilla.files.namespace.ChunkPort;
+import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.platform.ChunkNetwork;
 import io.flotilla.files.platform.Link;
-import io.flotilla.files.table.ChunkPort;
-import io.flotilla.files.table.Piece;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.flotilla.files.chunk;
 
+import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.platform.ChunkDisk;
-import io.flotilla.files.table.Piece;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.util.NavigableSet;

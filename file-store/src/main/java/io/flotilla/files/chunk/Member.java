@@ -1,7 +1,7 @@
 package io.flotilla.files.chunk;
 
+import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.platform.ChunkDisk;
-import io.flotilla.files.table.Piece;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

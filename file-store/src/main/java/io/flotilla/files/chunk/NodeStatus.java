@@ -1,6 +1,6 @@
 package io.flotilla.files.chunk;
 
-import io.flotilla.files.table.Piece;
+import io.flotilla.files.namespace.Piece;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;

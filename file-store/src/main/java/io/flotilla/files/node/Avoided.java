@@ -2,8 +2,8 @@ package io.flotilla.files.node;
 
 import io.flotilla.files.chunk.ChunkClient;
 import io.flotilla.files.chunk.Frame;
+import io.flotilla.files.namespace.ChunkPort;
 import io.flotilla.files.platform.Threads;
-import io.flotilla.files.table.ChunkPort;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;

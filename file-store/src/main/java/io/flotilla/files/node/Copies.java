@@ -1,8 +1,8 @@
 package io.flotilla.files.node;
 
-import io.flotilla.files.table.Chunk;
-import io.flotilla.files.table.ChunkPort;
-import io.flotilla.files.table.Piece;
+import io.flotilla.files.namespace.Chunk;
+import io.flotilla.files.namespace.ChunkPort;
+import io.flotilla.files.namespace.Piece;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

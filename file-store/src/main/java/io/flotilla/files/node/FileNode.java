@@ -7,10 +7,10 @@ import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.files.chunk.Chains;
 import io.flotilla.files.chunk.ChunkClient;
 import io.flotilla.files.chunk.LocalChunks;
+import io.flotilla.files.namespace.StoreException;
 import io.flotilla.files.platform.ChunkDisk;
 import io.flotilla.files.platform.FilePlatform;
 import io.flotilla.files.platform.Threads;
-import io.flotilla.files.table.StoreException;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.util.UUID;
@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The parts of one node that its requests and its rounds share. */
-public record FileNode(FileSettings settings, Chains chains, TableClient table, Presence presence, Avoided avoided, ChunkClient client,
+public record FileNode(FileSettings settings, Chains chains, NamespaceClient namespace, Presence presence, Avoided avoided, ChunkClient client,
     Permits remoteReads) {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileNode.class);
@@ -39,9 +39,9 @@ public record FileNode(FileSettings settings, Chains chains, TableClient table, 
     Supplier<UUID> ids = () -> new UUID(random.nextLong(), random.nextLong());
     LocalChunks local = new LocalChunks(platform.disk(), settings.reserveBytes());
     Chains chains = new Chains(node.self().id(), platform, local, settings.memberTimeout());
-    TableClient table = new TableClient(new MachineClient(TableClient.KIND, groups, node.directory(), ids.get()), platform, settings);
+    NamespaceClient namespace = new NamespaceClient(new MachineClient(NamespaceClient.KIND, groups, node.directory(), ids.get()), platform, settings);
     int maxReads = Math.clamp(platform.network().maxConnections() / 8, 1, MAX_REMOTE_READS);
-    return new FileNode(settings, chains, table, new Presence(chains, table, new RegistryClient(groups), settings, ids.get()),
+    return new FileNode(settings, chains, namespace, new Presence(chains, namespace, new RegistryClient(groups), settings, ids.get()),
         new Avoided(platform.threads()), new ChunkClient(platform, settings.memberTimeout()),
         new Permits("reads from other nodes", maxReads, platform.threads(), settings.requestTimeout()));
   }

@@ -2,7 +2,7 @@ package io.flotilla.files.node;
 
 import com.typesafe.config.Config;
 import io.flotilla.cluster.placement.PlacementSettings;
-import io.flotilla.files.table.TableCommand;
+import io.flotilla.files.namespace.TableCommand;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.settings.SettingsReader;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.flotilla.files.node;
 
+import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.platform.Threads;
-import io.flotilla.files.table.Refusal;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;

@@ -3,15 +3,15 @@ package io.flotilla.files.node;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.files.chunk.Chains;
+import io.flotilla.files.namespace.Announcement;
+import io.flotilla.files.namespace.ChunkPort;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.StoreException;
+import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.TableQuery;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.platform.ChunkDisk;
 import io.flotilla.files.platform.FilePlatform;
-import io.flotilla.files.table.Announcement;
-import io.flotilla.files.table.ChunkPort;
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.StoreException;
-import io.flotilla.files.table.TableCommand;
-import io.flotilla.files.table.TableQuery;
-import io.flotilla.files.table.TableReply;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Announces this node, and keeps its {@link Roster}. The node has a roster only once its files are known to belong to the table.
- * Otherwise an empty new table would make its rounds delete all data. Thread-safe.
+ * Announces this node, and keeps its {@link Roster}. The node has a roster only once its files are known to belong to the namespace.
+ * Otherwise an empty new namespace would make its rounds delete all data. Thread-safe.
  */
 public final class Presence {
   private static final String TABLE_ID = "table-id";
@@ -32,7 +32,7 @@ public final class Presence {
 
   private final Chains chains;
   private final ChunkDisk disk;
-  private final TableClient table;
+  private final NamespaceClient namespace;
   private final RegistryClient registries;
   private final FileSettings settings;
   private final UUID tableIdIfFirst;
@@ -43,13 +43,13 @@ public final class Presence {
   private boolean ownsFolder;
   private volatile Registry registry = Registry.EMPTY;
   private volatile Optional<Roster> roster = Optional.empty();
-  private volatile String obstacle = "the node has not announced its chunk port to %s yet".formatted(TableClient.GROUP);
+  private volatile String obstacle = "the node has not announced its chunk port to %s yet".formatted(NamespaceClient.GROUP);
 
-  Presence(Chains chains, TableClient table, RegistryClient registries, FileSettings settings, UUID tableIdIfFirst) {
+  Presence(Chains chains, NamespaceClient namespace, RegistryClient registries, FileSettings settings, UUID tableIdIfFirst) {
     FilePlatform platform = chains.platform();
     this.chains = chains;
     this.disk = platform.disk();
-    this.table = table;
+    this.namespace = namespace;
     this.registries = registries;
     this.settings = settings;
     this.tableIdIfFirst = tableIdIfFirst;
@@ -64,7 +64,7 @@ public final class Presence {
     return roster.isPresent() ? Optional.empty() : Optional.of(obstacle);
   }
 
-  /** Brings the table's entry of this node and the roster up to date. Only one thread may call this. */
+  /** Brings the namespace's entry of this node and the roster up to date. Only one thread may call this. */
   public void refresh() throws IOException {
     CompletableFuture<Optional<Registry>> newer = registries.read(REGISTRY_LIMIT).toCompletableFuture();
     if (chains.platform().threads().await(newer, REGISTRY_LIMIT)) {
@@ -77,7 +77,7 @@ public final class Presence {
     capacityBytes = capacityBytes == 0 ? disk.capacityBytes() : capacityBytes;
     Announcement own = new Announcement(port, capacityBytes, chains.local().isFull());
     if (!own.equals(nodes.nodes().get(port.node()))) {
-      nodes = table.execute(new TableCommand.Announce(own, tableIdIfFirst), TableReply.Nodes.class);
+      nodes = namespace.execute(new TableCommand.Announce(own, tableIdIfFirst), TableReply.Nodes.class);
     }
     if (disk.readNote(TABLE_ID).isEmpty()) {
       disk.writeNote(TABLE_ID, nodes.tableId().orElseThrow().toString());
@@ -95,7 +95,7 @@ public final class Presence {
   }
 
   private TableReply.Nodes readNodes() {
-    return table.ask(new TableQuery.GetNodes(), TableReply.Nodes.class);
+    return namespace.ask(new TableQuery.GetNodes(), TableReply.Nodes.class);
   }
 
   private Roster use(TableReply.Nodes nodes) {
@@ -110,8 +110,8 @@ public final class Presence {
       return true;
     }
     String reason = ("the chunks in the folder files belong to %s, but %s has %s. The node serves and deletes no files until "
-        + "the folder is moved away").formatted(stored.map(id -> "the table " + id).orElse("an unknown table (no file %s)".formatted(TABLE_ID)),
-        TableClient.GROUP, tableId.map(id -> "the table " + id).orElse("a new table"));
+        + "the folder is moved away").formatted(stored.map(id -> "the namespace " + id).orElse("an unknown namespace (no file %s)".formatted(TABLE_ID)),
+        NamespaceClient.GROUP, tableId.map(id -> "the namespace " + id).orElse("a new namespace"));
     if (!reason.equals(obstacle)) {
       LOG.error("The file store cannot start: {}", reason);
     }

@@ -1,6 +1,6 @@
 package io.flotilla.files.platform;
 
-import io.flotilla.files.table.ChunkPort;
+import io.flotilla.files.namespace.ChunkPort;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;

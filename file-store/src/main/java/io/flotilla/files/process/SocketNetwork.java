@@ -1,9 +1,9 @@
 package io.flotilla.files.process;
 
+import io.flotilla.files.namespace.ChunkPort;
 import io.flotilla.files.platform.ChunkNetwork;
 import io.flotilla.files.platform.Link;
 import io.flotilla.files.platform.Threads;
-import io.flotilla.files.table.ChunkPort;
 import io.flotilla.net.ConnectionLimit;
 import io.flotilla.tls.TlsFiles;
 import java.io.IOException;

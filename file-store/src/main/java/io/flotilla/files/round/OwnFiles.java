@@ -1,7 +1,7 @@
 package io.flotilla.files.round;
 
+import io.flotilla.files.namespace.Chunk;
 import io.flotilla.files.node.FileNode;
-import io.flotilla.files.table.Chunk;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,11 +2,11 @@ package io.flotilla.files.round;
 
 import io.flotilla.files.chunk.Blocks;
 import io.flotilla.files.chunk.ChunkHeader;
+import io.flotilla.files.namespace.Chunk;
+import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.node.Copies;
 import io.flotilla.files.node.FileNode;
 import io.flotilla.files.platform.ChunkDisk;
-import io.flotilla.files.table.Chunk;
-import io.flotilla.files.table.Piece;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ final class Rebuilder {
 
   /** Returns the pieces without a good copy. If there is one, the node keeps its old file. */
   List<Piece> rebuild(Chunk chunk, boolean hasFile) throws IOException {
-    List<Piece> pieces = node.table().livePieces(chunk.id());
+    List<Piece> pieces = node.namespace().livePieces(chunk.id());
     Copies copies = new Copies(node, node.presence().withLatestPorts(), chunk);
     List<Piece> unreadable = new ArrayList<>();
     try (ChunkDisk.Replacement file = node.disk().replace(chunk.id())) {

@@ -1,13 +1,13 @@
 package io.flotilla.files.round;
 
 import io.flotilla.files.chunk.NodeStatus;
+import io.flotilla.files.namespace.Chunk;
+import io.flotilla.files.namespace.Piece;
+import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.TableQuery;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileNode;
 import io.flotilla.files.node.Roster;
-import io.flotilla.files.table.Chunk;
-import io.flotilla.files.table.Piece;
-import io.flotilla.files.table.TableCommand;
-import io.flotilla.files.table.TableQuery;
-import io.flotilla.files.table.TableReply;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Brings this node's files in line with the table. One thread calls {@link #runOne}, so a chunk has one task at a time. */
+/** Brings this node's files in line with the namespace. One thread calls {@link #runOne}, so a chunk has one task at a time. */
 public final class Rounds {
   private static final Logger LOG = LoggerFactory.getLogger(Rounds.class);
   /** After this time a round ends, so that the next one finds tasks that have become more urgent. */
@@ -60,7 +60,7 @@ public final class Rounds {
     endedNanos = node.threads().nanos();
   }
 
-  /** Finds the tasks, and deletes the files of chunks that have left the table. */
+  /** Finds the tasks, and deletes the files of chunks that have left the namespace. */
   private void survey() throws IOException {
     Roster roster = node.presence().roster();
     NavigableSet<Long> garbage = files.list();
@@ -69,7 +69,7 @@ public final class Rounds {
     long bytes = 0;
     TableReply.ChunkPage page = new TableReply.ChunkPage(List.of(), 0, true);
     while (page.hasMore()) {
-      page = node.table().ask(new TableQuery.ListChunks(page.upToId()), TableReply.ChunkPage.class);
+      page = node.namespace().ask(new TableQuery.ListChunks(page.upToId()), TableReply.ChunkPage.class);
       for (Chunk chunk : page.chunks()) {
         garbage.remove(chunk.id());
         Task.OwnFile file = files.of(chunk);
@@ -104,7 +104,7 @@ public final class Rounds {
   /** Decides again, because earlier tasks may have taken long. */
   private void attempt(long id) {
     try {
-      Optional<Chunk> chunk = node.table().chunk(id);
+      Optional<Chunk> chunk = node.namespace().chunk(id);
       Roster roster = node.presence().roster();
       Optional<Task> task = chunk.flatMap(latest -> Task.of(node.self(), latest, files.latestOf(latest), roster));
       if (task.isEmpty() || carryOut(task.get(), chunk.get(), roster)) {
@@ -123,7 +123,7 @@ public final class Rounds {
       case DISCARD -> discard(chunk.id());
       case REPAIR, COMPACT -> {
         // The writer of an open chunk could add pieces that the new file would lack.
-        Optional<Chunk> sealed = chunk.isOpen() ? node.table().seal(chunk.id()) : Optional.of(chunk);
+        Optional<Chunk> sealed = chunk.isOpen() ? node.namespace().seal(chunk.id()) : Optional.of(chunk);
         yield sealed.isEmpty() || rebuild(sealed.get());
       }
       case JOIN_SHORT, JOIN_FOR_DRAIN, JOIN -> rebuild(chunk) && join(chunk, roster);
@@ -135,7 +135,7 @@ public final class Rounds {
    * none. {@code Seal} raises the epoch, so that it fails.
    */
   private boolean discard(long id) throws IOException {
-    boolean isMember = node.table().seal(id).filter(chunk -> chunk.chain().contains(node.self())).isPresent();
+    boolean isMember = node.namespace().seal(id).filter(chunk -> chunk.chain().contains(node.self())).isPresent();
     if (!isMember) {
       files.delete(id);
     }
@@ -144,7 +144,7 @@ public final class Rounds {
 
   private boolean join(Chunk chunk, Roster roster) {
     TableCommand join = new TableCommand.Join(chunk.id(), chunk.epoch(), node.self(), Task.replacedIn(chunk, roster), roster.chainSize());
-    return node.table().execute(join, TableReply.ChunkState.class).chunk().stream().allMatch(after -> after.chain().contains(node.self()));
+    return node.namespace().execute(join, TableReply.ChunkState.class).chunk().stream().allMatch(after -> after.chain().contains(node.self()));
   }
 
   private boolean rebuild(Chunk chunk) throws IOException {
@@ -156,7 +156,7 @@ public final class Rounds {
     List<Piece> unreadable = rebuilder.rebuild(chunk, file.exists());
     if (unreadable.isEmpty()) {
       files.onRebuilt(chunk.id());
-    } else if (node.table().chunk(chunk.id()).equals(Optional.of(chunk))) { // Otherwise the pieces may have died or moved.
+    } else if (node.namespace().chunk(chunk.id()).equals(Optional.of(chunk))) { // Otherwise the pieces may have died or moved.
       LOG.error("No node that answers has a good copy of {} pieces of chunk {}; its members are {}", unreadable.size(), chunk.id(), chunk.chain());
       setbacks.put(chunk.id(), new Setback(node.threads().nanos(), unreadable));
     }

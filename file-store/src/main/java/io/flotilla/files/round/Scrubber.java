@@ -2,10 +2,10 @@ package io.flotilla.files.round;
 
 import io.flotilla.files.chunk.Blocks;
 import io.flotilla.files.chunk.NodeStatus;
+import io.flotilla.files.namespace.Piece;
+import io.flotilla.files.namespace.TableQuery;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileNode;
-import io.flotilla.files.table.Piece;
-import io.flotilla.files.table.TableQuery;
-import io.flotilla.files.table.TableReply;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ public final class Scrubber {
     List<Long> own = new ArrayList<>();
     TableReply.ChunkPage page = new TableReply.ChunkPage(List.of(), id, true);
     while (page.hasMore()) {
-      page = node.table().ask(new TableQuery.ListChunks(page.upToId()), TableReply.ChunkPage.class);
+      page = node.namespace().ask(new TableQuery.ListChunks(page.upToId()), TableReply.ChunkPage.class);
       page.chunks().stream().filter(chunk -> chunk.chain().contains(node.self())).forEach(chunk -> own.add(chunk.id()));
     }
     return own;
@@ -81,7 +81,7 @@ public final class Scrubber {
 
   /** A failed read makes the chunk a suspect. */
   private void scrub(long chunk, byte[] buffer) {
-    List<Piece> runs = node.table().livePieces(chunk).stream().flatMap(piece -> Blocks.runsOf(piece).stream()).toList();
+    List<Piece> runs = node.namespace().livePieces(chunk).stream().flatMap(piece -> Blocks.runsOf(piece).stream()).toList();
     if (!runs.isEmpty() && node.local().storedBytes(chunk).isEmpty()) {
       node.local().suspects().add(chunk);
     }

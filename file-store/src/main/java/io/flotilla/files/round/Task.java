@@ -1,8 +1,8 @@
 package io.flotilla.files.round;
 
 import io.flotilla.cluster.registry.NodeState;
+import io.flotilla.files.namespace.Chunk;
 import io.flotilla.files.node.Roster;
-import io.flotilla.files.table.Chunk;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

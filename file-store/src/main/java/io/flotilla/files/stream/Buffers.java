@@ -1,9 +1,9 @@
 package io.flotilla.files.stream;
 
 import io.flotilla.files.chunk.Blocks;
+import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.node.FileNode;
 import io.flotilla.files.node.Permits;
-import io.flotilla.files.table.Piece;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;

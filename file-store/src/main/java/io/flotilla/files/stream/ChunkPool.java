@@ -1,15 +1,15 @@
 package io.flotilla.files.stream;
 
 import io.flotilla.files.chunk.Chains;
+import io.flotilla.files.namespace.ChunkPort;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.StoreException;
+import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileNode;
+import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.files.node.Permits;
 import io.flotilla.files.node.Roster;
-import io.flotilla.files.node.TableClient;
-import io.flotilla.files.table.ChunkPort;
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.StoreException;
-import io.flotilla.files.table.TableCommand;
-import io.flotilla.files.table.TableReply;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
@@ -90,13 +90,13 @@ final class ChunkPool {
     return random.nextLong();
   }
 
-  /** An unknown outcome leaves at most an empty chunk, which the table removes. For the client, nothing has changed. */
+  /** An unknown outcome leaves at most an empty chunk, which the namespace removes. For the client, nothing has changed. */
   private long newId(long seed, List<ChunkPort> members) {
     try {
       TableCommand open = new TableCommand.Open(seed, members.stream().map(ChunkPort::node).toList());
-      return node.table().execute(open, TableReply.ChunkState.class).chunk().orElseThrow().id();
+      return node.namespace().execute(open, TableReply.ChunkState.class).chunk().orElseThrow().id();
     } catch (StoreException failure) {
-      throw failure.refusal() == Refusal.OUTCOME_UNKNOWN ? Refusal.UNAVAILABLE.because("%s does not answer", TableClient.GROUP) : failure;
+      throw failure.refusal() == Refusal.OUTCOME_UNKNOWN ? Refusal.UNAVAILABLE.because("%s does not answer", NamespaceClient.GROUP) : failure;
     }
   }
 

@@ -1,10 +1,10 @@
 package io.flotilla.files.stream;
 
 import io.flotilla.files.chunk.Blocks;
-import io.flotilla.files.table.Checksum;
-import io.flotilla.files.table.Content;
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.StoreException;
+import io.flotilla.files.namespace.Checksum;
+import io.flotilla.files.namespace.Content;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.StoreException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,16 +1,16 @@
 package io.flotilla.files.stream;
 
+import io.flotilla.files.namespace.Piece;
+import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileNode;
-import io.flotilla.files.table.Piece;
-import io.flotilla.files.table.TableCommand;
-import io.flotilla.files.table.TableReply;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Gatherers;
 
-/** Keeps this node's chunks open, and the pieces of its running requests live. If the node fails, the table ends these holds. */
+/** Keeps this node's chunks open, and the pieces of its running requests live. If the node fails, the namespace ends these holds. */
 final class Holds {
   private static final int PIECES_PER_COMMAND = 10_000;
 
@@ -47,7 +47,7 @@ final class Holds {
       holdAll();
     }
     for (OpenChunk chunk : finished) {
-      var _ = node.table().seal(chunk.id);
+      var _ = node.namespace().seal(chunk.id);
       pool.onSealed(chunk.id);
       if (isDue()) {
         holdAll();
@@ -71,6 +71,6 @@ final class Holds {
   }
 
   private void hold(List<Long> chunks, List<Piece> pieces) {
-    node.table().execute(new TableCommand.Hold(chunks, pieces), TableReply.Held.class).sealed().forEach(pool::onSealed);
+    node.namespace().execute(new TableCommand.Hold(chunks, pieces), TableReply.Held.class).sealed().forEach(pool::onSealed);
   }
 }

@@ -1,12 +1,12 @@
 package io.flotilla.files.stream;
 
 import io.flotilla.files.chunk.Blocks;
+import io.flotilla.files.namespace.Chunk;
+import io.flotilla.files.namespace.Piece;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.Copies;
 import io.flotilla.files.node.FileNode;
-import io.flotilla.files.table.Chunk;
-import io.flotilla.files.table.Piece;
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.TableReply;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -120,12 +120,12 @@ public final class ObjectStream extends InputStream {
   private void fetch(Piece run) {
     FileNode node = streams.node;
     if (chunkOfCopies != run.chunk()) {
-      copies = knownChunks.stream().filter(chunk -> chunk.id() == run.chunk()).findAny().or(() -> node.table().chunk(run.chunk()))
+      copies = knownChunks.stream().filter(chunk -> chunk.id() == run.chunk()).findAny().or(() -> node.namespace().chunk(run.chunk()))
           .map(chunk -> new Copies(node, node.presence().roster(), chunk));
       chunkOfCopies = run.chunk();
     }
     if (!tryCopies(run)) {
-      copies = node.table().chunk(run.chunk()).map(chunk -> new Copies(node, node.presence().withLatestPorts(), chunk));
+      copies = node.namespace().chunk(run.chunk()).map(chunk -> new Copies(node, node.presence().withLatestPorts(), chunk));
       if (!tryCopies(run)) {
         throw Refusal.UNREADABLE.because("no node that answers has a good copy of chunk %d at offset %d", run.chunk(), run.offset());
       }

@@ -1,9 +1,9 @@
 package io.flotilla.files.stream;
 
+import io.flotilla.files.namespace.Piece;
+import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.platform.Threads;
 import io.flotilla.files.stream.OpenChunk.Write;
-import io.flotilla.files.table.Piece;
-import io.flotilla.files.table.Refusal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

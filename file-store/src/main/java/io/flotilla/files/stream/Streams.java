@@ -1,7 +1,7 @@
 package io.flotilla.files.stream;
 
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileNode;
-import io.flotilla.files.table.TableReply;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.random.RandomGenerator;
 

@@ -2,7 +2,7 @@ package io.flotilla.files.chunk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.flotilla.files.table.Piece;
+import io.flotilla.files.namespace.Piece;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.flotilla.files.namespace.ChunkPort;
+import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.platform.ChunkDisk;
 import io.flotilla.files.platform.ChunkNetwork;
 import io.flotilla.files.platform.FilePlatform;
@@ -12,8 +14,6 @@ import io.flotilla.files.platform.Threads;
 import io.flotilla.files.process.ChunkFolder;
 import io.flotilla.files.process.ProcessThreads;
 import io.flotilla.files.process.SocketNetwork;
-import io.flotilla.files.table.ChunkPort;
-import io.flotilla.files.table.Piece;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

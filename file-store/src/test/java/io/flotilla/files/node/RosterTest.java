@@ -3,9 +3,9 @@ package io.flotilla.files.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.cluster.registry.NodeState;
-import io.flotilla.files.table.Announcement;
-import io.flotilla.files.table.Chunk;
-import io.flotilla.files.table.ChunkPort;
+import io.flotilla.files.namespace.Announcement;
+import io.flotilla.files.namespace.Chunk;
+import io.flotilla.files.namespace.ChunkPort;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;

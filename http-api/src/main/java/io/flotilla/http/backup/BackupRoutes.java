@@ -7,7 +7,7 @@ import io.flotilla.cluster.access.AccessList;
 import io.flotilla.cluster.register.RegisterClient;
 import io.flotilla.cluster.register.RegisterReply;
 import io.flotilla.cluster.registry.GroupKinds;
-import io.flotilla.files.node.TableClient;
+import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.http.AdminAnswers;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.http.Call;
@@ -74,7 +74,7 @@ public final class BackupRoutes {
     QueryParameters query = call.query("id", "keys-only", "without-tree");
     boolean wantsTree = !isTrue(query, "without-tree");
     List<String> lacking = groupIds.get().stream()
-        .filter(id -> GroupKinds.isOfService(id) && !isTree(id) && !id.equals(TableClient.GROUP)).toList();
+        .filter(id -> GroupKinds.isOfService(id) && !isTree(id) && !id.equals(NamespaceClient.GROUP)).toList();
     if (!isTrue(query, "keys-only") && !lacking.isEmpty()) {
       throw Problem.of(Problem.Kind.CONFLICT, ("a backup cannot contain the state of %s; to save the keys and names without it, "
           + "add --keys-only, or keys-only=true in a URL").formatted(String.join(", ", lacking))).refused();
@@ -88,7 +88,7 @@ public final class BackupRoutes {
   private CompletionStage<List<String>> leftOut() {
     return registers.list().thenApply(listed -> {
       List<String> parts = new ArrayList<>();
-      if (groupIds.get().contains(TableClient.GROUP)) {
+      if (groupIds.get().contains(NamespaceClient.GROUP)) {
         parts.add("files");
       }
       if (mayHaveRegisters(listed)) {

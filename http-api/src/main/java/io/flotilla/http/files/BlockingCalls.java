@@ -1,8 +1,8 @@
 package io.flotilla.http.files;
 
-import io.flotilla.files.node.TableClient;
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.StoreException;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.StoreException;
+import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Problem;
 import io.flotilla.http.ReadAnswers;
@@ -21,7 +21,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 final class BlockingCalls<T> {
   static final int MAX_CALLS = 16;
 
-  /** Below the console's limit. Otherwise it would report a silent node while only the table has no leader. */
+  /** Below the console's limit. Otherwise it would report a silent node while only the namespace has no leader. */
   private static final Duration USUAL_LIMIT = Duration.ofSeconds(10);
   private static final Executor THREADS = call -> Thread.ofVirtual().name("files-route").start(call);
 
@@ -47,7 +47,7 @@ final class BlockingCalls<T> {
       throw Problem.unavailable("overloaded: %d such requests are in progress".formatted(MAX_CALLS), 1).refused();
     }
     Problem late = Problem.unavailable("the file store has not answered within %d s; see whether the group %s has a leader"
-        .formatted(limit.toSeconds(), TableClient.GROUP), 1);
+        .formatted(limit.toSeconds(), NamespaceClient.GROUP), 1);
     return CompletableFuture.supplyAsync(() -> run(call, target), THREADS).copy()
         .completeOnTimeout(Answers.problem(late), limit.toMillis(), TimeUnit.MILLISECONDS).thenApply(reads::counted);
   }

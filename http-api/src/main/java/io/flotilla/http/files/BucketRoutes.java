@@ -1,11 +1,11 @@
 package io.flotilla.http.files;
 
 import io.flotilla.files.ObjectStore;
-import io.flotilla.files.table.Listing;
-import io.flotilla.files.table.ObjectInfo;
-import io.flotilla.files.table.ObjectName;
-import io.flotilla.files.table.StoredObject;
-import io.flotilla.files.table.TableReply;
+import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.ObjectInfo;
+import io.flotilla.files.namespace.ObjectName;
+import io.flotilla.files.namespace.StoredObject;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.http.Call;
 import io.flotilla.http.Need;
 import io.flotilla.http.Problem;

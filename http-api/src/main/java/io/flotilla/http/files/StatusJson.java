@@ -2,9 +2,9 @@ package io.flotilla.http.files;
 
 import io.flotilla.files.FileAdmin;
 import io.flotilla.files.chunk.NodeStatus;
+import io.flotilla.files.namespace.ChunkPort;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.Roster;
-import io.flotilla.files.table.ChunkPort;
-import io.flotilla.files.table.TableReply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +23,9 @@ record StatusJson(long buckets, long objects, long objectBytes, long uploads, lo
       long chunksToScrub, long sinceScrubMillis) {}
 
   static StatusJson of(FileAdmin.Status status) {
-    TableReply.Summary table = status.summary();
-    return new StatusJson(table.buckets(), table.objects(), table.objectBytes(), table.uploads(), table.all().chunks(),
-        table.all().liveBytes(), status.roster().fullChainSize(), status.shortChains(),
+    TableReply.Summary namespace = status.summary();
+    return new StatusJson(namespace.buckets(), namespace.objects(), namespace.objectBytes(), namespace.uploads(), namespace.all().chunks(),
+        namespace.all().liveBytes(), status.roster().fullChainSize(), status.shortChains(),
         status.roster().sites().values().stream().map(site -> nodeOf(site, status)).toList());
   }
 

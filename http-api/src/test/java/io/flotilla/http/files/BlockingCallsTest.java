@@ -3,7 +3,7 @@ package io.flotilla.http.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.flotilla.files.table.Refusal;
+import io.flotilla.files.namespace.Refusal;
 import io.flotilla.http.ByteBudget;
 import io.flotilla.http.ReadAnswers;
 import java.time.Duration;

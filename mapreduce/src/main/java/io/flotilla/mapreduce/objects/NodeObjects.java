@@ -1,15 +1,15 @@
 package io.flotilla.mapreduce.objects;
 
 import io.flotilla.files.ObjectStore;
+import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.ObjectInfo;
+import io.flotilla.files.namespace.ObjectName;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.stream.Draft;
 import io.flotilla.files.stream.ObjectStream;
-import io.flotilla.files.table.Condition;
-import io.flotilla.files.table.Listing;
-import io.flotilla.files.table.ObjectInfo;
-import io.flotilla.files.table.ObjectName;
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.TableCommand;
-import io.flotilla.files.table.TableReply;
 import io.flotilla.mapreduce.job.ObjectPlace;
 import io.flotilla.mapreduce.job.ObjectVersion;
 import io.flotilla.text.FileKind;

@@ -1,7 +1,7 @@
 package io.flotilla.mapreduce.objects;
 
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.StoreException;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.StoreException;
 import io.flotilla.mapreduce.job.ObjectPlace;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
-import io.flotilla.files.table.Condition;
-import io.flotilla.files.table.ObjectName;
-import io.flotilla.files.table.Stamp;
-import io.flotilla.files.table.TableReply;
+import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.ObjectName;
+import io.flotilla.files.namespace.Stamp;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.s3.wire.Digits;
 import io.flotilla.s3.wire.Etags;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
-import io.flotilla.files.table.TableReply;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.s3.wire.XmlWriter;

@@ -1,7 +1,7 @@
 package io.flotilla.s3;
 
-import io.flotilla.files.table.Checksum;
-import io.flotilla.files.table.TableReply.PartInfo;
+import io.flotilla.files.namespace.Checksum;
+import io.flotilla.files.namespace.TableReply.PartInfo;
 import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.checksum.JoinedCrc;
 import io.flotilla.s3.wire.Digits;

@@ -1,9 +1,9 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
-import io.flotilla.files.table.ObjectInfo;
-import io.flotilla.files.table.ObjectName;
-import io.flotilla.files.table.TableReply;
+import io.flotilla.files.namespace.ObjectInfo;
+import io.flotilla.files.namespace.ObjectName;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.s3.wire.ReadConditions;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Target;

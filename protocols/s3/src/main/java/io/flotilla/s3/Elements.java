@@ -1,6 +1,6 @@
 package io.flotilla.s3;
 
-import io.flotilla.files.table.Checksum;
+import io.flotilla.files.namespace.Checksum;
 import io.flotilla.s3.wire.Etags;
 import io.flotilla.s3.wire.S3Dates;
 import io.flotilla.s3.wire.XmlWriter;

@@ -3,8 +3,8 @@ package io.flotilla.s3;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.flotilla.files.ObjectStore;
-import io.flotilla.files.table.Listing;
-import io.flotilla.files.table.TableReply;
+import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.s3.wire.Digits;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.UriCoding;

@@ -1,10 +1,10 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
+import io.flotilla.files.namespace.ObjectInfo;
+import io.flotilla.files.namespace.ObjectName;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.stream.ObjectStream;
-import io.flotilla.files.table.ObjectInfo;
-import io.flotilla.files.table.ObjectName;
-import io.flotilla.files.table.TableReply;
 import io.flotilla.s3.transport.ResponseHead;
 import io.flotilla.s3.wire.ByteRange;
 import io.flotilla.s3.wire.Digits;

@@ -1,11 +1,11 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
-import io.flotilla.files.table.Condition;
-import io.flotilla.files.table.Listing;
-import io.flotilla.files.table.ObjectName;
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.StoreException;
+import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.ObjectName;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.StoreException;
 import io.flotilla.s3.wire.Etags;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.UriCoding;
@@ -60,7 +60,7 @@ record RenameCall(ObjectStore store) {
     return text.startsWith(prefix) ? text.substring(prefix.length()) : text;
   }
 
-  /** Leaves the refusal to the table, because a retry must succeed even though its source is gone. */
+  /** Leaves the refusal to the namespace, because a retry must succeed even though its source is gone. */
   private Condition conditionOf(ObjectName source, S3Headers headers) {
     List<String> unwanted = headers.get(IF_NONE_MATCH).map(Etags::listOf).orElse(List.of());
     if (unwanted.isEmpty()) {

@@ -1,8 +1,8 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
+import io.flotilla.files.namespace.Checksum;
 import io.flotilla.files.stream.Draft;
-import io.flotilla.files.table.Checksum;
 import io.flotilla.s3.body.Payload;
 import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.signature.SignatureChain;

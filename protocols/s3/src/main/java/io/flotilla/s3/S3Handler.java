@@ -1,6 +1,6 @@
 package io.flotilla.s3;
 
-import io.flotilla.files.table.StoreException;
+import io.flotilla.files.namespace.StoreException;
 import io.flotilla.s3.signature.Authorization;
 import io.flotilla.s3.signature.SignatureChain;
 import io.flotilla.s3.signature.Signatures;

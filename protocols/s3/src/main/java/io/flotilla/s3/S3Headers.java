@@ -3,7 +3,7 @@ package io.flotilla.s3;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.flotilla.files.table.Condition;
+import io.flotilla.files.namespace.Condition;
 import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.wire.Etags;
 import io.flotilla.s3.wire.S3Error;

@@ -2,7 +2,7 @@ package io.flotilla.s3;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.flotilla.files.table.ObjectName;
+import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.s3.wire.S3Error;
 import java.util.Optional;
 import java.util.regex.Pattern;

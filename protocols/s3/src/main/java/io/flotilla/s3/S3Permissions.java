@@ -1,7 +1,7 @@
 package io.flotilla.s3;
 
 import io.flotilla.cluster.access.Permissions;
-import io.flotilla.files.table.ObjectName;
+import io.flotilla.files.namespace.ObjectName;
 import java.util.List;
 import java.util.stream.Stream;
 

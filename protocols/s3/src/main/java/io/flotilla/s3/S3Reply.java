@@ -1,6 +1,6 @@
 package io.flotilla.s3;
 
-import io.flotilla.files.table.Checksum;
+import io.flotilla.files.namespace.Checksum;
 import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.transport.Exchange;
 import io.flotilla.s3.transport.ResponseHead;

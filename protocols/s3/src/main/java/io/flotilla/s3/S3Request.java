@@ -1,6 +1,6 @@
 package io.flotilla.s3;
 
-import io.flotilla.files.table.Listing;
+import io.flotilla.files.namespace.Listing;
 import io.flotilla.s3.wire.Digits;
 import io.flotilla.s3.wire.S3Target;
 

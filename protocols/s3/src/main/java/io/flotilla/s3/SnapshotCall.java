@@ -1,8 +1,8 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
-import io.flotilla.files.table.FolderName;
-import io.flotilla.files.table.ObjectName;
+import io.flotilla.files.namespace.FolderName;
+import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Target;
 import io.flotilla.s3.wire.XmlWriter;

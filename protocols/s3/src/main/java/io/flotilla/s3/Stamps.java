@@ -1,6 +1,6 @@
 package io.flotilla.s3;
 
-import io.flotilla.files.table.Stamp;
+import io.flotilla.files.namespace.Stamp;
 import io.flotilla.s3.wire.S3Error;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

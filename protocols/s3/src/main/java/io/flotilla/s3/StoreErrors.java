@@ -1,7 +1,7 @@
 package io.flotilla.s3;
 
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.StoreException;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.StoreException;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;
 

@@ -1,16 +1,16 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
+import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.ObjectInfo;
+import io.flotilla.files.namespace.ObjectName;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.StoreException;
+import io.flotilla.files.namespace.TableCommand.PartTag;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.stream.Draft;
 import io.flotilla.files.stream.ObjectStream;
-import io.flotilla.files.table.Condition;
-import io.flotilla.files.table.Listing;
-import io.flotilla.files.table.ObjectInfo;
-import io.flotilla.files.table.ObjectName;
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.StoreException;
-import io.flotilla.files.table.TableCommand.PartTag;
-import io.flotilla.files.table.TableReply;
 import io.flotilla.s3.wire.ByteRange;
 import io.flotilla.s3.wire.Digits;
 import io.flotilla.s3.wire.Etags;

@@ -1,11 +1,11 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
-import io.flotilla.files.table.Condition;
-import io.flotilla.files.table.ObjectInfo;
-import io.flotilla.files.table.ObjectName;
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.TableCommand.Deletion;
+import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.ObjectInfo;
+import io.flotilla.files.namespace.ObjectName;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.TableCommand.Deletion;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.s3.wire.XmlElement;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.flotilla.files.table.Checksum;
-import io.flotilla.files.table.TableReply.PartInfo;
+import io.flotilla.files.namespace.Checksum;
+import io.flotilla.files.namespace.TableReply.PartInfo;
 import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;

@@ -1,7 +1,7 @@
 package io.flotilla.simulation.scenario.files;
 
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.StoreException;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.StoreException;
 import java.util.function.Supplier;
 
 /** How a {@link Call} has ended. */

@@ -2,10 +2,10 @@ package io.flotilla.simulation.scenario.files;
 
 import static io.flotilla.simulation.law.LawBroken.require;
 
-import io.flotilla.files.table.Chunk;
-import io.flotilla.files.table.Condition;
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.TableCommand;
+import io.flotilla.files.namespace.Chunk;
+import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.TableCommand;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.util.List;
@@ -19,7 +19,7 @@ final class AppendScenarios {
   private AppendScenarios() {}
 
   static void repeatedRecords(World world) {
-    FileStory story = new FileStory(world, Stage.SINGLE_TABLE.withConfig("flotilla.raft.snapshot-after-entries = 3"));
+    FileStory story = new FileStory(world, Stage.SINGLE_REPLICA.withConfig("flotilla.raft.snapshot-after-entries = 3"));
     IntStream.range(0, 4).mapToObj(writer -> story.begin(story.anyNode(), story.newAppend(KEY, writer))).toList()
         .forEach(story::expectSuccess);
     Call first = story.newAppend(KEY, 0);
@@ -44,7 +44,7 @@ final class AppendScenarios {
     story.retry(append);
   }
 
-  /** The node crashes as the record lands. It may be the node with the table. Another record lands before the repetition. */
+  /** The node crashes as the record lands. It may be the node with the namespace. Another record lands before the repetition. */
   private static void afterLostAnswer(FileStory story, Call append) {
     Node node = story.running().get(story.variant(2));
     History.Entry attempt = story.begin(node, append);

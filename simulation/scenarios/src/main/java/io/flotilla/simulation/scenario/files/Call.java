@@ -1,14 +1,14 @@
 package io.flotilla.simulation.scenario.files;
 
 import io.flotilla.files.ObjectStore;
+import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.ObjectInfo;
+import io.flotilla.files.namespace.ObjectName;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.stream.ObjectStream;
-import io.flotilla.files.table.Condition;
-import io.flotilla.files.table.Listing;
-import io.flotilla.files.table.ObjectInfo;
-import io.flotilla.files.table.ObjectName;
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.TableCommand;
-import io.flotilla.files.table.TableReply;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package io.flotilla.simulation.scenario.files;
 
 import static io.flotilla.simulation.law.LawBroken.require;
 
-import io.flotilla.files.table.Piece;
-import io.flotilla.files.table.TableCommand;
+import io.flotilla.files.namespace.Piece;
+import io.flotilla.files.namespace.TableCommand;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
@@ -21,7 +21,7 @@ final class ChainScenarios {
    * its {@code Seal}, or just before. Then the node gets room, and is wanted again.
    */
   static void lateJoin(World world) {
-    FileStory story = new FileStory(world, Stage.SINGLE_TABLE.withSpare().withConfig("flotilla.cluster.balance = on"));
+    FileStory story = new FileStory(world, Stage.SINGLE_REPLICA.withSpare().withConfig("flotilla.cluster.balance = on"));
     Piece piece = story.put(story.anyNode(), "a", Stage.CHUNK_BYTES);
     Node joiner = world.node("n4");
     SimulatedDisk disk = story.disk(joiner);
@@ -43,7 +43,7 @@ final class ChainScenarios {
 
   /** The wiped disk is that of the draining node, of another member, or of a node that is joining. */
   static void wipeDuringDrain(World world) {
-    FileStory story = new FileStory(world, Stage.SINGLE_TABLE.withNodes(4).withConfig("flotilla.files.repair-rate = 8 KiB"));
+    FileStory story = new FileStory(world, Stage.SINGLE_REPLICA.withNodes(4).withConfig("flotilla.files.repair-rate = 8 KiB"));
     fill(story);
     Node leaving = world.node("n4");
     Node wiped = story.anyNode();
@@ -60,7 +60,7 @@ final class ChainScenarios {
   /** Without balancing, a new node gets chunks only once the other node of its zone is lost. With it, the node gets them at once. */
   static void joinAndLoss(World world) {
     FileStory story = new FileStory(world,
-        Stage.SINGLE_TABLE.withSpare().withZones(List.of("a", "b", "c", "b")).withConfig("flotilla.cluster.repair-after = 1 s"));
+        Stage.SINGLE_REPLICA.withSpare().withZones(List.of("a", "b", "c", "b")).withConfig("flotilla.cluster.repair-after = 1 s"));
     fill(story);
     Node old = world.node("n2");
     Node joiner = world.node("n4");

@@ -1,9 +1,9 @@
 package io.flotilla.simulation.scenario.files;
 
 import io.flotilla.files.chunk.ChunkHeader;
+import io.flotilla.files.namespace.Chunk;
+import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.node.Roster;
-import io.flotilla.files.table.Chunk;
-import io.flotilla.files.table.Piece;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Compares the table with the disks. A chunk is checked whenever a command changes it, or a node replaces or deletes its file. */
+/** Compares the namespace with the disks. A chunk is checked whenever a command changes it, or a node replaces or deletes its file. */
 final class ChunkLaws {
   private static final String DURABLE_COPIES = "Durable copies";
   private static final String CHAINS_NEVER_SHRINK = "Chains never shrink";
@@ -24,14 +24,14 @@ final class ChunkLaws {
   private record Known(Chunk chunk, List<Piece> pieces) {}
 
   private final World world;
-  private final LatestTable table;
+  private final LatestNamespace namespace;
   private final SortedMap<String, SimulatedDisk> disks;
   private final SortedMap<Long, Known> chunks = new TreeMap<>();
   private List<Piece> named = List.of();
 
-  ChunkLaws(World world, LatestTable table, SortedMap<String, SimulatedDisk> disks) {
+  ChunkLaws(World world, LatestNamespace namespace, SortedMap<String, SimulatedDisk> disks) {
     this.world = world;
-    this.table = table;
+    this.namespace = namespace;
     this.disks = disks;
   }
 
@@ -48,16 +48,16 @@ final class ChunkLaws {
   }
 
   void onNamesChanged(Set<String> keys) {
-    named = keys.stream().flatMap(key -> table.piecesOf(key).stream()).toList();
+    named = keys.stream().flatMap(key -> namespace.piecesOf(key).stream()).toList();
   }
 
   void onApplied() {
-    List<Chunk> latest = table.chunks();
+    List<Chunk> latest = namespace.chunks();
     chunks.keySet().retainAll(latest.stream().map(Chunk::id).toList());
     for (Chunk chunk : latest) {
       Known former = chunks.computeIfAbsent(chunk.id(), _ -> new Known(chunk, List.of()));
       if (!chunk.equals(former.chunk)) {
-        onChanged(former, new Known(chunk, table.livePieces(chunk.id())));
+        onChanged(former, new Known(chunk, namespace.livePieces(chunk.id())));
       }
     }
     named.forEach(piece -> world.check(isLive(piece), COUNTED_NAMES, "%s has a name, but is not live", piece));
@@ -81,7 +81,7 @@ final class ChunkLaws {
     }
   }
 
-  /** What the table and the rounds must still do, once faults and calls have ended. */
+  /** What the namespace and the rounds must still do, once faults and calls have ended. */
   Optional<String> remainingWork(Roster roster) {
     Stream<String> garbage = world.nodes().stream().filter(Node::isUp).map(Node::id).flatMap(node -> disks.get(node).list().stream()
         .filter(id -> !chunks.containsKey(id) || !chunks.get(id).chunk.chain().contains(node))

@@ -2,8 +2,8 @@ package io.flotilla.simulation.scenario.files;
 
 import static io.flotilla.simulation.law.LawBroken.require;
 
-import io.flotilla.files.table.Piece;
-import io.flotilla.files.table.Refusal;
+import io.flotilla.files.namespace.Piece;
+import io.flotilla.files.namespace.Refusal;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ final class DiskScenarios {
   /** Each member of an open chunk loses another piece. Readers or the scrubbing find that. In some runs, a piece then loses all copies. */
   static void blocksRot(World world) {
     boolean isScrubbing = world.random().nextBoolean();
-    FileStory story = new FileStory(world, Stage.SINGLE_TABLE.withConfig(isScrubbing ? "flotilla.files.scrub-interval = 1 s" : ""));
+    FileStory story = new FileStory(world, Stage.SINGLE_REPLICA.withConfig(isScrubbing ? "flotilla.files.scrub-interval = 1 s" : ""));
     Node writer = story.anyNode();
     List<Piece> pieces = story.running().stream().map(node -> story.put(writer, node.id(), 100)).toList();
     for (int i = 0; i < pieces.size(); i++) {
@@ -47,7 +47,7 @@ final class DiskScenarios {
 
   /** Writes go on with two members, and are refused with one. A full node still serves reads, and reclaims space. */
   static void disksFill(World world) {
-    FileStory story = new FileStory(world, Stage.SINGLE_TABLE);
+    FileStory story = new FileStory(world, Stage.SINGLE_REPLICA);
     List<Node> nodes = new ArrayList<>(story.running());
     Collections.shuffle(nodes, world.random());
     story.put(nodes.getLast(), "kept", 100);
@@ -64,9 +64,9 @@ final class DiskScenarios {
     story.end();
   }
 
-  /** A node's folder has the id of another table, and a file that this table would call garbage. */
+  /** A node's folder has the id of another namespace, and a file that this namespace would call garbage. */
   static void foreignFolder(World world) {
-    FileStory story = new FileStory(world, Stage.SINGLE_TABLE);
+    FileStory story = new FileStory(world, Stage.SINGLE_REPLICA);
     Node node = world.node("n2");
     SimulatedDisk disk = story.disk(node);
     story.put(node, "kept", Stage.CHUNK_BYTES);
@@ -75,11 +75,11 @@ final class DiskScenarios {
     node.crash();
     String ownId = disk.readNote(TABLE_ID).orElseThrow();
     disk.writeNote(TABLE_ID, new UUID(0, 0).toString());
-    story.expect(() -> story.laws.chunks().size() == 1, "a chunk without live pieces stays in the table");
+    story.expect(() -> story.laws.chunks().size() == 1, "a chunk without live pieces stays in the namespace");
     node.start();
     story.expect(() -> !disk.hasDurably(dead) || story.service(node).whyNotReady().toString().contains(ownId), "the node gives no reason");
     world.advance(story.settings.roundPause().multipliedBy(2));
-    require(disk.hasDurably(dead), "Foreign files stay", "%s has deleted a file of another table", node);
+    require(disk.hasDurably(dead), "Foreign files stay", "%s has deleted a file of another namespace", node);
     story.expectRefusal(story.begin(node, new Call.Get("kept", 0)), Refusal.UNAVAILABLE);
     story.expectRefusal(story.begin(node, story.newPut("refused", 100)), Refusal.UNAVAILABLE);
     disk.writeNote(TABLE_ID, ownId);

@@ -9,16 +9,16 @@ import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.files.FileService;
+import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.Piece;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.Stamp;
+import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileSettings;
+import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.files.node.Roster;
-import io.flotilla.files.node.TableClient;
 import io.flotilla.files.platform.FilePlatform;
-import io.flotilla.files.table.Condition;
-import io.flotilla.files.table.Piece;
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.Stamp;
-import io.flotilla.files.table.TableCommand;
-import io.flotilla.files.table.TableReply;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
@@ -53,23 +53,23 @@ final class FileStory {
   final ChunkLaws laws;
   final History history;
   final LateCommands late;
-  private final LatestTable table;
+  private final LatestNamespace namespace;
   private final SortedMap<String, SimulatedDisk> disks = new TreeMap<>();
   private final Map<String, Started> started = new HashMap<>();
   private long lastSequence;
 
   FileStory(World world, Stage stage) {
     this.world = world;
-    table = new LatestTable(world, this::onApplied);
-    history = new History(world, table);
-    laws = new ChunkLaws(world, table, disks);
+    namespace = new LatestNamespace(world, this::onApplied);
+    history = new History(world, namespace);
+    laws = new ChunkLaws(world, namespace, disks);
     settings = FileSettings.from(ConfigFactory.parseString(stage.config()).withFallback(world.kernel().system().settings().config()));
     cluster = ClusterSimulation.of(world, stage.replicas(), stage.nodes() + stage.spares() - stage.replicas()).config(stage.config())
         .zones(stage.zones().toArray(String[]::new)).with(this::startService);
     late = new LateCommands(() -> cluster.groups(anyNode().id()));
     world.nodes().forEach(node -> disks.put(node.id(), new SimulatedDisk(node, chunk -> laws.checkCopy(node.id(), chunk))));
     world.nodes().stream().limit(stage.replicas()).forEach(Node::start);
-    expect(() -> cluster.registry().groups().containsKey(TableClient.GROUP), "the table gets no group");
+    expect(() -> cluster.registry().groups().containsKey(NamespaceClient.GROUP), "the namespace gets no group");
     world.nodes().stream().limit(stage.nodes()).skip(stage.replicas()).forEach(Node::start);
     awaitReady();
     on(anyNode(), service -> {
@@ -87,13 +87,13 @@ final class FileStory {
     FileService service = FileService.start(context, late.before(context.groups()), platform, settings);
     node.onCrash(disk(node)::losePower);
     started.put(node.id(), new Started(threads, port, service));
-    return new ObservedService(service, table);
+    return new ObservedService(service, namespace);
   }
 
-  private record ObservedService(FileService real, LatestTable table) implements Service {
+  private record ObservedService(FileService real, LatestNamespace namespace) implements Service {
     @Override
     public Map<String, MachineFactory> kinds() {
-      return Map.of(TableClient.KIND, (_, _) -> table.newReplica());
+      return Map.of(NamespaceClient.KIND, (_, _) -> namespace.newReplica());
     }
 
     @Override
@@ -217,7 +217,7 @@ final class FileStory {
   /** Returns the object's first piece. */
   Piece put(Node node, String key, int length) {
     call(node, newPut(key, length));
-    return table.piecesOf(key).getFirst();
+    return namespace.piecesOf(key).getFirst();
   }
 
   void delete(String key) {

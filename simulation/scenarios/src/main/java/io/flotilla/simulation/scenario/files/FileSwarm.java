@@ -1,10 +1,10 @@
 package io.flotilla.simulation.scenario.files;
 
-import io.flotilla.files.table.Condition;
-import io.flotilla.files.table.Listing;
-import io.flotilla.files.table.Piece;
-import io.flotilla.files.table.Stamp;
-import io.flotilla.files.table.TableCommand;
+import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.Piece;
+import io.flotilla.files.namespace.Stamp;
+import io.flotilla.files.namespace.TableCommand;
 import io.flotilla.simulation.Faults;
 import io.flotilla.simulation.world.LinkConditions;
 import io.flotilla.simulation.world.Network;

@@ -1,9 +1,9 @@
 package io.flotilla.simulation.scenario.files;
 
-import io.flotilla.files.node.TableClient;
-import io.flotilla.files.table.Condition;
-import io.flotilla.files.table.ObjectName;
-import io.flotilla.files.table.Refusal;
+import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.ObjectName;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
@@ -19,7 +19,7 @@ final class FolderScenarios {
 
   /** One snapshot is undone halfway. Another outlives its source, which is first renamed and then deleted. */
   static void renameAndSnapshot(World world) {
-    FileStory story = filledStory(world, Stage.SINGLE_TABLE);
+    FileStory story = filledStory(world, Stage.SINGLE_REPLICA);
     String tooLong = "t".repeat(ObjectName.MAX_KEY_BYTES - "longest".length()) + "/";
     story.expectRefusal(story.begin(story.anyNode(), new StampedCall.Snapshot("a/", tooLong, story.newStamp(0))), Refusal.KEY_TOO_LONG);
     story.call(story.anyNode(), new StampedCall.Snapshot(story.variant(2) == 0 ? "a/" : "", "copy/", story.newStamp(0)));
@@ -43,7 +43,7 @@ final class FolderScenarios {
     story.begin(story.anyNode(), snapshot);
     story.expect(story.history::isCopying, "the snapshot does not begin");
     world.advance(Duration.ofMillis(world.random().nextInt(300)));
-    Node leader = world.node(story.cluster.leader(TableClient.GROUP).orElseThrow());
+    Node leader = world.node(story.cluster.leader(NamespaceClient.GROUP).orElseThrow());
     List<Node> victims = List.of(List.<Node>of(), List.of(leader), story.running()).get(story.variant(3));
     victims.forEach(Node::crash);
     victims.forEach(Node::start);

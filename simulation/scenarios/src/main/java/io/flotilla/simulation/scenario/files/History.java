@@ -1,8 +1,8 @@
 package io.flotilla.simulation.scenario.files;
 
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.TableCommand;
-import io.flotilla.files.table.TableReply;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.TableReply;
 import io.flotilla.simulation.world.World;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -22,13 +22,13 @@ final class History {
   private static final String WHOLE_FOLDERS = "Whole folders";
 
   private final World world;
-  private final LatestTable table;
+  private final LatestNamespace namespace;
   private final Model model = new Model();
   private final List<Entry> entries = new ArrayList<>();
 
-  History(World world, LatestTable table) {
+  History(World world, LatestNamespace namespace) {
     this.world = world;
-    this.table = table;
+    this.namespace = namespace;
   }
 
   SortedMap<String, Body> model() {
@@ -57,7 +57,7 @@ final class History {
         .filter(entry -> entry.call instanceof Call.Change change && change.isSentAs(command, entry.tag)).findFirst();
     sender.ifPresent(entry -> entry.apply(reply));
     boolean isAboutFolders = isCopying() || command instanceof TableCommand.Repeatable;
-    boolean hasChanged = model.maybeEndSnapshot(table) || sender.isPresent();
+    boolean hasChanged = model.maybeEndSnapshot(namespace) || sender.isPresent();
     if (command instanceof TableCommand.Append) {
       compareListings(RECORDS_LAND_ONCE);
     } else if (isAboutFolders) {
@@ -71,10 +71,10 @@ final class History {
 
   /** A client could get this listing, even if none asks at this moment. */
   private void compareListings(String law) {
-    List<?> listed = table.objects().stream().map(object -> List.of(object.key(), object.sizeBytes(), object.etag())).toList();
+    List<?> listed = namespace.objects().stream().map(object -> List.of(object.key(), object.sizeBytes(), object.etag())).toList();
     List<?> expected = model().entrySet().stream()
         .map(object -> List.of(object.getKey(), object.getValue().sizeBytes(), object.getValue().etag())).toList();
-    world.check(listed.equals(expected), law, "the table lists %s instead of %s", listed, expected);
+    world.check(listed.equals(expected), law, "the namespace lists %s instead of %s", listed, expected);
   }
 
   /** One call, or one attempt of a {@link StampedCall}. */

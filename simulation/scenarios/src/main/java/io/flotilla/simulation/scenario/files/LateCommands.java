@@ -4,10 +4,10 @@ import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.machines.SessionMachine;
-import io.flotilla.files.node.TableClient;
-import io.flotilla.files.table.Proposal;
-import io.flotilla.files.table.TableCommand;
-import io.flotilla.files.table.TableMachine;
+import io.flotilla.files.namespace.NamespaceMachine;
+import io.flotilla.files.namespace.Proposal;
+import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.simulation.cluster.ObservedMachine;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,7 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** Holds commands of the table back, as a network may. They can still arrive after their sender has crashed. */
+/** Holds commands of the namespace back, as a network may. They can still arrive after their sender has crashed. */
 final class LateCommands {
   private record Held(TableCommand command, GroupRequest request, CompletableFuture<GroupReply> reply) {}
 
@@ -75,7 +75,7 @@ final class LateCommands {
   /** Only the sessions know the format around a command, so empty ones unwrap it. */
   private static TableCommand commandOf(GroupRequest request) {
     List<TableCommand> seen = new ArrayList<>();
-    new SessionMachine(TableClient.KIND, new ObservedMachine(new TableMachine()) {
+    new SessionMachine(NamespaceClient.KIND, new ObservedMachine(new NamespaceMachine()) {
       @Override
       public byte[] apply(long index, long timeMillis, byte[] command) {
         seen.add(Proposal.CODEC.decodeTrusted(command).command());

@@ -1,7 +1,7 @@
 package io.flotilla.simulation.scenario.files;
 
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.TableReply;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.TableReply;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -33,7 +33,7 @@ final class Model {
     return Answer.of(() -> call.applyTo(new TreeMap<>(objects)));
   }
 
-  /** Returns the answer that the client must get. The table's reply decides only what depends on timing. */
+  /** Returns the answer that the client must get. The namespace's reply decides only what depends on timing. */
   Answer apply(Call call, TableReply reply) {
     return call instanceof StampedCall stamped ? applyOnce(stamped, reply) : applyFirst(call, reply);
   }
@@ -60,9 +60,9 @@ final class Model {
         ? new Answer.Refused(refusal) : Answer.of(() -> call.applyTo(objects));
   }
 
-  /** A snapshot takes effect at once, with the command after which the table no longer works on it. */
-  boolean maybeEndSnapshot(LatestTable table) {
-    Optional<Copying> ended = copying.filter(current -> !table.isCopying(current.id));
+  /** A snapshot takes effect at once, with the command after which the namespace no longer works on it. */
+  boolean maybeEndSnapshot(LatestNamespace namespace) {
+    Optional<Copying> ended = copying.filter(current -> !namespace.isCopying(current.id));
     ended.ifPresent(current -> {
       copying = Optional.empty();
       var _ = Answer.of(() -> current.snapshot.applyTo(objects));

@@ -1,7 +1,7 @@
 package io.flotilla.simulation.scenario.files;
 
+import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.platform.ChunkDisk;
-import io.flotilla.files.table.Piece;
 import io.flotilla.simulation.world.Node;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -174,7 +174,7 @@ final class SimulatedDisk implements ChunkDisk {
     }
   }
 
-  /** One call in four may take much longer than a command of the table. */
+  /** One call in four may take much longer than a command of the namespace. */
   private void takeTime() {
     new SimulatedThreads(node).sleep(Duration.ofNanos(random.nextLong(1, random.nextInt(4) == 0 ? 30_000_000 : 2_000_000)));
   }

@@ -3,7 +3,7 @@ package io.flotilla.simulation.scenario.files;
 import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.files.chunk.Blocks;
-import io.flotilla.files.table.Piece;
+import io.flotilla.files.namespace.Piece;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

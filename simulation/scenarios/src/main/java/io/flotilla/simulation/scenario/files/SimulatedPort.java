@@ -1,8 +1,8 @@
 package io.flotilla.simulation.scenario.files;
 
+import io.flotilla.files.namespace.ChunkPort;
 import io.flotilla.files.platform.ChunkNetwork;
 import io.flotilla.files.platform.Link;
-import io.flotilla.files.table.ChunkPort;
 import io.flotilla.simulation.world.Network;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -21,8 +21,8 @@ record Stage(int replicas, int nodes, int spares, List<String> zones, String con
   static final Stage REPLICATED =
       new Stage(3, 3, 0, List.of(""), COMMON).withConfig("flotilla.files { hold-time = 3 s, upload-lifetime = 1 s }");
 
-  /** Only n1 has the table. Raft's messages are most of the cost of a run, and scenarios about chunks do not need them. */
-  static final Stage SINGLE_TABLE = new Stage(1, 3, 0, List.of(""), COMMON)
+  /** Only n1 has the namespace. Raft's messages are most of the cost of a run, and scenarios about chunks do not need them. */
+  static final Stage SINGLE_REPLICA = new Stage(1, 3, 0, List.of(""), COMMON)
       .withConfig("flotilla.files.hold-time = 1 s, flotilla.cluster { replication-factor = 1, balance = off }")
       .withConfig("flotilla.raft { heartbeat-interval = 100 ms, election-timeout-min = 200 ms, election-timeout-max = 250 ms }");
 

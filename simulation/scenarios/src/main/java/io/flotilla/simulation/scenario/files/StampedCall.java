@@ -1,12 +1,12 @@
 package io.flotilla.simulation.scenario.files;
 
-import io.flotilla.files.table.Condition;
-import io.flotilla.files.table.FolderName;
-import io.flotilla.files.table.ObjectName;
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.Stamp;
-import io.flotilla.files.table.TableCommand;
-import io.flotilla.files.table.TableReply;
+import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.FolderName;
+import io.flotilla.files.namespace.ObjectName;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.Stamp;
+import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.TableReply;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;

@@ -3,11 +3,11 @@ package io.flotilla.simulation.scenario.files;
 import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.files.chunk.Blocks;
-import io.flotilla.files.table.Chunk;
-import io.flotilla.files.table.Condition;
-import io.flotilla.files.table.Piece;
-import io.flotilla.files.table.Refusal;
-import io.flotilla.files.table.TableCommand;
+import io.flotilla.files.namespace.Chunk;
+import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.Piece;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.TableCommand;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
@@ -54,7 +54,7 @@ final class WriteScenarios {
       case PAUSE -> victim.pause();
       case RESET -> story.resetLinks(victim);
       case FAILING_DISK -> story.disk(victim).become(SimulatedDisk.State.FAILING);
-      case CUT_LINK -> { // It must end by itself, because it may separate the writer from the table's leader.
+      case CUT_LINK -> { // It must end by itself, because it may separate the writer from the namespace's leader.
         story.world.network().cut(victim, neighbour);
         story.world.after(Duration.ofMillis(800), story.world.network()::heal);
       }
@@ -65,9 +65,9 @@ final class WriteScenarios {
     };
   }
 
-  /** One late {@code Put} finds its chunk sealed. The chunk of the other has even left the table. */
+  /** One late {@code Put} finds its chunk sealed. The chunk of the other has even left the namespace. */
   static void putAfterSeal(World world) {
-    FileStory story = new FileStory(world, Stage.SINGLE_TABLE);
+    FileStory story = new FileStory(world, Stage.SINGLE_REPLICA);
     Node writer = world.node("n1");
     Piece earlier = story.put(writer, "earlier", 100);
     story.late.hold(TableCommand.Put.class);
@@ -84,7 +84,7 @@ final class WriteScenarios {
 
   /** A run reaches the tail only after the tail's rounds have seen the chunk sealed. They must still reclaim its space. */
   static void bytesAfterSeal(World world) {
-    FileStory story = new FileStory(world, Stage.SINGLE_TABLE);
+    FileStory story = new FileStory(world, Stage.SINGLE_REPLICA);
     Node writer = world.node("n1");
     Piece kept = story.put(writer, "kept", 100);
     List<Node> chain = story.laws.chunkOf(kept).chain().stream().map(world::node).toList();
@@ -101,7 +101,7 @@ final class WriteScenarios {
 
   /** A read outlasts its object, the hold of the deletion, and the compaction of its chunk. A copy outlasts its source. */
   static void slowRead(World world) {
-    FileStory story = new FileStory(world, Stage.SINGLE_TABLE);
+    FileStory story = new FileStory(world, Stage.SINGLE_REPLICA);
     Node writer = story.anyNode();
     story.put(writer, "read", 100);
     story.put(writer, "source", 100);

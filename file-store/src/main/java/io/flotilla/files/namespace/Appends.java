@@ -1,0 +1,47 @@
+package io.flotilla.files.namespace;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** Record append. A record's bytes are written like those of any object, so concurrent records land whole, and without padding. */
+record Appends(Names names, Chunks chunks, Buckets buckets) {
+
+  TableReply append(TableCommand.Append append, Moment now) {
+    long folder = buckets.folderToChange(append.name().bucket());
+    buckets.check(append.name(), append.condition());
+    StoredObject before = names.find(folder, append.name().key()).orElseGet(
+        () -> new StoredObject(new ObjectInfo(now.index(), 0, now.wallMillis(), "", Optional.empty(), append.headers()), List.of(), 0));
+    long offset = before.info().sizeBytes();
+    if (append.offset().orElse(offset) != offset) {
+      throw Refusal.WRONG_OFFSET.because("%s has %s bytes, not %s", append.name(), offset, append.offset().get());
+    }
+    StoredObject after = extended(before, append.content(), now);
+    checkLimits(append, after);
+    chunks.name(append.content().pieces(), now);
+    names.put(folder, append.name().key(), after);
+    return new TableReply.Appended(offset, after.info().sizeBytes(), after.info().etag());
+  }
+
+  /** The version stays, because no earlier byte changes. */
+  private static StoredObject extended(StoredObject before, Content record, Moment now) {
+    ObjectInfo info = before.info();
+    int appends = before.appends() + 1;
+    String hash = UUID.nameUUIDFromBytes(KeyBytes.of(info.etag() + record.etag())).toString().replace("-", "");
+    return new StoredObject(
+        new ObjectInfo(info.version(), info.sizeBytes() + record.sizeBytes(), now.wallMillis(), hash + "-" + appends, Optional.empty(), info.headers()),
+        Stream.concat(before.pieces().stream(), record.pieces().stream()).toList(), appends);
+  }
+
+  private static void checkLimits(TableCommand.Append append, StoredObject after) {
+    TableCommand.AppendLimits limits = append.limits();
+    if (after.appends() > limits.maxAppends() || after.pieces().size() > limits.maxPieces()) {
+      throw Refusal.TOO_MANY_APPENDS.because("%s is full: an object takes at most %s appends and %s pieces; continue with another object",
+          append.name(), limits.maxAppends(), limits.maxPieces());
+    }
+    if (after.info().sizeBytes() > limits.maxObjectBytes()) {
+      throw Refusal.TOO_LARGE.because("%s would have more than %s bytes", append.name(), limits.maxObjectBytes());
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.flotilla.files.namespace;
+
+import io.flotilla.codec.Level;
+import io.flotilla.codec.MalformedException;
+import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.raft.machine.CodecCheck;
+import io.flotilla.raft.machine.CommandCheck;
+import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.raft.machine.UnknownEntryException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The state machine of the group {@code files_1}, without its sessions. */
+public final class NamespaceMachine implements StateMachine {
+  /** The parts of an aborted upload have no readers, so they need no hold. */
+  private static final byte[] EXPIRE = Proposal.CODEC.encode(new Proposal(0, 0, new TableCommand.Expire()));
+
+  private Namespace namespace = new Namespace();
+  private int level = Level.FIRST;
+
+  @Override
+  public byte[] apply(long index, long timeMillis, byte[] bytes) {
+    try {
+      Proposal proposal = Proposal.CODEC.decode(bytes, level);
+      return replyOf(() -> namespace.apply(proposal.command(), Moment.of(index, timeMillis, proposal)));
+    } catch (MalformedException malformed) {
+      UnknownEntryException.throwUnlessUnchecked(index, level, malformed.getMessage());
+      return refusalOf(malformed);
+    }
+  }
+
+  @Override
+  public Optional<byte[]> query(byte[] bytes) {
+    try {
+      TableQuery query = TableQuery.CODEC.decode(bytes);
+      return Optional.of(replyOf(() -> namespace.answer(query)));
+    } catch (MalformedException malformed) {
+      return Optional.of(refusalOf(malformed));
+    }
+  }
+
+  private static byte[] replyOf(Supplier<TableReply> step) {
+    try {
+      return TableReply.CODEC.encode(step.get());
+    } catch (StoreException refused) {
+      return TableReply.CODEC.encode(new TableReply.Refused(refused.refusal(), refused.getMessage()));
+    }
+  }
+
+  private static byte[] refusalOf(MalformedException malformed) {
+    return TableReply.CODEC.encode(
+        new TableReply.Refused(Refusal.UNAVAILABLE, "the namespace cannot read the request: " + malformed.getMessage()));
+  }
+
+  @Override
+  public Optional<Alarm> alarm() {
+    long timeMillis = namespace.nextDeadlineMillis();
+    return timeMillis == Long.MAX_VALUE ? Optional.empty() : Optional.of(new Alarm(timeMillis, EXPIRE));
+  }
+
+  @Override
+  public SnapshotContent snapshot() {
+    return TableSnapshot.contentOf(namespace);
+  }
+
+  @Override
+  public void restore(InputStream content) throws IOException {
+    namespace = new Namespace();
+    TableSnapshot.read(content, namespace);
+  }
+
+  @Override
+  public long sizeBytes() {
+    return namespace.sizeBytes();
+  }
+
+  @Override
+  public void useLevel(int next) {
+    level = next;
+  }
+
+  @Override
+  public CommandCheck commandCheck() {
+    return new CodecCheck(Proposal.CODEC, level, NamespaceMachine::refusalOf);
+  }
+}

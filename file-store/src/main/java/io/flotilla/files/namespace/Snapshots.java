@@ -1,0 +1,149 @@
+package io.flotilla.files.namespace;
+
+import io.flotilla.files.namespace.Rows.Row;
+import io.flotilla.files.namespace.TableCommand.BeginSnapshot;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * Copies of a folder at one moment, which share all pieces. One command must not stall the group, so each alarm copies some names
+ * into a hidden folder, which is linked at the end. Meanwhile both buckets refuse changes. A copy that does not fit is undone.
+ */
+final class Snapshots {
+  private static final int ROW_BYTES = 2_000;
+  /** A deadline that has always passed. */
+  private static final long AT_ONCE = -1;
+
+  /**
+   * A snapshot in progress. Its id is the index of the entry that began it.
+   *
+   * @param next the lowest key that is not copied yet, below the source
+   * @param failure present while the copy is undone
+   */
+  record Running(long id, BeginSnapshot request, long sourceFolder, Names.Folder hidden, byte[] next, long objects,
+      Optional<TableReply.Refused> failure) {
+
+    Running after(byte[] key) {
+      return new Running(id, request, sourceFolder, hidden.withKeyOf(key.length), KeyBytes.after(key), objects + 1, failure);
+    }
+
+    Running failed(Refusal refusal, String reason) {
+      return new Running(id, request, sourceFolder, hidden, next, objects,
+          Optional.of(new TableReply.Refused(refusal, "%s was not created: %s".formatted(request.target(), reason))));
+    }
+  }
+
+  /** Kept for the node that waits for it. */
+  record Outcome(long objects, Optional<TableReply.Refused> failure, long endMillis) {}
+
+  final Rows<Running> running = new Rows<>(_ -> ROW_BYTES, _ -> AT_ONCE);
+  final Rows<Outcome> outcomes = new Rows<>(_ -> ROW_BYTES, Outcome::endMillis);
+  private final Names names;
+  private final Chunks chunks;
+  private final Buckets buckets;
+  private final LongSupplier namespaceBytes;
+
+  Snapshots(Names names, Chunks chunks, Buckets buckets, LongSupplier namespaceBytes) {
+    this.names = names;
+    this.chunks = chunks;
+    this.buckets = buckets;
+    this.namespaceBytes = namespaceBytes;
+  }
+
+  TableReply begin(BeginSnapshot request, Moment now) {
+    FolderName source = request.source();
+    long top = buckets.folderToChange(source.bucket());
+    if (!source.isValid() || !request.target().isFolder()) {
+      throw Refusal.INVALID_TARGET.because("%s and %s: both must end with a slash", source, request.target());
+    }
+    buckets.checkNewFolder(request.target());
+    long folder = (source.prefix().isEmpty() ? Optional.of(top) : names.folder(top, source.prefix()).map(Names.Folder::id))
+        .filter(id -> !names.isEmpty(id)).orElseThrow(() -> Refusal.NO_SUCH_KEY.because("%s has no objects", source));
+    copy(new Running(now.index(), request, folder, new Names.Folder(names.newFolderId(), 0), KeyBytes.NONE, 0, Optional.empty()), now);
+    return new TableReply.SnapshotState(now.index(), Optional.empty());
+  }
+
+  /** Continues the oldest snapshot. */
+  void onAlarm(Moment now) {
+    running.first(KeyBytes.NONE, KeyBytes.NONE).map(Row::value).ifPresent(snapshot -> {
+      if (snapshot.failure.isPresent()) {
+        undo(snapshot, now);
+      } else {
+        copy(snapshot, now);
+      }
+    });
+    outcomes.due(now.timeMillis()).forEach(row -> outcomes.remove(row.key()));
+  }
+
+  private void copy(Running start, Moment now) {
+    Running snapshot = start;
+    Optional<Row<StoredObject>> next = names.ceiling(start.sourceFolder, start.next);
+    for (int work = 0; work < start.request.limits().namesPerStep() && next.isPresent(); ) {
+      StoredObject object = next.get().value();
+      chunks.name(object.pieces(), now);
+      names.put(snapshot.hidden.id(), KeyBytes.text(next.get().key()), object);
+      work += workOf(object);
+      snapshot = snapshot.after(next.get().key());
+      next = names.ceiling(snapshot.sourceFolder, snapshot.next);
+    }
+    snapshot = checked(snapshot);
+    if (next.isPresent() || snapshot.failure.isPresent()) {
+      keep(snapshot);
+    } else {
+      ObjectName target = snapshot.request.target();
+      names.link(buckets.folderOf(target.bucket()), target.key(), snapshot.hidden);
+      end(snapshot, now);
+    }
+  }
+
+  /** Each piece costs as much as a name. */
+  private static int workOf(StoredObject object) {
+    return Math.max(1, object.pieces().size());
+  }
+
+  private Running checked(Running snapshot) {
+    if (KeyBytes.of(snapshot.request.target().key()).length + snapshot.hidden.longestKeyBytes() > ObjectName.MAX_KEY_BYTES) {
+      return snapshot.failed(Refusal.KEY_TOO_LONG, "a key would have more than %s bytes".formatted(ObjectName.MAX_KEY_BYTES));
+    }
+    return namespaceBytes.getAsLong() <= snapshot.request.limits().maxTableBytes() ? snapshot
+        : snapshot.failed(Refusal.FULL, "its names do not fit into flotilla.raft.max-state-size");
+  }
+
+  private void undo(Running snapshot, Moment now) {
+    long hidden = snapshot.hidden.id();
+    for (int work = 0; work < snapshot.request.limits().namesPerStep() && !names.isEmpty(hidden); ) {
+      Row<StoredObject> first = names.ceiling(hidden, KeyBytes.NONE).orElseThrow();
+      names.remove(hidden, KeyBytes.text(first.key()));
+      chunks.unname(first.value().pieces(), now);
+      work += workOf(first.value());
+    }
+    if (names.isEmpty(hidden)) {
+      end(snapshot, now);
+    }
+  }
+
+  void keep(Running snapshot) {
+    running.put(KeyBytes.of(snapshot.id), snapshot);
+    buckets.frozen.addAll(bucketsOf(snapshot));
+  }
+
+  private void end(Running snapshot, Moment now) {
+    running.remove(KeyBytes.of(snapshot.id));
+    buckets.frozen.removeAll(bucketsOf(snapshot));
+    long endMillis = now.timeMillis() + snapshot.request.limits().outcomeKeptFor().toMillis();
+    outcomes.put(KeyBytes.of(snapshot.id), new Outcome(snapshot.objects, snapshot.failure, endMillis));
+  }
+
+  private static List<String> bucketsOf(Running snapshot) {
+    return List.of(snapshot.request.source().bucket(), snapshot.request.target().bucket());
+  }
+
+  TableReply state(long id) {
+    if (running.get(KeyBytes.of(id)).isPresent()) {
+      return new TableReply.SnapshotState(id, Optional.empty());
+    }
+    Outcome outcome = outcomes.get(KeyBytes.of(id)).orElseThrow(() -> Refusal.OUTCOME_UNKNOWN.because("the snapshot ended too long ago"));
+    return outcome.failure.isPresent() ? outcome.failure.get() : new TableReply.SnapshotState(id, Optional.of(outcome.objects));
+  }
+}

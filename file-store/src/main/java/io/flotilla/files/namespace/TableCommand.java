@@ -1,0 +1,90 @@
+package io.flotilla.files.namespace;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.UUID;
+
+/** The changes of the namespace. Sessions around the namespace apply each only once, but it may arrive late. */
+public sealed interface TableCommand {
+
+  /** A full namespace still takes these commands, because they free space or keep the stored bytes safe. */
+  sealed interface Reclaiming extends TableCommand {}
+
+  /** Records a node's chunk port. The first one also gives the namespace its id. */
+  record Announce(Announcement node, UUID tableIdIfFirst) implements Reclaiming {}
+
+  /** Creates an open chunk, with an id that is never used again. */
+  record Open(long seed, List<String> chain) implements TableCommand {}
+
+  /** Keeps these chunks open and these pieces live. It skips those that have ended. */
+  record Hold(List<Long> chunks, List<Piece> pieces) implements Reclaiming {}
+
+  /** Always raises the epoch, so that no earlier {@link Join} can succeed afterwards. */
+  record Seal(long chunk) implements Reclaiming {}
+
+  /** Only in this epoch: adds the node. If the chain then has more than {@code chainSize} members, {@code replaced} leaves it. */
+  record Join(long chunk, long epoch, String node, Optional<String> replaced, int chainSize) implements Reclaiming {}
+
+  /** The alarm. It ends holds, seals chunks that are no longer held, aborts old uploads, and continues a snapshot. */
+  record Expire() implements Reclaiming {}
+
+  record CreateBucket(String bucket, int maxBuckets) implements TableCommand {
+    public CreateBucket {
+      ObjectName.checkBucket(bucket);
+    }
+  }
+
+  /** Also aborts the bucket's uploads. */
+  record DeleteBucket(String bucket) implements Reclaiming {}
+
+  record Put(ObjectName name, Content content, SortedMap<String, String> headers, Condition condition) implements TableCommand {}
+
+  /** The target shares the pieces of the source, which must still have this version and ETag. */
+  record Copy(ObjectName source, long sourceVersion, String sourceEtag, ObjectName target, SortedMap<String, String> headers,
+      Condition condition) implements TableCommand {}
+
+  record Delete(List<Deletion> deletions) implements Reclaiming {}
+
+  record Deletion(ObjectName name, Condition condition) {}
+
+  record CreateUpload(ObjectName name, SortedMap<String, String> headers, Duration lifetime) implements TableCommand {}
+
+  record PutPart(ObjectName name, long uploadId, int number, Content content) implements TableCommand {}
+
+  /** {@code etag} is computed from those of the parts, so it also identifies a repetition. */
+  record CompleteUpload(ObjectName name, long uploadId, List<PartTag> parts, String etag, Condition condition, UploadLimits limits)
+      implements TableCommand {}
+
+  record PartTag(int number, String etag) {}
+
+  /** {@code repeatableFor} is how long a repeated completion succeeds. */
+  record UploadLimits(long minPartBytes, long maxObjectBytes, int maxPieces, Duration repeatableFor) {}
+
+  record AbortUpload(ObjectName name, long uploadId) implements Reclaiming {}
+
+  /** With a stamp, the command succeeds at most once, even if its client repeats it through another node. */
+  sealed interface Repeatable extends TableCommand {
+    Optional<Stamp> stamp();
+  }
+
+  /** Creates the object with these headers if needed. With an {@code offset}, the object must have exactly that size. */
+  record Append(ObjectName name, Content content, SortedMap<String, String> headers, Condition condition, Optional<Long> offset,
+      AppendLimits limits, Optional<Stamp> stamp) implements Repeatable {}
+
+  record AppendLimits(int maxAppends, long maxObjectBytes, int maxPieces) {}
+
+  /** Moves a whole folder if both keys end with a slash. The conditions are about the objects with exactly these keys. */
+  record Rename(ObjectName source, Condition ofSource, ObjectName target, Condition ofTarget, Optional<Stamp> stamp)
+      implements Repeatable {}
+
+  /** The target is a folder that does not exist yet. It may lie within the source. */
+  record BeginSnapshot(FolderName source, ObjectName target, SnapshotLimits limits, Optional<Stamp> stamp) implements Repeatable {}
+
+  record SnapshotLimits(int namesPerStep, long maxTableBytes, Duration outcomeKeptFor) {
+    public SnapshotLimits {
+      namesPerStep = Math.max(1, namesPerStep);
+    }
+  }
+}

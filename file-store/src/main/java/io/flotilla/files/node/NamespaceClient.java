@@ -1,0 +1,128 @@
+package io.flotilla.files.node;
+
+import io.flotilla.cluster.machines.MachineClient;
+import io.flotilla.cluster.machines.MachineClient.Result;
+import io.flotilla.cluster.registry.GroupKinds;
+import io.flotilla.files.namespace.Chunk;
+import io.flotilla.files.namespace.Piece;
+import io.flotilla.files.namespace.Proposal;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.StoreException;
+import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.TableQuery;
+import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.platform.FilePlatform;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Blocking calls of the namespace. Each is linearizable, and throws a {@link StoreException} unless it succeeds. Thread-safe. */
+public final class NamespaceClient {
+  public static final String KIND = "files";
+  public static final String GROUP = GroupKinds.firstGroupOf(KIND);
+
+  private static final Duration SNAPSHOT_PAUSE = Duration.ofMillis(100);
+
+  private final MachineClient machine;
+  private final FilePlatform platform;
+  private final FileSettings settings;
+
+  NamespaceClient(MachineClient machine, FilePlatform platform, FileSettings settings) {
+    this.machine = machine;
+    this.platform = platform;
+    this.settings = settings;
+  }
+
+  /** Repeats the command while a snapshot keeps its bucket from changing. */
+  public <R extends TableReply> R execute(TableCommand command, Class<R> replyType) {
+    long startNanos = platform.threads().nanos();
+    while (true) {
+      try {
+        return executeOnce(command, replyType);
+      } catch (StoreException failure) {
+        if (failure.refusal() != Refusal.FROZEN || platform.threads().hasPassed(settings.requestTimeout(), startNanos)) {
+          throw failure;
+        }
+        platform.threads().sleep(SNAPSHOT_PAUSE);
+      }
+    }
+  }
+
+  /** Returns the number of objects. The namespace completes a snapshot by itself, so a failure of this wait leaves the outcome unknown. */
+  public long awaitSnapshot(long id) {
+    try {
+      while (true) {
+        byte[] query = TableQuery.CODEC.encode(new TableQuery.GetSnapshot(id));
+        CompletionStage<Result> result = machine.queryNow(query, settings.requestTimeout())
+            .thenApply(answer -> answer instanceof Result.NotApplied(var detail, _) ? new Result.Unknown(detail) : answer);
+        if (await(result, Refusal.OUTCOME_UNKNOWN) instanceof TableReply.SnapshotState(_, var objects) && objects.isPresent()) {
+          return objects.get();
+        }
+        platform.threads().sleep(SNAPSHOT_PAUSE);
+      }
+    } catch (CancellationException _) {
+      throw Refusal.OUTCOME_UNKNOWN.because("the node is stopping");
+    }
+  }
+
+  private <R extends TableReply> R executeOnce(TableCommand command, Class<R> replyType) {
+    byte[] bytes = Proposal.CODEC.encode(new Proposal(settings.holdTime().toMillis(), platform.wallClock().millis(), command));
+    CompletionStage<Result> result = command instanceof TableCommand.Reclaiming
+        ? machine.proposeReclaiming(bytes, settings.requestTimeout()) : machine.propose(bytes, settings.requestTimeout());
+    return replyType.cast(await(result, Refusal.OUTCOME_UNKNOWN));
+  }
+
+  public <R extends TableReply> R ask(TableQuery query, Class<R> replyType) {
+    return replyType.cast(await(machine.queryNow(TableQuery.CODEC.encode(query), settings.requestTimeout()), Refusal.UNAVAILABLE));
+  }
+
+  private TableReply await(CompletionStage<Result> stage, Refusal ifUnknown) {
+    CompletableFuture<Result> result = stage.toCompletableFuture();
+    try {
+      if (!platform.threads().await(result, settings.requestTimeout().multipliedBy(2))) {
+        throw ifUnknown.because("%s did not reply in time", GROUP);
+      }
+    } catch (CancellationException _) {
+      throw ifUnknown.because("the node is stopping");
+    }
+    return switch (result.join()) {
+      case Result.Replied(var bytes)        -> accepted(TableReply.CODEC.decodeTrusted(bytes));
+      case Result.NotApplied refused        -> throw new StoreException(refused.isFull() ? Refusal.FULL : Refusal.UNAVAILABLE, refused.detail());
+      case Result.TooLarge(var detail)      -> throw new StoreException(Refusal.TOO_LARGE, detail);
+      case Result.Unknown(var detail)       -> throw new StoreException(ifUnknown, detail);
+      case Result.Thrown(var detail)        -> throw new IllegalStateException(detail);
+      case Result.ReplyTooLarge(var detail) -> throw new IllegalStateException(detail);
+    };
+  }
+
+  private static TableReply accepted(TableReply reply) {
+    if (reply instanceof TableReply.Refused(var refusal, var message)) {
+      throw new StoreException(refusal, message);
+    }
+    return reply;
+  }
+
+  public Optional<Chunk> chunk(long id) {
+    return ask(new TableQuery.GetChunk(id), TableReply.ChunkState.class).chunk();
+  }
+
+  /** Returns the chunk after the command, unless it has left the namespace. */
+  public Optional<Chunk> seal(long id) {
+    return execute(new TableCommand.Seal(id), TableReply.ChunkState.class).chunk();
+  }
+
+  /** For a sealed chunk, the result has at least the pieces that are live when the call returns. */
+  public List<Piece> livePieces(long chunk) {
+    List<Piece> pieces = new ArrayList<>();
+    TableReply.PiecePage page;
+    do {
+      page = ask(new TableQuery.ListPieces(chunk, pieces.isEmpty() ? 0 : pieces.getLast().offset() + 1), TableReply.PiecePage.class);
+      pieces.addAll(page.pieces());
+    } while (page.hasMore());
+    return pieces;
+  }
+}

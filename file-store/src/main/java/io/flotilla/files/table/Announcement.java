@@ -1,9 +1,0 @@
-package io.flotilla.files.table;
-
-/** What a node says about itself. {@code capacityBytes} is the size of its disk. */
-public record Announcement(ChunkPort port, long capacityBytes, boolean isFull) {
-
-  public String node() {
-    return port.node();
-  }
-}

@@ -1,9 +1,0 @@
-package io.flotilla.files.table;
-
-import io.flotilla.codec.RecordCodec;
-import java.util.List;
-
-/** An object in the tree of names. */
-public record StoredObject(ObjectInfo info, List<Piece> pieces, int appends) {
-  static final RecordCodec<StoredObject> CODEC = RecordCodec.of(StoredObject.class);
-}

@@ -1,0 +1,131 @@
+package io.flotilla.files.namespace;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.flotilla.raft.machine.StateMachine;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Applies commands to a namespace as its group would. Holds last a minute. */
+final class NamespaceDriver {
+  static final List<String> CHAIN = List.of("n1", "n2", "n3");
+  static final Duration AFTER_HOLD = Duration.ofSeconds(61);
+
+  private NamespaceMachine machine = new NamespaceMachine();
+  private long index;
+  private long timeMillis;
+
+  NamespaceDriver() {
+    execute(new TableCommand.CreateBucket("b", 10));
+  }
+
+  static ObjectName name(String key) {
+    return new ObjectName("b", key);
+  }
+
+  static Content content(String etag, Piece... pieces) {
+    return new Content(List.of(pieces), etag, Optional.empty());
+  }
+
+  static Optional<Refusal> refusalIn(TableReply reply) {
+    return reply instanceof TableReply.Refused refused ? Optional.of(refused.refusal()) : Optional.empty();
+  }
+
+  TableReply execute(TableCommand command) {
+    return TableReply.CODEC.decodeTrusted(machine.apply(++index, timeMillis, Proposal.CODEC.encode(new Proposal(60_000, 7, command))));
+  }
+
+  /** Also checks that the refused command has changed nothing. */
+  void expectRefusal(Refusal refusal, TableCommand command) {
+    byte[] before = snapshot();
+    assertThat(refusalIn(execute(command))).contains(refusal);
+    assertThat(snapshot()).isEqualTo(before);
+  }
+
+  TableReply ask(TableQuery query) {
+    byte[] reply = machine.query(TableQuery.CODEC.encode(query)).orElseThrow();
+    assertThat(reply.length).as("the size of a reply").isLessThan(1 << 20);
+    return TableReply.CODEC.decodeTrusted(reply);
+  }
+
+  long open() {
+    return ((TableReply.ChunkState) execute(new TableCommand.Open(1, CHAIN))).chunk().orElseThrow().id();
+  }
+
+  Optional<Chunk> chunk(long id) {
+    return ((TableReply.ChunkState) ask(new TableQuery.GetChunk(id))).chunk();
+  }
+
+  static TableCommand putOf(String key, Condition condition, Piece... pieces) {
+    return new TableCommand.Put(name(key), content("tag", pieces), new TreeMap<>(), condition);
+  }
+
+  ObjectInfo put(String key, Piece... pieces) {
+    return ((TableReply.Written) execute(putOf(key, Condition.NONE, pieces))).info();
+  }
+
+  void delete(String key) {
+    execute(new TableCommand.Delete(List.of(new TableCommand.Deletion(name(key), Condition.NONE))));
+  }
+
+  /** Keys and common prefixes of all pages. */
+  List<String> listAll(Listing first) {
+    List<String> all = new ArrayList<>();
+    for (Optional<Listing> listing = Optional.of(first); listing.isPresent(); ) {
+      TableReply.ObjectPage page = (TableReply.ObjectPage) ask(new TableQuery.ListObjects(listing.get()));
+      List<String> keys = page.objects().stream().map(TableReply.ListedObject::key).toList();
+      assertThat(keys).isSortedAccordingTo(NamespaceDriver::compareBytes);
+      assertThat(keys.size() + page.commonPrefixes().size()).isLessThanOrEqualTo(first.maxItems());
+      Stream.concat(keys.stream(), page.commonPrefixes().stream()).sorted(NamespaceDriver::compareBytes).forEach(all::add);
+      listing = page.next().map(first::continuedAfter);
+    }
+    return all;
+  }
+
+  static int compareBytes(String one, String other) {
+    return Arrays.compareUnsigned(KeyBytes.of(one), KeyBytes.of(other));
+  }
+
+  /** Lets time pass in a namespace that is first restored from its snapshot, and applies the alarms. */
+  void pass(Duration time) {
+    restart();
+    timeMillis += time.toMillis();
+    while (applyAlarm()) {
+      // One alarm does a limited amount of work.
+    }
+  }
+
+  /** Returns whether one was due. */
+  boolean applyAlarm() {
+    Optional<StateMachine.Alarm> due = machine.alarm().filter(alarm -> alarm.timeMillis() <= timeMillis);
+    due.ifPresent(alarm -> machine.apply(++index, timeMillis, alarm.command()));
+    return due.isPresent();
+  }
+
+  void restart() {
+    byte[] saved = snapshot();
+    List<Object> before = List.of(sizeBytes(), ask(new TableQuery.Summarize()));
+    machine = new NamespaceMachine();
+    assertThatCode(() -> machine.restore(new ByteArrayInputStream(saved))).doesNotThrowAnyException();
+    assertThat(snapshot()).isEqualTo(saved);
+    assertThat(List.of(sizeBytes(), ask(new TableQuery.Summarize()))).isEqualTo(before);
+  }
+
+  byte[] snapshot() {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    assertThatCode(() -> machine.snapshot().writeTo(out)).doesNotThrowAnyException();
+    return out.toByteArray();
+  }
+
+  long sizeBytes() {
+    return machine.sizeBytes();
+  }
+}

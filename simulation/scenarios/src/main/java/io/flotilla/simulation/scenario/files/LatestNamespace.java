@@ -1,0 +1,107 @@
+package io.flotilla.simulation.scenario.files;
+
+import io.flotilla.cluster.machines.SessionMachine;
+import io.flotilla.codec.Level;
+import io.flotilla.files.namespace.Chunk;
+import io.flotilla.files.namespace.NamespaceMachine;
+import io.flotilla.files.namespace.Piece;
+import io.flotilla.files.namespace.Proposal;
+import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.TableQuery;
+import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.node.NamespaceClient;
+import io.flotilla.raft.machine.StateMachine;
+import io.flotilla.simulation.cluster.MachineSnapshots;
+import io.flotilla.simulation.cluster.ObservedMachine;
+import io.flotilla.simulation.world.World;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * A further copy of the namespace, which applies each command as soon as the first replica does. The laws read it without messages.
+ * It is often restored from its own snapshot, and each replica must stay equal to it.
+ */
+final class LatestNamespace {
+  private static final String EQUAL_NAMESPACES = "Equal namespaces";
+  private static final int RESTORED_EVERY = 8;
+
+  /** The size, the alarm and the summary come from indexes, which a restore must rebuild. */
+  private record State(int checksum, long sizeBytes, Optional<Long> alarmMillis, TableReply summary) {}
+
+  private final World world;
+  private final BiConsumer<TableCommand, TableReply> onApplied;
+  private final NamespaceMachine namespace = new NamespaceMachine();
+  private final Map<Long, byte[]> replies = new HashMap<>();
+  private final Map<Long, State> states = new HashMap<>();
+
+  LatestNamespace(World world, BiConsumer<TableCommand, TableReply> onApplied) {
+    this.world = world;
+    this.onApplied = onApplied;
+    namespace.useLevel(Level.HIGHEST);
+  }
+
+  StateMachine newReplica() {
+    return new SessionMachine(NamespaceClient.KIND, new ObservedMachine(new NamespaceMachine()) {
+      @Override
+      public byte[] apply(long index, long timeMillis, byte[] command) {
+        try {
+          byte[] reply = super.apply(index, timeMillis, command);
+          byte[] expected = replies.computeIfAbsent(index, _ -> follow(index, timeMillis, command));
+          boolean isEqual = Arrays.equals(reply, expected) && (!states.containsKey(index) || states.get(index).equals(stateOf(this)));
+          world.check(isEqual, EQUAL_NAMESPACES, "at index %d, a replica differs from a restored namespace", index);
+          return reply;
+        } catch (RuntimeException bug) { // The sessions would turn it into a reply.
+          world.fail(bug);
+          throw bug;
+        }
+      }
+    });
+  }
+
+  private byte[] follow(long index, long timeMillis, byte[] proposal) {
+    byte[] replyBytes = namespace.apply(index, timeMillis, proposal);
+    TableCommand command = Proposal.CODEC.decodeTrusted(proposal).command();
+    TableReply reply = TableReply.CODEC.decodeTrusted(replyBytes);
+    world.line("the namespace applies %s: %s", command, reply);
+    onApplied.accept(command, reply);
+    if (index % RESTORED_EVERY == 0) {
+      MachineSnapshots.copy(namespace, namespace);
+      states.put(index, stateOf(namespace));
+    }
+    return replyBytes;
+  }
+
+  private static State stateOf(StateMachine machine) {
+    return new State(Arrays.hashCode(MachineSnapshots.of(machine)), machine.sizeBytes(), machine.alarm().map(StateMachine.Alarm::timeMillis),
+        ask(machine, new TableQuery.Summarize()));
+  }
+
+  List<Chunk> chunks() {
+    return ((TableReply.ChunkPage) ask(namespace, new TableQuery.ListChunks(0))).chunks();
+  }
+
+  List<Piece> livePieces(long chunk) {
+    return ((TableReply.PiecePage) ask(namespace, new TableQuery.ListPieces(chunk, 0))).pieces();
+  }
+
+  List<TableReply.ListedObject> objects() {
+    return ((TableReply.ObjectPage) ask(namespace, new TableQuery.ListObjects(Call.ALL))).objects();
+  }
+
+  boolean isCopying(long snapshot) {
+    return ask(namespace, new TableQuery.GetSnapshot(snapshot)) instanceof TableReply.SnapshotState(_, var objects) && objects.isEmpty();
+  }
+
+  /** Empty if there is no such object. */
+  List<Piece> piecesOf(String key) {
+    return ask(namespace, new TableQuery.GetObject(Call.nameOf(key))) instanceof TableReply.Found found ? found.object().pieces() : List.of();
+  }
+
+  private static TableReply ask(StateMachine machine, TableQuery query) {
+    return TableReply.CODEC.decodeTrusted(machine.query(TableQuery.CODEC.encode(query)).orElseThrow());
+  }
+}
