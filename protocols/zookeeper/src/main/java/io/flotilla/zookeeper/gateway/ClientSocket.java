@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The transport of one connection: a TCP socket, or a simulated one. The gateway calls it from its actor, so no method may block. */
 public interface ClientSocket {
-  /** While more than this waits for the client to read it, the gateway starts no run. */
+  /** While more than this waits for the client to read it, the gateway starts no request batch. */
   int BUSY_BYTES = 1 << 20;
 
   /** What the transport has proved: the client's address, and the subject of its certificate. */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** One client's connection: its handshake, its session's renewals, and its time limits. {@link Runs} serves its requests. */
+/** One client's connection: its handshake, its session's renewals, and its time limits. {@link RequestBatches} serves its requests. */
 final class Connection {
   private static final long AUTHENTICATION_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -23,7 +23,7 @@ final class Connection {
   /** Clients send their first requests without waiting for the answer to the handshake. */
   private record Attaching(List<byte[]> earlyFrames) implements Phase {}
 
-  private record Serving(Runs runs, Outbox outbox, long attachedNanos) implements Phase {}
+  private record Serving(RequestBatches batches, Outbox outbox, long attachedNanos) implements Phase {}
 
   private record Closed() implements Phase {}
 
@@ -49,7 +49,7 @@ final class Connection {
         case AwaitingHandshake _ -> Handshake.parse(frame)
             .ifPresentOrElse(handshake -> onHandshake(handshake, frame.length), () -> close(CloseReason.BAD_FRAME));
         case Attaching(var earlyFrames) -> earlyFrames.add(frame);
-        case Serving serving -> onRequest(serving.runs(), frame);
+        case Serving serving -> onRequest(serving.batches(), frame);
         case Closed _ -> {}
       }
     }
@@ -57,7 +57,7 @@ final class Connection {
       if (!frames.isEmpty()) {
         noteActivity();
       }
-      serving.runs().proceed();
+      serving.batches().proceed();
     }
   }
 
@@ -104,21 +104,21 @@ final class Connection {
     shared.feed.start(attached.zxid());
     Outbox outbox = new Outbox(shared, socket, timeout.toNanos(), attempt.sentNanos());
     outbox.addAnswer(attempt.handshake().answer(attachment.sessionId(), (int) timeout.toMillis(), attempt.password()), attempt.frameBytes());
-    phase = new Serving(new Runs(shared, this, credentials, outbox, attempt.handshake().lastZxidSeen()), outbox, heardNanos);
+    phase = new Serving(new RequestBatches(shared, this, credentials, outbox, attempt.handshake().lastZxidSeen()), outbox, heardNanos);
     if (!outbox.isSessionSurelyAlive()) {
       noteActivity(); // The client sends no ping before it has this answer.
     }
   }
 
-  private void onRequest(Runs runs, byte[] frame) {
+  private void onRequest(RequestBatches batches, byte[] frame) {
     if (frame.length < Frames.REQUEST_HEADER_BYTES) {
       close(CloseReason.BAD_FRAME);
     } else {
-      runs.add(Waiting.parse(frame, shared.nanos()));
+      batches.add(Waiting.parse(frame, shared.nanos()));
     }
   }
 
-  /** While the socket does not read, the client's pings cannot arrive. An answered run then stands in for them. */
+  /** While the socket does not read, the client's pings cannot arrive. An answered request batch then stands in for them. */
   void onRunAnswered() {
     if (socket.isPaused()) {
       noteActivity();
@@ -135,17 +135,17 @@ final class Connection {
     unconfirmedSinceNanos = heardNanos - sentNanos > 0 ? OptionalLong.of(heardNanos) : OptionalLong.empty();
     serving().ifPresent(serving -> {
       serving.outbox().onRenewed(sentNanos);
-      serving.runs().proceed();
+      serving.batches().proceed();
     });
   }
 
   /** If the client is closing its session, the answer to that follows. */
   void onSessionLost() {
-    serving().filter(serving -> !serving.runs().isClosingSession()).ifPresent(_ -> close(CloseReason.SESSION_LOST));
+    serving().filter(serving -> !serving.batches().isClosingSession()).ifPresent(_ -> close(CloseReason.SESSION_LOST));
   }
 
   void onDrained() {
-    serving().ifPresent(serving -> serving.runs().proceed());
+    serving().ifPresent(serving -> serving.batches().proceed());
   }
 
   void onTick() {
@@ -155,7 +155,7 @@ final class Connection {
     long nowNanos = shared.nanos();
     if (nowNanos - heardNanos > timeout.toNanos()) {
       close(CloseReason.SILENT);
-    } else if (serving.runs().isOverdue(nowNanos) || isSessionInDanger(serving)) {
+    } else if (serving.batches().isOverdue(nowNanos) || isSessionInDanger(serving)) {
       close(CloseReason.NO_ANSWER);
     } else if (nowNanos - serving.attachedNanos() > AUTHENTICATION_NANOS && !credentials.isAdmitted()) {
       close(CloseReason.NOT_AUTHENTICATED);
@@ -186,7 +186,7 @@ final class Connection {
   }
 
   void onClosed() {
-    serving().ifPresent(serving -> serving.runs().release());
+    serving().ifPresent(serving -> serving.batches().release());
     phase = new Closed();
   }
 

@@ -6,19 +6,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The watches of one connection. It is subscribed to those that it has, and to those that its run in progress asks for. */
+/** The watches of one connection. It is subscribed to those that it has, and to those that its request batch in progress asks for. */
 final class ConnectionWatches {
   private final Subscriptions subscriptions;
-  private final Runs owner;
+  private final RequestBatches owner;
   private final Set<Watch> active = new HashSet<>();
   private Set<Watch> wanted = Set.of();
 
-  ConnectionWatches(Subscriptions subscriptions, Runs owner) {
+  ConnectionWatches(Subscriptions subscriptions, RequestBatches owner) {
     this.subscriptions = subscriptions;
     this.owner = owner;
   }
 
-  /** Subscribes for a run. Returns false if that exceeds the node's limit. */
+  /** Subscribes for a request batch. Returns false if that exceeds the node's limit. */
   boolean want(List<Watch> watches) {
     if (watches.isEmpty()) {
       return true;
@@ -32,7 +32,7 @@ final class ConnectionWatches {
     active.add(watch);
   }
 
-  /** Ends the subscriptions of the run that have not become watches. */
+  /** Ends the subscriptions of the request batch that have not become watches. */
   void endRun() {
     Set<Watch> ended = wanted;
     wanted = Set.of();

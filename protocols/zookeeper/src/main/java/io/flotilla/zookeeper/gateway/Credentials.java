@@ -16,7 +16,7 @@ import org.apache.zookeeper.proto.SetSASLResponse;
 
 /** What a connection has proved. No password gets beyond this class. */
 final class Credentials {
-  /** The identities travel in each run. */
+  /** The identities travel in each request batch. */
   private static final int MAX_BYTES = 8 * 1024;
 
   private final GatewaySettings settings;

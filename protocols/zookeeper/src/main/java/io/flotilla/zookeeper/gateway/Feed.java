@@ -19,7 +19,7 @@ final class Feed {
   private final TreeCalls tree;
   private final Subscriptions subscriptions;
   /** The connections whose answers wait for the feed. */
-  private final Set<Runs> waiting = new LinkedHashSet<>();
+  private final Set<RequestBatches> waiting = new LinkedHashSet<>();
   private Optional<Position> position = Optional.empty();
   private boolean isAsking;
   private long newestZxid;
@@ -60,7 +60,7 @@ final class Feed {
   }
 
   private void advance(TreeReply reply) {
-    Set<Runs> concerned = new LinkedHashSet<>(waiting);
+    Set<RequestBatches> concerned = new LinkedHashSet<>(waiting);
     waiting.clear();
     if (reply instanceof TreeReply.Page(var changes, var next)) {
       for (TreeChange change : changes) {
@@ -69,10 +69,10 @@ final class Feed {
       position = Optional.of(next);
     } else if (reply instanceof TreeReply.Forgotten(long zxid)) {
       // Their clients reconnect and set their watches again, which compares them with the tree.
-      subscriptions.all().forEach(runs -> runs.close(CloseReason.FEED_LOST));
+      subscriptions.all().forEach(batches -> batches.close(CloseReason.FEED_LOST));
       position = Optional.of(Position.after(zxid));
     }
-    concerned.forEach(Runs::proceed);
+    concerned.forEach(RequestBatches::proceed);
   }
 
   void noteAnswer(long zxid) {
@@ -80,7 +80,7 @@ final class Feed {
   }
 
   /** Whether all changes up to the zxid have been published. If not, the connection proceeds after the next page. */
-  boolean hasReached(long zxid, Runs asker) {
+  boolean hasReached(long zxid, RequestBatches asker) {
     boolean hasReached = position.orElseThrow().zxid() >= zxid;
     if (!hasReached) {
       waiting.add(asker);
@@ -89,7 +89,7 @@ final class Feed {
     return hasReached;
   }
 
-  void forget(Runs closed) {
+  void forget(RequestBatches closed) {
     waiting.remove(closed);
   }
 

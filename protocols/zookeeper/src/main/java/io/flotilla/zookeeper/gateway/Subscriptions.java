@@ -17,7 +17,7 @@ final class Subscriptions {
   private static final int CHARS_PER_WATCH = 256;
 
   private final int maxWatches;
-  private final Map<Watch, Set<Runs>> subscribers = new LinkedHashMap<>();
+  private final Map<Watch, Set<RequestBatches>> subscribers = new LinkedHashMap<>();
   /** How many subscriptions are recursive, by the length of their paths. */
   private final Map<Integer, Integer> recursiveByLength = new HashMap<>();
   private int count;
@@ -27,14 +27,14 @@ final class Subscriptions {
     this.maxWatches = maxWatches;
   }
 
-  void add(Watch watch, Runs subscriber) {
+  void add(Watch watch, RequestBatches subscriber) {
     if (subscribers.computeIfAbsent(watch, _ -> LinkedHashSet.newLinkedHashSet(1)).add(subscriber)) {
       tally(watch, 1);
     }
   }
 
-  void remove(Watch watch, Runs subscriber) {
-    Set<Runs> present = subscribers.get(watch);
+  void remove(Watch watch, RequestBatches subscriber) {
+    Set<RequestBatches> present = subscribers.get(watch);
     if (present != null && present.remove(subscriber)) {
       tally(watch, -1);
       subscribers.remove(watch, Set.of());
@@ -52,11 +52,11 @@ final class Subscriptions {
   }
 
   /** Passes a change to each connection that it concerns, once. Returns these connections. */
-  Set<Runs> publish(TreeChange change) {
+  Set<RequestBatches> publish(TreeChange change) {
     List<Watch> fired = new ArrayList<>();
-    Set<Runs> concerned = new LinkedHashSet<>();
+    Set<RequestBatches> concerned = new LinkedHashSet<>();
     for (Watch watch : Watch.firedBy(change.type(), change.path(), recursiveByLength::containsKey)) {
-      Set<Runs> found = subscribers.get(watch);
+      Set<RequestBatches> found = subscribers.get(watch);
       if (found != null) {
         fired.add(watch);
         concerned.addAll(found);
@@ -69,8 +69,8 @@ final class Subscriptions {
     return concerned;
   }
 
-  Set<Runs> all() {
-    Set<Runs> all = new LinkedHashSet<>();
+  Set<RequestBatches> all() {
+    Set<RequestBatches> all = new LinkedHashSet<>();
     subscribers.values().forEach(all::addAll);
     return all;
   }

@@ -10,14 +10,14 @@ import java.util.Optional;
 
 /** A request without an answer yet. It keeps only the client's bytes, because a decoded request can take ten times their memory. */
 record Waiting(int xid, Run.Operation operation, Kind kind, boolean concernsWatches, long receivedNanos) {
-  /** Only requests of one kind share a run. */
+  /** Only requests of one kind share a request batch. */
   enum Kind {
     READ,
     WRITE,
     /** A write that a full group must accept. */
     DELETE,
     CLOSE,
-    /** The gateway answers it between two runs. */
+    /** The gateway answers it between two request batches. */
     LOCAL,
     PING
   }

@@ -6,12 +6,12 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
- * Lets the writes of all connections leave together: a run waits until the previous wave has its first reply. Each message and each sync
- * has a fixed cost, which many runs then share. A single client never waits.
+ * Lets the writes of all connections leave together: a request batch waits until the previous wave has its first reply. Each message and each sync
+ * has a fixed cost, which many request batches then share. A single client never waits.
  */
 final class Waves {
   private final Executor soon;
-  private final Set<Runs> held = new LinkedHashSet<>();
+  private final Set<RequestBatches> held = new LinkedHashSet<>();
   private long number;
   private boolean isAway;
   private boolean isLeaving;
@@ -21,16 +21,16 @@ final class Waves {
     this.soon = soon;
   }
 
-  /** Whether a run may leave now. If not, its connection proceeds with the next wave. */
-  boolean admits(Runs runs) {
+  /** Whether a request batch may leave now. If not, its connection proceeds with the next wave. */
+  boolean admits(RequestBatches batches) {
     if (isAway && !isLeaving) {
-      held.add(runs);
+      held.add(batches);
       return false;
     }
     return true;
   }
 
-  /** Returns the number of the wave with which a run leaves. */
+  /** Returns the number of the wave with which a request batch leaves. */
   long join() {
     isAway = true;
     return number;
@@ -44,14 +44,14 @@ final class Waves {
     }
   }
 
-  /** Also called at each tick, so that a lost message delays only its own runs for long. */
+  /** Also called at each tick, so that a lost message delays only its own request batches for long. */
   void release() {
-    List<Runs> leaving = List.copyOf(held);
+    List<RequestBatches> leaving = List.copyOf(held);
     held.clear();
     number++;
     isAway = false;
     isLeaving = true;
-    leaving.forEach(Runs::proceed);
+    leaving.forEach(RequestBatches::proceed);
     isLeaving = false;
   }
 }

@@ -1,8 +1,8 @@
 /**
  * A node's side of its clients' connections. One actor, {@code GatewayActor}, runs all other classes here, which are pure.
  *
- * <p>Begin with {@code Connection}, which makes the handshake and watches the time limits. {@code Runs} then sends the client's
- * requests to the tree, one run at a time, and puts answers and events in the order of their zxids. {@code Feed} brings the changes,
+ * <p>Begin with {@code Connection}, which makes the handshake and watches the time limits. {@code RequestBatches} then sends the client's
+ * requests to the tree, one request batch at a time, and puts answers and events in the order of their zxids. {@code Feed} brings the changes,
  * and {@code Subscriptions} says which connections they concern. {@code Outbox} holds frames back until {@code Renewals} has proved
  * that the session is alive. {@code Waves} lets the writes of all connections leave together.
  */

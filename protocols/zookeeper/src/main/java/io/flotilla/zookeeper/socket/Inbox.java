@@ -13,7 +13,7 @@ final class Inbox implements NodeRoom.Waiter {
   static final int SMALL_FRAME_BYTES = 2 * 1024;
   static final int MAX_UNANSWERED_FRAMES = 1_000;
 
-  /** A run is much smaller, so more would not keep the gateway busier. */
+  /** A request batch is much smaller, so more would not keep the gateway busier. */
   private static final int MAX_UNANSWERED_BYTES = 1 << 20;
   /** The gateway's objects for one request. */
   private static final int AROUND_FRAME_BYTES = 256;

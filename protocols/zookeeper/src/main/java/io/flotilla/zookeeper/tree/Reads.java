@@ -33,7 +33,7 @@ import org.apache.zookeeper.proto.GetEphemeralsResponse;
 import org.apache.zookeeper.proto.SyncResponse;
 import org.apache.zookeeper.proto.WhoAmIResponse;
 
-/** Answers one run of reads from one state. The watches themselves live at the gateway; an answer says what becomes of them. */
+/** Answers one request batch of reads from one state. The watches themselves live at the gateway; an answer says what becomes of them. */
 final class Reads {
   private static final int REPLY_BYTES = 1 << 20;
 
@@ -42,7 +42,7 @@ final class Reads {
   private final Permissions permissions;
   private final Jute.Writer out = new Jute.Writer();
   private final List<WatchOutcome> watches = new ArrayList<>();
-  /** The answers so far, and the znodes that were visited for them. This bounds how long a run blocks the group's commands. */
+  /** The answers so far, and the znodes that were visited for them. This bounds how long a request batch blocks the group's commands. */
   private long effortBytes;
 
   private Reads(Tree tree, Run run) {

@@ -7,8 +7,8 @@ import java.util.List;
  *
  * @param login that of the connection that has the session
  * @param deadlineMillis the group's time at which it expires. It never moves back
- * @param lastNumber the number of that connection's last run of writes, or 0
- * @param lastAnswers what a repetition of that run gets
+ * @param lastNumber the number of that connection's last request batch of writes, or 0
+ * @param lastAnswers what a repetition of that request batch gets
  */
 record Session(Attachment attachment, TreeCommand.Login login, long deadlineMillis, long lastNumber, List<Answer> lastAnswers) {
   private static final int OVERHEAD_BYTES = 288;

@@ -32,11 +32,11 @@ public sealed interface TreeCommand {
   }
 
   /**
-   * A run of writes.
+   * A request batch of writes.
    *
-   * @param number rises with each run of a connection. The same number gets the same answers again, and a lower one has no effect
+   * @param number rises with each request batch of a connection. The same number gets the same answers again, and a lower one has no effect
    * @param wallMillis the gateway's clock, only for {@code ctime} and {@code mtime}
-   * @param containerDelayMillis how long the containers that this run creates may be empty
+   * @param containerDelayMillis how long the containers that this request batch creates may be empty
    */
   record Write(Run run, long number, long wallMillis, long containerDelayMillis) implements TreeCommand {}
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 public sealed interface TreeQuery {
   RecordCodec<TreeQuery> CODEC = RecordCodec.of(TreeQuery.class);
 
-  /** A run of reads. The reply answers as many of them as fit, and at least the first. */
+  /** A request batch of reads. The reply answers as many of them as fit, and at least the first. */
   record Read(Run run) implements TreeQuery {}
 
   /** Waits until the tree is beyond the position. The reply is {@link TreeReply.Page} or {@link TreeReply.Forgotten}. */

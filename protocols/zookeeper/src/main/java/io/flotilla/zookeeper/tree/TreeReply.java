@@ -14,7 +14,7 @@ public sealed interface TreeReply {
   /** The session does not exist, its password is wrong, or its client has seen other data. */
   record Expired() implements TreeReply {}
 
-  /** Another connection has the session, or the connection has sent a later run. */
+  /** Another connection has the session, or the connection has sent a later request batch. */
   record Superseded() implements TreeReply {}
 
   record TooManySessions() implements TreeReply {}
@@ -26,7 +26,7 @@ public sealed interface TreeReply {
     }
   }
 
-  /** The answers to the first requests of a run, in their order. */
+  /** The answers to the first requests of a request batch, in their order. */
   record Answers(List<Answer> answers) implements TreeReply {
     public Answers {
       answers = List.copyOf(answers);

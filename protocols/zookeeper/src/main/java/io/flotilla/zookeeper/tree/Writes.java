@@ -23,7 +23,7 @@ import org.apache.zookeeper.proto.CreateResponse;
 import org.apache.zookeeper.proto.SetACLResponse;
 import org.apache.zookeeper.proto.SetDataResponse;
 
-/** Applies one run of writes. Each request has its own zxid, and fails alone. */
+/** Applies one request batch of writes. Each request has its own zxid, and fails alone. */
 final class Writes {
   private static final int ANY_VERSION = -1;
 

@@ -20,17 +20,17 @@ import java.util.Optional;
 import org.apache.zookeeper.proto.SetSASLResponse;
 
 /**
- * Serves the requests of a connection that has its session. The router repeats and reorders calls, so only one run is in progress.
+ * Serves the requests of a connection that has its session. The router repeats and reorders calls, so only one request batch is in progress.
  * The client gets answers and events in the order of their zxids:
  *
  * <ol>
- *   <li>Before a run is sent, the connection subscribes to the watches that it asks for. So no change falls between a read and its watch.
- *   <li>While the run is in progress, changes are queued. Otherwise an event could overtake the answer that sets its watch.
+ *   <li>Before a request batch is sent, the connection subscribes to the watches that it asks for. So no change falls between a read and its watch.
+ *   <li>While the request batch is in progress, changes are queued. Otherwise an event could overtake the answer that sets its watch.
  *   <li>An answer waits until the feed has reached its zxid. Otherwise the client could see new data before the event.
  *   <li>The changes up to that zxid fire the existing watches. Then the answer leaves, and its watch begins.
  * </ol>
  */
-final class Runs {
+final class RequestBatches {
   private static final long MAX_UNSENT_BYTES = 8 << 20;
   private static final byte[] NO_BODY = new byte[0];
   /** The only error with a body. The Java client reads a token from each answer to SASL; without one, it would reconnect forever. */
@@ -52,7 +52,7 @@ final class Runs {
   /** {@code answers} is empty until the tree has replied. */
   private record InProgress(Waiting.Kind kind, long deadlineNanos, List<Answer> answers) {}
 
-  Runs(Shared shared, Connection connection, Credentials credentials, Outbox outbox, long lastZxidSeen) {
+  RequestBatches(Shared shared, Connection connection, Credentials credentials, Outbox outbox, long lastZxidSeen) {
     this.shared = shared;
     this.connection = connection;
     this.credentials = credentials;
@@ -61,7 +61,7 @@ final class Runs {
     lastZxid = lastZxidSeen;
   }
 
-  /** A ping does not wait for runs. */
+  /** A ping does not wait for request batches. */
   void add(Waiting request) {
     if (request.kind() == Waiting.Kind.PING) {
       answerLocally(request, ErrorCode.OK, NO_BODY);
