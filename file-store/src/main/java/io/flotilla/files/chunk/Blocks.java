@@ -13,23 +13,23 @@ import java.util.zip.CRC32C;
  * The format of a piece, on disk and between nodes. Each block has the length of its data and a CRC-32C as four bytes each, and then
  * the data. The checksum also covers the chunk's id and the block's offset, so a hole or a misplaced block fails the check.
  *
- * <p>Pieces are written and read in <em>runs</em> of a few blocks.
+ * <p>Pieces are written and read in <em>block groups</em> of a few blocks.
  */
 public final class Blocks {
-  /** The most data in a run. Its buffer stays below half of the smallest region of the collector G1. */
-  public static final int RUN_BYTES = 4 * BLOCK_BYTES;
+  /** The most data in a block group. Its buffer stays below half of the smallest region of the collector G1. */
+  public static final int GROUP_BYTES = 4 * BLOCK_BYTES;
 
   private Blocks() {}
 
-  public static byte[] newRunBuffer() {
-    return new byte[Piece.storedBytes(RUN_BYTES)];
+  public static byte[] newGroupBuffer() {
+    return new byte[Piece.storedBytes(GROUP_BYTES)];
   }
 
-  public static List<Piece> runsOf(Piece piece) {
-    return IntStream.range(0, Math.ceilDiv(piece.length(), RUN_BYTES)).mapToObj(i -> piece.slice(i * RUN_BYTES, RUN_BYTES)).toList();
+  public static List<Piece> groupsOf(Piece piece) {
+    return IntStream.range(0, Math.ceilDiv(piece.length(), GROUP_BYTES)).mapToObj(i -> piece.slice(i * GROUP_BYTES, GROUP_BYTES)).toList();
   }
 
-  /** Where a run's buffer has this byte of its data. */
+  /** Where a block group's buffer has this byte of its data. */
   public static int positionOf(int dataIndex) {
     return dataIndex + BLOCK_HEADER_BYTES * (dataIndex / BLOCK_BYTES + 1);
   }
@@ -47,7 +47,7 @@ public final class Blocks {
     }
   }
 
-  /** The length of the data before the first bad block. The buffer has {@code available} bytes of the run, from {@code start} on. */
+  /** The length of the data before the first bad block. The buffer has {@code available} bytes of the block group, from {@code start} on. */
   public static int goodLength(Piece run, byte[] buffer, int start, int available) {
     for (int done = 0; done < run.length(); done += BLOCK_BYTES) {
       Piece block = run.slice(done, BLOCK_BYTES);

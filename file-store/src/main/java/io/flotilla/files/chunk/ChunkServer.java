@@ -109,7 +109,7 @@ public final class ChunkServer {
     }
 
     private byte[] bufferFor(Piece run) throws MalformedException {
-      FrameLink.checkLength("a run", run.length(), Blocks.RUN_BYTES);
+      FrameLink.checkLength("a block group", run.length(), Blocks.GROUP_BYTES);
       if (buffer.length < run.storedBytes()) {
         buffer = new byte[run.storedBytes()];
       }

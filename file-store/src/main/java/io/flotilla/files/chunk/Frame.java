@@ -14,7 +14,7 @@ public sealed interface Frame {
   /** The receiver becomes a member, and creates the file. Only this connection ever writes to it. */
   record Begin(long chunk, List<ChunkPort> successors) implements Frame {}
 
-  /** The blocks of the run follow the frame. */
+  /** The blocks of the block group follow the frame. */
   record Write(Piece run) implements Frame {}
 
   /** Asks for {@link Confirmed} or {@link Failed}. */
@@ -27,7 +27,7 @@ public sealed interface Frame {
 
   record Read(Piece run) implements Frame {}
 
-  /** The run's blocks before the first bad one follow the frame. */
+  /** The block group's blocks before the first bad one follow the frame. */
   record Good(int length) implements Frame {}
 
   /** Asks for the node's {@link Status}. With {@code scrubsNow}, the node first begins to check all its chunks. */

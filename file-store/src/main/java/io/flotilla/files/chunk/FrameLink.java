@@ -81,9 +81,9 @@ final class FrameLink implements AutoCloseable {
     return bytes;
   }
 
-  /** Receives blocks with this much of the run's data. Returns the length of the data before the first bad one. */
+  /** Receives blocks with this much of the block group's data. Returns the length of the data before the first bad one. */
   int receiveBlocks(Piece run, int dataLength, byte[] buffer, int start) throws IOException {
-    checkLength("a run", dataLength, Math.min(run.length(), Blocks.RUN_BYTES));
+    checkLength("a block group", dataLength, Math.min(run.length(), Blocks.GROUP_BYTES));
     link.readFully(buffer, start, Piece.storedBytes(dataLength));
     return Blocks.goodLength(run, buffer, start, Piece.storedBytes(dataLength));
   }

@@ -24,7 +24,7 @@ public final class LocalChunks {
     this.reserveBytes = reserveBytes;
   }
 
-  /** Reads a run into the buffer from {@code start} on. Returns the length of its data before the first bad block. */
+  /** Reads a block group into the buffer from {@code start} on. Returns the length of its data before the first bad block. */
   public int read(Piece run, byte[] buffer, int start) {
     int good = 0;
     try {

@@ -31,7 +31,7 @@ public final class Copies {
     sources.sort(Comparator.comparing((String member) -> !member.equals(node.self())).thenComparing(avoided::contains));
   }
 
-  /** Fills the buffer with the run's blocks after the first {@code known} bytes of data. Returns whether each has a good copy. */
+  /** Fills the buffer with the block group's blocks after the first {@code known} bytes of data. Returns whether each has a good copy. */
   public boolean read(Piece run, int known, byte[] buffer) {
     int good = known;
     for (int before = -1; before < good && good < run.length(); ) {

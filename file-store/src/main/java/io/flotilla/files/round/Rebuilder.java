@@ -26,7 +26,7 @@ final class Rebuilder {
 
   private final FileNode node;
   private final Pace pace;
-  private final byte[] buffer = Blocks.newRunBuffer();
+  private final byte[] buffer = Blocks.newGroupBuffer();
 
   Rebuilder(FileNode node) {
     this.node = node;
@@ -41,7 +41,7 @@ final class Rebuilder {
     try (ChunkDisk.Replacement file = node.disk().replace(chunk.id())) {
       file.write(0, new ChunkHeader(chunk.id(), pieces.stream().mapToLong(Piece::storedBytes).sum()).encode(), ChunkHeader.BYTES);
       for (Piece piece : pieces) {
-        for (Piece run : Blocks.runsOf(piece)) {
+        for (Piece run : Blocks.groupsOf(piece)) {
           if (!copies.read(run, hasFile ? readOwn(chunk, run) : 0, buffer)) {
             unreadable.add(piece);
             break;

@@ -53,7 +53,7 @@ public final class Scrubber {
   private void pass(ScrubPosition from, boolean isCheck) {
     List<Long> chunks = ownChunksAfter(from.afterChunk());
     Duration pause = Collections.min(List.of(LONGEST_PAUSE, node.settings().scrubInterval().dividedBy(2L * chunks.size() + 1)));
-    byte[] buffer = Blocks.newRunBuffer();
+    byte[] buffer = Blocks.newGroupBuffer();
     for (int done = 0; done < chunks.size(); done++) {
       pendingChunks = chunks.size() - done;
       scrub(chunks.get(done), buffer);
@@ -81,7 +81,7 @@ public final class Scrubber {
 
   /** A failed read makes the chunk a suspect. */
   private void scrub(long chunk, byte[] buffer) {
-    List<Piece> runs = node.namespace().livePieces(chunk).stream().flatMap(piece -> Blocks.runsOf(piece).stream()).toList();
+    List<Piece> runs = node.namespace().livePieces(chunk).stream().flatMap(piece -> Blocks.groupsOf(piece).stream()).toList();
     if (!runs.isEmpty() && node.local().storedBytes(chunk).isEmpty()) {
       node.local().suspects().add(chunk);
     }

@@ -9,9 +9,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
-/** Limits the memory of requests. Buffers for whole runs are used again, because they would outlive young collections. Thread-safe. */
+/** Limits the memory of requests. Buffers for whole block groups are used again, because they would outlive young collections. Thread-safe. */
 final class Buffers {
-  private static final int WHOLE = Piece.storedBytes(Blocks.RUN_BYTES);
+  private static final int WHOLE = Piece.storedBytes(Blocks.GROUP_BYTES);
 
   private final Permits bytes;
   private final Deque<byte[]> unused = new ConcurrentLinkedDeque<>();
@@ -20,7 +20,7 @@ final class Buffers {
     bytes = new Permits("bytes in transfer", node.settings().bufferBytes(), node.threads(), node.settings().requestTimeout());
   }
 
-  /** Waits for a buffer that takes this much data, or a whole run if that is less. It may have the bytes of another request. */
+  /** Waits for a buffer that takes this much data, or a whole block group if that is less. It may have the bytes of another request. */
   byte[] take(long dataBytes) {
     int size = dataBytes > Piece.BLOCK_BYTES ? WHOLE : Piece.storedBytes((int) dataBytes);
     bytes.acquire(size);
@@ -32,7 +32,7 @@ final class Buffers {
   }
 
   private byte[] whole() {
-    return Objects.requireNonNullElseGet(unused.poll(), Blocks::newRunBuffer);
+    return Objects.requireNonNullElseGet(unused.poll(), Blocks::newGroupBuffer);
   }
 
   void giveBack(byte[] buffer) {

@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.random.RandomGenerator;
 
-/** The open chunks of this node. Short requests share one. A long request borrows its own, so that its runs form one piece. Thread-safe. */
+/** The open chunks of this node. Short requests share one. A long request borrows its own, so that its block groups form one piece. Thread-safe. */
 final class ChunkPool {
   /** Each borrowed chunk needs a thread, a file and a connection on each member. */
   private static final int MAX_LONG_WRITES = 64;

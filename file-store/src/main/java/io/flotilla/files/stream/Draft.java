@@ -24,7 +24,7 @@ public final class Draft extends OutputStream {
   private final Streams streams;
   private final long maxBytes;
   private final MessageDigest digest = newMd5();
-  private final RunWriter runs;
+  private final BlockGroupWriter runs;
   private byte[] buffer = NO_BUFFER;
   private int filled;
   private long sizeBytes;
@@ -34,7 +34,7 @@ public final class Draft extends OutputStream {
   Draft(Streams streams, long maxBytes) {
     this.streams = streams;
     this.maxBytes = maxBytes;
-    this.runs = new RunWriter(streams, maxBytes > Blocks.RUN_BYTES);
+    this.runs = new BlockGroupWriter(streams, maxBytes > Blocks.GROUP_BYTES);
   }
 
   public static MessageDigest newMd5() {
@@ -87,7 +87,7 @@ public final class Draft extends OutputStream {
     if (isClosed || md5.isPresent()) {
       throw new IllegalStateException("the draft takes no more bytes");
     }
-    if (filled == Blocks.RUN_BYTES) {
+    if (filled == Blocks.GROUP_BYTES) {
       sendBuffer();
       buffer = runs.nextBuffer();
     } else if (buffer.length == 0) {

@@ -29,7 +29,7 @@ public final class ObjectStream extends InputStream {
   /** The next byte of the piece that is not in the buffer. */
   private long positionInPiece;
   private long remainingBytes;
-  /** The unread data of the buffer's run. */
+  /** The unread data of the buffer's block group. */
   private int next;
   private int end;
   private long chunkOfCopies;
@@ -95,19 +95,19 @@ public final class ObjectStream extends InputStream {
       throw new IllegalStateException("the stream is closed");
     }
     if (next == end && remainingBytes > 0) {
-      readNextRun();
+      readNextGroup();
     }
     return Math.min(end - next, Blocks.restOfBlock(next));
   }
 
-  private void readNextRun() {
+  private void readNextGroup() {
     int index = pieceIndex;
     while (positionInPiece >= pieces.get(index).length()) {
       positionInPiece -= pieces.get(index++).length();
     }
     pieceIndex = index;
     int unwanted = (int) positionInPiece % Piece.BLOCK_BYTES;
-    int wantedEnd = (int) Math.min(unwanted + remainingBytes, Blocks.RUN_BYTES);
+    int wantedEnd = (int) Math.min(unwanted + remainingBytes, Blocks.GROUP_BYTES);
     Piece run = pieces.get(index).slice((int) positionInPiece - unwanted, Math.ceilDiv(wantedEnd, Piece.BLOCK_BYTES) * Piece.BLOCK_BYTES);
     fetch(run);
     next = unwanted;

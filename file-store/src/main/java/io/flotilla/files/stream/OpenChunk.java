@@ -16,14 +16,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
 /**
- * A chunk that this node writes. Requests queue their runs, and one thread sends them along the chain. Runs that arrive during
+ * A chunk that this node writes. Requests queue their block groups, and one thread sends them along the chain. Block groups that arrive during
  * one sync share the next. After the first failure, the chunk takes nothing more. Thread-safe.
  */
 final class OpenChunk {
   /** Otherwise a sync could take longer than the members' timeout. */
   private static final int MAX_SYNC_BYTES = 4 << 20;
 
-  /** {@code failure} completes with nothing once all members have synced the run. Until then, the buffer must not change. */
+  /** {@code failure} completes with nothing once all members have synced the block group. Until then, the buffer must not change. */
   record Write(OpenChunk chunk, Piece run, byte[] buffer, CompletableFuture<Optional<String>> failure) {}
 
   final long id;

@@ -10,11 +10,11 @@ class BlocksTest {
   private final Random random = new Random(1);
 
   @Test
-  void aRunIsGoodUpToItsFirstDamagedOrMissingByte() {
-    byte[] buffer = Blocks.newRunBuffer();
+  void aBlockGroupIsGoodUpToItsFirstDamagedOrMissingByte() {
+    byte[] buffer = Blocks.newGroupBuffer();
     random.nextBytes(buffer);
     for (int i = 0; i < 500; i++) {
-      Piece run = new Piece(7, 32, 1 + random.nextInt(random.nextBoolean() ? 10 : Blocks.RUN_BYTES));
+      Piece run = new Piece(7, 32, 1 + random.nextInt(random.nextBoolean() ? 10 : Blocks.GROUP_BYTES));
       Blocks.addHeaders(run, buffer);
       int at = random.nextInt(run.storedBytes());
       int before = at / Piece.storedBytes(Piece.BLOCK_BYTES) * Piece.BLOCK_BYTES;

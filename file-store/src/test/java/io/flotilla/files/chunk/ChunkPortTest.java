@@ -82,7 +82,7 @@ class ChunkPortTest {
 
   private void write(List<ChunkPort> members, Piece piece) throws MemberFailure {
     try (Chain chain = nodes.getFirst().begin(piece.chunk(), members)) {
-      for (Piece run : Blocks.runsOf(piece)) {
+      for (Piece run : Blocks.groupsOf(piece)) {
         chain.write(run, blocksOf(run));
       }
       chain.sync().await();
@@ -95,13 +95,13 @@ class ChunkPortTest {
   }
 
   @Test
-  void eachMemberServesAConfirmedRunToThoseWithItsSecret() throws Exception {
+  void eachMemberServesAConfirmedBlockGroupToThoseWithItsSecret() throws Exception {
     List<ChunkPort> members = List.of(serving(0), serving(0), serving(0));
     write(members, RUN);
 
     ChunkClient client = new ChunkClient(nodes.getFirst().platform(), PATIENCE);
     for (ChunkPort member : members) {
-      assertThat(client.read(member, RUN, Blocks.newRunBuffer(), 0)).isEqualTo(RUN.length());
+      assertThat(client.read(member, RUN, Blocks.newGroupBuffer(), 0)).isEqualTo(RUN.length());
       assertThat(client.probe(new ChunkPort(member.node(), member.host(), member.port(), "wrong"), new Frame.Probe(false))).isEmpty();
     }
   }
@@ -112,7 +112,7 @@ class ChunkPortTest {
     LocalChunks local = nodes.getFirst().local();
 
     Thread.currentThread().interrupt();
-    Throwable thrown = catchThrowable(() -> local.read(RUN, Blocks.newRunBuffer(), 0));
+    Throwable thrown = catchThrowable(() -> local.read(RUN, Blocks.newGroupBuffer(), 0));
 
     assertThat(Thread.interrupted()).isTrue();
     assertThat(thrown).isInstanceOf(CancellationException.class);
@@ -152,7 +152,7 @@ class ChunkPortTest {
       serverOf(node).serve(link);
 
       if (link.out.toString(StandardCharsets.ISO_8859_1).contains("Confirmed")) {
-        assertThat(node.local().read(run, Blocks.newRunBuffer(), 0)).as("chunk %d", chunk).isEqualTo(run.length());
+        assertThat(node.local().read(run, Blocks.newGroupBuffer(), 0)).as("chunk %d", chunk).isEqualTo(run.length());
       }
     }
   }

@@ -29,7 +29,7 @@ final class WriteScenarios {
     FileStory story = new FileStory(world,
         Stage.REPLICATED.withNodes(3 + world.random().nextInt(2)).withConfig("flotilla.files.chunk-size = 1 MiB"));
     Node writer = story.anyNode();
-    History.Entry put = story.begin(writer, story.newPut("large", Blocks.RUN_BYTES + 100), Duration.ofMillis(30));
+    History.Entry put = story.begin(writer, story.newPut("large", Blocks.GROUP_BYTES + 100), Duration.ofMillis(30));
     require(world.kernel().until(() -> !story.laws.chunks().isEmpty(), FileStory.LIMIT), FileStory.PROGRESS, "no chunk is opened");
     List<Node> roles = Stream.concat(story.laws.chunks().getFirst().chain().stream().map(world::node), Stream.of(writer)).toList();
     int role = story.variant(ROLES);

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Turns the runs of one request into pieces. It keeps each run in memory until it is confirmed. If a member fails, the confirmed
- * runs stay where they are, and the others go to a new chunk. One thread uses it.
+ * Turns the block groups of one request into pieces. It keeps each block group in memory until it is confirmed. If a member fails, the confirmed
+ * block groups stay where they are, and the others go to a new chunk. One thread uses it.
  */
-final class RunWriter implements Holds.Holder {
-  private static final int MAX_UNCONFIRMED_RUNS = 32;
+final class BlockGroupWriter implements Holds.Holder {
+  private static final int MAX_UNCONFIRMED_GROUPS = 32;
   private static final int QUICK_RETRIES = 3;
   private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
 
@@ -30,7 +30,7 @@ final class RunWriter implements Holds.Holder {
   private Optional<Growing> growing = Optional.empty();
   private Optional<OpenChunk> borrowed = Optional.empty();
 
-  RunWriter(Streams streams, boolean isLong) {
+  BlockGroupWriter(Streams streams, boolean isLong) {
     this.streams = streams;
     this.threads = streams.node.threads();
     this.limit = streams.node.settings().requestTimeout();
@@ -46,16 +46,16 @@ final class RunWriter implements Holds.Holder {
     unconfirmed.add(send(buffer, dataLength));
   }
 
-  /** A buffer for the run after a {@link #write}. If memory is short, the request waits for one of its own. */
+  /** A buffer for the block group after a {@link #write}. If memory is short, the request waits for one of its own. */
   byte[] nextBuffer() {
     while (unconfirmed.size() > 1 && unconfirmed.get(1).failure().isDone()) {
       streams.buffers.giveBack(confirmOldest());
     }
-    boolean needsOwn = unconfirmed.size() >= MAX_UNCONFIRMED_RUNS || unconfirmed.getFirst().failure().isDone();
+    boolean needsOwn = unconfirmed.size() >= MAX_UNCONFIRMED_GROUPS || unconfirmed.getFirst().failure().isDone();
     return needsOwn ? confirmOldest() : streams.buffers.takeSpare().orElseGet(this::confirmOldest);
   }
 
-  /** Waits until all runs are confirmed. */
+  /** Waits until all block groups are confirmed. */
   List<Piece> finish() {
     while (!unconfirmed.isEmpty()) {
       streams.buffers.giveBack(confirmOldest());
