@@ -6,7 +6,7 @@ import java.util.UUID;
 /** A command of a backup. The reply is a {@link BackupState}. Any of them may be repeated or arrive late. */
 public sealed interface BackupCommand extends KvCommand {
   /**
-   * Stops new writes for {@code millis} of the group's time, unless the group has a hold or a view already.
+   * Stops new writes for {@code millis} of the group's time, unless the group has a write freeze or a view already.
    *
    * @param id is new in each attempt
    * @param owner is the same in all attempts. So an attempt may end what the previous one has left
@@ -15,13 +15,13 @@ public sealed interface BackupCommand extends KvCommand {
   record HoldWrites(UUID id, UUID owner, long millis) implements BackupCommand {}
 
   /**
-   * Ends the hold that began at this log index, and keeps a view of the keys for {@code millis}. A repetition keeps the
+   * Ends the write freeze that began at this log index, and keeps a view of the keys for {@code millis}. A repetition keeps the
    * view for longer.
    */
   @Since(2)
   record Cut(UUID id, long index, long millis) implements BackupCommand {}
 
-  /** Ends the hold, or drops the view. */
+  /** Ends the write freeze, or drops the view. */
   @Since(2)
   record EndBackup(UUID id) implements BackupCommand {}
 }

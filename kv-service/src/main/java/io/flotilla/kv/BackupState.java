@@ -37,7 +37,7 @@ public record BackupState(int level, long revision, List<KeyRange> served, Conte
   /**
    * The group's part in a backup.
    *
-   * @param index of the log entry at which the hold began
+   * @param index of the log entry at which the write freeze began
    * @param isCut false while writes wait, and true while the replicas keep their views
    * @param untilMillis it ends when the group's time has passed this
    */

@@ -117,7 +117,7 @@ public final class BackupRoutes {
     return trees.isPresent() && groupId.equals(TreeClient.GROUP);
   }
 
-  /** The tree's moment follows that of the keys. The hold on their groups also keeps other backups away from its view. */
+  /** The tree's moment follows that of the keys. The write freeze on their groups also keeps other backups away from its view. */
   private CompletionStage<Answer<BackupStream>> withTree(Backup keys, AccessList names) {
     TreeBackup tree = trees.orElseThrow().get();
     return tree.firstPage().thenCompose(step -> switch (step) {

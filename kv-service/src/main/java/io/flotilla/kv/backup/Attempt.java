@@ -35,7 +35,7 @@ final class Attempt {
     untilNanos = time.nanos() + HOLD.toNanos();
   }
 
-  /** If it fails, it ends all holds. */
+  /** If it fails, it ends all write freezes. */
   CompletionStage<Answer<Backup>> run(UUID owner) {
     return Answer.after(client.tell(groups, new BackupCommand.HoldWrites(id, owner, HOLD.toMillis()), HOLD), this::onHeld)
         .thenCompose(answer -> answer instanceof Answer.Done ? answer.now()
@@ -58,7 +58,7 @@ final class Attempt {
         .thenCompose(_ -> Answer.after(client.ask(groups, HOLD), this::onHeld));
   }
 
-  /** What had begun before the hold, and must end first. */
+  /** What had begun before the write freeze, and must end first. */
   private static Optional<String> unfinishedIn(States states) {
     Optional<String> voting = states.first(state -> state.contents().hasPreparedWrites());
     if (voting.isPresent()) {

@@ -76,7 +76,7 @@ public final class KvStateMachine implements StateMachine {
   private Sessions sessions;
   private Moves moves;
   private Votes votes;
-  private Holds holds;
+  private WriteFreeze writeFreeze;
   private int level = Level.FIRST;
   /** Not a part of the replicated state. */
   private long reportedMillis;
@@ -118,7 +118,7 @@ public final class KvStateMachine implements StateMachine {
     sessions = new Sessions();
     votes = new Votes(store, sessions, initial.number());
     moves = new Moves(store, sessions, votes);
-    holds = new Holds(store, views);
+    writeFreeze = new WriteFreeze(store, views);
     parked.clear();
   }
 
@@ -154,7 +154,7 @@ public final class KvStateMachine implements StateMachine {
     store.keyLocks.expire();
     store.cacheHolds.expire();
     votes.expire();
-    holds.expire();
+    writeFreeze.expire();
     return switch (decoded) {
       case WriteCommand write -> once(write, timeMillis, () -> execute(write, Optional.empty(), index));
       case KvCommand.ClaimedWrite(var write, var claim) -> once(write, timeMillis, () -> execute(write, Optional.of(claim), index));
@@ -183,7 +183,7 @@ public final class KvStateMachine implements StateMachine {
         yield MoveState.CODEC.encode(moves.apply(move));
       }
       case BackupCommand backup -> {
-        holds.apply(backup, index);
+        writeFreeze.apply(backup, index);
         yield BackupState.CODEC.encode(backupState());
       }
       case CacheHold.Take(var hold) -> CacheHold.Reply.CODEC.encode(store.cacheHolds.take(hold, store.keyLocks::hasWaitingWriter));
@@ -202,7 +202,7 @@ public final class KvStateMachine implements StateMachine {
   private BackupState backupState() {
     BackupState.Contents contents = new BackupState.Contents(store.records.store().count(), store.leases.byId().size(),
         store.keyLocks.hasLockedWrites(), votes.hasOverdueWrites(), store.ranges.isMoving(), !store.cacheHolds.isEmpty());
-    return new BackupState(level, store.revisions.latest(), store.ranges.served(KeyRange.ALL), contents, holds.current(),
+    return new BackupState(level, store.revisions.latest(), store.ranges.served(KeyRange.ALL), contents, writeFreeze.current(),
         store.restore());
   }
 
@@ -245,7 +245,7 @@ public final class KvStateMachine implements StateMachine {
       case VoteQuery.AwaitTurn(var owner) -> store.keyLocks.isTurnOf(owner) ? Optional.of(new byte[0]) : Optional.empty();
       case VoteQuery.ListOverdue _ -> Optional.of(VoteQuery.Overdue.CODEC.encode(votes.overdue()));
       case BackupQuery.GetBackupState _ -> Optional.of(BackupState.CODEC.encode(backupState()));
-      case BackupQuery.ReadCut page -> Optional.of(BackupQuery.Page.CODEC.encode(holds.read(page)));
+      case BackupQuery.ReadCut page -> Optional.of(BackupQuery.Page.CODEC.encode(writeFreeze.read(page)));
       case CacheHold.AwaitWanted(var hold) -> store.cacheHolds.isUndisturbed(hold) ? Optional.empty() : Optional.of(new byte[0]);
       case ChangesQuery changes -> changes(query, new ChangesReader(store, changes));
       case StoreStatistics.Query _ -> Optional.of(StoreStatistics.CODEC.encode(store.statistics()));
@@ -283,7 +283,7 @@ public final class KvStateMachine implements StateMachine {
   public Optional<Alarm> alarm() {
     long latestMillis = store.revisions.timeMillis() + SAVE_TIME_MILLIS;
     long dueMillis = Math.min(nextReportMillis(), store.nextToExpire().map(lease -> Math.min(lease.deadlineMillis(), latestMillis)).orElse(Long.MAX_VALUE));
-    dueMillis = Math.min(dueMillis, holds.dueMillis());
+    dueMillis = Math.min(dueMillis, writeFreeze.dueMillis());
     dueMillis = Math.min(dueMillis, store.cacheHolds.dueMillis());
     return dueMillis == Long.MAX_VALUE ? Optional.empty() : Optional.of(new Alarm(dueMillis, CHECK_DEADLINES));
   }
@@ -294,7 +294,7 @@ public final class KvStateMachine implements StateMachine {
 
   @Override
   public SnapshotContent snapshot() {
-    return SnapshotFormat.contentOf(store, sessions, moves, votes, holds);
+    return SnapshotFormat.contentOf(store, sessions, moves, votes, writeFreeze);
   }
 
   /** {@inheritDoc} The old state is released first, so that two states are never in memory. */
@@ -305,7 +305,7 @@ public final class KvStateMachine implements StateMachine {
     spilling.close();
     clear();
     try {
-      SnapshotFormat.read(content, ofContent, store, sessions, moves, votes, holds);
+      SnapshotFormat.read(content, ofContent, store, sessions, moves, votes, writeFreeze);
     } catch (IllegalArgumentException invalidKey) {
       throw new IOException("Key-value snapshot is corrupted", invalidKey);
     }
@@ -317,7 +317,7 @@ public final class KvStateMachine implements StateMachine {
    */
   @Override
   public long sizeBytes() {
-    return store.sizeBytes() + sessions.sizeBytes() + votes.sizeBytes() + holds.sizeBytes();
+    return store.sizeBytes() + sessions.sizeBytes() + votes.sizeBytes() + writeFreeze.sizeBytes();
   }
 
   @Override

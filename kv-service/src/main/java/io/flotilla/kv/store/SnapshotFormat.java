@@ -90,9 +90,9 @@ final class SnapshotFormat {
   }
 
   /** A view of the current state, which can be written later from any thread. */
-  static SnapshotContent contentOf(Store store, Sessions sessions, Moves moves, Votes votes, Holds holds) {
+  static SnapshotContent contentOf(Store store, Sessions sessions, Moves moves, Votes votes, WriteFreeze writeFreeze) {
     List<NamedPart> parts = new ArrayList<>();
-    holds.current().map(HoldPart::new).ifPresent(parts::add);
+    writeFreeze.current().map(HoldPart::new).ifPresent(parts::add);
     store.restore().map(RestorePart::new).ifPresent(parts::add);
     store.cacheHolds.view().stream().map(CacheHoldPart::new).forEach(parts::add);
     State state = new State(store.revisions.latest(), store.revisions.timeMillis(), RecordSection.of(store.records.store()), sessions.view(),
@@ -207,7 +207,7 @@ final class SnapshotFormat {
    *
    * @throws IOException if the snapshot cannot be read, has another format, or has a wrong checksum
    */
-  static void read(InputStream in, Optional<SnapshotFiles> files, Store store, Sessions sessions, Moves moves, Votes votes, Holds holds)
+  static void read(InputStream in, Optional<SnapshotFiles> files, Store store, Sessions sessions, Moves moves, Votes votes, WriteFreeze writeFreeze)
       throws IOException {
     BufferedInputStream buffered = new BufferedInputStream(in, BUFFER_BYTES);
     CRC32C crc = new CRC32C();
@@ -232,7 +232,7 @@ final class SnapshotFormat {
     readAll(data, RESERVATION).forEach(store.keyLocks::restore);
     for (NamedPart part : version == FORMAT_VERSION ? List.<NamedPart>of() : readAll(data, PART)) {
       switch (part) {
-        case HoldPart(var hold) -> holds.set(Optional.of(hold));
+        case HoldPart(var hold) -> writeFreeze.set(Optional.of(hold));
         case RestorePart(var restore) -> store.setRestore(restore);
         case CacheHoldPart(var hold) -> store.cacheHolds.restore(hold);
       }

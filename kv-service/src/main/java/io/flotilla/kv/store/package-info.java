@@ -1,7 +1,7 @@
 /**
  * The key-value state machine. Start at {@link io.flotilla.kv.store.KvStateMachine}. {@code Store} executes requests.
  * {@code Sessions} ensures that each write is applied only once. {@code Moves} takes keys into and out of the group, with {@code CopyReader}.
- * {@code Votes} holds the group's parts of transactions, which lock their keys in {@code KeyLocks}. {@code Holds} and {@code Loader} are the
+ * {@code Votes} holds the group's parts of transactions, which lock their keys in {@code KeyLocks}. {@code WriteFreeze} and {@code Loader} are the
  * group's side of a backup and of a restore. {@code CacheHolds} makes writes wait for near-caches. {@code SnapshotFormat} writes and reads all of it.
  *
  * <p>In the store, a write goes through {@code BatchRun} to {@code Records} and its {@code TreeStore}. That is a tree in memory with cheap

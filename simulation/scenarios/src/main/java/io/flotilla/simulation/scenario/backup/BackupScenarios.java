@@ -32,7 +32,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** One scenario for each rule of the hold, and for each failure in {@code docs/backup.md}. */
+/** One scenario for each rule of the write freeze, and for each failure in {@code docs/backup.md}. */
 public final class BackupScenarios {
   private static final UUID OTHER = new UUID(2, 2);
   private static final String MOVED = "04";
@@ -104,7 +104,7 @@ public final class BackupScenarios {
     story.openGateAfter(600);
   }
 
-  /** The hold of g2 expires, clients write, and a late copy of the command holds g2 again before the cut arrives. */
+  /** The write freeze of g2 expires, clients write, and a late copy of the command holds g2 again before the cut arrives. */
   private static void lateHold(BackupStory story) {
     var _ = story.backUpUntil(CUTS.and(TO_G2));
     story.witnesses.count();

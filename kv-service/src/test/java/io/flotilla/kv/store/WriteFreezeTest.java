@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class HoldsTest {
+class WriteFreezeTest {
   private static final UUID ID = new UUID(3, 3);
   private static final UUID OWNER = new UUID(4, 4);
   private static final long VIEW_BYTES = 1_000;

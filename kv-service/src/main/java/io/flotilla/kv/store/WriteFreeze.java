@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A group's side of a backup. The hold is in the log, so it outlasts a change of the leader. At the cut, each replica
+ * A group's side of a backup. The write freeze is in the log, so it outlasts a change of the leader. At the cut, each replica
  * keeps a view of its keys. The view is not a part of the replicated state: a replica may lack it, or drop it.
  */
-final class Holds {
+final class WriteFreeze {
   private static final String NOT_IN_SNAPSHOT = "its leader has started from a snapshot since the backup began";
   private static final String TOO_LARGE = "the values that clients have replaced since then took a tenth of a node's heap";
 
@@ -20,7 +20,7 @@ final class Holds {
   private Optional<CutView> view = Optional.empty();
   private String whyNoView = NOT_IN_SNAPSHOT;
 
-  Holds(Store store, ViewBudget budget) {
+  WriteFreeze(Store store, ViewBudget budget) {
     this.store = store;
     this.budget = budget;
   }
@@ -41,14 +41,14 @@ final class Holds {
     }
   }
 
-  /** A repetition does not extend the hold. Otherwise writes could wait for longer than its time. */
+  /** A repetition does not extend the write freeze. Otherwise writes could wait for longer than its time. */
   private void onHold(BackupCommand.HoldWrites request, long index) {
     if (hold.isEmpty()) {
       set(Optional.of(new Hold(request.id(), request.owner(), index, false, nowMillis() + request.millis())));
     }
   }
 
-  /** The index proves that the hold has stood all the time. After it had expired, a late copy could have begun it again. */
+  /** The index proves that the write freeze has stood all the time. After it had expired, a late copy could have begun it again. */
   private void onCut(BackupCommand.Cut cut) {
     if (!isCurrent(cut.id()) || hold.orElseThrow().index() != cut.index()) {
       return;
@@ -91,7 +91,7 @@ final class Holds {
     }
   }
 
-  /** {@link Long#MAX_VALUE} if there is no hold. */
+  /** {@link Long#MAX_VALUE} if there is no write freeze. */
   long dueMillis() {
     return hold.isPresent() ? hold.get().untilMillis() : Long.MAX_VALUE;
   }
