@@ -147,7 +147,7 @@ components:
         objectBytes: {type: integer, format: int64, description: The sum of the sizes of all objects.}
         uploads: {type: integer, format: int64, description: Multipart uploads in progress.}
         chunks: {type: integer, format: int64}
-        liveBytes: {type: integer, format: int64, description: Bytes that are named or held. Shared bytes count once.}
+        liveBytes: {type: integer, format: int64, description: Bytes that are named or pinned. Shared bytes count once.}
         chainSize: {type: integer, description: The copies that a chunk should have.}
         shortChains: {type: integer, format: int64, description: Chunks with fewer members. A silent node is still a member.}
         nodes:

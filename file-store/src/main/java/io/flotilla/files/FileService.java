@@ -69,7 +69,7 @@ public final class FileService implements Service {
     }
     node.platform().network().serve(new ChunkServer(node.chains(), admin::onProbe)::serve);
     node.repeat("announcement", node.presence()::refresh);
-    node.repeat("renewal of holds", streams::renewHolds);
+    node.repeat("renewal of pins", streams::renewPins);
     node.repeat("round", rounds::runOne);
     node.repeat("scrubbing", scrubber::maybeScrub);
     node.repeat("probing", () -> {

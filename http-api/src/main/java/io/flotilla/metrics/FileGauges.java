@@ -34,7 +34,7 @@ public final class FileGauges implements GaugeRefresh {
     this.admin = admin;
     own = admin.ownStatus();
     total("objects", "objects in all buckets", Totals::objects);
-    total("live.bytes", "bytes that are named or held, without their copies", Totals::liveBytes);
+    total("live.bytes", "bytes that are named or pinned, without their copies", Totals::liveBytes);
     total("short.chains", "chunks with too few copies", Totals::shortChains);
     counter("in.bytes", "data that this node has written for clients", admin::bytesIn);
     counter("out.bytes", "data that this node has read for clients", admin::bytesOut);

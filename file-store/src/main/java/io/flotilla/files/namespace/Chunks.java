@@ -15,9 +15,9 @@ import java.util.SequencedSet;
  * The chunks and their live pieces. Three rules make it safe to copy and delete files while commands arrive late:
  *
  * <ol>
- *   <li>A command may name or hold a piece only if the piece is live, or its chunk is open. So the live pieces of a sealed chunk
+ *   <li>A command may name or pin a piece only if the piece is live, or its chunk is open. So the live pieces of a sealed chunk
  *       only become fewer.
- *   <li>A piece that loses its last name is held, which protects its readers.
+ *   <li>A piece that loses its last name is pinned, which protects its readers.
  *   <li>A sealed chunk without live pieces leaves the namespace.
  * </ol>
  */
@@ -27,7 +27,7 @@ final class Chunks {
   private static final int CHUNKS_PER_PAGE = 2_000;
   private static final int PIECES_PER_PAGE = 10_000;
 
-  /** A piece has either names or a hold. */
+  /** A piece has either names or a pin. */
   record LivePiece(int length, int names, long heldUntilMillis) {}
 
   final Rows<Chunk> chunks = new Rows<>(_ -> CHUNK_BYTES, Chunk::openUntilMillis);

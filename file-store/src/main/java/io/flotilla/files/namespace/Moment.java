@@ -4,10 +4,10 @@ package io.flotilla.files.namespace;
  * When a command is applied.
  *
  * @param timeMillis the group's time
- * @param heldUntilMillis the group's time at which the holds of this command end; never 0
+ * @param heldUntilMillis the group's time at which the pins of this command end; never 0
  */
 record Moment(long index, long timeMillis, long heldUntilMillis, long wallMillis) {
-  /** Holds end at multiples of this, so that one alarm ends many. */
+  /** Pins end at multiples of this, so that one alarm ends many. */
   private static final long STEP_MILLIS = 500;
 
   static Moment of(long index, long timeMillis, Proposal proposal) {

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 
 /** The state machine of the group {@code files_1}, without its sessions. */
 public final class NamespaceMachine implements StateMachine {
-  /** The parts of an aborted upload have no readers, so they need no hold. */
+  /** The parts of an aborted upload have no readers, so they need no pin. */
   private static final byte[] EXPIRE = Proposal.CODEC.encode(new Proposal(0, 0, new TableCommand.Expire()));
 
   private Namespace namespace = new Namespace();

@@ -21,7 +21,7 @@ public sealed interface TableQuery {
 
   record ListChunks(long afterId) implements TableQuery {}
 
-  /** The live pieces of a chunk, whether named or held. */
+  /** The live pieces of a chunk, whether named or pinned. */
   record ListPieces(long chunk, int fromOffset) implements TableQuery {}
 
   record GetSnapshot(long id) implements TableQuery {}

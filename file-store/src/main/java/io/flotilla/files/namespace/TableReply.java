@@ -20,7 +20,7 @@ public sealed interface TableReply {
   /** The chunk after the command. Empty if it is not in the namespace. */
   record ChunkState(Optional<Chunk> chunk) implements TableReply {}
 
-  /** {@code sealed} has the chunks that could not be held. */
+  /** {@code sealed} has the chunks that could not be pinned. */
   record Held(List<Long> sealed) implements TableReply {}
 
   /** Has all chunks after the query's id and up to {@code upToId}. Ids in that range are never given out again. */

@@ -49,13 +49,13 @@ public record FileSettings(int replicationFactor, int chunkBytes, Duration holdT
             Duration.ofHours(1)));
   }
 
-  /** How often a node renews its holds. One renewal may fail without harm. */
-  public Duration holdInterval() {
+  /** How often a node renews its pins. One renewal may fail without harm. */
+  public Duration pinInterval() {
     return holdTime.dividedBy(3);
   }
 
-  /** The pause between two rounds, and between two looks at the nodes and at the holds. */
+  /** The pause between two rounds, and between two looks at the nodes and at the pins. */
   public Duration roundPause() {
-    return Collections.min(List.of(LONGEST_ROUND_PAUSE, holdInterval().dividedBy(2)));
+    return Collections.min(List.of(LONGEST_ROUND_PAUSE, pinInterval().dividedBy(2)));
   }
 }

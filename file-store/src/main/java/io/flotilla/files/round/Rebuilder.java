@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies all live pieces of a sealed chunk, held ones too, into a new file at their old offsets. Dead pieces become holes of a
+ * Copies all live pieces of a sealed chunk, pinned ones too, into a new file at their old offsets. Dead pieces become holes of a
  * sparse file, so no address changes. One thread uses it.
  */
 final class Rebuilder {

@@ -14,7 +14,7 @@ import java.util.Optional;
  * Turns the block groups of one request into pieces. It keeps each block group in memory until it is confirmed. If a member fails, the confirmed
  * block groups stay where they are, and the others go to a new chunk. One thread uses it.
  */
-final class BlockGroupWriter implements Holds.Holder {
+final class BlockGroupWriter implements Pins.Owner {
   private static final int MAX_UNCONFIRMED_GROUPS = 32;
   private static final int QUICK_RETRIES = 3;
   private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
@@ -38,7 +38,7 @@ final class BlockGroupWriter implements Holds.Holder {
     if (isLong) {
       streams.pool.longWrites.acquire(1);
     }
-    streams.holds.add(this);
+    streams.pins.add(this);
   }
 
   /** Takes over the buffer, unless it throws. */
@@ -61,7 +61,7 @@ final class BlockGroupWriter implements Holds.Holder {
       streams.buffers.giveBack(confirmOldest());
     }
     finishPiece();
-    return heldPieces();
+    return pinnedPieces();
   }
 
   private Write send(byte[] buffer, int dataLength) {
@@ -137,12 +137,12 @@ final class BlockGroupWriter implements Holds.Holder {
   }
 
   @Override
-  public List<Piece> heldPieces() {
+  public List<Piece> pinnedPieces() {
     return List.copyOf(finished);
   }
 
   void close() {
-    streams.holds.remove(this);
+    streams.pins.remove(this);
     finishPiece();
     for (Write write : unconfirmed) {
       write.chunk().release();

@@ -22,7 +22,7 @@ public final class ObjectStream extends InputStream {
   private final Streams streams;
   private final List<Piece> pieces;
   private final List<Chunk> knownChunks;
-  private final Holds.Holder holder = this::remainingPieces;
+  private final Pins.Owner owner = this::remainingPieces;
   private final byte[] buffer;
 
   private volatile int pieceIndex;
@@ -44,7 +44,7 @@ public final class ObjectStream extends InputStream {
     this.positionInPiece = from;
     this.remainingBytes = length;
     this.buffer = streams.buffers.take(found.object().info().sizeBytes());
-    streams.holds.add(holder);
+    streams.pins.add(owner);
   }
 
   private List<Piece> remainingPieces() {
@@ -140,7 +140,7 @@ public final class ObjectStream extends InputStream {
   public void close() {
     if (!isClosed) {
       isClosed = true;
-      streams.holds.remove(holder);
+      streams.pins.remove(owner);
       streams.buffers.giveBack(buffer);
     }
   }

@@ -36,7 +36,7 @@ final class OpenChunk {
   private CompletableFuture<Void> news = new CompletableFuture<>();
   private int endOffset = ChunkHeader.BYTES;
   private boolean isLeft;
-  /** The writes whose bytes a request may still name, and does not hold yet. */
+  /** The writes whose bytes a request may still name, and does not pin yet. */
   private int uses;
 
   OpenChunk(FileNode node, long id, long seed, List<ChunkPort> members) {

@@ -10,7 +10,7 @@ public final class Streams {
   final FileNode node;
   final Buffers buffers;
   final ChunkPool pool;
-  final Holds holds;
+  final Pins pins;
   final LongAdder bytesIn = new LongAdder();
   final LongAdder bytesOut = new LongAdder();
 
@@ -19,7 +19,7 @@ public final class Streams {
     this.node = node;
     this.buffers = new Buffers(node);
     this.pool = new ChunkPool(node, random);
-    this.holds = new Holds(node, pool);
+    this.pins = new Pins(node, pool);
   }
 
   public Draft write(long maxBytes) {
@@ -30,9 +30,9 @@ public final class Streams {
     return new ObjectStream(this, found, from, length);
   }
 
-  /** Renews the holds when it is time, and seals the chunks that the node has left. Only one thread may call this. */
-  public void renewHolds() {
-    holds.renew();
+  /** Renews the pins when it is time, and seals the chunks that the node has left. Only one thread may call this. */
+  public void renewPins() {
+    pins.renew();
   }
 
   /** The data that this node has written for clients since its start. */

@@ -29,7 +29,7 @@ class ChunksTest {
   }
 
   @Test
-  void aPieceLivesUntilTheHoldAfterItsLastName() {
+  void aPieceLivesUntilThePinAfterItsLastName() {
     ObjectInfo source = namespace.put("a", first);
     namespace.execute(new TableCommand.Copy(name("a"), source.version(), source.etag(), name("copy"), source.headers(), Condition.NONE));
     namespace.delete("a");

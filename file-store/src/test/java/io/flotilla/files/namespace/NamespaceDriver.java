@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Applies commands to a namespace as its group would. Holds last a minute. */
+/** Applies commands to a namespace as its group would. Pins last a minute. */
 final class NamespaceDriver {
   static final List<String> CHAIN = List.of("n1", "n2", "n3");
   static final Duration AFTER_HOLD = Duration.ofSeconds(61);
