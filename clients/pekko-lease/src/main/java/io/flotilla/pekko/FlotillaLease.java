@@ -40,7 +40,7 @@ public final class FlotillaLease extends Lease {
   private final Executor dispatcher;
   private final LoggingAdapter log;
   /** The latest hold, until the store has confirmed its end. Only the call whose turn it is changes it. */
-  private volatile Optional<Hold> hold = Optional.empty();
+  private volatile Optional<Tenure> hold = Optional.empty();
   private CompletionStage<?> lastCall = CompletableFuture.completedFuture(null);
 
   /**
@@ -102,7 +102,7 @@ public final class FlotillaLease extends Lease {
   public CompletionStage<Boolean> release() {
     // A singleton releases a lost lease before its actor has stopped. So the store keeps that lock for the rest of its TTL.
     CompletableFuture<Boolean> answer = call("release", new CompletableFuture<>(),
-        deadlineNanos -> hold.filter(Hold::isLost).isPresent() ? CompletableFuture.completedFuture(true)
+        deadlineNanos -> hold.filter(Tenure::isLost).isPresent() ? CompletableFuture.completedFuture(true)
             : endHold(deadlineNanos).thenApply(ended -> true));
     clients.onReleasing(answer);
     return answer;
@@ -111,7 +111,7 @@ public final class FlotillaLease extends Lease {
   /** Whether the lock is held, and cannot have expired yet. It looks only at the local clock. */
   @Override
   public boolean checkLease() {
-    return hold.filter(Hold::isHeld).isPresent();
+    return hold.filter(Tenure::isHeld).isPresent();
   }
 
   private CompletableFuture<Boolean> take(Optional<Runnable> onLost, long deadlineNanos) {
@@ -126,7 +126,7 @@ public final class FlotillaLease extends Lease {
   /** If the time ends first, the client gives back a lock that is granted later. */
   private CompletableFuture<Boolean> tryLock(Flotilla client, Optional<Runnable> onLost, long deadlineNanos) {
     return until(deadlineNanos, client.async().tryLock(lockName, ttl)).thenApply(lock -> {
-      hold = lock.map(granted -> Hold.of(granted, onLost));
+      hold = lock.map(granted -> Tenure.of(granted, onLost));
       return lock.isPresent();
     });
   }

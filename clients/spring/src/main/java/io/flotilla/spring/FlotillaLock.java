@@ -2,7 +2,7 @@ package io.flotilla.spring;
 
 import io.flotilla.client.Flotilla;
 import io.flotilla.client.Lock;
-import io.flotilla.spring.Holds.Hold;
+import io.flotilla.spring.ThreadLocks.Hold;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.Optional;
@@ -26,11 +26,11 @@ public final class FlotillaLock implements DistributedLock {
   private static final Duration MAX_TTL = Duration.ofDays(1);
 
   private final Flotilla store;
-  private final Holds holds;
+  private final ThreadLocks holds;
   private final String name;
   private final Duration defaultTtl;
 
-  FlotillaLock(Flotilla store, Holds holds, String name, Duration defaultTtl) {
+  FlotillaLock(Flotilla store, ThreadLocks holds, String name, Duration defaultTtl) {
     this.store = store;
     this.holds = holds;
     this.name = name;

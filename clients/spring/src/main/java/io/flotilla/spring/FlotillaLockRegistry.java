@@ -20,7 +20,7 @@ public final class FlotillaLockRegistry implements LockRegistry<FlotillaLock> {
   private final Flotilla store;
   private final String prefix;
   private final Duration ttl;
-  private final Holds holds = new Holds();
+  private final ThreadLocks holds = new ThreadLocks();
 
   /** A registry whose locks have a TTL of 30 s. */
   public FlotillaLockRegistry(Flotilla store, String prefix) {

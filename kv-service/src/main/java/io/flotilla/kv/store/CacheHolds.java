@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The holds of near-caches on this group's keys. Each is a read lock with a deadline. A write that meets it marks it as
+ * The holds of near-caches on this group's keys. Each is a read lease: a read lock with a deadline. A write that meets it marks it as
  * wanted, and waits until the cache releases it or the deadline passes.
  *
  * <p>A hold does not wait for transactions that have already voted. Their keys are locked until they end, so the cache

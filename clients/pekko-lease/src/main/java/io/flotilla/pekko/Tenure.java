@@ -5,18 +5,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** One tenure of the lock, from its grant to its release or loss. Thread-safe. */
-final class Hold {
+final class Tenure {
   private final Lock lock;
   private Optional<Runnable> onLost;
   private boolean isReleased;
 
-  private Hold(Lock lock, Optional<Runnable> onLost) {
+  private Tenure(Lock lock, Optional<Runnable> onLost) {
     this.lock = lock;
     this.onLost = onLost;
   }
 
-  static Hold of(Lock lock, Optional<Runnable> onLost) {
-    Hold hold = new Hold(lock, onLost);
+  static Tenure of(Lock lock, Optional<Runnable> onLost) {
+    Tenure hold = new Tenure(lock, onLost);
     lock.lease().lost().thenRun(() -> hold.listener().ifPresent(Runnable::run));
     return hold;
   }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The locks that the threads of a registry have taken and not yet unlocked. Each method is about the current thread. */
-final class Holds {
+final class ThreadLocks {
   /** {@code count} is the number of unlocks that the thread owes. */
   record Hold(Lock lock, long count) {}
 
