@@ -548,7 +548,7 @@ components:
           type: string
           description: >-
             Only in a group with a witness and a leader. `ready` if the group survives the loss of its leader. `waiting` if the
-            leader has gone on without its backup, or if the backup is still catching up.
+            leader has gone on without its standby, or if the standby is still catching up.
     GroupOrNote:
       anyOf: [$ref: '#/components/schemas/Group', $ref: '#/components/schemas/Note']
     Replica:

@@ -54,7 +54,7 @@ class WitnessTest {
 
   private final List<String> written = new ArrayList<>();
   private String leader;
-  private String backup;
+  private String standby;
 
   @BeforeAll
   static void start() throws IOException {
@@ -94,13 +94,13 @@ class WitnessTest {
     write("n1");
     awaitFailover("n1", "ready");
     leader = cluster.leader("g1");
-    backup = leader.equals("n1") ? "n2" : "n1";
+    standby = leader.equals("n1") ? "n2" : "n1";
   }
 
   @AfterEach
   void nothingIsLostAndTheWitnessHasSeenNothing() {
     heal();
-    written.forEach(path -> assertValue(backup, path));
+    written.forEach(path -> assertValue(standby, path));
     assertOnlyDataNodesHave(MARKER);
   }
 
@@ -124,12 +124,12 @@ class WitnessTest {
   }
 
   @Test
-  void theBackupTakesOverFromALeaderThatWasReady() {
+  void theStandbyTakesOverFromALeaderThatWasReady() {
     cluster.kill(leader);
 
-    assertValue(backup, written.getFirst());
-    write(backup);
-    assertThat(awaitFailover(backup, "waiting").path("leader").asText()).isEqualTo(backup);
+    assertValue(standby, written.getFirst());
+    write(standby);
+    assertThat(awaitFailover(standby, "waiting").path("leader").asText()).isEqualTo(standby);
   }
 
   @Test
@@ -137,22 +137,22 @@ class WitnessTest {
     LINKS.setCut(true);
 
     String path = write(leader);
-    assertThat(cluster.get(backup, path).statusCode()).isEqualTo(503);
+    assertThat(cluster.get(standby, path).statusCode()).isEqualTo(503);
     assertThat(awaitFailover(WITNESS, "waiting").path("leader").asText()).isEqualTo(leader);
   }
 
   @Test
-  void theLeaderGoesOnWithoutTheBackupWhichThenCannotReplaceIt() throws IOException {
-    cluster.kill(backup);
+  void theLeaderGoesOnWithoutTheStandbyWhichThenCannotReplaceIt() throws IOException {
+    cluster.kill(standby);
     String path = write(leader);
     awaitFailover(leader, "waiting");
     Await.until("the metric", () -> cluster.get(leader, "/metrics").body().contains("failover_waiting{group=\"g1\"} 1"));
 
     cluster.kill(leader);
-    cluster.restart(backup);
-    Await.until("the backup asks for votes", () -> cluster.get(backup, "/livez").statusCode() == 200
+    cluster.restart(standby);
+    Await.until("the standby asks for votes", () -> cluster.get(standby, "/livez").statusCode() == 200
         && json(WITNESS, "/v1/groups/g1").findValuesAsText("role").contains("pre-candidate"));
-    assertThat(cluster.get(backup, path).statusCode()).isEqualTo(503);
+    assertThat(cluster.get(standby, path).statusCode()).isEqualTo(503);
   }
 
   @Test

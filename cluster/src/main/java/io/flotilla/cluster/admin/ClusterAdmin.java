@@ -70,11 +70,11 @@ public interface ClusterAdmin {
         List<ReplicaView> replicas, boolean pinned) {
       this(id, leader, term, voters, learners, replicas, pinned, GroupKinds.of(id),
           replicas.stream().filter(replica -> leader.equals(Optional.of(replica.node()))).findFirst()
-              .flatMap(ReplicaView::failover).map(state -> state == Failover.READY && backupAnswers(voters, replicas) ? "ready" : "waiting"));
+              .flatMap(ReplicaView::failover).map(state -> state == Failover.READY && standbyAnswers(voters, replicas) ? "ready" : "waiting"));
     }
 
-    /** The leader of an idle group does not notice a dead backup, because no entry waits for it. */
-    private static boolean backupAnswers(List<String> voters, List<ReplicaView> replicas) {
+    /** The leader of an idle group does not notice a dead standby, because no entry waits for it. */
+    private static boolean standbyAnswers(List<String> voters, List<ReplicaView> replicas) {
       long answering = replicas.stream().map(ReplicaView::node).filter(node -> voters.contains(node) && !PeerId.isWitness(node)).count();
       return 2 * answering > voters.size();
     }

@@ -130,7 +130,7 @@ public final class MachineScenarios {
     expectCount(1);
   }
 
-  /** The witness lacks the machine. It starts with its replica all the same, and its vote elects the backup. */
+  /** The witness lacks the machine. It starts with its replica all the same, and its vote elects the standby. */
   private void failOver() {
     IntStream.range(0, 20).forEach(number -> countOf(client(CLIENT).propose(TallyMachine.command(number, 0), LIMIT)));
     restart(WITNESS);

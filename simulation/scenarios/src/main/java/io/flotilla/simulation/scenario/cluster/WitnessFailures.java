@@ -30,7 +30,7 @@ public final class WitnessFailures {
   private final String leader;
   /** The nodes in the leader's zone, and the other data nodes. */
   private final List<Node> primaries;
-  private final List<Node> backups;
+  private final List<Node> standbys;
 
   private WitnessFailures(PlannerStory story) {
     this.story = story;
@@ -42,14 +42,14 @@ public final class WitnessFailures {
         .filter(node -> !PeerId.isWitness(node)).map(world::node)
         .collect(Collectors.partitioningBy(node -> zoneOf(node.id()).equals(zoneOf(leader))));
     primaries = sides.get(true);
-    backups = sides.get(false);
+    standbys = sides.get(false);
     story.store().advance(world.random().nextInt(1500)); // In some runs the groups rest.
   }
 
   public static List<Scenario> all() {
     return List.of(
         of("WC1", "ClusterLosesItsWitness", WitnessFailures::witnessFails),
-        of("WC2", "ClusterLosesItsBackupZone", WitnessFailures::backupsFail),
+        of("WC2", "ClusterLosesItsBackupZone", WitnessFailures::standbysFail),
         of("WC3", "ClusterLosesItsLeadingZone", WitnessFailures::primariesFail),
         of("WC4", "DataZonesAreCutApart", WitnessFailures::linkFails),
         of("WC5", "DataZonesFailInTurn", WitnessFailures::bothFail));
@@ -74,12 +74,12 @@ public final class WitnessFailures {
     expectSameLeader();
   }
 
-  private void backupsFail() {
-    backups.forEach(Node::crash);
+  private void standbysFail() {
+    standbys.forEach(Node::crash);
     expectWriteWithin(ONE_TIMEOUT);
     expectWriteWithin(NO_PAUSE);
     expectSameLeader();
-    backups.forEach(Node::start);
+    standbys.forEach(Node::start);
     story.awaitTolerance();
     primariesFail();
   }
@@ -90,11 +90,11 @@ public final class WitnessFailures {
     expectWriteWithin(ELECTIONS);
   }
 
-  /** The backups answer operators, and at first they do not know that they are behind. The leader is needed nevertheless. */
+  /** The standbys answer operators, and at first they do not know that they are behind. The leader is needed nevertheless. */
   private void linkFails() {
-    primaries.forEach(primary -> backups.forEach(backup -> {
-      world.network().cut(primary, backup);
-      world.network().cut(backup, primary);
+    primaries.forEach(primary -> standbys.forEach(standby -> {
+      world.network().cut(primary, standby);
+      world.network().cut(standby, primary);
     }));
     expectWriteWithin(ONE_TIMEOUT);
     require(story.neededNodes().contains(leader), LAW, "%s is alone, but counts as dispensable", leader);
@@ -106,11 +106,11 @@ public final class WitnessFailures {
   }
 
   private void bothFail() {
-    backups.forEach(Node::crash);
+    standbys.forEach(Node::crash);
     expectWriteWithin(ONE_TIMEOUT);
     primaries.forEach(Node::crash);
-    backups.forEach(Node::start);
-    require(story.store().answeredSoon(story.store().keys()) == 0, LAW, "a backup answers without the last write");
+    standbys.forEach(Node::start);
+    require(story.store().answeredSoon(story.store().keys()) == 0, LAW, "a standby answers without the last write");
     primaries.forEach(Node::start);
     expectWriteWithin(ELECTIONS);
   }

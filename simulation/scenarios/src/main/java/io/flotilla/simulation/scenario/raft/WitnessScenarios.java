@@ -37,7 +37,7 @@ public final class WitnessScenarios {
   private final PeerId leader;
   /** The leader's data centre. */
   private final List<PeerId> primary;
-  private final List<PeerId> backup;
+  private final List<PeerId> standby;
 
   private WitnessScenarios(World world, int votersPerSide) {
     group = Simulation.in(world).peers(2 * votersPerSide).spares(1).witnesses(1)
@@ -48,17 +48,17 @@ public final class WitnessScenarios {
     awaitReady();
     leader = group.leader().orElseThrow();
     List<PeerId> data = group.peers().stream().limit(2L * votersPerSide).sorted(Comparator.comparing(leader::equals)).toList();
-    backup = data.subList(0, votersPerSide);
+    standby = data.subList(0, votersPerSide);
     primary = data.subList(votersPerSide, data.size());
   }
 
   public static List<Scenario> all() {
     return List.of(
         scenario("WI1", "GroupLosesWitness", WitnessScenarios::witnessDies),
-        scenario("WI2", "GroupLosesBackup", WitnessScenarios::backupDies),
+        scenario("WI2", "GroupLosesBackup", WitnessScenarios::standbyDies),
         scenario("WI3", "GroupLosesPrimary", WitnessScenarios::primaryDies),
         scenario("WI4", "GroupLosesLink", WitnessScenarios::linkBreaks),
-        scenario("WI5", "GroupLosesBothSides", WitnessScenarios::backupDiesAndThenPrimary),
+        scenario("WI5", "GroupLosesBothSides", WitnessScenarios::standbyDiesAndThenPrimary),
         scenario("WI6", "WitnessAheadOfCommit", WitnessScenarios::witnessAheadOfCommit),
         new Scenario("WI7", "LoneLeaderLeaves", world -> new WitnessScenarios(world, 1).loneLeaderLeaves()),
         new Scenario("WI8", "FullLeaderWithWitness", world -> new WitnessScenarios(world, 1).leaderFillsUp()));
@@ -83,15 +83,15 @@ public final class WitnessScenarios {
     expectFailover(Failover.READY);
   }
 
-  private void backupDies() {
-    backup.forEach(group::crash);
+  private void standbyDies() {
+    standby.forEach(group::crash);
     expectGoesAlone();
   }
 
   /** The leader dies with an entry that the other side lacks. If the witness had that entry, it would refuse the other side. */
   private void primaryDies() {
     expectWriteWithin(NO_PAUSE);
-    cut(primary, backup);
+    cut(primary, standby);
     propose();
     group.advance(THREE_HEARTBEATS);
     expectFailover(Failover.READY);
@@ -102,39 +102,39 @@ public final class WitnessScenarios {
 
   private void linkBreaks() {
     long term = group.term(leader);
-    cut(primary, backup);
-    cut(backup, primary);
+    cut(primary, standby);
+    cut(standby, primary);
     expectGoesAlone();
     group.advance(LIMIT);
     require(group.leaders().equals(List.of(leader)) && group.term(leader) == term, "Witness", "the leader changed%n%s", group.describe());
   }
 
-  private void backupDiesAndThenPrimary() {
-    backupDies();
+  private void standbyDiesAndThenPrimary() {
+    standbyDies();
     primary.forEach(group::crash);
-    backup.forEach(group::restart);
+    standby.forEach(group::restart);
     group.advance(LIMIT);
     raft.checkNoLeader();
   }
 
-  /** The backup catches up with all that is committed, but the witness has more, and its answers are lost. */
+  /** The standby catches up with all that is committed, but the witness has more, and its answers are lost. */
   private void witnessAheadOfCommit() {
     Delay fast = Delay.micros(50, 150);
     LinkConditions lateAnswers = new LinkConditions(fast, Delay.millis(500, 501), 0, 0, 0, 0);
-    backup.forEach(peer -> group.world().network().setConditions(group.node(peer), group.node(leader), lateAnswers));
+    standby.forEach(peer -> group.world().network().setConditions(group.node(peer), group.node(leader), lateAnswers));
     expectWriteWithin(ONE_TIMEOUT);
-    cut(primary, backup);
+    cut(primary, standby);
     cut(List.of(witness), primary);
     propose();
     RaftProbes.await(group, leader, "stop being alone", state -> state.role() instanceof Role.Leader role && !role.witnessFeed().alone());
     expectFailover(Failover.WAITING);
   }
 
-  /** The backup is dead, and a spare replaces the leader. The leader's last entries do not reach the spare. */
+  /** The standby is dead, and a spare replaces the leader. The leader's last entries do not reach the spare. */
   private void loneLeaderLeaves() {
-    backupDies();
+    standbyDies();
     PeerId spare = group.peers().headSet(witness).last();
-    Membership next = Membership.ofVoters(List.of(backup.getFirst(), spare, witness));
+    Membership next = Membership.ofVoters(List.of(standby.getFirst(), spare, witness));
     CompletionStage<?> _ = group.client().changeMembership(leader, next.voters(), List.of());
     raft.awaitEntered(spare, next);
     cut(primary, List.of(spare));
@@ -144,12 +144,12 @@ public final class WitnessScenarios {
     group.expectService(LIMIT);
   }
 
-  /** The backup answers, but is behind. If the leader filled its disk until it fails, the group could not even delete. */
+  /** The standby answers, but is behind. If the leader filled its disk until it fails, the group could not even delete. */
   private void leaderFillsUp() {
-    backupDies();
-    backup.forEach(peer -> group.node(peer).disk().become(DiskConditions.SLOW));
-    backup.forEach(group::restart);
-    RaftProbes.await(group, backup.getFirst(), "follow", state -> state.leaderId().isPresent());
+    standbyDies();
+    standby.forEach(peer -> group.node(peer).disk().become(DiskConditions.SLOW));
+    standby.forEach(group::restart);
+    RaftProbes.await(group, standby.getFirst(), "follow", state -> state.leaderId().isPresent());
     group.node(leader).disk().become(DiskConditions.FAST.with(DiskConditions.Space.LITTLE));
     group.advance(NO_PAUSE);
     Reply reply = group.await(group.client().submit(leader, new byte[] {1}));
