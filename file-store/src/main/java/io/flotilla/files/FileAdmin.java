@@ -9,7 +9,7 @@ import io.flotilla.files.namespace.TableQuery;
 import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileNode;
 import io.flotilla.files.node.Roster;
-import io.flotilla.files.round.Rounds;
+import io.flotilla.files.round.ChunkReconciler;
 import io.flotilla.files.round.Scrubber;
 import io.flotilla.files.stream.Streams;
 import java.io.IOException;
@@ -37,13 +37,13 @@ public final class FileAdmin {
 
   private final FileNode node;
   private final Streams streams;
-  private final Rounds rounds;
+  private final ChunkReconciler reconciler;
   private final Scrubber scrubber;
 
-  FileAdmin(FileNode node, Streams streams, Rounds rounds, Scrubber scrubber) {
+  FileAdmin(FileNode node, Streams streams, ChunkReconciler reconciler, Scrubber scrubber) {
     this.node = node;
     this.streams = streams;
-    this.rounds = rounds;
+    this.reconciler = reconciler;
     this.scrubber = scrubber;
   }
 
@@ -96,7 +96,7 @@ public final class FileAdmin {
   /** This node's part. It asks no other node, and works before the node is ready. */
   public NodeStatus ownStatus() {
     SortedSet<String> knownPorts = new TreeSet<>(roster().map(known -> known.sites().keySet()).orElse(Set.of()));
-    return new NodeStatus(knownPorts, freeBytes(), rounds.status(), scrubber.status(rounds));
+    return new NodeStatus(knownPorts, freeBytes(), reconciler.status(), scrubber.status(reconciler));
   }
 
   /** Empty until the node is ready. */

@@ -12,7 +12,7 @@ import io.flotilla.files.node.FileNode;
 import io.flotilla.files.node.FileSettings;
 import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.files.platform.FilePlatform;
-import io.flotilla.files.round.Rounds;
+import io.flotilla.files.round.ChunkReconciler;
 import io.flotilla.files.round.Scrubber;
 import io.flotilla.files.stream.Streams;
 import java.time.Duration;
@@ -37,7 +37,7 @@ public final class FileService implements Service {
   private final NodeContext context;
   private final FileNode node;
   private final Streams streams;
-  private final Rounds rounds;
+  private final ChunkReconciler reconciler;
   private final Scrubber scrubber;
   private final ObjectStore objects;
   private final FileAdmin admin;
@@ -46,10 +46,10 @@ public final class FileService implements Service {
     this.context = context;
     this.node = node;
     streams = new Streams(node, context.newRandom());
-    rounds = new Rounds(node);
+    reconciler = new ChunkReconciler(node);
     scrubber = new Scrubber(node);
     objects = new ObjectStore(node, streams);
-    admin = new FileAdmin(node, streams, rounds, scrubber);
+    admin = new FileAdmin(node, streams, reconciler, scrubber);
   }
 
   /** {@code groups} is the node's own client, unless a simulation wants to delay commands. The service closes the platform. */
@@ -70,7 +70,7 @@ public final class FileService implements Service {
     node.platform().network().serve(new ChunkServer(node.chains(), admin::onProbe)::serve);
     node.repeat("announcement", node.presence()::refresh);
     node.repeat("renewal of pins", streams::renewPins);
-    node.repeat("round", rounds::runOne);
+    node.repeat("round", reconciler::runOne);
     node.repeat("scrubbing", scrubber::maybeScrub);
     node.repeat("probing", () -> {
       node.client().closeOld();

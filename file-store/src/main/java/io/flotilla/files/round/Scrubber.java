@@ -108,8 +108,8 @@ public final class Scrubber {
   }
 
   /** Thread-safe. */
-  public NodeStatus.Scrubbing status(Rounds rounds) {
+  public NodeStatus.Scrubbing status(ChunkReconciler reconciler) {
     long ageMillis = position.map(last -> Math.max(0, nowMillis() - last.endedMillis())).orElse(0L);
-    return new NodeStatus.Scrubbing(isCheckRequested() || rounds.hasUntriedSuspects(), pendingChunks, Duration.ofMillis(ageMillis));
+    return new NodeStatus.Scrubbing(isCheckRequested() || reconciler.hasUntriedSuspects(), pendingChunks, Duration.ofMillis(ageMillis));
   }
 }

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Brings this node's files in line with the namespace. One thread calls {@link #runOne}, so a chunk has one task at a time. */
-public final class Rounds {
-  private static final Logger LOG = LoggerFactory.getLogger(Rounds.class);
+public final class ChunkReconciler {
+  private static final Logger LOG = LoggerFactory.getLogger(ChunkReconciler.class);
   /** After this time a round ends, so that the next one finds tasks that have become more urgent. */
   private static final Duration LONGEST_ROUND = Duration.ofSeconds(30);
   private static final int PAUSES_AFTER_SETBACK = 10;
@@ -42,7 +42,7 @@ public final class Rounds {
   private volatile long storedBytes;
   private volatile long endedNanos;
 
-  public Rounds(FileNode node) {
+  public ChunkReconciler(FileNode node) {
     this.node = node;
     this.files = new OwnFiles(node);
     this.rebuilder = new Rebuilder(node);
