@@ -96,7 +96,7 @@ final class GatewayActor implements TreeCalls {
   private void onTick() {
     connections.values().forEach(Connection::onTick);
     shared.renewals.onTick();
-    shared.waves.release();
+    shared.writeBatcher.release();
     if (connections.isEmpty() && !shared.renewals.hasMarks()) {
       shared.feed.stop();
       timers.cancel(Tick.INSTANCE);

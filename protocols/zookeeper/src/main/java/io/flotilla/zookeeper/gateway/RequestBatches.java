@@ -88,7 +88,7 @@ final class RequestBatches {
   /** The end of a session waits for no wave, because some clients close their socket right after it. */
   private boolean mayStart(Waiting.Kind kind) {
     boolean isWrite = kind == Waiting.Kind.WRITE || kind == Waiting.Kind.DELETE;
-    return outbox.unsentBytes() <= ClientSocket.BUSY_BYTES && (!isWrite || shared.waves.admits(this));
+    return outbox.unsentBytes() <= ClientSocket.BUSY_BYTES && (!isWrite || shared.writeBatcher.admits(this));
   }
 
   private void startNext() {
@@ -145,9 +145,9 @@ final class RequestBatches {
       shared.tree.ask(new TreeQuery.Read(sent), connection.patience(), outcome -> onOutcome(next.size(), outcome));
       return;
     }
-    long wave = shared.waves.join();
+    long wave = shared.writeBatcher.join();
     shared.tree.send(commandOf(kind, sent), kind != Waiting.Kind.WRITE, connection.patience(), outcome -> {
-      shared.waves.onReply(wave);
+      shared.writeBatcher.onReply(wave);
       onOutcome(next.size(), outcome);
     });
   }

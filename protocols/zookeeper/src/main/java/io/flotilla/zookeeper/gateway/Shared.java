@@ -15,7 +15,7 @@ final class Shared {
   final Subscriptions subscriptions;
   final Feed feed;
   final Renewals renewals;
-  final Waves waves;
+  final WriteBatcher writeBatcher;
 
   private final LongSupplier clock;
 
@@ -30,7 +30,7 @@ final class Shared {
     subscriptions = new Subscriptions(settings.maxWatches());
     feed = new Feed(tree, subscriptions);
     renewals = new Renewals(tree, clock);
-    waves = new Waves(soon);
+    writeBatcher = new WriteBatcher(soon);
   }
 
   long nanos() {

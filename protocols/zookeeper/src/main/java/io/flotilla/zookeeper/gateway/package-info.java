@@ -4,6 +4,6 @@
  * <p>Begin with {@code Connection}, which makes the handshake and watches the time limits. {@code RequestBatches} then sends the client's
  * requests to the tree, one request batch at a time, and puts answers and events in the order of their zxids. {@code Feed} brings the changes,
  * and {@code Subscriptions} says which connections they concern. {@code Outbox} holds frames back until {@code Renewals} has proved
- * that the session is alive. {@code Waves} lets the writes of all connections leave together.
+ * that the session is alive. {@code WriteBatcher} lets the writes of all connections leave together.
  */
 package io.flotilla.zookeeper.gateway;

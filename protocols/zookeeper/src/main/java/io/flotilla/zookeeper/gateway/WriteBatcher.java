@@ -9,7 +9,7 @@ import java.util.concurrent.Executor;
  * Lets the writes of all connections leave together: a request batch waits until the previous wave has its first reply. Each message and each sync
  * has a fixed cost, which many request batches then share. A single client never waits.
  */
-final class Waves {
+final class WriteBatcher {
   private final Executor soon;
   private final Set<RequestBatches> held = new LinkedHashSet<>();
   private long number;
@@ -17,7 +17,7 @@ final class Waves {
   private boolean isLeaving;
 
   /** {@code soon} runs a task after the messages that the gateway has already received. */
-  Waves(Executor soon) {
+  WriteBatcher(Executor soon) {
     this.soon = soon;
   }
 
