@@ -15,7 +15,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Replaces the heartbeats of all resting groups between two nodes by one message, the pulse. The receiving node compares it with the states of its
- * replicas, without a message to any of them. If a replica disagrees, its leader wakes up and sends real heartbeats. See {@link Rest}. Thread-safe.
+ * replicas, without a message to any of them. If a replica disagrees, its leader wakes up and sends real heartbeats. See {@link Quiescence}. Thread-safe.
  */
 public final class Pulses {
   /** The name of the actor under the user guardian. */
@@ -44,7 +44,7 @@ public final class Pulses {
 
   private final String self;
   private final BiConsumer<String, Command> network;
-  private final Map<String, Rest> replicas = new ConcurrentSkipListMap<>();
+  private final Map<String, Quiescence> replicas = new ConcurrentSkipListMap<>();
   /** By node, the answer that the next pulse carries. Only the actor uses this map. */
   private final Map<String, Echo> echoes = new HashMap<>();
 
@@ -72,7 +72,7 @@ public final class Pulses {
     });
   }
 
-  void add(String groupId, Rest replica) {
+  void add(String groupId, Quiescence replica) {
     replicas.put(groupId, replica);
   }
 
@@ -100,7 +100,7 @@ public final class Pulses {
     List<String> agreeing = new ArrayList<>();
     List<String> disagreeing = new ArrayList<>();
     for (Beat beat : pulse.beats()) {
-      Rest replica = replicas.get(beat.groupId());
+      Quiescence replica = replicas.get(beat.groupId());
       if (replica != null && replica.agrees(pulse.from(), beat)) {
         replica.onAgreed(pulse.from());
         agreeing.add(beat.groupId());
@@ -112,10 +112,10 @@ public final class Pulses {
       echoes.put(pulse.from(), new Echo(agreeing, disagreeing));
     }
     replicasOf(pulse.echo().agreeing()).forEach(replica -> replica.onAgreed(pulse.from()));
-    replicasOf(pulse.echo().disagreeing()).forEach(Rest::wake);
+    replicasOf(pulse.echo().disagreeing()).forEach(Quiescence::wake);
   }
 
-  private Stream<Rest> replicasOf(List<String> groupIds) {
+  private Stream<Quiescence> replicasOf(List<String> groupIds) {
     return groupIds.stream().map(replicas::get).filter(Objects::nonNull);
   }
 }

@@ -46,11 +46,11 @@ import org.slf4j.Logger;
 /**
  * One replica of one Raft group. It feeds {@link RaftCore} and carries out its effects. The core makes all decisions of the protocol.
  * {@link Admission} decides which commands to refuse because there is no room for them, and {@link SnapshotCycle} when to take a snapshot.
- * {@link Rest} holds back the timers while the group is idle.
+ * {@link Quiescence} holds back the timers while the group is idle.
  */
 public final class RaftPeer {
   public sealed interface Command extends ReplicaSupervisor.Command permits Requests, PeerMessage, ChangeMembership, TransferLeadership,
-      DeclareLost, GetStatus, GetSizedStatus, TimerFired, Rest.Wake, SnapshotCycle.Retry, RaftLog.Reply,
+      DeclareLost, GetStatus, GetSizedStatus, TimerFired, Quiescence.Wake, SnapshotCycle.Retry, RaftLog.Reply,
       StateMachineActor.Report, SnapshotTransfers.Event {}
 
   /**
@@ -113,7 +113,7 @@ public final class RaftPeer {
   private final PushBack pushBack;
   private final SnapshotTransfers snapshots;
   private final SnapshotCycle snapshotCycle;
-  private final Rest rest;
+  private final Quiescence quiescence;
   private final Map<Long, ActorRef<Effect.ChangeOutcome>> changes = new HashMap<>();
   private long nextChangeId;
 
@@ -143,8 +143,8 @@ public final class RaftPeer {
     this.pushBack = new PushBack(budget);
     this.snapshots = new SnapshotTransfers(context, timers, replica, log);
     this.snapshotCycle = new SnapshotCycle(context, timers, replica, machine, writeQueue, snapshots, budget);
-    this.rest = new Rest(replica, context.getSelf());
-    replica.pulses().ifPresent(pulses -> pulses.add(replica.groupId(), rest));
+    this.quiescence = new Quiescence(replica, context.getSelf());
+    replica.pulses().ifPresent(pulses -> pulses.add(replica.groupId(), quiescence));
   }
 
   /** One run of a replica. */
@@ -184,7 +184,7 @@ public final class RaftPeer {
       case GetStatus(var replyTo)                    -> onGetStatus(state, replyTo);
       case GetSizedStatus(var replyTo)               -> onGetSizedStatus(state, replyTo);
       case TimerFired(var timer)                     -> onTimerFired(state, timer);
-      case Rest.Wake _                               -> onWake(state);
+      case Quiescence.Wake _                               -> onWake(state);
       case RaftLog.Persisted(var writeNumber)        -> onPersisted(state, writeNumber);
       case RaftLog.SnapshotSaved saved               -> advance(state, snapshotCycle.onSaved(state, saved));
       case RaftLog.SnapshotNotSaved notSaved         -> snapshotCycle.onNotSaved(state, notSaved);
@@ -221,13 +221,13 @@ public final class RaftPeer {
 
   private RaftState step(RaftState state, Input input) {
     long nowNanos = replica.clock().nanos();
-    RaftState next = carryOut(rest.maybeIntercept(state, input, nowNanos).orElseGet(() -> replica.algorithm().step(state, input, nowNanos)));
-    rest.onStep(input, next).ifPresent(heartbeat -> carryOut(next, heartbeat));
+    RaftState next = carryOut(quiescence.maybeIntercept(state, input, nowNanos).orElseGet(() -> replica.algorithm().step(state, input, nowNanos)));
+    quiescence.onStep(input, next).ifPresent(heartbeat -> carryOut(next, heartbeat));
     return next;
   }
 
   private Behavior<Command> onWake(RaftState state) {
-    rest.end().ifPresent(heartbeat -> carryOut(state, heartbeat));
+    quiescence.end().ifPresent(heartbeat -> carryOut(state, heartbeat));
     return Behaviors.same();
   }
 
@@ -339,7 +339,7 @@ public final class RaftPeer {
       case GetStatus(var replyTo) -> replyTo.tell(ReplicaStatus.idle(replica.groupId(), replica.self(), status));
       case GetSizedStatus(var replyTo) ->
           replyTo.tell(new SizedStatus(ReplicaStatus.idle(replica.groupId(), replica.self(), status), 0, Optional.empty(), 0));
-      case PeerMessage _, DeclareLost _, TimerFired _, Rest.Wake _, SnapshotCycle.Retry _, RaftLog.Reply _,
+      case PeerMessage _, DeclareLost _, TimerFired _, Quiescence.Wake _, SnapshotCycle.Retry _, RaftLog.Reply _,
           StateMachineActor.Report _, SnapshotTransfers.Event _ -> log.debug("{} is {} and drops {}", replica, status, command);
     }
   }
@@ -445,7 +445,7 @@ public final class RaftPeer {
   /** Once an alarm is due, the leader proposes its command. It repeats this at each heartbeat until the command is applied. */
   private Behavior<Command> onTimerFired(RaftState state, Timer timer) {
     if (alarm.isPresent()) { // The time of a resting group stands still.
-      rest.end().ifPresent(heartbeat -> carryOut(state, heartbeat));
+      quiescence.end().ifPresent(heartbeat -> carryOut(state, heartbeat));
     }
     RaftState next = step(state, new Input.TimerFired(timer));
     return alarm.filter(due -> timer == Timer.HEARTBEAT && next.time().millis() > due.timeMillis())

@@ -20,7 +20,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  *
  * <p>Each {@link RaftPeer} has one instance. The methods for pulses may be called from another thread.
  */
-final class Rest {
+final class Quiescence {
   /** Asks a resting leader to send heartbeats again. */
   enum Wake implements RaftPeer.Command { INSTANCE }
 
@@ -36,7 +36,7 @@ final class Rest {
   private volatile boolean isResting;
   private int idleHeartbeats;
 
-  Rest(ReplicaSpec replica, ActorRef<RaftPeer.Command> peer) {
+  Quiescence(ReplicaSpec replica, ActorRef<RaftPeer.Command> peer) {
     this.replica = replica;
     this.peer = peer;
     this.settings = replica.settings().raft();
