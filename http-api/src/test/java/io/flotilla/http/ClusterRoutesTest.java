@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.cluster.ClusterId;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.admin.ClusterAdmin.Readiness;
-import io.flotilla.cluster.host.Standing;
+import io.flotilla.cluster.host.ClusterIdentity;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Optional;
@@ -49,14 +49,14 @@ class ClusterRoutesTest {
 
   @Test
   void aRefusedNodeShowsItsClusterButServesNoKeys() {
-    server.cluster.standing = new Standing(Optional.of(new ClusterId(0xab)), false, true, Set.of(), Set.of(), Set.of(), Set.of(),
+    server.cluster.identity = new ClusterIdentity(Optional.of(new ClusterId(0xab)), false, true, Set.of(), Set.of(), Set.of(), Set.of(),
         List.of("n1 was removed"));
     try {
       assertThat(server.get("/v1/cluster").body()).endsWith("\"id\":\"00000000000000ab\"}");
       assertThat(server.get("/v1/kv/key?consistency=stale").statusCode()).isEqualTo(503);
       assertThat(server.get("/v1/kv/key").body()).contains("n1 was removed", "not-applied");
     } finally {
-      server.cluster.standing = Standing.UNKNOWN;
+      server.cluster.identity = ClusterIdentity.UNKNOWN;
     }
   }
 

@@ -1,7 +1,7 @@
 package io.flotilla.http;
 
 import io.flotilla.cluster.admin.ClusterAdmin;
-import io.flotilla.cluster.host.Standing;
+import io.flotilla.cluster.host.ClusterIdentity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A fake cluster with one group. It records the changes and returns the replies that the test sets. */
 final class FakeCluster implements ClusterAdmin {
-  volatile Standing standing = Standing.UNKNOWN;
+  volatile ClusterIdentity identity = ClusterIdentity.UNKNOWN;
   private final List<String> changes = new CopyOnWriteArrayList<>();
   private volatile AdminReply reply = new AdminReply.Done();
   private volatile Readiness readiness = new Readiness(List.of());

@@ -155,7 +155,7 @@ final class TestServer implements AutoCloseable {
         new BucketRoutes(Optional.empty(), http.reads()).routes(),
         new AccessRoutes(access, new S3KeyClient(meta, access), settings, http.bodies()).routes(),
         logins.routes(),
-        new ClusterRoutes(cluster, () -> cluster.standing, http.bodies()).routes(),
+        new ClusterRoutes(cluster, () -> cluster.identity, http.bodies()).routes(),
         new PlacementRoutes(new PlacementAdmin(NO_GROUPS, NO_PLANNER, Optional.empty(), new ClientTime(system, clock)), cluster,
             new Samples(system, directory, actors), http.bodies()).routes(),
         new UpgradeRoutes(new Upgrades(system, directory, actors, NO_GROUPS)).routes(),
@@ -163,7 +163,7 @@ final class TestServer implements AutoCloseable {
         new OperationsRoutes(cluster, whyNotReady, metrics, GaugeRefresh.NONE).routes(),
         OpenApiRoutes.routes(),
         ConsoleRoutes.routes()).flatMap(List::stream).toList();
-    return new HttpServer.Setup(http, routes, new Credentials(settings, access, LOCAL_TOKEN, logins), () -> cluster.standing, metrics);
+    return new HttpServer.Setup(http, routes, new Credentials(settings, access, LOCAL_TOKEN, logins), () -> cluster.identity, metrics);
   }
 
   int port() {

@@ -100,7 +100,7 @@ final class NodeParts {
 
   /** Throws an {@link IllegalArgumentException} if two routes overlap. */
   CompletionStage<HttpServer.Binding> serveHttp() {
-    return HttpServer.start(system, new HttpServer.Setup(http, routes, credentials, core::standing, metrics));
+    return HttpServer.start(system, new HttpServer.Setup(http, routes, credentials, core::identity, metrics));
   }
 
   List<Route> routes() {
@@ -110,7 +110,7 @@ final class NodeParts {
   private List<Route> allRoutes(Samples samples) {
     GaugeRefresh gauges = groupIds -> Asks.gather(services.stream().map(service -> service.gauges().refresh(groupIds).thenApply(_ -> true)));
     Stream<List<Route>> own = Stream.of(
-        new ClusterRoutes(running.admin(), core::standing, http.bodies()).routes(),
+        new ClusterRoutes(running.admin(), core::identity, http.bodies()).routes(),
         new PlacementRoutes(running.placement(), running.admin(), samples, http.bodies()).routes(),
         new UpgradeRoutes(running.upgrades()).routes(),
         new RecoveryRoutes(running.recovery()::recover, http.bodies()).routes(),

@@ -94,7 +94,7 @@ final class ProcessPlatform implements Platform {
   @Override
   public Reachability watchNodes(NodeContext node, NodeGate gate) {
     AtomicReference<Set<String>> reachable = new AtomicReference<>(Set.of());
-    node.spawn(ClusterMembers.create(new ClusterMembers.Setup(() -> gate.standing().peers(), level::level, node.directory(),
+    node.spawn(ClusterMembers.create(new ClusterMembers.Setup(() -> gate.identity().peers(), level::level, node.directory(),
         node.groups(), reachable::set)), "cluster-members");
     node.spawn(LinkWatch.create(), LinkWatch.NAME);
     return address -> reachable.get().contains(address);

@@ -104,7 +104,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
    * @param failures by group, the reason why its replica does not run
    * @param registered whether the registry has this node's current address and data folder
    * @param lastRegistry the registry that this node read last
-   * @param refusals see {@link Standing#refusals}
+   * @param refusals see {@link ClusterIdentity#refusals}
    */
   public record Hosted(SortedSet<String> groups, SortedMap<String, String> failures, boolean registered, Registry lastRegistry,
       List<String> refusals) {
@@ -207,7 +207,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
    * @param directory receives a new view whenever groups or nodes change
    * @param actors must also reach foreign nodes, which the manager asks for their origins
    * @param disk stores the node's own record
-   * @param gate receives the node's standing
+   * @param gate receives the node's cluster identity
    */
   public static Behavior<Command> create(Settings settings, ClusterDirectory directory, NodeActors actors, GroupClient groups,
       DurableRecord disk, NodeGate gate, ReplicaFactory factory, ActorRef<HostCommand> guardian) {
@@ -324,7 +324,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
     neighbours.nextRound();
     neighbours.watch(identity.addressesToAsk(directory.latest()));
     neighbours.watched().forEach(this::askNeighbour);
-    publishStanding();
+    publishIdentity();
   }
 
   private void askNeighbour(String address) {
@@ -336,16 +336,16 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
   private void onNeighbourAnswered(String address, Origin origin) {
     neighbours.onOrigin(address, origin, gate.cameWithStamp(origin));
     maybeAdoptFounders();
-    publishStanding();
+    publishIdentity();
   }
 
   private void maybeAdoptFounders() {
     identity.foundersToAdopt().ifPresent(founders -> remember(record.foundedBy(founders, Set.of())));
   }
 
-  private void publishStanding() {
-    Standing before = gate.standing();
-    Standing now = identity.standing();
+  private void publishIdentity() {
+    ClusterIdentity before = gate.identity();
+    ClusterIdentity now = identity.identity();
     gate.publish(now);
     String self = settings.self().id();
     if (!now.clusterId().equals(before.clusterId())) {
@@ -387,7 +387,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
    */
   private void onRegistryRead(Optional<Registry> news) {
     if (news.isPresent() && !identity.accept(news.get())) {
-      publishStanding();
+      publishIdentity();
       timers.startSingleTimer(Poll.INSTANCE, settings.retryInterval());
       return;
     }
@@ -412,7 +412,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
     rememberAddresses();
     neighbours.watch(identity.addressesToAsk(directory.latest())).forEach(this::askNeighbour);
     maybeAdoptFounders();
-    publishStanding();
+    publishIdentity();
     if (news.groups().isEmpty() && !settings.founding().isEmpty()) {
       tell(new RegistryCommand.Found(settings.founding(), record.founders()));
     }
@@ -554,7 +554,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
 
   private void onGetHosted(ActorRef<Hosted> replyTo) {
     replyTo.tell(new Hosted(new TreeSet<>(record.replicas().keySet()), new TreeMap<>(failures), isRegistered(),
-        registry, gate.standing().refusals()));
+        registry, gate.identity().refusals()));
   }
 
   /** Sends a command without waiting for the reply. If it fails, a later poll sends it again. */
@@ -578,7 +578,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
     disk.write(NodeRecord.CODEC.encode(next));
     record = next;
     identity.onRecord(next);
-    publishStanding();
+    publishIdentity();
   }
 
   private static NodeRecord decode(byte[] bytes) {

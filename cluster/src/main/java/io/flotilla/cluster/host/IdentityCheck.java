@@ -196,7 +196,7 @@ final class IdentityCheck {
     return addresses;
   }
 
-  Standing standing() {
+  ClusterIdentity identity() {
     Set<String> ownFolders = ownFolders();
     Set<String> trusted = new TreeSet<>();
     Set<String> foreign = new TreeSet<>();
@@ -216,7 +216,7 @@ final class IdentityCheck {
         .collect(Collectors.toCollection(ArrayList::new));
     foreign.stream().filter(this::isOwnMistake).map(this::wrongContact).forEach(refusals::add);
     boolean isConfirmed = !registry.groups().isEmpty() || (refusals.isEmpty() && haveContactsHadTheirTime());
-    return new Standing(ClusterId.of(record.founders()), isFounder, isConfirmed, trusted, unstamped, foreign,
+    return new ClusterIdentity(ClusterId.of(record.founders()), isFounder, isConfirmed, trusted, unstamped, foreign,
         isMember() ? recent : Set.of(), refusals);
   }
 

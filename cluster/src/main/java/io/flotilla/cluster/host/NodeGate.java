@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Keeps the messages of other clusters away from a node. Each message carries the id of its sender's cluster. Programs
- * of level 1 send no id, so the gate judges them by the node's {@link Standing}. Thread-safe.
+ * of level 1 send no id, so the gate judges them by the node's {@link ClusterIdentity}. Thread-safe.
  *
  * <p>The simulation extends this class to play a program of level 1.
  */
@@ -25,23 +25,23 @@ public class NodeGate implements MessageGate {
   private final FolderLevel folder;
   /** The data folders whose latest origin came with a stamp. */
   private final Set<String> stampingFolders = ConcurrentHashMap.newKeySet();
-  private volatile Standing standing = Standing.UNKNOWN;
+  private volatile ClusterIdentity identity = ClusterIdentity.UNKNOWN;
 
   public NodeGate(ClusterDirectory directory, FolderLevel folder) {
     this.directory = directory;
     this.folder = folder;
   }
 
-  public Standing standing() {
-    return standing;
+  public ClusterIdentity identity() {
+    return identity;
   }
 
   public FolderLevel folder() {
     return folder;
   }
 
-  void publish(Standing next) {
-    standing = next;
+  void publish(ClusterIdentity next) {
+    identity = next;
   }
 
   boolean cameWithStamp(GroupManager.Origin origin) {
@@ -50,27 +50,27 @@ public class NodeGate implements MessageGate {
 
   /** Whether the node may take views from this address. A view from another cluster would redirect its replicas. */
   public boolean isTrusted(String address) {
-    return standing.trusted().contains(address);
+    return identity.trusted().contains(address);
   }
 
   /** Whether the node may send requests to this address. A foreign node of level 1 would carry them out. */
   public boolean mayAsk(String address) {
-    return !standing.foreign().contains(address);
+    return !identity.foreign().contains(address);
   }
 
   /** Whether the node's replicas may send to this address. Without an id on the message, the receiver cannot check it. */
   public boolean mayReplicateTo(String address) {
-    return standing.clusterId().isPresent() ? mayAsk(address) : isTrusted(address);
+    return identity.clusterId().isPresent() ? mayAsk(address) : isTrusted(address);
   }
 
   @Override
   public OptionalLong stamp() {
-    return ClusterId.stampOf(standing.clusterId());
+    return ClusterId.stampOf(identity.clusterId());
   }
 
   @Override
   public Optional<MessageRefusal> refusalOf(Object message, OptionalLong stamp) {
-    Optional<ClusterId> own = standing.clusterId();
+    Optional<ClusterId> own = identity.clusterId();
     // Nodes and clients learn from these three messages which cluster is at an address, so any stamp is admitted.
     if (message instanceof GroupManager.GetOrigin) {
       return Optional.empty();
@@ -81,7 +81,7 @@ public class NodeGate implements MessageGate {
     }
     if (message instanceof ViewProtocol.GetView) {
       // The view of a refused node could bind a client to the wrong cluster, or send it to a foreign node.
-      return unless(standing.isConfirmed() && standing.refusals().isEmpty(), "this node cannot vouch for its view");
+      return unless(identity.isConfirmed() && identity.refusals().isEmpty(), "this node cannot vouch for its view");
     }
     if (own.isPresent() && stamp.isPresent()) {
       return own.get().value() == stamp.getAsLong() ? Optional.empty()
@@ -93,7 +93,7 @@ public class NodeGate implements MessageGate {
 
   private Optional<MessageRefusal> refusalWithoutIds(Object message, OptionalLong stamp) {
     if (message instanceof Requests) { // Clients of level 1 must keep working, so they need no id at any level.
-      return unless(standing.isConfirmed(), "this node may have the data of another cluster");
+      return unless(identity.isConfirmed(), "this node may have the data of another cluster");
     }
     if (stamp.isEmpty() && folder.level() > Level.FIRST) {
       String reason = "refused a message without a cluster's id, because this node is at level " + folder.level();
@@ -102,14 +102,14 @@ public class NodeGate implements MessageGate {
     }
     if (message instanceof RaftPeer.PeerMessage received) {
       // A foreign node may have the name of one of ours. If ours stamps its messages, it has not sent this one.
-      Set<String> senders = stamp.isEmpty() ? standing.unstamped() : standing.trusted();
+      Set<String> senders = stamp.isEmpty() ? identity.unstamped() : identity.trusted();
       Optional<String> address = directory.latest().addressOf(received.message().from().node());
       return unless(address.filter(senders::contains).isPresent(), "the sender has not shown that it belongs to this cluster");
     }
     return Optional.empty();
   }
 
-  /** These refusals also occur while nodes start. If they last, the node's standing says why. */
+  /** These refusals also occur while nodes start. If they last, the node's cluster identity says why. */
   private static Optional<MessageRefusal> unless(boolean isAdmitted, String reason) {
     return isAdmitted ? Optional.empty() : Optional.of(MessageRefusal.expected(reason));
   }

@@ -12,10 +12,10 @@ import io.flotilla.cluster.client.GroupRouter;
 import io.flotilla.cluster.client.RoutingSettings;
 import io.flotilla.cluster.client.ViewFollower;
 import io.flotilla.cluster.client.ViewProtocol;
+import io.flotilla.cluster.host.ClusterIdentity;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.host.NodeGate;
 import io.flotilla.cluster.host.ReplicaFactory;
-import io.flotilla.cluster.host.Standing;
 import io.flotilla.cluster.host.StoredNode;
 import io.flotilla.cluster.host.Views;
 import io.flotilla.cluster.placement.PlacementSettings;
@@ -218,8 +218,8 @@ public final class NodeCore {
   }
 
   /** What the node knows about its place in a cluster. */
-  public Standing standing() {
-    return gate.standing();
+  public ClusterIdentity identity() {
+    return gate.identity();
   }
 
   /** That of the services that were added. */

@@ -105,7 +105,7 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
   }
 
   private NodeVersion version() {
-    boolean hasClusterId = setup.gate().standing().clusterId().isPresent();
+    boolean hasClusterId = setup.gate().identity().clusterId().isPresent();
     return new NodeVersion(setup.self().id(), setup.version(), Level.HIGHEST, folder.level(), hasClusterId);
   }
 
@@ -140,7 +140,7 @@ public final class Upgrader extends AbstractMatchingBehavior<Upgrader.Command> {
 
   /** A cluster that this version has founded has no older version to go back to. */
   private boolean isOfNewCluster() {
-    return setup.gate().standing().isFounder() && folder.creatorLevel() >= Level.HIGHEST;
+    return setup.gate().identity().isFounder() && folder.creatorLevel() >= Level.HIGHEST;
   }
 
   private void onMetaStatus(ReplicaStatus status) {

@@ -40,11 +40,11 @@ class IdentityCheckTest {
     IdentityCheck check = check(JOINED_UNDER_LEVEL_1, "host:1", "host:9");
     neighbours.onOrigin("host:9", new Origin("other-n1", OTHER), false);
     neighbours.onOrigin("host:1", new Origin("folder-n1", OWN), false);
-    assertThat(check.standing().trusted()).containsExactlyInAnyOrder("host:1", "host:4");
+    assertThat(check.identity().trusted()).containsExactlyInAnyOrder("host:1", "host:4");
 
     assertThat(check.accept(OTHER_REGISTRY)).isFalse();
     assertThat(check.foundersToAdopt()).isEmpty();
-    assertThat(check.standing().refusals()).singleElement().asString().contains("folder-n4", idOf(OTHER));
+    assertThat(check.identity().refusals()).singleElement().asString().contains("folder-n4", idOf(OTHER));
 
     assertThat(check.accept(OWN_REGISTRY)).isTrue();
     assertThat(check.foundersToAdopt()).contains(OWN);
@@ -65,7 +65,7 @@ class IdentityCheckTest {
     neighbours.onOrigin("host:9", new Origin("other-n1", OTHER), false);
 
     assertThat(check.hasChosenCluster()).isFalse();
-    assertThat(check.standing().refusals()).singleElement().asString().contains(idOf(OWN), idOf(OTHER));
+    assertThat(check.identity().refusals()).singleElement().asString().contains(idOf(OWN), idOf(OTHER));
   }
 
   @Test
@@ -89,7 +89,7 @@ class IdentityCheckTest {
   void aRefusedSecondProcessDoesNotTakeOverWhenTheFirstRestarts() {
     IdentityCheck check = checkBesideRegistered("second", "folder-n4");
     neighbours.onOrigin("host:5", new Origin("folder-n4", OWN), true);
-    assertThat(check.standing().refusals()).singleElement().asString().contains("already runs at host:5", "folder-n4", "second");
+    assertThat(check.identity().refusals()).singleElement().asString().contains("already runs at host:5", "folder-n4", "second");
     passRounds(60);
     assertThat(check.mayRegister()).isFalse();
   }
@@ -115,19 +115,19 @@ class IdentityCheckTest {
     IdentityCheck check = check(JOINED_UNDER_LEVEL_1.foundedBy(OWN, List.of()), "host:1", "host:2");
     neighbours.onOrigin("host:1", new Origin("folder-n1", OWN), false);
     neighbours.onOrigin("host:2", new Origin("folder-n2", OWN), true);
-    assertThat(check.standing().unstamped()).containsExactly("host:1");
+    assertThat(check.identity().unstamped()).containsExactly("host:1");
     passRounds(3);
-    assertThat(check.standing().unstamped()).isEmpty();
+    assertThat(check.identity().unstamped()).isEmpty();
   }
 
   @Test
   void aNodeWithoutARegistryIsConfirmedOnlyIfNoContactIsForeign() {
     IdentityCheck check = check(JOINED_UNDER_LEVEL_1.foundedBy(OWN, List.of()), "host:1");
-    assertThat(check.standing().isConfirmed()).isFalse();
+    assertThat(check.identity().isConfirmed()).isFalse();
     neighbours.onOrigin("host:1", new Origin("other-n1", OTHER), true);
-    assertThat(check.standing().isConfirmed()).isFalse();
+    assertThat(check.identity().isConfirmed()).isFalse();
     neighbours.onOrigin("host:1", new Origin("folder-n1", OWN), true);
-    assertThat(check.standing().isConfirmed()).isTrue();
+    assertThat(check.identity().isConfirmed()).isTrue();
   }
 
   @Test

@@ -4,7 +4,7 @@ import io.flotilla.cluster.ClusterId;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.ClusterAdmin.GroupView;
 import io.flotilla.cluster.admin.ClusterAdmin.NodeView;
-import io.flotilla.cluster.host.Standing;
+import io.flotilla.cluster.host.ClusterIdentity;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.http.AdminAnswers;
 import io.flotilla.http.Answers;
@@ -40,11 +40,11 @@ public final class ClusterRoutes {
   private record Repaired(String id, boolean repaired) {}
 
   private final ClusterAdmin admin;
-  private final Supplier<Standing> standing;
+  private final Supplier<ClusterIdentity> identity;
   private final Bodies bodies;
 
-  public ClusterRoutes(ClusterAdmin admin, Supplier<Standing> standing, Bodies bodies) {
-    this.standing = standing;
+  public ClusterRoutes(ClusterAdmin admin, Supplier<ClusterIdentity> identity, Bodies bodies) {
+    this.identity = identity;
     this.admin = admin;
     this.bodies = bodies;
   }
@@ -64,7 +64,7 @@ public final class ClusterRoutes {
   private CompletionStage<HttpResponse> cluster(Call call) {
     call.query();
     return admin.nodes().thenCombine(admin.groups(),
-        (nodes, groups) -> Answers.json(new Cluster(nodes, groups, standing.get().clusterId().map(ClusterId::toString))));
+        (nodes, groups) -> Answers.json(new Cluster(nodes, groups, identity.get().clusterId().map(ClusterId::toString))));
   }
 
   private CompletionStage<HttpResponse> groups(Call call) {

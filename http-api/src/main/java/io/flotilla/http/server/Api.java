@@ -1,6 +1,6 @@
 package io.flotilla.http.server;
 
-import io.flotilla.cluster.host.Standing;
+import io.flotilla.cluster.host.ClusterIdentity;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
@@ -42,7 +42,7 @@ final class Api {
   private final Bodies bodies;
   private final HttpMetrics metrics;
   private final LoadMeter load;
-  private final Supplier<Standing> standing;
+  private final Supplier<ClusterIdentity> identity;
 
   Api(HttpServer.Setup setup, HttpMetrics metrics) {
     this.routes = new RouteTable(setup.routes());
@@ -51,7 +51,7 @@ final class Api {
     this.bodies = setup.http().bodies();
     this.metrics = metrics;
     this.load = setup.http().load();
-    this.standing = setup.standing();
+    this.identity = setup.identity();
   }
 
   /** Answers a request. The result never completes exceptionally. */
@@ -130,7 +130,7 @@ final class Api {
     Route route = call.route();
     call.caller().check(route.template().toString(), route.need());
     if (route.need() != Need.NOTHING && route.need() != Need.NAME) {
-      checkStanding();
+      checkIdentity();
     }
     if (route.takesBody() || call.request().entity().isStrict()) {
       return route.handler().handle(call);
@@ -139,8 +139,8 @@ final class Api {
   }
 
   /** A node that is refused by its cluster only shows its state. Its replicas may hold the data of another cluster. */
-  private void checkStanding() {
-    List<String> refusals = standing.get().refusals();
+  private void checkIdentity() {
+    List<String> refusals = identity.get().refusals();
     if (!refusals.isEmpty()) {
       throw Problem.unavailable(refusals.getFirst(), 1).refused();
     }

@@ -2,7 +2,7 @@ package io.flotilla.http.server;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.flotilla.cluster.host.Standing;
+import io.flotilla.cluster.host.ClusterIdentity;
 import io.flotilla.http.ConnectionBudget;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.HttpSettings;
@@ -48,9 +48,9 @@ public final class HttpServer {
   /**
    * What a server needs.
    *
-   * @param standing while the node is refused by its cluster, only the routes that need no more than a name work
+   * @param identity while the node is refused by its cluster, only the routes that need no more than a name work
    */
-  public record Setup(HttpContext http, List<Route> routes, Credentials credentials, Supplier<Standing> standing,
+  public record Setup(HttpContext http, List<Route> routes, Credentials credentials, Supplier<ClusterIdentity> identity,
       MeterRegistry metrics) {}
 
   /** A server that accepts connections. */

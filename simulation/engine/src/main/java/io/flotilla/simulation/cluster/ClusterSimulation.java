@@ -10,8 +10,8 @@ import io.flotilla.cluster.access.AccessService;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.host.ClusterIdentity;
 import io.flotilla.cluster.host.GroupManager;
-import io.flotilla.cluster.host.Standing;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeCore;
 import io.flotilla.cluster.node.Service;
@@ -202,8 +202,8 @@ public final class ClusterSimulation {
   }
 
   /** What the node knows about its place in a cluster. */
-  public Standing standing(String node) {
-    return started.get(node).core().standing();
+  public ClusterIdentity identity(String node) {
+    return started.get(node).core().identity();
   }
 
   /** The id of the node's data folder. */

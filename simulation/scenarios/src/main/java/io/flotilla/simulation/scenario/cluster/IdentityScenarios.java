@@ -64,7 +64,7 @@ public final class IdentityScenarios {
     world.advance(SEVERAL_ROUNDS);
 
     expectRefusal(world, earlier, "n3", idOf(earlier, "n3"), idOf(cluster, "n1"));
-    require(cluster.standing("n1").refusals().isEmpty(), LAW, "n1 is refused: %s", cluster.standing("n1").refusals());
+    require(cluster.identity("n1").refusals().isEmpty(), LAW, "n1 is refused: %s", cluster.identity("n1").refusals());
     world.node("n2").crash();
     KvReply reply = world.kernel().await(cluster.client("n1").put("unsafe", new byte[1]));
     require(!(reply instanceof KvReply.Written), LAW, "n1 and a foreign node have acknowledged a write");
@@ -93,7 +93,7 @@ public final class IdentityScenarios {
     world.node("n1").start();
     cluster.expectAllWrites("n1", LIMIT);
     world.advance(SEVERAL_ROUNDS);
-    require(cluster.standing("n1").refusals().isEmpty(), LAW, "n1 is still refused: %s", cluster.standing("n1").refusals());
+    require(cluster.identity("n1").refusals().isEmpty(), LAW, "n1 is still refused: %s", cluster.identity("n1").refusals());
     other.expectAllWrites("n4", LIMIT);
   }
 
@@ -135,7 +135,7 @@ public final class IdentityScenarios {
   }
 
   private static String idOf(ClusterSimulation cluster, String node) {
-    return cluster.standing(node).clusterId().orElseThrow().toString();
+    return cluster.identity(node).clusterId().orElseThrow().toString();
   }
 
   private static void expectRefusal(World world, ClusterSimulation cluster, String node, String first, String second) {

@@ -17,13 +17,13 @@ import java.util.Set;
  * @param peers the trusted addresses that have answered lately. Empty while this node itself is not a member
  * @param refusals why the node must not serve clients. Empty if it may
  */
-public record Standing(Optional<ClusterId> clusterId, boolean isFounder, boolean isConfirmed, Set<String> trusted,
+public record ClusterIdentity(Optional<ClusterId> clusterId, boolean isFounder, boolean isConfirmed, Set<String> trusted,
     Set<String> unstamped, Set<String> foreign, Set<String> peers, List<String> refusals) {
-  /** The standing of a node that has just started. */
-  public static final Standing UNKNOWN =
-      new Standing(Optional.empty(), false, false, Set.of(), Set.of(), Set.of(), Set.of(), List.of());
+  /** The cluster identity of a node that has just started. */
+  public static final ClusterIdentity UNKNOWN =
+      new ClusterIdentity(Optional.empty(), false, false, Set.of(), Set.of(), Set.of(), Set.of(), List.of());
 
-  public Standing {
+  public ClusterIdentity {
     trusted = Set.copyOf(trusted);
     unstamped = Set.copyOf(unstamped);
     foreign = Set.copyOf(foreign);
