@@ -19,9 +19,9 @@ public record Caller(String name, String tokenId, Permissions permissions, Suppl
   public static final Caller UNCHECKED = new Caller("", "", Permissions.ALL, () -> Optional.of(Caller.UNCHECKED));
   public static final Caller STRANGER = new Caller("", "", Permissions.NONE, Optional::empty);
 
-  public void check(String place, Need need) {
-    if (!need.isMetBy(permissions)) {
-      throw forbidden(place, need.name().toLowerCase(Locale.ROOT));
+  public void check(String place, RequiredPermission required) {
+    if (!required.isMetBy(permissions)) {
+      throw forbidden(place, required.name().toLowerCase(Locale.ROOT));
     }
   }
 

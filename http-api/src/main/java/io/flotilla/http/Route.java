@@ -5,13 +5,13 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
- * One method on one path of the REST API. The server checks the caller against {@code need} before the handler runs.
+ * One method on one path of the REST API. The server checks the caller against {@code required} before the handler runs.
  *
  * @param takesBody whether the handler reads the request's body. Otherwise the server drops the body first
  * @param isLoad whether its requests count as the load of clients in the console's charts
  * @param epilogue sees each response of the route, even the refusals that the handler never saw
  */
-public record Route(String method, PathTemplate template, Need need, boolean takesBody, Handler handler, boolean isLoad,
+public record Route(String method, PathTemplate template, RequiredPermission required, boolean takesBody, Handler handler, boolean isLoad,
     Epilogue epilogue) {
   /** Answers a request, or throws a {@link RefusedException}. It must not block. */
   @FunctionalInterface
@@ -26,40 +26,40 @@ public record Route(String method, PathTemplate template, Need need, boolean tak
   }
 
   public Route {
-    Objects.requireNonNull(need, () -> "%s %s must have a permission".formatted(method, template));
+    Objects.requireNonNull(required, () -> "%s %s must have a permission".formatted(method, template));
   }
 
   /** It also answers HEAD. */
-  public static Route get(String template, Need need, Handler handler) {
-    return of("GET", template, need, false, handler);
+  public static Route get(String template, RequiredPermission required, Handler handler) {
+    return of("GET", template, required, false, handler);
   }
 
-  public static Route put(String template, Need need, Handler handler) {
-    return of("PUT", template, need, true, handler);
+  public static Route put(String template, RequiredPermission required, Handler handler) {
+    return of("PUT", template, required, true, handler);
   }
 
-  public static Route post(String template, Need need, Handler handler) {
-    return of("POST", template, need, true, handler);
+  public static Route post(String template, RequiredPermission required, Handler handler) {
+    return of("POST", template, required, true, handler);
   }
 
-  public static Route postWithoutBody(String template, Need need, Handler handler) {
-    return of("POST", template, need, false, handler);
+  public static Route postWithoutBody(String template, RequiredPermission required, Handler handler) {
+    return of("POST", template, required, false, handler);
   }
 
-  public static Route delete(String template, Need need, Handler handler) {
-    return of("DELETE", template, need, false, handler);
+  public static Route delete(String template, RequiredPermission required, Handler handler) {
+    return of("DELETE", template, required, false, handler);
   }
 
-  private static Route of(String method, String template, Need need, boolean takesBody, Handler handler) {
-    return new Route(method, PathTemplate.of(template), need, takesBody, handler, false, (_, response) -> response);
+  private static Route of(String method, String template, RequiredPermission required, boolean takesBody, Handler handler) {
+    return new Route(method, PathTemplate.of(template), required, takesBody, handler, false, (_, response) -> response);
   }
 
   public Route asLoad() {
-    return new Route(method, template, need, takesBody, handler, true, epilogue);
+    return new Route(method, template, required, takesBody, handler, true, epilogue);
   }
 
   public Route withEpilogue(Epilogue other) {
-    return new Route(method, template, need, takesBody, handler, isLoad, other);
+    return new Route(method, template, required, takesBody, handler, isLoad, other);
   }
 
   @Override

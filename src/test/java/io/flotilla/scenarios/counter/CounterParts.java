@@ -5,8 +5,8 @@ import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.HttpContext;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.node.NodeMain;
 import io.flotilla.node.Port;
@@ -52,8 +52,8 @@ public final class CounterParts implements ServiceParts {
       return new Started(List.of(counter), List.of());
     }
     return new Started(List.of(counter, new CounterPort(port, counter)), List.of(
-        Route.get("/v1/counter", Need.NAME, call -> read(call, counter)),
-        Route.postWithoutBody("/v1/counter", Need.OPERATE, call -> increment(call, counter))));
+        Route.get("/v1/counter", RequiredPermission.NAME, call -> read(call, counter)),
+        Route.postWithoutBody("/v1/counter", RequiredPermission.OPERATE, call -> increment(call, counter))));
   }
 
   private static CompletionStage<HttpResponse> read(Call call, CounterService counter) {

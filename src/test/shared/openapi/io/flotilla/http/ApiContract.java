@@ -72,7 +72,7 @@ public final class ApiContract {
 
   /** The method, the path and the permission. */
   public static String lineOf(Route route) {
-    return route + " " + route.need().name().toLowerCase(Locale.ROOT);
+    return route + " " + route.required().name().toLowerCase(Locale.ROOT);
   }
 
   /** Returns the response, if it is as described. */

@@ -14,8 +14,8 @@ import io.flotilla.http.Call;
 import io.flotilla.http.Durations;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.http.JsonFields;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -60,12 +60,12 @@ public final class AccessRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.get("/v1/access", Need.ADMIN, this::list),
-        Route.put("/v1/access/{name}", Need.ADMIN, this::put),
-        Route.delete("/v1/access/{name}", Need.ADMIN, this::remove),
-        Route.post("/v1/access/{name}/tokens", Need.ADMIN, this::addToken),
-        Route.post("/v1/access/{name}/s3-keys", Need.ADMIN, this::addS3Key),
-        Route.delete("/v1/access/{name}/tokens/{token}", Need.ADMIN, this::revoke));
+        Route.get("/v1/access", RequiredPermission.ADMIN, this::list),
+        Route.put("/v1/access/{name}", RequiredPermission.ADMIN, this::put),
+        Route.delete("/v1/access/{name}", RequiredPermission.ADMIN, this::remove),
+        Route.post("/v1/access/{name}/tokens", RequiredPermission.ADMIN, this::addToken),
+        Route.post("/v1/access/{name}/s3-keys", RequiredPermission.ADMIN, this::addS3Key),
+        Route.delete("/v1/access/{name}/tokens/{token}", RequiredPermission.ADMIN, this::revoke));
   }
 
   private CompletionStage<HttpResponse> list(Call call) {

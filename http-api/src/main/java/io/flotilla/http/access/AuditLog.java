@@ -2,8 +2,8 @@ package io.flotilla.http.access;
 
 import io.flotilla.http.Call;
 import io.flotilla.http.Json;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.s3.S3Keys;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +61,7 @@ public final class AuditLog {
 
   /** Logging in and out are the changes that any name may make. */
   private boolean isRepeatedLogin(Call call, int status) {
-    return call.route().need() == Need.NAME && count(call, status) > MAX_LOGINS;
+    return call.route().required() == RequiredPermission.NAME && count(call, status) > MAX_LOGINS;
   }
 
   private long count(Call call, int status) {
@@ -70,7 +70,7 @@ public final class AuditLog {
 
   private static boolean isAdministrative(Call call) {
     boolean isBackup = call.route().template().toString().equals("/v1/backup");
-    return !call.caller().name().isEmpty() && (!call.isRead() || isBackup) && switch (call.route().need()) {
+    return !call.caller().name().isEmpty() && (!call.isRead() || isBackup) && switch (call.route().required()) {
       case NAME, OPERATE, JOBS, ADMIN -> true;
       case NOTHING, READ, WRITE -> false;
     };

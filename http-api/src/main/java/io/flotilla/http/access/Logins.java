@@ -7,8 +7,8 @@ import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.Caller;
 import io.flotilla.http.HttpSettings;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -45,9 +45,9 @@ public final class Logins {
 
   public List<Route> routes() {
     return List.of(
-        Route.get("/v1/session", Need.NAME, this::show),
-        Route.postWithoutBody("/v1/session", Need.NAME, this::logIn),
-        Route.delete("/v1/session", Need.NAME, this::logOut));
+        Route.get("/v1/session", RequiredPermission.NAME, this::show),
+        Route.postWithoutBody("/v1/session", RequiredPermission.NAME, this::logIn),
+        Route.delete("/v1/session", RequiredPermission.NAME, this::logOut));
   }
 
   Optional<Caller> callerOf(HttpRequest request) {

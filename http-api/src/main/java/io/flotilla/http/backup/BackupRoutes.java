@@ -11,9 +11,9 @@ import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.http.AdminAnswers;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.http.Call;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.kv.backup.Answer;
 import io.flotilla.kv.backup.Backup;
@@ -67,7 +67,7 @@ public final class BackupRoutes {
   }
 
   public List<Route> routes() {
-    return List.of(Route.get("/v1/backup", Need.ADMIN, this::backup));
+    return List.of(Route.get("/v1/backup", RequiredPermission.ADMIN, this::backup));
   }
 
   private CompletionStage<HttpResponse> backup(Call call) {

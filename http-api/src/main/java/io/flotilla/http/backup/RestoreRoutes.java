@@ -12,8 +12,8 @@ import io.flotilla.http.Call;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.Json;
 import io.flotilla.http.JsonFields;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.kv.backup.Outline;
 import io.flotilla.kv.backup.Restores;
@@ -55,10 +55,10 @@ public final class RestoreRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.post("/v1/restore", Need.ADMIN, this::begin),
-        Route.post("/v1/restore/names", Need.ADMIN, this::names),
-        Route.post("/v1/restore/{restore}/keys", Need.ADMIN, this::keys),
-        Route.post("/v1/restore/{restore}/finish", Need.ADMIN, this::finish));
+        Route.post("/v1/restore", RequiredPermission.ADMIN, this::begin),
+        Route.post("/v1/restore/names", RequiredPermission.ADMIN, this::names),
+        Route.post("/v1/restore/{restore}/keys", RequiredPermission.ADMIN, this::keys),
+        Route.post("/v1/restore/{restore}/finish", RequiredPermission.ADMIN, this::finish));
   }
 
   private CompletionStage<HttpResponse> begin(Call call) {

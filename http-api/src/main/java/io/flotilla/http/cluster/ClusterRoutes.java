@@ -11,8 +11,8 @@ import io.flotilla.http.Answers;
 import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
 import io.flotilla.http.JsonFields;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import java.util.List;
 import java.util.NavigableSet;
@@ -51,14 +51,14 @@ public final class ClusterRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.get("/v1/cluster", Need.NAME, this::cluster),
-        Route.get("/v1/groups", Need.NAME, this::groups),
-        Route.post("/v1/groups", Need.OPERATE, this::add),
-        Route.get("/v1/groups/{group}", Need.NAME, this::group),
-        Route.delete("/v1/groups/{group}", Need.OPERATE, this::remove),
-        Route.post("/v1/groups/{group}/leader", Need.OPERATE, this::transferLeadership),
-        Route.put("/v1/groups/{group}/members", Need.OPERATE, this::changeMembers),
-        Route.postWithoutBody("/v1/nodes/{node}/repair", Need.OPERATE, this::repair));
+        Route.get("/v1/cluster", RequiredPermission.NAME, this::cluster),
+        Route.get("/v1/groups", RequiredPermission.NAME, this::groups),
+        Route.post("/v1/groups", RequiredPermission.OPERATE, this::add),
+        Route.get("/v1/groups/{group}", RequiredPermission.NAME, this::group),
+        Route.delete("/v1/groups/{group}", RequiredPermission.OPERATE, this::remove),
+        Route.post("/v1/groups/{group}/leader", RequiredPermission.OPERATE, this::transferLeadership),
+        Route.put("/v1/groups/{group}/members", RequiredPermission.OPERATE, this::changeMembers),
+        Route.postWithoutBody("/v1/nodes/{node}/repair", RequiredPermission.OPERATE, this::repair));
   }
 
   private CompletionStage<HttpResponse> cluster(Call call) {

@@ -3,9 +3,9 @@ package io.flotilla.http.cluster;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.ConsoleFile;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
 import io.flotilla.http.Problem.Kind;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,8 +21,8 @@ public final class ConsoleRoutes {
 
   public static List<Route> routes() {
     return List.of(
-        Route.get("/", Need.NOTHING, ConsoleRoutes::file),
-        Route.get("/console/{file}", Need.NOTHING, ConsoleRoutes::file));
+        Route.get("/", RequiredPermission.NOTHING, ConsoleRoutes::file),
+        Route.get("/console/{file}", RequiredPermission.NOTHING, ConsoleRoutes::file));
   }
 
   /** Reads on another thread, because the file comes from the disk. */

@@ -3,8 +3,8 @@ package io.flotilla.http.cluster;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.metrics.GaugeRefresh;
 import io.flotilla.metrics.ReplicaGauges;
@@ -44,9 +44,9 @@ public final class OperationsRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.get("/livez", Need.NOTHING, this::livez),
-        Route.get("/readyz", Need.NOTHING, this::readyz),
-        Route.get("/metrics", Need.NAME, this::metrics));
+        Route.get("/livez", RequiredPermission.NOTHING, this::livez),
+        Route.get("/readyz", RequiredPermission.NOTHING, this::readyz),
+        Route.get("/metrics", RequiredPermission.NAME, this::metrics));
   }
 
   private CompletionStage<HttpResponse> livez(Call call) {

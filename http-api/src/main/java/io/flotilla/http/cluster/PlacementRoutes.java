@@ -16,8 +16,8 @@ import io.flotilla.http.Answers;
 import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
 import io.flotilla.http.Durations;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.raft.PeerId;
 import java.time.Duration;
@@ -64,16 +64,16 @@ public final class PlacementRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.get("/v1/nodes", Need.NAME, this::nodes),
-        Route.get("/v1/nodes/samples", Need.NAME, this::samples),
-        Route.get("/v1/nodes/{node}", Need.NAME, this::node),
-        Route.delete("/v1/nodes/{node}", Need.OPERATE, this::remove),
-        Route.postWithoutBody("/v1/nodes/{node}/drain", Need.OPERATE, this::drain),
-        Route.post("/v1/nodes/{node}/pause", Need.OPERATE, this::pause),
-        Route.postWithoutBody("/v1/nodes/{node}/resume", Need.OPERATE, this::resume),
-        Route.delete("/v1/groups/{group}/pin", Need.OPERATE, this::unpinGroup),
-        Route.get("/v1/balance", Need.OPERATE, this::balance),
-        Route.put("/v1/balance", Need.OPERATE, this::setBalance));
+        Route.get("/v1/nodes", RequiredPermission.NAME, this::nodes),
+        Route.get("/v1/nodes/samples", RequiredPermission.NAME, this::samples),
+        Route.get("/v1/nodes/{node}", RequiredPermission.NAME, this::node),
+        Route.delete("/v1/nodes/{node}", RequiredPermission.OPERATE, this::remove),
+        Route.postWithoutBody("/v1/nodes/{node}/drain", RequiredPermission.OPERATE, this::drain),
+        Route.post("/v1/nodes/{node}/pause", RequiredPermission.OPERATE, this::pause),
+        Route.postWithoutBody("/v1/nodes/{node}/resume", RequiredPermission.OPERATE, this::resume),
+        Route.delete("/v1/groups/{group}/pin", RequiredPermission.OPERATE, this::unpinGroup),
+        Route.get("/v1/balance", RequiredPermission.OPERATE, this::balance),
+        Route.put("/v1/balance", RequiredPermission.OPERATE, this::setBalance));
   }
 
   private CompletionStage<HttpResponse> nodes(Call call) {

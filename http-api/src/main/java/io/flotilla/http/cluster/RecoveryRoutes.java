@@ -4,8 +4,8 @@ import io.flotilla.cluster.recovery.RecoveryReply;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import java.util.List;
 import java.util.SortedSet;
@@ -26,7 +26,7 @@ public final class RecoveryRoutes {
   }
 
   public List<Route> routes() {
-    return List.of(Route.post("/v1/cluster/recover", Need.ADMIN, this::recover));
+    return List.of(Route.post("/v1/cluster/recover", RequiredPermission.ADMIN, this::recover));
   }
 
   private CompletionStage<HttpResponse> recover(Call call) {

@@ -7,7 +7,7 @@ import io.flotilla.codec.Level;
 import io.flotilla.http.AdminAnswers;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
-import io.flotilla.http.Need;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import java.util.List;
 import java.util.Optional;
@@ -36,8 +36,8 @@ public final class UpgradeRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.get("/v1/cluster/upgrade", Need.NAME, this::status),
-        Route.postWithoutBody("/v1/cluster/upgrade", Need.ADMIN, this::finish));
+        Route.get("/v1/cluster/upgrade", RequiredPermission.NAME, this::status),
+        Route.postWithoutBody("/v1/cluster/upgrade", RequiredPermission.ADMIN, this::finish));
   }
 
   private CompletionStage<HttpResponse> status(Call call) {

@@ -7,10 +7,10 @@ import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.StoredObject;
 import io.flotilla.files.namespace.TableReply;
 import io.flotilla.http.Call;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
 import io.flotilla.http.ReadAnswers;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.s3.S3Permissions;
 import java.nio.charset.StandardCharsets;
@@ -44,9 +44,9 @@ public final class BucketRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.get("/v1/files/buckets", Need.READ, this::buckets),
-        Route.get("/v1/files/buckets/{bucket}", Need.READ, this::folder),
-        Route.get("/v1/files/buckets/{bucket}/object", Need.READ, this::object));
+        Route.get("/v1/files/buckets", RequiredPermission.READ, this::buckets),
+        Route.get("/v1/files/buckets/{bucket}", RequiredPermission.READ, this::folder),
+        Route.get("/v1/files/buckets/{bucket}/object", RequiredPermission.READ, this::object));
   }
 
   private CompletionStage<HttpResponse> buckets(Call call) {

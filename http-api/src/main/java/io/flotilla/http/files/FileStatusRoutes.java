@@ -3,8 +3,8 @@ package io.flotilla.http.files;
 import io.flotilla.files.FileAdmin;
 import io.flotilla.files.chunk.NodeStatus;
 import io.flotilla.http.Call;
-import io.flotilla.http.Need;
 import io.flotilla.http.ReadAnswers;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import java.time.Duration;
 import java.util.List;
@@ -31,9 +31,9 @@ public final class FileStatusRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.get("/v1/files", Need.OPERATE, this::status),
-        Route.postWithoutBody("/v1/files/check", Need.OPERATE, this::beginCheck),
-        Route.get("/v1/files/damaged", Need.OPERATE, this::damaged));
+        Route.get("/v1/files", RequiredPermission.OPERATE, this::status),
+        Route.postWithoutBody("/v1/files/check", RequiredPermission.OPERATE, this::beginCheck),
+        Route.get("/v1/files/damaged", RequiredPermission.OPERATE, this::damaged));
   }
 
   private CompletionStage<HttpResponse> status(Call call) {

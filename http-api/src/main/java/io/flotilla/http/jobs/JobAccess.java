@@ -1,7 +1,7 @@
 package io.flotilla.http.jobs;
 
 import io.flotilla.http.Caller;
-import io.flotilla.http.Need;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.mapreduce.job.ObjectPlace;
 import io.flotilla.mapreduce.job.TablePlace;
@@ -21,9 +21,9 @@ final class JobAccess {
 
   /** The code in a jar can read all files of the node. */
   static void checkJob(Caller caller, JobSpec job, List<Path> folders) {
-    job.jar().ifPresent(_ -> caller.check("jar", Need.ADMIN));
+    job.jar().ifPresent(_ -> caller.check("jar", RequiredPermission.ADMIN));
     if (job.input().size() > MAX_INPUTS || job.input().stream().anyMatch(input -> count(input, "*{") > MAX_WILDCARDS || count(input, ",") > MAX_COMMAS)) {
-      caller.check("over %d inputs, or one with over %d of * and { or over %d commas".formatted(MAX_INPUTS, MAX_WILDCARDS, MAX_COMMAS), Need.ADMIN);
+      caller.check("over %d inputs, or one with over %d of * and { or over %d commas".formatted(MAX_INPUTS, MAX_WILDCARDS, MAX_COMMAS), RequiredPermission.ADMIN);
     }
     job.input().forEach(input -> checkJobData(caller, "input", input, false, folders));
     checkJobData(caller, "output", job.output(), true, folders);
@@ -43,7 +43,7 @@ final class JobAccess {
     } else if (data.startsWith(JobSpec.STORE)) {
       caller.checkKey(place, data.substring(JobSpec.STORE.length()), writes);
     } else if (data.contains("..") || folders.stream().noneMatch(Path.of(data)::startsWith)) {
-      caller.check("%s '%s' contains '..' or is not within flotilla.mapreduce.folders".formatted(place, data), Need.ADMIN);
+      caller.check("%s '%s' contains '..' or is not within flotilla.mapreduce.folders".formatted(place, data), RequiredPermission.ADMIN);
     }
   }
 

@@ -2,8 +2,8 @@ package io.flotilla.http.jobs;
 
 import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.http.WriteHeaders;
 import io.flotilla.mapreduce.job.JobClient;
@@ -32,10 +32,10 @@ public final class JobRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.get("/v1/mapreduce/jobs", Need.JOBS, this::list),
-        Route.post("/v1/mapreduce/jobs", Need.JOBS, this::submit),
-        Route.get("/v1/mapreduce/jobs/{job}", Need.JOBS, this::status),
-        Route.delete("/v1/mapreduce/jobs/{job}", Need.JOBS, this::cancel));
+        Route.get("/v1/mapreduce/jobs", RequiredPermission.JOBS, this::list),
+        Route.post("/v1/mapreduce/jobs", RequiredPermission.JOBS, this::submit),
+        Route.get("/v1/mapreduce/jobs/{job}", RequiredPermission.JOBS, this::status),
+        Route.delete("/v1/mapreduce/jobs/{job}", RequiredPermission.JOBS, this::cancel));
   }
 
   private CompletionStage<HttpResponse> submit(Call call) {
@@ -79,7 +79,7 @@ public final class JobRoutes {
   private CompletionStage<JobClient.JobReply> find(Call call) {
     return jobs.status(jobId(call)).thenApply(reply -> {
       if (reply instanceof JobClient.JobReply.Found(var job) && job.spec().jar().isPresent()) {
-        call.caller().check("jar", Need.ADMIN);
+        call.caller().check("jar", RequiredPermission.ADMIN);
       }
       return reply;
     });

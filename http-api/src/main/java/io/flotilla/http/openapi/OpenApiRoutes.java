@@ -2,7 +2,7 @@ package io.flotilla.http.openapi;
 
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
-import io.flotilla.http.Need;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +20,7 @@ public final class OpenApiRoutes {
   private OpenApiRoutes() {}
 
   public static List<Route> routes() {
-    return List.of(Route.get("/v1/openapi.json", Need.NOTHING, OpenApiRoutes::description));
+    return List.of(Route.get("/v1/openapi.json", RequiredPermission.NOTHING, OpenApiRoutes::description));
   }
 
   private static CompletionStage<HttpResponse> description(Call call) {

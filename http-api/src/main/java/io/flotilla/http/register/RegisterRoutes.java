@@ -6,7 +6,7 @@ import io.flotilla.cluster.register.RegisterRequest;
 import io.flotilla.http.Call;
 import io.flotilla.http.Caller;
 import io.flotilla.http.HttpContext;
-import io.flotilla.http.Need;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.http.WriteHeaders;
 import java.util.List;
@@ -26,10 +26,10 @@ public final class RegisterRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.get("/v1/registers/{name...}", Need.READ, this::get).asLoad(),
-        Route.put("/v1/registers/{name...}", Need.WRITE, this::put).asLoad(),
-        Route.delete("/v1/registers/{name...}", Need.WRITE, this::delete).asLoad(),
-        Route.get("/v1/registers", Need.READ, this::list));
+        Route.get("/v1/registers/{name...}", RequiredPermission.READ, this::get).asLoad(),
+        Route.put("/v1/registers/{name...}", RequiredPermission.WRITE, this::put).asLoad(),
+        Route.delete("/v1/registers/{name...}", RequiredPermission.WRITE, this::delete).asLoad(),
+        Route.get("/v1/registers", RequiredPermission.READ, this::list));
   }
 
   private CompletionStage<HttpResponse> get(Call call) {

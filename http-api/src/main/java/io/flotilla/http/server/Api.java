@@ -5,9 +5,9 @@ import io.flotilla.http.Answers;
 import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
 import io.flotilla.http.Caller;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RefusedException;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.ResponseMarks;
 import io.flotilla.http.Route;
 import io.flotilla.http.Target;
@@ -119,7 +119,7 @@ final class Api {
 
   /** Checks the origin and the credential. The body comes last. Otherwise strangers could fill the memory for bodies. */
   private Call identify(Call call) {
-    if (call.route().need() == Need.NOTHING) {
+    if (call.route().required() == RequiredPermission.NOTHING) {
       return call;
     }
     origins.check(call.request());
@@ -128,8 +128,8 @@ final class Api {
 
   private CompletionStage<HttpResponse> dispatch(Call call) {
     Route route = call.route();
-    call.caller().check(route.template().toString(), route.need());
-    if (route.need() != Need.NOTHING && route.need() != Need.NAME) {
+    call.caller().check(route.template().toString(), route.required());
+    if (route.required() != RequiredPermission.NOTHING && route.required() != RequiredPermission.NAME) {
       checkIdentity();
     }
     if (route.takesBody() || call.request().entity().isStrict()) {

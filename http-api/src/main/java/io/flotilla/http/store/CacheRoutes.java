@@ -5,9 +5,9 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.HttpContext;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.kv.CacheHold;
 import io.flotilla.kv.cache.NearCaches;
@@ -52,10 +52,10 @@ public final class CacheRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.postWithoutBody("/v1/cache/holds/{hold}", Need.READ, this::take),
-        Route.get("/v1/cache/holds/{hold}", Need.READ, this::awaitWanted),
-        Route.delete("/v1/cache/holds/{hold}", Need.READ, this::release),
-        Route.get("/v1/cache/keys/{key...}", Need.READ, this::read).asLoad());
+        Route.postWithoutBody("/v1/cache/holds/{hold}", RequiredPermission.READ, this::take),
+        Route.get("/v1/cache/holds/{hold}", RequiredPermission.READ, this::awaitWanted),
+        Route.delete("/v1/cache/holds/{hold}", RequiredPermission.READ, this::release),
+        Route.get("/v1/cache/keys/{key...}", RequiredPermission.READ, this::read).asLoad());
   }
 
   private CompletionStage<HttpResponse> take(Call call) {

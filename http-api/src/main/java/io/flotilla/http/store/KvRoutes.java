@@ -6,10 +6,10 @@ import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.HttpSettings;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
 import io.flotilla.http.ReadAnswers;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.http.WriteHeaders;
 import io.flotilla.kv.Key;
@@ -40,15 +40,15 @@ final class KvRoutes {
 
   List<Route> routes() {
     return List.of(
-        Route.get("/v1/kv/{key...}", Need.READ, this::get).asLoad(),
-        Route.put("/v1/kv/{key...}", Need.WRITE, this::put).asLoad(),
-        Route.delete("/v1/kv/{key...}", Need.WRITE, this::delete).asLoad(),
-        Route.post("/v1/kv/{key...}/append", Need.WRITE, this::append).asLoad(),
-        Route.post("/v1/kv/{key...}/add", Need.WRITE, this::add).asLoad(),
-        Route.get("/v1/kv", Need.READ, this::scan).asLoad(),
-        Route.delete("/v1/kv", Need.WRITE, this::deleteRange).asLoad(),
-        Route.post("/v1/batch", Need.READ, this::batch).asLoad(),
-        Route.get("/v1/transactions", Need.OPERATE, this::transactions));
+        Route.get("/v1/kv/{key...}", RequiredPermission.READ, this::get).asLoad(),
+        Route.put("/v1/kv/{key...}", RequiredPermission.WRITE, this::put).asLoad(),
+        Route.delete("/v1/kv/{key...}", RequiredPermission.WRITE, this::delete).asLoad(),
+        Route.post("/v1/kv/{key...}/append", RequiredPermission.WRITE, this::append).asLoad(),
+        Route.post("/v1/kv/{key...}/add", RequiredPermission.WRITE, this::add).asLoad(),
+        Route.get("/v1/kv", RequiredPermission.READ, this::scan).asLoad(),
+        Route.delete("/v1/kv", RequiredPermission.WRITE, this::deleteRange).asLoad(),
+        Route.post("/v1/batch", RequiredPermission.READ, this::batch).asLoad(),
+        Route.get("/v1/transactions", RequiredPermission.OPERATE, this::transactions));
   }
 
   private CompletionStage<HttpResponse> get(Call call) {

@@ -2,8 +2,8 @@ package io.flotilla.http.store;
 
 import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
-import io.flotilla.http.Need;
 import io.flotilla.http.ReadAnswers;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.http.WriteHeaders;
 import io.flotilla.kv.KvRequest;
@@ -27,10 +27,10 @@ final class LeaseRoutes {
 
   List<Route> routes() {
     return List.of(
-        Route.post("/v1/leases", Need.WRITE, this::grant),
-        Route.get("/v1/leases/{lease}", Need.READ, this::show),
-        Route.delete("/v1/leases/{lease}", Need.WRITE, this::revoke),
-        Route.postWithoutBody("/v1/leases/{lease}/keepalive", Need.WRITE, this::keepAlive));
+        Route.post("/v1/leases", RequiredPermission.WRITE, this::grant),
+        Route.get("/v1/leases/{lease}", RequiredPermission.READ, this::show),
+        Route.delete("/v1/leases/{lease}", RequiredPermission.WRITE, this::revoke),
+        Route.postWithoutBody("/v1/leases/{lease}/keepalive", RequiredPermission.WRITE, this::keepAlive));
   }
 
   private CompletionStage<HttpResponse> grant(Call call) {

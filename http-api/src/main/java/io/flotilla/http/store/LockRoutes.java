@@ -4,8 +4,8 @@ import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
 import io.flotilla.http.Caller;
 import io.flotilla.http.JsonFields;
-import io.flotilla.http.Need;
 import io.flotilla.http.ReadAnswers;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.http.Watchers;
 import io.flotilla.http.WriteHeaders;
@@ -40,10 +40,10 @@ final class LockRoutes {
 
   List<Route> routes() {
     return List.of(
-        Route.get("/v1/locks", Need.READ, this::list),
-        Route.get("/v1/locks/{name...}", Need.READ, this::show),
-        Route.post("/v1/locks/{name...}", Need.WRITE, this::join),
-        Route.delete("/v1/locks/{name...}", Need.WRITE, this::leave));
+        Route.get("/v1/locks", RequiredPermission.READ, this::list),
+        Route.get("/v1/locks/{name...}", RequiredPermission.READ, this::show),
+        Route.post("/v1/locks/{name...}", RequiredPermission.WRITE, this::join),
+        Route.delete("/v1/locks/{name...}", RequiredPermission.WRITE, this::leave));
   }
 
   private CompletionStage<HttpResponse> join(Call call) {

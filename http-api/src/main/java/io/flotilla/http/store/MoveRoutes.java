@@ -5,9 +5,9 @@ import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.http.AdminAnswers;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
-import io.flotilla.http.Need;
 import io.flotilla.http.Numbers;
 import io.flotilla.http.Problem;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.kv.CopyProgress;
 import io.flotilla.kv.MoveState;
@@ -39,9 +39,9 @@ final class MoveRoutes {
 
   List<Route> routes() {
     return List.of(
-        Route.get("/v1/moves", Need.OPERATE, this::moves),
-        Route.get("/v1/moves/{move}", Need.OPERATE, this::move),
-        Route.delete("/v1/moves/{move}", Need.OPERATE, this::cancel));
+        Route.get("/v1/moves", RequiredPermission.OPERATE, this::moves),
+        Route.get("/v1/moves/{move}", RequiredPermission.OPERATE, this::move),
+        Route.delete("/v1/moves/{move}", RequiredPermission.OPERATE, this::cancel));
   }
 
   private CompletionStage<HttpResponse> moves(Call call) {

@@ -3,8 +3,8 @@ package io.flotilla.http.store;
 import io.flotilla.http.Call;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.LineAnswer;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.ResponseMarks;
 import io.flotilla.http.Route;
 import io.flotilla.http.WriteHeaders;
@@ -30,7 +30,7 @@ final class PipelineRoutes {
   }
 
   List<Route> routes() {
-    return List.of(Route.post("/v1/pipeline", Need.READ, this::pipeline));
+    return List.of(Route.post("/v1/pipeline", RequiredPermission.READ, this::pipeline));
   }
 
   /** The body counts against the budget until the last operation has ended. The response may begin before that. */

@@ -9,9 +9,9 @@ import io.flotilla.http.Answers;
 import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
 import io.flotilla.http.Keys;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.kv.RangeSize;
 import io.flotilla.kv.move.ShardAdmin;
@@ -46,12 +46,12 @@ final class ShardRoutes {
 
   List<Route> routes() {
     return List.of(
-        Route.get("/v1/shards", Need.OPERATE, this::shards),
-        Route.post("/v1/shards/{shard}/move", Need.OPERATE, this::move),
-        Route.post("/v1/shards/{shard}/split", Need.OPERATE, this::split),
-        Route.post("/v1/shards/{shard}/merge", Need.OPERATE, this::merge),
-        Route.delete("/v1/shards/{shard}/pin", Need.OPERATE, this::unpin),
-        Route.postWithoutBody("/v1/cluster/restored", Need.ADMIN, this::restored));
+        Route.get("/v1/shards", RequiredPermission.OPERATE, this::shards),
+        Route.post("/v1/shards/{shard}/move", RequiredPermission.OPERATE, this::move),
+        Route.post("/v1/shards/{shard}/split", RequiredPermission.OPERATE, this::split),
+        Route.post("/v1/shards/{shard}/merge", RequiredPermission.OPERATE, this::merge),
+        Route.delete("/v1/shards/{shard}/pin", RequiredPermission.OPERATE, this::unpin),
+        Route.postWithoutBody("/v1/cluster/restored", RequiredPermission.ADMIN, this::restored));
   }
 
   private CompletionStage<HttpResponse> shards(Call call) {

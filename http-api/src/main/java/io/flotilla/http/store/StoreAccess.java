@@ -4,7 +4,7 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.http.Call;
 import io.flotilla.http.Caller;
 import io.flotilla.http.Keys;
-import io.flotilla.http.Need;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.kv.Check;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvRequest;
@@ -41,7 +41,7 @@ final class StoreAccess {
   /** Lease ids are not secret. Without this check, a name could end the locks of another one, or keep a dead holder's lock forever. */
   static void checkOwner(Caller caller, String place, LeaseId lease) {
     if (!lease.owner().equals(caller.name())) {
-      caller.check(place + " belongs to another name", Need.ADMIN);
+      caller.check(place + " belongs to another name", RequiredPermission.ADMIN);
     }
   }
 

@@ -4,8 +4,8 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.HttpContext;
-import io.flotilla.http.Need;
 import io.flotilla.http.QueryParameters;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.http.WriteHeaders;
 import io.flotilla.kv.SessionStamp;
@@ -45,15 +45,15 @@ public final class TableRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.get("/v1/tables", Need.READ, answering(this::list)),
-        Route.get("/v1/tables/{table}", Need.READ, answering(this::describe)),
-        Route.put("/v1/tables/{table}", Need.WRITE, answering(this::create)),
-        Route.delete("/v1/tables/{table}", Need.WRITE, answering(this::drop)),
-        Route.postWithoutBody("/v1/tables/{table}/sweep", Need.WRITE, answering(this::sweep)),
-        Route.get("/v1/tables/{table}/rows", Need.READ, answering(this::scan)).asLoad(),
-        Route.get("/v1/tables/{table}/rows/{row...}", Need.READ, answering(this::read)).asLoad(),
-        Route.post("/v1/tables/{table}/rows/{row...}", Need.WRITE, answering(this::mutate)).asLoad(),
-        Route.delete("/v1/tables/{table}/rows/{row...}", Need.WRITE, answering(this::deleteRow)).asLoad());
+        Route.get("/v1/tables", RequiredPermission.READ, answering(this::list)),
+        Route.get("/v1/tables/{table}", RequiredPermission.READ, answering(this::describe)),
+        Route.put("/v1/tables/{table}", RequiredPermission.WRITE, answering(this::create)),
+        Route.delete("/v1/tables/{table}", RequiredPermission.WRITE, answering(this::drop)),
+        Route.postWithoutBody("/v1/tables/{table}/sweep", RequiredPermission.WRITE, answering(this::sweep)),
+        Route.get("/v1/tables/{table}/rows", RequiredPermission.READ, answering(this::scan)).asLoad(),
+        Route.get("/v1/tables/{table}/rows/{row...}", RequiredPermission.READ, answering(this::read)).asLoad(),
+        Route.post("/v1/tables/{table}/rows/{row...}", RequiredPermission.WRITE, answering(this::mutate)).asLoad(),
+        Route.delete("/v1/tables/{table}/rows/{row...}", RequiredPermission.WRITE, answering(this::deleteRow)).asLoad());
   }
 
   private static Route.Handler answering(Route.Handler handler) {

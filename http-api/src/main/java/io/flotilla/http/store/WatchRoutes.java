@@ -4,10 +4,10 @@ import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.Caller;
 import io.flotilla.http.Keys;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
 import io.flotilla.http.ReadAnswers;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.http.Watchers;
 import io.flotilla.kv.Topic;
@@ -50,7 +50,7 @@ final class WatchRoutes {
   }
 
   List<Route> routes() {
-    return List.of(Route.get("/v1/watch", Need.READ, this::watch).withEpilogue(WatchRoutes::keepReconnecting));
+    return List.of(Route.get("/v1/watch", RequiredPermission.READ, this::watch).withEpilogue(WatchRoutes::keepReconnecting));
   }
 
   private CompletionStage<HttpResponse> watch(Call call) {

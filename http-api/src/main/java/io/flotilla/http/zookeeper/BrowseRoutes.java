@@ -3,10 +3,10 @@ package io.flotilla.http.zookeeper;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
 import io.flotilla.http.ReadAnswers;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.zookeeper.PortDirectory;
 import io.flotilla.zookeeper.gateway.TreeClient;
@@ -46,13 +46,13 @@ public final class BrowseRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.get("/v1/zookeeper/ports", Need.ADMIN, this::ports),
-        Route.get("/v1/zookeeper/summary", Need.ADMIN, this::summary),
-        Route.get("/v1/zookeeper/znode", Need.ADMIN, this::znode),
-        Route.get("/v1/zookeeper/data", Need.ADMIN, this::data),
-        Route.get("/v1/zookeeper/children", Need.ADMIN, this::children),
-        Route.get("/v1/zookeeper/sessions", Need.ADMIN, this::sessions),
-        Route.get("/v1/zookeeper/sessions/{session}", Need.ADMIN, this::session));
+        Route.get("/v1/zookeeper/ports", RequiredPermission.ADMIN, this::ports),
+        Route.get("/v1/zookeeper/summary", RequiredPermission.ADMIN, this::summary),
+        Route.get("/v1/zookeeper/znode", RequiredPermission.ADMIN, this::znode),
+        Route.get("/v1/zookeeper/data", RequiredPermission.ADMIN, this::data),
+        Route.get("/v1/zookeeper/children", RequiredPermission.ADMIN, this::children),
+        Route.get("/v1/zookeeper/sessions", RequiredPermission.ADMIN, this::sessions),
+        Route.get("/v1/zookeeper/sessions/{session}", RequiredPermission.ADMIN, this::session));
   }
 
   private CompletionStage<HttpResponse> ports(Call call) {

@@ -6,8 +6,8 @@ import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
-import io.flotilla.http.Need;
 import io.flotilla.http.Problem;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.zookeeper.gateway.TreeClient;
 import io.flotilla.zookeeper.gateway.TreeOutcome;
@@ -55,11 +55,11 @@ public final class ImportRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.get(PATH, Need.ADMIN, this::state),
-        Route.postWithoutBody(PATH, Need.ADMIN, this::begin),
-        Route.post(PATH + "/{attempt}/znodes", Need.ADMIN, this::load),
-        Route.post(PATH + "/{attempt}/finish", Need.ADMIN, this::finish),
-        Route.delete(PATH + "/{attempt}", Need.ADMIN, this::giveUp));
+        Route.get(PATH, RequiredPermission.ADMIN, this::state),
+        Route.postWithoutBody(PATH, RequiredPermission.ADMIN, this::begin),
+        Route.post(PATH + "/{attempt}/znodes", RequiredPermission.ADMIN, this::load),
+        Route.post(PATH + "/{attempt}/finish", RequiredPermission.ADMIN, this::finish),
+        Route.delete(PATH + "/{attempt}", RequiredPermission.ADMIN, this::giveUp));
   }
 
   private CompletionStage<HttpResponse> state(Call call) {

@@ -3,8 +3,8 @@ package io.flotilla.http.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.flotilla.http.Need;
 import io.flotilla.http.PathTemplate;
+import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.http.Target;
 import java.util.List;
@@ -21,7 +21,7 @@ class RouteTableTest {
   private static final Route.Handler NONE = _ -> new CompletableFuture<>();
 
   private static Route get(String template) {
-    return Route.get(template, Need.NAME, NONE);
+    return Route.get(template, RequiredPermission.NAME, NONE);
   }
 
   @ParameterizedTest
@@ -29,8 +29,8 @@ class RouteTableTest {
       "POST, /kv/append, /kv/{key}", "GET, /nodes/n1, /nodes/{node}", "DELETE, /nodes/samples, /nodes/samples", "GET, /kv, ",
       "GET, /nodes/n1/more, "})
   void theNarrowestTemplateWins(String method, String path, String template) {
-    RouteTable table = new RouteTable(List.of(get("/kv/{key...}"), Route.post("/kv/{key...}/append", Need.WRITE, NONE),
-        get("/nodes/{node}"), Route.delete("/nodes/{node}", Need.OPERATE, NONE), get("/nodes/samples")));
+    RouteTable table = new RouteTable(List.of(get("/kv/{key...}"), Route.post("/kv/{key...}/append", RequiredPermission.WRITE, NONE),
+        get("/nodes/{node}"), Route.delete("/nodes/{node}", RequiredPermission.OPERATE, NONE), get("/nodes/samples")));
 
     assertThat(table.find(Target.parse(path).segments(), method).map(found -> found.template().toString()))
         .isEqualTo(Optional.ofNullable(template));

@@ -3,7 +3,7 @@ package io.flotilla.http;
 import io.flotilla.cluster.access.Permissions;
 
 /** What a caller needs for a route. {@code NAME} is any valid credential. Routes of keys and jobs also check each key and path. */
-public enum Need {
+public enum RequiredPermission {
   NOTHING, NAME, READ, WRITE, OPERATE, JOBS, ADMIN;
 
   boolean isMetBy(Permissions permissions) {
