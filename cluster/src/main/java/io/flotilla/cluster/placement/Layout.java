@@ -67,13 +67,13 @@ final class Layout {
   Set<String> replaced(GroupEntry group, List<String> leaving) {
     Set<String> voters = membersOf(group).voters();
     List<String> staying = voters.stream().filter(node -> !leaving.contains(node)).toList();
-    Seats present = Seats.of(voters);
-    Seats wanted = Seats.wantedBy(survey, group).withoutGrowthFrom(present);
-    boolean canFill = Seats.of(resized(group.id(), staying, wanted)).equals(wanted);
-    Seats seats = canFill || wanted.witnesses() == present.witnesses() ? wanted : present;
-    Set<String> next = resized(group.id(), staying, seats);
+    VoterCounts present = VoterCounts.of(voters);
+    VoterCounts wanted = VoterCounts.wantedBy(survey, group).withoutGrowthFrom(present);
+    boolean canFill = VoterCounts.of(resized(group.id(), staying, wanted)).equals(wanted);
+    VoterCounts voterCounts = canFill || wanted.witnesses() == present.witnesses() ? wanted : present;
+    Set<String> next = resized(group.id(), staying, voterCounts);
     for (String node : leaving) {
-      if (voters.contains(node) && seats.haveRoomFor(node, next)) {
+      if (voters.contains(node) && voterCounts.haveRoomFor(node, next)) {
         next.add(node);
       }
     }
@@ -81,10 +81,10 @@ final class Layout {
   }
 
   /** These voters with nodes removed or added, until they fill these seats or no node is left to add. */
-  NavigableSet<String> resized(String groupId, Collection<String> voters, Seats seats) {
+  NavigableSet<String> resized(String groupId, Collection<String> voters, VoterCounts voterCounts) {
     NavigableSet<String> next = new TreeSet<>(voters);
-    resize(groupId, next, node -> !PeerId.isWitness(node), seats.data());
-    resize(groupId, next, PeerId::isWitness, seats.witnesses());
+    resize(groupId, next, node -> !PeerId.isWitness(node), voterCounts.data());
+    resize(groupId, next, PeerId::isWitness, voterCounts.witnesses());
     return next;
   }
 

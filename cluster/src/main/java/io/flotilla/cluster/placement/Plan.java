@@ -34,7 +34,7 @@ public record Plan(List<PlanStep> steps) {
 
   /** Which nodes or zones the group would lack after the drain. */
   private static Optional<String> shortage(Survey before, Survey draining, GroupEntry group, String node) {
-    Seats needed = Seats.wantedBy(draining, group).withoutGrowthFrom(Seats.of(group.desired().voters()));
+    VoterCounts needed = VoterCounts.wantedBy(draining, group).withoutGrowthFrom(VoterCounts.of(group.desired().voters()));
     List<String> others = draining.usableDataNodes();
     boolean hasWitness = others.size() < draining.usableNodes().size();
     if (PeerId.isWitness(node) && !hasWitness && (needed.witnesses() > 0 || others.size() < needed.data())) {

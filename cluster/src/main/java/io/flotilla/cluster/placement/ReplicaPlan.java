@@ -58,9 +58,9 @@ final class ReplicaPlan {
   }
 
   static Optional<SortedSet<String>> nodesFor(Survey survey, String groupId) {
-    Seats seats = Seats.wantedBy(survey, groupId, List.of());
-    SortedSet<String> nodes = new Layout(survey).resized(groupId, List.of(), seats);
-    return Optional.of(nodes).filter(_ -> Seats.of(nodes).equals(seats));
+    VoterCounts voterCounts = VoterCounts.wantedBy(survey, groupId, List.of());
+    SortedSet<String> nodes = new Layout(survey).resized(groupId, List.of(), voterCounts);
+    return Optional.of(nodes).filter(_ -> VoterCounts.of(nodes).equals(voterCounts));
   }
 
   /** A step that finds no other node for a replica of this draining node. */
@@ -156,7 +156,7 @@ final class ReplicaPlan {
     Predicate<String> hasCopy = node -> !PeerId.isWitness(node) && !survey.hasFailed(group, node);
     boolean deletesCopy = without(now.voters(), next.voters()).stream().anyMatch(hasCopy);
     boolean copiesAreMajority = 2 * next.voters().stream().filter(hasCopy).count() > next.voters().size();
-    return Seats.of(next.voters()).witnesses() > 0 && deletesCopy && !copiesAreMajority;
+    return VoterCounts.of(next.voters()).witnesses() > 0 && deletesCopy && !copiesAreMajority;
   }
 
   /** A node can lose a group's code by a restart, just after the planner has chosen it. */
@@ -179,11 +179,11 @@ final class ReplicaPlan {
   private void resize(GroupEntry group) {
     Members now = layout.membersOf(group);
     int factor = survey.settings().replicationFactor();
-    Seats wanted = Seats.wantedBy(survey, group);
+    VoterCounts wanted = VoterCounts.wantedBy(survey, group);
     Set<String> found = layout.resized(group.id(), now.voters(), wanted);
-    Seats possible = Seats.of(found).useful(factor);
+    VoterCounts possible = VoterCounts.of(found).useful(factor);
     String reason = "it should have " + wanted;
-    if (Seats.of(found).equals(wanted)) {
+    if (VoterCounts.of(found).equals(wanted)) {
       maybeChange(group, found, reason);
     } else if (possible.total() > now.voters().size()) {
       maybeChange(group, layout.resized(group.id(), now.voters(), possible), reason);

@@ -140,7 +140,7 @@ public record Survey(PlacementSettings settings, Registry registry, SortedMap<St
   }
 
   public boolean isUnderreplicated(GroupEntry group) {
-    int wanted = Seats.wantedBy(this, group).total();
+    int wanted = VoterCounts.wantedBy(this, group).total();
     return liveVoters(group) < Math.min(wanted, Math.max(group.inForce().voters().size(), settings.replicationFactor()));
   }
 

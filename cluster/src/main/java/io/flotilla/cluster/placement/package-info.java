@@ -1,7 +1,7 @@
 /**
  * Decides which nodes a group is on, which group a shard is in, and which node leads a group. Start at {@link io.flotilla.cluster.placement.Plan},
  * which turns a {@link io.flotilla.cluster.placement.Survey} of the cluster into a list of steps. It asks one class for each subject: {@code
- * NodePlan}, {@code ReplicaPlan}, {@code ShardPlan} and {@code LeaderPlan}. For {@code ReplicaPlan}, {@code Seats} says how many
+ * NodePlan}, {@code ReplicaPlan}, {@code ShardPlan} and {@code LeaderPlan}. For {@code ReplicaPlan}, {@code VoterCounts} says how many
  * data nodes and witnesses a group should have, and {@code Layout} picks them.
  *
  * <p>Rules: equal surveys give equal plans, so this package uses no Pekko, clock or random source. Planned changes count as done, including those

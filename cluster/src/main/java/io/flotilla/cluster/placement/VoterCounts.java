@@ -10,20 +10,20 @@ import java.util.List;
 import java.util.Set;
 
 /** How many voters of each kind a group has, or should have. */
-record Seats(int data, int witnesses) {
+record VoterCounts(int data, int witnesses) {
   private static final int META_REPLICAS = 5;
 
-  static Seats of(Collection<String> voters) {
+  static VoterCounts of(Collection<String> voters) {
     int witnesses = (int) voters.stream().filter(PeerId::isWitness).count();
-    return new Seats(voters.size() - witnesses, witnesses);
+    return new VoterCounts(voters.size() - witnesses, witnesses);
   }
 
-  static Seats wantedBy(Survey survey, GroupEntry group) {
+  static VoterCounts wantedBy(Survey survey, GroupEntry group) {
     return group.pinned() ? of(group.desired().voters()) : wantedBy(survey, group.id(), group.desired().voters());
   }
 
   /** What a group with these voters should have. A drain or a loss never takes it below the replication factor. */
-  static Seats wantedBy(Survey survey, String groupId, Collection<String> voters) {
+  static VoterCounts wantedBy(Survey survey, String groupId, Collection<String> voters) {
     int factor = survey.settings().replicationFactor();
     int most = groupId.equals(Registry.META) ? Math.max(META_REPLICAS, factor) : factor;
     List<String> candidates = survey.candidatesFor(groupId);
@@ -35,12 +35,12 @@ record Seats(int data, int witnesses) {
     // With an even factor, the witness's seat is an additional one, which only another witness can take.
     boolean awaitsWitness = factor % 2 == 0 && of(voters).witnesses > 0;
     if ((hasWitness || awaitsWitness) && needsTieBreaker(dataZones)) {
-      Seats paired = new Seats(Math.clamp(2L * pairsIn(dataZones), least, most), 1).useful(factor);
+      VoterCounts paired = new VoterCounts(Math.clamp(2L * pairsIn(dataZones), least, most), 1).useful(factor);
       if (paired.witnesses > 0) {
         return paired;
       }
     }
-    return new Seats(Math.clamp(new Seats(of(candidates).data, 0).useful(factor).data, Math.max(1, least), most), 0);
+    return new VoterCounts(Math.clamp(new VoterCounts(of(candidates).data, 0).useful(factor).data, Math.max(1, least), most), 0);
   }
 
   private static boolean needsTieBreaker(List<String> dataZones) {
@@ -65,21 +65,21 @@ record Seats(int data, int witnesses) {
    * These seats without one that does not help. An even number of voters survives no more failures than one voter fewer.
    * But a second copy protects against a lost disk, and an operator who sets an even factor wants its copies.
    */
-  Seats useful(int replicationFactor) {
+  VoterCounts useful(int replicationFactor) {
     int even = data - data % 2;
     if (witnesses > 0) {
-      return data < 2 ? new Seats(data, 0) : new Seats(even, 1);
+      return data < 2 ? new VoterCounts(data, 0) : new VoterCounts(even, 1);
     }
     boolean mayBeEven = data <= 2 || (replicationFactor % 2 == 0 && data <= replicationFactor);
-    return data == even && !mayBeEven ? new Seats(data - 1, 0) : this;
+    return data == even && !mayBeEven ? new VoterCounts(data - 1, 0) : this;
   }
 
   /** These seats, but no more than the present ones. A drain or a repair must not wait for further nodes. */
-  Seats withoutGrowthFrom(Seats present) {
+  VoterCounts withoutGrowthFrom(VoterCounts present) {
     if (total() <= present.total()) {
       return this;
     }
-    return witnesses == 0 ? new Seats(present.total(), 0) : present;
+    return witnesses == 0 ? new VoterCounts(present.total(), 0) : present;
   }
 
   /** Whether these voters leave a seat of the node's kind free. */

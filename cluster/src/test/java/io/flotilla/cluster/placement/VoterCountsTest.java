@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Even replication factors and witnesses. In the tables, a letter is a node in that zone, and a star marks a witness. */
-class SeatsTest {
+class VoterCountsTest {
   private static final String WITNESS = "n3.witness";
 
   @ParameterizedTest(name = "factor {0}, nodes {1}, then {2}")
@@ -163,7 +163,7 @@ class SeatsTest {
       for (int event = 0; event < 15; event++) {
         disturb(cluster, random);
         cluster.settle(Subject.REPLICAS);
-        assertThat(cluster.registry.groups().values()).as("run %d", run).allMatch(group -> Seats.of(group.inForce().voters()).data() >= 2);
+        assertThat(cluster.registry.groups().values()).as("run %d", run).allMatch(group -> VoterCounts.of(group.inForce().voters()).data() >= 2);
       }
     }
   }
