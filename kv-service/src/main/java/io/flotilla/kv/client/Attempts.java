@@ -28,7 +28,7 @@ final class Attempts {
   private final CallContext context;
   private final Encoded encoded;
   private final Route route;
-  private final Turn turn;
+  private final KeyWait keyWait;
   private final CompletableFuture<KvAnswer> reply;
   /** Present if the request changes nothing. */
   private final Optional<KvRequest.Read> read;
@@ -36,11 +36,11 @@ final class Attempts {
   private boolean hasOtherCopies;
   private boolean mayHaveReserved;
 
-  Attempts(CallContext context, Encoded encoded, Route route, Turn turn, CompletableFuture<KvAnswer> reply) {
+  Attempts(CallContext context, Encoded encoded, Route route, KeyWait keyWait, CompletableFuture<KvAnswer> reply) {
     this.context = context;
     this.encoded = encoded;
     this.route = route;
-    this.turn = turn;
+    this.keyWait = keyWait;
     this.reply = reply;
     read = encoded.request instanceof KvRequest.Batch batch && batch.onlyReads()
         ? Optional.of(new KvRequest.ReadingBatch(batch, command().bounds().maxValueBytes()))
@@ -84,20 +84,20 @@ final class Attempts {
   }
 
   private CompletionStage<KvResult> transact(KvRequest.Batch batch, List<Share> shares) {
-    if (read.isPresent() && !turn.hasClaim()) {
+    if (read.isPresent() && !keyWait.hasClaim()) {
       return context.coordinator().read(shares, command().bounds().maxValueBytes());
     }
     hasOtherCopies |= encoded.hasCallersStamp;
-    return turn.awaitInClient(batch).thenCompose(_ ->
-        context.coordinator().commit(context.ids().get(), command(), shares, turn.claimed(false).claim()));
+    return keyWait.awaitInClient(batch).thenCompose(_ ->
+        context.coordinator().commit(context.ids().get(), command(), shares, keyWait.claimed(false).claim()));
   }
 
   CompletionStage<KvResult> sendTo(String group) {
     if (read.isEmpty()) {
       return send(group, kindOf(encoded.request),
-          !turn.hasClaim() ? encoded.payload : KvCommand.CODEC.encode(new KvCommand.ClaimedWrite(command(), turn.claim())));
+          !keyWait.hasClaim() ? encoded.payload : KvCommand.CODEC.encode(new KvCommand.ClaimedWrite(command(), keyWait.claim())));
     }
-    if (turn.hasClaim() && context.claimedReads().tryAcquire()) {
+    if (keyWait.hasClaim() && context.claimedReads().tryAcquire()) {
       return readThroughLog(group, read.get()).whenComplete((_, _) -> context.claimedReads().release());
     }
     if (mayHaveReserved) {
@@ -107,13 +107,13 @@ final class Attempts {
     GroupRequest.Kind kind = route.isRedirected() ? GroupRequest.Kind.QUERY : kindOf(read.get());
     CompletionStage<KvResult> result =
         send(group, kind, encoded.command.isEmpty() ? encoded.payload : KvQuery.CODEC.encode(read.get()));
-    return !turn.hasClaim() ? result
+    return !keyWait.hasClaim() ? result
         : result.thenApply(found -> found instanceof KvResult.Busy ? new KvResult.TryLater() : found);
   }
 
   private CompletionStage<KvResult> readThroughLog(String group, KvRequest.Read request) {
     mayHaveReserved = true;
-    byte[] claimed = KvCommand.CODEC.encode(new KvCommand.ClaimedRead(request, turn.claim()));
+    byte[] claimed = KvCommand.CODEC.encode(new KvCommand.ClaimedRead(request, keyWait.claim()));
     return send(group, GroupRequest.Kind.RECLAIMING_COMMAND, claimed);
   }
 

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /**
  * One request on its way to a reply. After each of its {@link Attempts}, it ends, follows its {@link Route}, or waits
- * for its {@link Turn}.
+ * for its {@link KeyWait}.
  */
 final class RoutedCall {
   static final KvReply LOCKED = new KvReply.Unavailable(KvReply.Reason.LOCKED);
@@ -23,7 +23,7 @@ final class RoutedCall {
 
   private final CallContext context;
   private final Route route;
-  private final Turn turn;
+  private final KeyWait keyWait;
   private final Attempts attempts;
   private final boolean hasCallersStamp;
   private final long startedNanos;
@@ -31,12 +31,12 @@ final class RoutedCall {
   private boolean yields;
 
   /** If the call {@code yields}, it ends as {@link #LOCKED} when it would have to wait. Its keys stay reserved. */
-  RoutedCall(CallContext context, Attempts.Encoded encoded, Turn turn, boolean yields) {
+  RoutedCall(CallContext context, Attempts.Encoded encoded, KeyWait keyWait, boolean yields) {
     this.context = context;
-    this.turn = turn;
+    this.keyWait = keyWait;
     this.yields = yields;
     route = new Route(context, encoded.request());
-    attempts = new Attempts(context, encoded, route, turn, promise);
+    attempts = new Attempts(context, encoded, route, keyWait, promise);
     hasCallersStamp = encoded.hasCallersStamp();
     startedNanos = context.time().nanos();
   }
@@ -64,7 +64,7 @@ final class RoutedCall {
         yields = false; // If a copy of the write is prepared, the group cannot refuse it. The call then goes on.
         repeat(() -> attempts.refuse(LOCKED));
       }
-      case KvResult.Busy _ -> repeat(() -> turn.awaitInGroups(attempts.groups()).thenCompose(_ -> attempts.next()));
+      case KvResult.Busy _ -> repeat(() -> keyWait.awaitInGroups(attempts.groups()).thenCompose(_ -> attempts.next()));
       case KvResult.TryLater _ -> {
         context.directory().refresh();
         repeatAfter(PAUSE);

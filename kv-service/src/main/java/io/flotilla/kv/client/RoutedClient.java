@@ -79,18 +79,18 @@ final class RoutedClient implements KvClient {
 
   @Override
   public CompletionStage<KvAnswer> ask(KvRequest request) {
-    return executeAlone(request, Optional.empty(), new Turn(context));
+    return executeAlone(request, Optional.empty(), new KeyWait(context));
   }
 
   @Override
   public CompletionStage<KvAnswer> ask(KvRequest.Write write, SessionStamp stamp) {
     boolean onlyReads = write instanceof KvRequest.Batch batch && batch.onlyReads();
-    return executeAlone(write, onlyReads ? Optional.empty() : Optional.of(stamp), new Turn(context));
+    return executeAlone(write, onlyReads ? Optional.empty() : Optional.of(stamp), new KeyWait(context));
   }
 
   @Override
   public CompletionStage<KvReply> execute(KvRequest.Batch batch, Claim claim) {
-    return executeAlone(batch, Optional.empty(), new Turn(context).with(claim)).thenApply(KvAnswer::toReply);
+    return executeAlone(batch, Optional.empty(), new KeyWait(context).with(claim)).thenApply(KvAnswer::toReply);
   }
 
   @Override
@@ -99,15 +99,15 @@ final class RoutedClient implements KvClient {
   }
 
   /** Executes a request of a transaction, whose turn may last longer. */
-  CompletionStage<KvReply> execute(KvRequest request, Turn turn, boolean yields) {
-    return execute(request, Optional.empty(), turn, yields).thenApply(KvAnswer::toReply);
+  CompletionStage<KvReply> execute(KvRequest request, KeyWait keyWait, boolean yields) {
+    return execute(request, Optional.empty(), keyWait, yields).thenApply(KvAnswer::toReply);
   }
 
-  private CompletionStage<KvAnswer> executeAlone(KvRequest request, Optional<SessionStamp> callersStamp, Turn turn) {
-    return execute(request, callersStamp, turn, false).whenComplete((_, _) -> turn.end());
+  private CompletionStage<KvAnswer> executeAlone(KvRequest request, Optional<SessionStamp> callersStamp, KeyWait keyWait) {
+    return execute(request, callersStamp, keyWait, false).whenComplete((_, _) -> keyWait.end());
   }
 
-  private CompletionStage<KvAnswer> execute(KvRequest request, Optional<SessionStamp> callersStamp, Turn turn, boolean yields) {
+  private CompletionStage<KvAnswer> execute(KvRequest request, Optional<SessionStamp> callersStamp, KeyWait keyWait, boolean yields) {
     Optional<KvReply> refusal = refusalOf(request);
     if (refusal.isPresent()) {
       return CompletableFuture.completedFuture(refusal.get());
@@ -117,7 +117,7 @@ final class RoutedClient implements KvClient {
       return CompletableFuture.completedFuture(new KvReply.Unavailable(Reason.OVERLOADED));
     }
     Attempts.Encoded encoded = new Attempts.Encoded(request, taken.get().command(), taken.get().payload(), callersStamp.isPresent());
-    return new RoutedCall(context, encoded, turn, yields).start()
+    return new RoutedCall(context, encoded, keyWait, yields).start()
         .whenComplete((_, _) -> settle(taken.get())).thenCompose(reply -> skipEmptyPage(request, reply));
   }
 

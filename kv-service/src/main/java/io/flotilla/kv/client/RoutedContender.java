@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 final class RoutedContender implements Contender {
   private final RoutedClient client;
   private final CallContext context;
-  private final Turn turn;
+  private final KeyWait keyWait;
   private final Reservations reservations;
   private boolean isFirstRun = true;
   private boolean isDoomed;
@@ -29,7 +29,7 @@ final class RoutedContender implements Contender {
   RoutedContender(RoutedClient client, CallContext context) {
     this.client = client;
     this.context = context;
-    turn = new Turn(context);
+    keyWait = new KeyWait(context);
     reservations = new Reservations(client, context.directory());
   }
 
@@ -41,7 +41,7 @@ final class RoutedContender implements Contender {
     }
     KvRequest.Get get = new KvRequest.Get(key, KvRequest.Consistency.LINEARIZABLE);
     // A read with a claim follows the Commit through the log, in the same round. A query would still find the lock.
-    return handedOver.contains(key) ? client.execute(get, new Turn(context).claimed(false), false) : client.execute(get);
+    return handedOver.contains(key) ? client.execute(get, new KeyWait(context).claimed(false), false) : client.execute(get);
   }
 
   @Override
@@ -53,14 +53,14 @@ final class RoutedContender implements Contender {
   public CompletionStage<KvReply> commit(KvRequest.Batch batch, boolean yields) {
     boolean needsNoLocks = isFirstRun && !isDoomed && batch.onlyReads();
     Set<Key> checked = batch.checks().stream().map(Check::key).collect(Collectors.toSet());
-    boolean isOutdated = isDoomed || (!turn.isInClientsQueue() && checked.stream().anyMatch(context.queue()::hasWriterOf));
+    boolean isOutdated = isDoomed || (!keyWait.isInClientsQueue() && checked.stream().anyMatch(context.queue()::hasWriterOf));
     isFirstRun = false;
     isDoomed = false;
     handedOver = Set.of();
     if (needsNoLocks) {
       return client.execute(batch);
     }
-    CompletableFuture<Void> reached = turn.awaitInClient(groupsOf(batch).size() > 1 ? batch : only(checked, batch));
+    CompletableFuture<Void> reached = keyWait.awaitInClient(groupsOf(batch).size() > 1 ? batch : only(checked, batch));
     if (yields && isOutdated) {
       handedOver = checked;
       return untilClosed(reached.thenApply(_ -> RoutedCall.LOCKED));
@@ -79,13 +79,13 @@ final class RoutedContender implements Contender {
   }
 
   private CompletionStage<KvReply> send(KvRequest.Batch batch, boolean yields) {
-    return client.execute(batch, turn.claimed(true), yields).thenCompose(reply -> {
+    return client.execute(batch, keyWait.claimed(true), yields).thenCompose(reply -> {
       reservations.onAnswered(batch, reply);
       if (reply instanceof KvReply.BatchApplied) {
-        turn.end(); // The next transaction need not wait until this one's thread has woken up.
+        keyWait.end(); // The next transaction need not wait until this one's thread has woken up.
       }
       return yields && reply.equals(RoutedCall.LOCKED)
-          ? turn.awaitInGroups(groupsOf(batch)).thenApply(_ -> reply)
+          ? keyWait.awaitInGroups(groupsOf(batch)).thenApply(_ -> reply)
           : CompletableFuture.completedFuture(reply);
     });
   }
@@ -97,9 +97,9 @@ final class RoutedContender implements Contender {
 
   @Override
   public void end() {
-    if (turn.hasClaim()) {
-      reservations.end(turn.claim().owner());
+    if (keyWait.hasClaim()) {
+      reservations.end(keyWait.claim().owner());
     }
-    turn.end();
+    keyWait.end();
   }
 }

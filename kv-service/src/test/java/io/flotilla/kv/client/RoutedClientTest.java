@@ -109,7 +109,7 @@ class RoutedClientTest {
     client.get("a");
     answers.getLast().complete(busy);
     answers.getLast().complete(busy);
-    CompletableFuture<GroupReply> turn = answers.getLast();
+    CompletableFuture<GroupReply> keyWait = answers.getLast();
     client.get("b");
     answers.getLast().complete(busy);
     CompletableFuture<GroupReply> withPermit = answers.getLast();
@@ -119,7 +119,7 @@ class RoutedClientTest {
     } while (sent.getLast().kind() != GroupRequest.Kind.QUERY);
     int sentBeforeTurn = sent.size();
 
-    turn.complete(new Answered(new byte[0]));
+    keyWait.complete(new Answered(new byte[0]));
     assertThat(sent).as("all permits for the log are in use").hasSize(sentBeforeTurn);
     withPermit.complete(new Answered(KvResult.CODEC.encode(new KvReply.NotFound())));
     ManualTime.get(KIT.system()).timePasses(Duration.ofMillis(20));

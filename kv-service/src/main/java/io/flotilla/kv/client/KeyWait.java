@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * age grows in steps of {@link #RENEWAL}. So claims are served in the order of their arrival. If a client's clock is
  * wrong, the order is wrong only until the next step.
  */
-final class Turn {
+final class KeyWait {
   /** Shorter than a reservation, which the next attempt renews. */
   private static final Duration RENEWAL = Duration.ofMillis(250);
 
@@ -32,12 +32,12 @@ final class Turn {
   private Optional<LocalQueue.Place> place = Optional.empty();
   private boolean hasWaitedInGroups;
 
-  Turn(CallContext context) {
+  KeyWait(CallContext context) {
     this.context = context;
   }
 
   /** Creates the claim, unless there is one. */
-  Turn claimed(boolean reruns) {
+  KeyWait claimed(boolean reruns) {
     return hasClaim() ? this : with(new Claim(newOwner(), 0, reruns));
   }
 
@@ -45,7 +45,7 @@ final class Turn {
     return new UUID(context.time().clock().millis(), context.ids().get().getLeastSignificantBits());
   }
 
-  Turn with(Claim first) {
+  KeyWait with(Claim first) {
     claim = Optional.of(first);
     claimedNanos = context.time().nanos();
     return this;
