@@ -27,7 +27,7 @@ final class Connection {
 
   private record Closed() implements Phase {}
 
-  private final Shared shared;
+  private final GatewayContext gateway;
   private final ClientSocket socket;
   private final Credentials credentials;
   private Phase phase = new AwaitingHandshake();
@@ -37,10 +37,10 @@ final class Connection {
   /** Since when a frame of the client waits for a confirmed renewal. */
   private OptionalLong unconfirmedSinceNanos = OptionalLong.empty();
 
-  Connection(Shared shared, ClientSocket socket) {
-    this.shared = shared;
+  Connection(GatewayContext gateway, ClientSocket socket) {
+    this.gateway = gateway;
     this.socket = socket;
-    credentials = new Credentials(shared.settings, socket);
+    credentials = new Credentials(gateway.settings, socket);
   }
 
   void onFrames(List<byte[]> frames) {
@@ -64,21 +64,21 @@ final class Connection {
   private void onHandshake(Handshake handshake, int frameBytes) {
     boolean isNew = handshake.sessionId() == 0;
     byte[] password = isNew ? newPassword() : handshake.password();
-    int timeoutMillis = shared.settings.timeoutMillisFor(handshake.timeoutMillis());
+    int timeoutMillis = gateway.settings.timeoutMillisFor(handshake.timeoutMillis());
     timeout = Duration.ofMillis(timeoutMillis);
-    var login = new TreeCommand.Login(Credentials.hash("SHA-256", password), timeoutMillis, shared.random.nextLong(), handshake.lastZxidSeen());
+    var login = new TreeCommand.Login(Credentials.hash("SHA-256", password), timeoutMillis, gateway.random.nextLong(), handshake.lastZxidSeen());
     TreeCommand command =
-        isNew ? new TreeCommand.Open(login, shared.settings.maxSessions()) : new TreeCommand.Attach(handshake.sessionId(), login);
+        isNew ? new TreeCommand.Open(login, gateway.settings.maxSessions()) : new TreeCommand.Attach(handshake.sessionId(), login);
     phase = new Attaching(new ArrayList<>());
-    Attempt attempt = new Attempt(handshake, frameBytes, password, shared.nanos());
-    shared.tree.send(command, true, patience(), outcome -> onAttachOutcome(attempt, outcome));
+    Attempt attempt = new Attempt(handshake, frameBytes, password, gateway.nanos());
+    gateway.tree.send(command, true, patience(), outcome -> onAttachOutcome(attempt, outcome));
   }
 
   private record Attempt(Handshake handshake, int frameBytes, byte[] password, long sentNanos) {}
 
   private byte[] newPassword() {
     byte[] password = new byte[Handshake.PASSWORD_BYTES];
-    shared.random.nextBytes(password);
+    gateway.random.nextBytes(password);
     return password;
   }
 
@@ -100,11 +100,11 @@ final class Connection {
 
   private void becomeServing(Attempt attempt, TreeReply.Attached attached) {
     attachment = attached.attachment();
-    heardNanos = shared.nanos();
-    shared.feed.start(attached.zxid());
-    Outbox outbox = new Outbox(shared, socket, timeout.toNanos(), attempt.sentNanos());
+    heardNanos = gateway.nanos();
+    gateway.feed.start(attached.zxid());
+    Outbox outbox = new Outbox(gateway, socket, timeout.toNanos(), attempt.sentNanos());
     outbox.addAnswer(attempt.handshake().answer(attachment.sessionId(), (int) timeout.toMillis(), attempt.password()), attempt.frameBytes());
-    phase = new Serving(new RequestBatches(shared, this, credentials, outbox, attempt.handshake().lastZxidSeen()), outbox, heardNanos);
+    phase = new Serving(new RequestBatches(gateway, this, credentials, outbox, attempt.handshake().lastZxidSeen()), outbox, heardNanos);
     if (!outbox.isSessionSurelyAlive()) {
       noteActivity(); // The client sends no ping before it has this answer.
     }
@@ -114,7 +114,7 @@ final class Connection {
     if (frame.length < Frames.REQUEST_HEADER_BYTES) {
       close(CloseReason.BAD_FRAME);
     } else {
-      batches.add(Waiting.parse(frame, shared.nanos()));
+      batches.add(Waiting.parse(frame, gateway.nanos()));
     }
   }
 
@@ -126,9 +126,9 @@ final class Connection {
   }
 
   private void noteActivity() {
-    heardNanos = shared.nanos();
+    heardNanos = gateway.nanos();
     unconfirmedSinceNanos = OptionalLong.of(unconfirmedSinceNanos.orElse(heardNanos));
-    shared.renewals.mark(this);
+    gateway.renewals.mark(this);
   }
 
   void onRenewed(long sentNanos) {
@@ -152,7 +152,7 @@ final class Connection {
     if (!(phase instanceof Serving serving)) {
       return;
     }
-    long nowNanos = shared.nanos();
+    long nowNanos = gateway.nanos();
     if (nowNanos - heardNanos > timeout.toNanos()) {
       close(CloseReason.SILENT);
     } else if (serving.batches().isOverdue(nowNanos) || isSessionInDanger(serving)) {
@@ -164,7 +164,7 @@ final class Connection {
 
   /** An idle client would give up only when its session is about to expire. It needs time to reach another node. */
   private boolean isSessionInDanger(Serving serving) {
-    long unconfirmedNanos = shared.nanos() - unconfirmedSinceNanos.orElse(shared.nanos());
+    long unconfirmedNanos = gateway.nanos() - unconfirmedSinceNanos.orElse(gateway.nanos());
     return unconfirmedNanos > timeout.toNanos() / 4 && serving.outbox().nanosSinceRenewal() > timeout.toNanos() / 4 * 3;
   }
 

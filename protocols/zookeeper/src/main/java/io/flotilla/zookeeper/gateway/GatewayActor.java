@@ -40,7 +40,7 @@ final class GatewayActor implements TreeCalls {
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final TreeClient tree;
-  private final Shared shared;
+  private final GatewayContext gatewayContext;
   private final Consumer<Gateway.Status> status;
   private final Map<ClientSocket, Connection> connections = new LinkedHashMap<>();
 
@@ -50,7 +50,7 @@ final class GatewayActor implements TreeCalls {
     this.timers = timers;
     this.status = status;
     tree = new TreeClient(node.groups(), node.time());
-    shared = new Shared(settings, this, node.clock()::nanos, wallClock, node.newRandom(), events,
+    gatewayContext = new GatewayContext(settings, this, node.clock()::nanos, wallClock, node.newRandom(), events,
         task -> context.getSelf().tell(new Deferred(task)));
   }
 
@@ -67,7 +67,7 @@ final class GatewayActor implements TreeCalls {
       handle(command);
       return Behaviors.same();
     } catch (RuntimeException bug) {
-      shared.events.failed(bug);
+      gatewayContext.events.failed(bug);
       connections.keySet().forEach(socket -> socket.close(CloseReason.NO_ANSWER));
       connections.values().forEach(Connection::onClosed);
       throw bug;
@@ -87,7 +87,7 @@ final class GatewayActor implements TreeCalls {
   }
 
   private void onAccepted(ClientSocket socket) {
-    connections.put(socket, new Connection(shared, socket));
+    connections.put(socket, new Connection(gatewayContext, socket));
     if (!timers.isTimerActive(Tick.INSTANCE)) {
       timers.startTimerWithFixedDelay(Tick.INSTANCE, TICK);
     }
@@ -95,15 +95,15 @@ final class GatewayActor implements TreeCalls {
 
   private void onTick() {
     connections.values().forEach(Connection::onTick);
-    shared.renewals.onTick();
-    shared.writeBatcher.release();
-    if (connections.isEmpty() && !shared.renewals.hasMarks()) {
-      shared.feed.stop();
+    gatewayContext.renewals.onTick();
+    gatewayContext.writeBatcher.release();
+    if (connections.isEmpty() && !gatewayContext.renewals.hasMarks()) {
+      gatewayContext.feed.stop();
       timers.cancel(Tick.INSTANCE);
     } else {
-      shared.feed.maybeAsk();
+      gatewayContext.feed.maybeAsk();
     }
-    status.accept(new Gateway.Status(connections.size(), shared.subscriptions.count(), shared.feed.lag()));
+    status.accept(new Gateway.Status(connections.size(), gatewayContext.subscriptions.count(), gatewayContext.feed.lag()));
   }
 
   private Optional<Connection> find(ClientSocket socket) {

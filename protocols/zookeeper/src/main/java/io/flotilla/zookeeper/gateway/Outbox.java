@@ -10,7 +10,7 @@ import java.util.List;
  * is cut off from the leader.
  */
 final class Outbox {
-  private final Shared shared;
+  private final GatewayContext gateway;
   private final ClientSocket socket;
   private final long thirdOfTimeoutNanos;
   private final List<byte[]> frames = new ArrayList<>();
@@ -21,8 +21,8 @@ final class Outbox {
   private long renewalSentNanos;
 
   /** {@code renewalSentNanos} is when the command that gave the session to this connection was sent. */
-  Outbox(Shared shared, ClientSocket socket, long timeoutNanos, long renewalSentNanos) {
-    this.shared = shared;
+  Outbox(GatewayContext gateway, ClientSocket socket, long timeoutNanos, long renewalSentNanos) {
+    this.gateway = gateway;
     this.socket = socket;
     this.renewalSentNanos = renewalSentNanos;
     thirdOfTimeoutNanos = timeoutNanos / 3;
@@ -50,7 +50,7 @@ final class Outbox {
 
   /** Since the last confirmed renewal was sent. */
   long nanosSinceRenewal() {
-    return shared.nanos() - renewalSentNanos;
+    return gateway.nanos() - renewalSentNanos;
   }
 
   boolean isSessionSurelyAlive() {
@@ -66,9 +66,9 @@ final class Outbox {
   /** Only the last frames of a connection may leave without a renewal, because the client then sees the socket close. */
   void flush() {
     socket.send(List.copyOf(frames), answeredFrames, answeredBytes);
-    long nowNanos = shared.nanos();
+    long nowNanos = gateway.nanos();
     for (Waiting request : answered) {
-      Opcode.of(request.operation().opcode()).ifPresent(opcode -> shared.events.answered(opcode, nowNanos - request.receivedNanos()));
+      Opcode.of(request.operation().opcode()).ifPresent(opcode -> gateway.events.answered(opcode, nowNanos - request.receivedNanos()));
     }
     frames.clear();
     answered.clear();

@@ -36,7 +36,7 @@ final class RequestBatches {
   /** The only error with a body. The Java client reads a token from each answer to SASL; without one, it would reconnect forever. */
   private static final byte[] NO_SASL_TOKEN = new Jute.Writer().write(new SetSASLResponse(null)).take();
 
-  private final Shared shared;
+  private final GatewayContext gateway;
   private final Connection connection;
   private final Credentials credentials;
   private final Outbox outbox;
@@ -52,12 +52,12 @@ final class RequestBatches {
   /** {@code answers} is empty until the tree has replied. */
   private record InProgress(Waiting.Kind kind, long deadlineNanos, List<Answer> answers) {}
 
-  RequestBatches(Shared shared, Connection connection, Credentials credentials, Outbox outbox, long lastZxidSeen) {
-    this.shared = shared;
+  RequestBatches(GatewayContext gateway, Connection connection, Credentials credentials, Outbox outbox, long lastZxidSeen) {
+    this.gateway = gateway;
     this.connection = connection;
     this.credentials = credentials;
     this.outbox = outbox;
-    watches = new ConnectionWatches(shared.subscriptions, this);
+    watches = new ConnectionWatches(gateway.subscriptions, this);
     lastZxid = lastZxidSeen;
   }
 
@@ -88,7 +88,7 @@ final class RequestBatches {
   /** The end of a session waits for no wave, because some clients close their socket right after it. */
   private boolean mayStart(Waiting.Kind kind) {
     boolean isWrite = kind == Waiting.Kind.WRITE || kind == Waiting.Kind.DELETE;
-    return outbox.unsentBytes() <= ClientSocket.BUSY_BYTES && (!isWrite || shared.writeBatcher.admits(this));
+    return outbox.unsentBytes() <= ClientSocket.BUSY_BYTES && (!isWrite || gateway.writeBatcher.admits(this));
   }
 
   private void startNext() {
@@ -138,16 +138,16 @@ final class RequestBatches {
       close(CloseReason.TOO_MANY_WATCHES);
       return;
     }
-    run = Optional.of(new InProgress(kind, shared.nanos() + connection.patience().toNanos(), List.of()));
-    Run sent = new Run(connection.attachment(), credentials.caller(), shared.settings.maxAnswerBytes(),
+    run = Optional.of(new InProgress(kind, gateway.nanos() + connection.patience().toNanos(), List.of()));
+    Run sent = new Run(connection.attachment(), credentials.caller(), gateway.settings.maxAnswerBytes(),
         next.stream().map(Waiting::operation).toList());
     if (kind == Waiting.Kind.READ) {
-      shared.tree.ask(new TreeQuery.Read(sent), connection.patience(), outcome -> onOutcome(next.size(), outcome));
+      gateway.tree.ask(new TreeQuery.Read(sent), connection.patience(), outcome -> onOutcome(next.size(), outcome));
       return;
     }
-    long wave = shared.writeBatcher.join();
-    shared.tree.send(commandOf(kind, sent), kind != Waiting.Kind.WRITE, connection.patience(), outcome -> {
-      shared.writeBatcher.onReply(wave);
+    long wave = gateway.writeBatcher.join();
+    gateway.tree.send(commandOf(kind, sent), kind != Waiting.Kind.WRITE, connection.patience(), outcome -> {
+      gateway.writeBatcher.onReply(wave);
       onOutcome(next.size(), outcome);
     });
   }
@@ -155,7 +155,7 @@ final class RequestBatches {
   private TreeCommand commandOf(Waiting.Kind kind, Run sent) {
     return kind == Waiting.Kind.CLOSE
         ? new TreeCommand.Close(sent.attachment())
-        : new TreeCommand.Write(sent, ++lastNumber, shared.wallClock.millis(), shared.settings.containerDelay().toMillis());
+        : new TreeCommand.Write(sent, ++lastNumber, gateway.wallClock.millis(), gateway.settings.containerDelay().toMillis());
   }
 
   private void onOutcome(int requestCount, TreeOutcome outcome) {
@@ -163,7 +163,7 @@ final class RequestBatches {
       return;
     }
     if (outcome instanceof TreeOutcome.Replied(TreeReply.Answers(var answers))) {
-      shared.feed.noteAnswer(answers.getLast().zxid());
+      gateway.feed.noteAnswer(answers.getLast().zxid());
       onAnswers(answers);
     } else if (outcome instanceof TreeOutcome.Full && !isClosingSession()) {
       onAnswers(Collections.nCopies(requestCount, Answer.withoutBody(lastZxid, ErrorCode.QUOTA_EXCEEDED)));
@@ -178,7 +178,7 @@ final class RequestBatches {
   }
 
   private boolean canDeliver(List<Answer> answers) {
-    return !answers.isEmpty() && (watches.isEmpty() || shared.feed.hasReached(answers.getLast().zxid(), this));
+    return !answers.isEmpty() && (watches.isEmpty() || gateway.feed.hasReached(answers.getLast().zxid(), this));
   }
 
   private void deliver(InProgress answered) {
@@ -269,6 +269,6 @@ final class RequestBatches {
     watches.clear();
     requests.clear();
     queued.clear();
-    shared.feed.forget(this);
+    gateway.feed.forget(this);
   }
 }

@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /** What the connections of a gateway have in common. */
-final class Shared {
+final class GatewayContext {
   final GatewaySettings settings;
   final TreeCalls tree;
   final InstantSource wallClock;
@@ -19,7 +19,7 @@ final class Shared {
 
   private final LongSupplier clock;
 
-  Shared(GatewaySettings settings, TreeCalls tree, LongSupplier clock, InstantSource wallClock, RandomGenerator random,
+  GatewayContext(GatewaySettings settings, TreeCalls tree, LongSupplier clock, InstantSource wallClock, RandomGenerator random,
       GatewayEvents events, Executor soon) {
     this.settings = settings;
     this.tree = tree;
