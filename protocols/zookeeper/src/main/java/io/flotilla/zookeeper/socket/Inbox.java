@@ -9,7 +9,7 @@ import java.util.OptionalInt;
  * Cuts the bytes of one connection into frames, and decides when the connection must stop reading. A small frame never waits for
  * other connections. So they cannot keep a client from its pings and its usual requests.
  */
-final class Inbox implements NodeRoom.Waiter {
+final class Inbox implements RequestMemory.Waiter {
   static final int SMALL_FRAME_BYTES = 2 * 1024;
   static final int MAX_UNANSWERED_FRAMES = 1_000;
 
@@ -30,7 +30,7 @@ final class Inbox implements NodeRoom.Waiter {
     CLOSED
   }
 
-  private final NodeRoom room;
+  private final RequestMemory room;
   private final int maxFrameBytes;
   private final Runnable onRoom;
   private State state = State.LENGTH;
@@ -45,7 +45,7 @@ final class Inbox implements NodeRoom.Waiter {
   private long takenBytes;
 
   /** {@code onRoom} must lead to a later call of {@link #resume}. */
-  Inbox(NodeRoom room, int maxFrameBytes, Runnable onRoom) {
+  Inbox(RequestMemory room, int maxFrameBytes, Runnable onRoom) {
     this.room = room;
     this.maxFrameBytes = maxFrameBytes;
     this.onRoom = onRoom;

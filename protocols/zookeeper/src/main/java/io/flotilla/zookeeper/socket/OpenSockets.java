@@ -21,7 +21,7 @@ final class OpenSockets {
   private final PooledByteBufAllocator buffers =
       new PooledByteBufAllocator(true, 1, 1, PooledByteBufAllocator.defaultPageSize(), PooledByteBufAllocator.defaultMaxOrder(),
           PooledByteBufAllocator.defaultSmallCacheSize(), PooledByteBufAllocator.defaultNormalCacheSize(), false);
-  private final NodeRoom room;
+  private final RequestMemory room;
   private final Set<NettySocket> open = new HashSet<>();
   /** The connections with unsent bytes. The first one has waited longest for its client. */
   private final SequencedSet<NettySocket> sending = new LinkedHashSet<>();
@@ -32,14 +32,14 @@ final class OpenSockets {
 
   OpenSockets(PortSettings settings) {
     this.settings = settings;
-    room = new NodeRoom(settings.maxBytesInFlight());
+    room = new RequestMemory(settings.maxBytesInFlight());
   }
 
   ByteBufAllocator buffers() {
     return buffers;
   }
 
-  NodeRoom room() {
+  RequestMemory room() {
     return room;
   }
 

@@ -8,9 +8,9 @@ import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 final class ReadSizes extends DefaultMaxMessagesRecvByteBufAllocator {
   private static final int LARGE_READ_BYTES = 32 * 1024;
 
-  private final NodeRoom room;
+  private final RequestMemory room;
 
-  ReadSizes(NodeRoom room) {
+  ReadSizes(RequestMemory room) {
     this.room = room;
   }
 

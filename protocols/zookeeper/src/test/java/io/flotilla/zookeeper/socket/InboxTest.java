@@ -18,7 +18,7 @@ class InboxTest {
   private static final int MAX_FRAME_BYTES = 20_000;
   private static final int ROOM_BYTES = 4 * MAX_FRAME_BYTES;
 
-  private final NodeRoom room = new NodeRoom(ROOM_BYTES);
+  private final RequestMemory room = new RequestMemory(ROOM_BYTES);
 
   /** A client that sends its frames in random pieces, and a gateway that answers them at random times. */
   private final class Client {
@@ -95,7 +95,7 @@ class InboxTest {
 
   @Test
   void aThousandFramesWithoutAnAnswerPauseTheConnection() {
-    Inbox inbox = afterHandshake(new NodeRoom(Long.MAX_VALUE));
+    Inbox inbox = afterHandshake(new RequestMemory(Long.MAX_VALUE));
 
     assertThat(inbox.add(wireOf(IntStream.range(0, 1_005).mapToObj(_ -> new byte[8]).toList()))).hasSize(1_000);
     assertThat(inbox.isPaused()).isTrue();
@@ -122,7 +122,7 @@ class InboxTest {
     assertThat(room.usedBytes()).isZero();
   }
 
-  private static Inbox afterHandshake(NodeRoom shared) {
+  private static Inbox afterHandshake(RequestMemory shared) {
     Inbox inbox = new Inbox(shared, MAX_FRAME_BYTES, () -> {});
     assertThat(inbox.add(wireOf(List.of(new byte[45])))).hasSize(1);
     inbox.onAnswered(1, 45);

@@ -4,7 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
 /** The memory for the requests of all connections. Large frames that do not fit wait in the order of their arrival. */
-final class NodeRoom {
+final class RequestMemory {
   /** A connection whose next frame waits for room. */
   interface Waiter {
     /** It is this waiter's turn, and it must take its room now. */
@@ -16,7 +16,7 @@ final class NodeRoom {
   private long frameBytes;
   private long unparsedBytes;
 
-  NodeRoom(long limitBytes) {
+  RequestMemory(long limitBytes) {
     this.limitBytes = limitBytes;
   }
 
