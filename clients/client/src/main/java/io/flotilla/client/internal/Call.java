@@ -106,7 +106,7 @@ final class Call<T> implements Attempt.Listener {
     boolean isExpected = answer.isRefusal() && answer.status() == request.expectedRefusal && !answer.lacksRoute()
         && (request.expectsNoTable || !answer.lacksTable());
     if (!answer.isSuccess() && !isExpected) {
-      onSetback(attempt, Setback.of(attempt.endpoint(), answer));
+      onAttemptFailure(attempt, AttemptFailure.of(attempt.endpoint(), answer));
       return;
     }
     T value;
@@ -124,25 +124,25 @@ final class Call<T> implements Attempt.Listener {
 
   @Override
   public void onError(Attempt attempt, Throwable error) {
-    onSetback(attempt, Setback.of(attempt.endpoint(), error));
+    onAttemptFailure(attempt, AttemptFailure.of(attempt.endpoint(), error));
   }
 
-  private void onSetback(Attempt attempt, Setback setback) {
+  private void onAttemptFailure(Attempt attempt, AttemptFailure failed) {
     boolean givesUp;
     synchronized (this) {
       open.remove(attempt);
       hasLostCopy |= attempt.mayBeApplied();
-      lastFailure = setback.failure();
-      if (lastFailure.kind() == Kind.UNTRUSTED || (request.triesEachUrlOnce && !setback.reachedNode())) {
+      lastFailure = failed.failure();
+      if (lastFailure.kind() == Kind.UNTRUSTED || (request.triesEachUrlOnce && !failed.reachedNode())) {
         hopeless.add(attempt.endpoint());
       }
-      givesUp = setback.isFinal() || hopeless.size() == transport.endpoints().count();
+      givesUp = failed.isFinal() || hopeless.size() == transport.endpoints().count();
       if (!givesUp && isLatest(attempt)) {
         retryLater(attempt);
       }
     }
     if (givesUp) {
-      fail(setback.failure(), setback.coversAllCopies());
+      fail(failed.failure(), failed.coversAllCopies());
     }
   }
 

@@ -3,7 +3,7 @@
  *
  * <p>Start with {@link io.flotilla.client.internal.Transport}. It makes a {@code Call} of each {@code Request}. The call
  * waits for its {@code Admission}, takes a stamp from {@code Sessions}, and tries the {@code Endpoints} in turn.
- * {@code Setback} says what each failure proves. An {@code Endpoint} sends an {@code Attempt} in its own
+ * {@code AttemptFailure} says what each failure proves. An {@code Endpoint} sends an {@code Attempt} in its own
  * {@code Exchange}, or as a line of a {@code Pipeline}. {@code LateBody} shows whether it has left.
  *
  * <p>No future is completed while a lock is held, because completing it runs the code of users.

@@ -13,10 +13,10 @@ import java.util.stream.Stream;
  *
  * @param reachedNode whether the URL leads to a node of Flotilla
  */
-record Setback(Failure failure, boolean reachedNode) {
+record AttemptFailure(Failure failure, boolean reachedNode) {
   private static final int MAX_CAUSES = 10;
 
-  static Setback of(Endpoint endpoint, Answer answer) {
+  static AttemptFailure of(Endpoint endpoint, Answer answer) {
     int status = answer.status();
     boolean isPassing = status == 408 || status == 503;
     boolean isDenial = status == 401 || status == 403;
@@ -25,13 +25,13 @@ record Setback(Failure failure, boolean reachedNode) {
     Failure failure = isDenial || isSuperseded || (answer.isRefusal() && !isPassing)
         ? new Failure(Kind.REFUSED, answer.describe(), Optional.of(answer), Optional.empty())
         : Failure.of(Kind.UNAVAILABLE, endpoint + " answers: " + answer.describe());
-    return new Setback(failure, answer.body().has("outcome"));
+    return new AttemptFailure(failure, answer.body().has("outcome"));
   }
 
-  static Setback of(Endpoint endpoint, Throwable thrown) {
+  static AttemptFailure of(Endpoint endpoint, Throwable thrown) {
     Throwable error = thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
     Kind kind = hasCause(error, CertificateException.class) ? Kind.UNTRUSTED : Kind.UNAVAILABLE;
-    return new Setback(new Failure(kind, endpoint + " " + describe(error), Optional.empty(), Optional.of(error)), false);
+    return new AttemptFailure(new Failure(kind, endpoint + " " + describe(error), Optional.empty(), Optional.of(error)), false);
   }
 
   /** The JDK gives most of its errors of connecting no message. */
