@@ -36,7 +36,7 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
   record GetRoutes(ActorRef<List<Route>> replyTo) implements Command {}
 
   /** Completes the promise once all parts run and all ports are open. */
-  record WhenStarted(CompletableFuture<NodeParts> promise) implements Command {}
+  record WhenStarted(CompletableFuture<NodeWiring> promise) implements Command {}
 
   private record Host(HostCommand command) implements Command {}
 
@@ -60,8 +60,8 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
   private final TimerScheduler<Command> timers;
   private final NodeSettings settings;
   private final CompletableFuture<NodeRun.Failure> end;
-  private final NodeParts parts;
-  private final CompletableFuture<NodeParts> started = new CompletableFuture<>();
+  private final NodeWiring wiring;
+  private final CompletableFuture<NodeWiring> started = new CompletableFuture<>();
   private final ActorRef<ReplicaSupervisor.Stopped> replicaStopped;
   private final ActorRef<ReplicaSupervisor.Failed> replicaFailed;
 
@@ -76,11 +76,11 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
         context.messageAdapter(ReplicaSupervisor.Stopped.class, stopped -> new ReplicaStopped(stopped.groupId()));
     this.replicaFailed =
         context.messageAdapter(ReplicaSupervisor.Failed.class, failed -> new ReplicaFailed(failed.groupId(), failed.cause()));
-    this.parts = new NodeParts(context, settings, folder, context.messageAdapter(HostCommand.class, Host::new));
-    context.watch(parts.manager());
+    this.wiring = new NodeWiring(context, settings, folder, context.messageAdapter(HostCommand.class, Host::new));
+    context.watch(wiring.manager());
     context.pipeToSelf(RocksPersistence.get(context.getSystem()).failure(), (cause, _) -> new DiskFailed(cause));
     if (settings.servedUrl().isPresent()) {
-      context.pipeToSelf(parts.serveHttp(), (binding, failure) -> failure == null ? new HttpBound(binding) : new HttpNotBound(failure));
+      context.pipeToSelf(wiring.serveHttp(), (binding, failure) -> failure == null ? new HttpBound(binding) : new HttpNotBound(failure));
     } else {
       onStarted();
     }
@@ -137,7 +137,7 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
       case HostCommand.StartReplica(var replica) -> startReplica(replica);
       case HostCommand.StopReplica(var groupId) -> group(groupId).ifPresentOrElse(
           group -> group.tell(new ReplicaSupervisor.Stop(replicaStopped)),
-          () -> parts.manager().tell(new GroupManager.ReplicaStopped(groupId)));
+          () -> wiring.manager().tell(new GroupManager.ReplicaStopped(groupId)));
     }
     return this;
   }
@@ -153,13 +153,13 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
   }
 
   private Behavior<Command> onReplicaStopped(String groupId) {
-    parts.manager().tell(new GroupManager.ReplicaStopped(groupId));
+    wiring.manager().tell(new GroupManager.ReplicaStopped(groupId));
     return this;
   }
 
   private Behavior<Command> onReplicaFailed(String groupId, Throwable cause) {
     String reason = Failures.describe(cause) + (cause instanceof CorruptedDataException ? howToRepair() : "");
-    parts.manager().tell(new GroupManager.ReplicaFailed(groupId, reason));
+    wiring.manager().tell(new GroupManager.ReplicaFailed(groupId, reason));
     return this;
   }
 
@@ -169,23 +169,23 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
   }
 
   private Behavior<Command> onHttpBound(HttpServer.Binding binding) {
-    parts.stopWithSystem(binding);
+    wiring.stopWithSystem(binding);
     onStarted();
     return this;
   }
 
   private void onStarted() {
-    started.complete(parts);
+    started.complete(wiring);
     context.getSelf().tell(LookWhetherReady.INSTANCE);
   }
 
   private Behavior<Command> onGetRoutes(ActorRef<List<Route>> replyTo) {
-    replyTo.tell(parts.routes());
+    replyTo.tell(wiring.routes());
     return this;
   }
 
   private Behavior<Command> lookWhetherReady() {
-    context.pipeToSelf(parts.readiness(), (readiness, _) -> new Looked(Optional.ofNullable(readiness)));
+    context.pipeToSelf(wiring.readiness(), (readiness, _) -> new Looked(Optional.ofNullable(readiness)));
     return this;
   }
 

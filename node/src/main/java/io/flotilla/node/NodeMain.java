@@ -56,7 +56,7 @@ public final class NodeMain implements Callable<Integer> {
   @Option(names = "-D", paramLabel = "KEY=VALUE", description = "set a configuration key (flotilla.… or pekko.…)")
   private Map<String, String> settings = new LinkedHashMap<>();
 
-  private final List<ServiceParts.Factory> moreServices;
+  private final List<ServiceFrontend.Factory> moreServices;
   private final Variables variables = new Variables(System.getenv());
   /** Follows the configuration as far as it has been read, so that a failure to read the rest has the right format. */
   private boolean logsJson = LogSettings.wantsJson(variables.config());
@@ -65,7 +65,7 @@ public final class NodeMain implements Callable<Integer> {
     this(List.of());
   }
 
-  private NodeMain(List<ServiceParts.Factory> moreServices) {
+  private NodeMain(List<ServiceFrontend.Factory> moreServices) {
     this.moreServices = List.copyOf(moreServices);
   }
 
@@ -92,7 +92,7 @@ public final class NodeMain implements Callable<Integer> {
   }
 
   /** The same for a node that has these services in addition to Flotilla's own. */
-  public static int runWith(List<ServiceParts.Factory> services, String... args) {
+  public static int runWith(List<ServiceFrontend.Factory> services, String... args) {
     NodeMain main = new NodeMain(services);
     CommandLine command = withConventions(new CommandLine(main), new CommandLine.RunLast());
     CommandLine.IParameterExceptionHandler withUsage = command.getParameterExceptionHandler();

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  */
 public record NodeSettings(Contact self, String zone, String httpUrl, Path folder, List<Contact> contacts,
     SortedMap<String, SortedSet<String>> founding, HttpSettings http, KvSettings kv, PlacementSettings placement,
-    RaftGroupSettings raft, List<ServiceParts> services, Config config) {
+    RaftGroupSettings raft, List<ServiceFrontend> services, Config config) {
   /** The name of every node's actor system. It is part of the node's address. */
   public static final String SYSTEM = "flotilla";
   /** The most groups for keys that a cluster can have. */
@@ -83,14 +83,14 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   }
 
   /** The same for a node that also has these services. */
-  static NodeSettings from(Config given, List<ServiceParts.Factory> more) {
+  static NodeSettings from(Config given, List<ServiceFrontend.Factory> more) {
     NodeSettings settings = from(given, ConfigFactory.defaultReference(), more);
     var _ = LogSettings.from(given);
     return settings;
   }
 
   /** The same with these defaults of Flotilla and its libraries. It ignores {@code flotilla.log}, and needs no Logback. */
-  public static NodeSettings from(Config given, Config reference, List<ServiceParts.Factory> more) {
+  public static NodeSettings from(Config given, Config reference, List<ServiceFrontend.Factory> more) {
     Config operator = OldKeys.translate(given);
     Config base = operator.withFallback(ConfigFactory.parseResources(NODE_CONFIG)).withFallback(TcpTap.CONFIG).withFallback(reference).resolve();
     UnknownKeys.check(operator, base, reference);
@@ -106,7 +106,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     KvSettings kv = KvSettings.from(config);
     RaftGroupSettings raft = RaftGroupSettings.from(config);
     MessageSizes.check(reader, kv, raft);
-    List<ServiceParts> services = Stream.concat(servicesOf(config, PeerId.isWitness(self.id())),
+    List<ServiceFrontend> services = Stream.concat(servicesOf(config, PeerId.isWitness(self.id())),
         more.stream().map(service -> service.read(config))).toList();
     NodeSettings settings = new NodeSettings(self, zone(reader),
         AdvertisedAddresses.httpUrl(http, self), PersistenceSettings.from(config).directory(), all,
@@ -134,12 +134,12 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   }
 
   /** The services of every node, in the order of their start. */
-  private static Stream<ServiceParts> servicesOf(Config given, boolean isWitness) {
+  private static Stream<ServiceFrontend> servicesOf(Config given, boolean isWitness) {
     Config config = isWitness ? OFF_ON_A_WITNESS.withFallback(given) : given;
-    FileParts files = new FileParts(config);
-    RegisterParts registers = new RegisterParts(config);
-    return Stream.of(registers, new KvParts(config, registers::client), files,
-        JobParts.read(config, files::objects, isWitness), new ZooKeeperParts(config));
+    FileFrontend files = new FileFrontend(config);
+    RegisterFrontend registers = new RegisterFrontend(config);
+    return Stream.of(registers, new KvFrontend(config, registers::client), files,
+        JobFrontend.read(config, files::objects, isWitness), new ZooKeeperFrontend(config));
   }
 
   /** The ports of the services. */

@@ -18,7 +18,7 @@ public final class RunningNode {
   static final Duration STOP_LIMIT = Duration.ofMinutes(1);
 
   private final CompletableFuture<Failure> failure = new CompletableFuture<>();
-  private final CompletableFuture<NodeParts> parts = new CompletableFuture<>();
+  private final CompletableFuture<NodeWiring> wiring = new CompletableFuture<>();
   private final CompletableFuture<Void> stopping = new CompletableFuture<>();
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private final CompletableFuture<Optional<Failure>> end;
@@ -30,7 +30,7 @@ public final class RunningNode {
         .thenApply(_ -> Optional.ofNullable(failure.getNow(null)));
     system = createSystem(settings, folder);
     system.ifPresentOrElse(actors -> {
-      actors.tell(new NodeGuardian.WhenStarted(parts));
+      actors.tell(new NodeGuardian.WhenStarted(wiring));
       actors.getWhenTerminated().whenComplete((_, _) -> stopped.complete(null));
     }, () -> stopped.complete(null));
   }
@@ -52,12 +52,12 @@ public final class RunningNode {
 
   /** Completes once all parts run and all ports are open. It never completes if the node ends before that. */
   public CompletionStage<?> started() {
-    return parts.minimalCompletionStage();
+    return wiring.minimalCompletionStage();
   }
 
   /** What {@code /readyz} shows. */
   public CompletionStage<ClusterAdmin.Readiness> readiness() {
-    return parts.thenCompose(NodeParts::readiness);
+    return wiring.thenCompose(NodeWiring::readiness);
   }
 
   /** Hands the leaderships over, answers the HTTP requests in progress, and stops. */

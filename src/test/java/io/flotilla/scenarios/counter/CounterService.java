@@ -14,13 +14,13 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
-/** The lower half of the counter. It uses only its {@link NodeContext}, so it runs on real and on simulated nodes. */
+/** The counter as a service. It uses only its {@link NodeContext}, so it runs on real and on simulated nodes. */
 final class CounterService implements Service {
   static final String GROUP = "counter_1";
 
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
-  /** What the service reports. The upper half turns it into a metric. */
+  /** What the service reports. The frontend turns it into a metric. */
   interface Events {
     void incremented();
   }

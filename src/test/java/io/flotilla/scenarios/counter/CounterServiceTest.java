@@ -126,17 +126,17 @@ class CounterServiceTest {
     try (NodeProcess node = new NodeProcess(folder, "n1", httpPort)) {
       String off = NodeProcess.listed("initial-nodes", List.of(node));
       String on = off + "flotilla.counter { enabled = on, port = %d }\n".formatted(httpPort + 2);
-      node.start(CounterParts.class, "data", on + "flotilla.counter.host = 0.0.0.0");
+      node.start(CounterFrontend.class, "data", on + "flotilla.counter.host = 0.0.0.0");
       assertThat(node.awaitExit()).isEqualTo(1);
       assertThat(node.log()).contains("flotilla.counter.host = 0.0.0.0: must be a loopback address");
 
-      node.start(CounterParts.class, "data", off);
+      node.start(CounterFrontend.class, "data", off);
       node.awaitReady();
       assertThat(node.send("GET", "/v1/counter", "").statusCode()).isEqualTo(404);
       assertThat(node.send("GET", "/v1/groups/" + GROUP, "").statusCode()).isEqualTo(404);
       node.stop();
 
-      node.start(CounterParts.class, "data", on);
+      node.start(CounterFrontend.class, "data", on);
       node.awaitReady();
       long value = node.json("POST", "/v1/counter", "").path("value").asLong();
       assertThat(value).isPositive();
@@ -149,7 +149,7 @@ class CounterServiceTest {
       assertThat(node.awaitExit()).isEqualTo(1);
       assertThat(node.log()).contains("n1 has a replica of counter_1, but lacks the state machine counter");
 
-      node.start(CounterParts.class, "data", on);
+      node.start(CounterFrontend.class, "data", on);
       node.awaitReady();
       Await.until("the port shows the value", () -> readPort(httpPort + 2).equals(value + "\n"));
       node.stop();

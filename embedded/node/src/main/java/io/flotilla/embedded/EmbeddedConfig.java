@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.flotilla.node.NodeSettings;
-import io.flotilla.node.ServiceParts;
+import io.flotilla.node.ServiceFrontend;
 import io.flotilla.settings.SettingsReader;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class EmbeddedConfig {
    * Takes only the block {@code flotilla} of the application's configuration, because its block {@code pekko} is meant for its own
    * actor system. For the same reason no system property overrides a default, as it would in {@code defaultReference}.
    */
-  static NodeSettings read(Config application, Config pekko, ServiceParts service) {
+  static NodeSettings read(Config application, Config pekko, ServiceFrontend service) {
     try {
       Config reference = reference();
       Config given = GUEST.withFallback(application.resolve().withOnlyPath("flotilla")).withFallback(pekko);

@@ -37,11 +37,11 @@ public final class FlotillaNode implements AutoCloseable {
   private static final long READINESS_SECONDS = 5;
 
   private final NodeSettings settings;
-  private final ApplicationParts application;
+  private final ApplicationFrontend application;
   private final RunningNode running;
   private final CompletableFuture<Optional<IllegalStateException>> end;
 
-  private FlotillaNode(NodeSettings settings, ApplicationParts application, DataDirectory folder) {
+  private FlotillaNode(NodeSettings settings, ApplicationFrontend application, DataDirectory folder) {
     this.settings = settings;
     this.application = application;
     running = RunningNode.start(settings, folder);
@@ -223,7 +223,7 @@ public final class FlotillaNode implements AutoCloseable {
     }
 
     private FlotillaNode launch() {
-      ApplicationParts application = new ApplicationParts(machines);
+      ApplicationFrontend application = new ApplicationFrontend(machines);
       NodeSettings settings = EmbeddedConfig.read(config, pekko, application);
       ListeningPorts.check(settings);
       try {

@@ -55,7 +55,7 @@ class EmbeddedConfigTest {
     });
     try {
       Config application = Nodes.config(folder, 7355, "");
-      return EmbeddedConfig.read(application, ConfigFactory.parseString(pekko), new ApplicationParts(Map.of())).config();
+      return EmbeddedConfig.read(application, ConfigFactory.parseString(pekko), new ApplicationFrontend(Map.of())).config();
     } finally {
       thread.setContextClassLoader(before);
     }

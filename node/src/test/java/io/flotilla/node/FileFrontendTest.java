@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules that join the file store's block with the rest of a node's settings. Nothing is opened. */
-class FilePartsTest {
+class FileFrontendTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       http.host = 0.0.0.0                    | flotilla.http.host = 0.0.0.0: must be a loopback address

@@ -10,7 +10,7 @@ import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.node.NodeMain;
 import io.flotilla.node.Port;
-import io.flotilla.node.ServiceParts;
+import io.flotilla.node.ServiceFrontend;
 import io.flotilla.settings.SettingsReader;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -21,14 +21,14 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/** The upper half of the counter: its settings, its port, its routes and its metric. */
-public final class CounterParts implements ServiceParts {
+/** The frontend of the counter: its settings, its port, its routes and its metric. */
+public final class CounterFrontend implements ServiceFrontend {
   private static final String BLOCK = "flotilla.counter";
 
   private final boolean isOn;
   private final Port port;
 
-  CounterParts(Config config) {
+  CounterFrontend(Config config) {
     SettingsReader block = SettingsReader.ofBlock(config, BLOCK);
     isOn = block.isOn("enabled");
     port = new Port("the counter", BLOCK, block.text("host"), block.integer("port", 1, SettingsReader.MAX_PORT), Optional.empty());
@@ -36,7 +36,7 @@ public final class CounterParts implements ServiceParts {
 
   /** Runs a node with the counter. A service of the product would be in the list of {@code NodeSettings} instead. */
   public static void main(String[] args) {
-    System.exit(NodeMain.runWith(List.of(CounterParts::new), args));
+    System.exit(NodeMain.runWith(List.of(CounterFrontend::new), args));
   }
 
   @Override

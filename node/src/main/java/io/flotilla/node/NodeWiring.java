@@ -39,18 +39,18 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /** Puts a real node together: its {@link NodeCore}, its services, and what only a process has, such as the REST API and metrics. */
-final class NodeParts {
+final class NodeWiring {
   private final ActorSystem<?> system;
   private final NodeCore core;
   private final HttpContext http;
   private final PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-  private final List<ServiceParts.Started> services = new ArrayList<>();
+  private final List<ServiceFrontend.Started> services = new ArrayList<>();
   private final Credentials credentials;
   private final NodeCore.Running running;
   private final List<Route> routes;
 
   /** Starts everything except the REST API. */
-  NodeParts(ActorContext<?> guardian, NodeSettings settings, FolderLevel folder, ActorRef<HostCommand> host) {
+  NodeWiring(ActorContext<?> guardian, NodeSettings settings, FolderLevel folder, ActorRef<HostCommand> host) {
     system = guardian.getSystem();
     core = new NodeCore(new ProcessPlatform(guardian, settings.folder(), folder, host, settings.raft()), settings.core());
     // Before the services start, so that the earlier ones are stopped if a later one cannot start.
@@ -58,10 +58,10 @@ final class NodeParts {
     NodeContext node = core.context();
     http = HttpContext.of(system, settings.http(), new LoadMeter(settings.folder()));
 
-    AccessParts access = AccessParts.start(node, http, settings.folder());
+    AccessFrontend access = AccessFrontend.start(node, http, settings.folder());
     credentials = access.credentials();
     add(access.started());
-    settings.services().forEach(parts -> add(parts.start(node, http, metrics)));
+    settings.services().forEach(frontend -> add(frontend.start(node, http, metrics)));
     running = core.start(new PlacementGauges(metrics, core.reachability(), core.chunkMeter().orElseThrow())::show);
 
     routes = allRoutes(startSamples(node));
@@ -74,7 +74,7 @@ final class NodeParts {
     SilentStop.register(system);
   }
 
-  private void add(ServiceParts.Started started) {
+  private void add(ServiceFrontend.Started started) {
     started.services().forEach(core::add);
     services.add(started);
   }
@@ -117,7 +117,7 @@ final class NodeParts {
         new OperationsRoutes(running.admin(), core::whyNotReady, metrics, gauges).routes(),
         OpenApiRoutes.routes(),
         ConsoleRoutes.routes());
-    return Stream.concat(services.stream().map(ServiceParts.Started::routes), own).flatMap(List::stream).toList();
+    return Stream.concat(services.stream().map(ServiceFrontend.Started::routes), own).flatMap(List::stream).toList();
   }
 
   /** When the node stops, it first answers the requests in progress. */

@@ -42,7 +42,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The file store on a real node: its folder, the chunk port beside that of remoting, and the S3 port beside that of HTTP. */
-final class FileParts implements ServiceParts {
+final class FileFrontend implements ServiceFrontend {
   private static final String FOLDER = "files";
   private static final String CHUNKS = FileSettings.BLOCK + ".chunks";
   /** A busy connection of the chunk port holds up to a third of this. */
@@ -56,7 +56,7 @@ final class FileParts implements ServiceParts {
   private final Path folder;
   private Optional<ObjectStore> objects = Optional.empty();
 
-  FileParts(Config config) {
+  FileFrontend(Config config) {
     SettingsReader reader = SettingsReader.of(config);
     settings = FileSettings.from(config);
     s3 = FileSettings.isOn(config) ? Optional.of(S3Settings.from(config)) : Optional.empty();

@@ -40,7 +40,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** MapReduce on a real node: tasks that run on files and records, and the port for map output. */
-final class JobParts implements ServiceParts {
+final class JobFrontend implements ServiceFrontend {
   private static final String JAR_JOBS = "mapreduce-jobs";
   /** A task fails if a read or write of records takes longer. */
   private static final Duration STORE_LIMIT = Duration.ofSeconds(30);
@@ -53,7 +53,7 @@ final class JobParts implements ServiceParts {
   private final Supplier<Optional<ObjectStore>> files;
 
   /** A node without MapReduce still has the jobs' section, because it may get a replica of {@code meta}. */
-  private static final class Off implements ServiceParts, Service {
+  private static final class Off implements ServiceFrontend, Service {
     @Override
     public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
       return new Started(List.of(this), List.of());
@@ -66,22 +66,22 @@ final class JobParts implements ServiceParts {
   }
 
   /** A witness only forwards requests to the coordinator. */
-  private record Forwarding(MapReduceSettings settings, List<Path> jobFolders) implements ServiceParts {
+  private record Forwarding(MapReduceSettings settings, List<Path> jobFolders) implements ServiceFrontend {
     @Override
     public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
       return new Started(List.of(), new JobRoutes(CoordinatorListener.start(node, settings), jobFolders, http.bodies()).routes());
     }
   }
 
-  static ServiceParts read(Config config, Supplier<Optional<ObjectStore>> files, boolean isWitness) {
+  static ServiceFrontend read(Config config, Supplier<Optional<ObjectStore>> files, boolean isWitness) {
     if (!NodeSettings.isEnabled(config, "flotilla.mapreduce")) {
       return new Off();
     }
-    JobParts parts = new JobParts(config, files);
-    return isWitness ? new Forwarding(parts.settings, parts.jobFolders) : parts;
+    JobFrontend frontend = new JobFrontend(config, files);
+    return isWitness ? new Forwarding(frontend.settings, frontend.jobFolders) : frontend;
   }
 
-  private JobParts(Config config, Supplier<Optional<ObjectStore>> files) {
+  private JobFrontend(Config config, Supplier<Optional<ObjectStore>> files) {
     this.files = files;
     settings = MapReduceSettings.from(AdvertisedAddresses.withShuffleHost(config));
     kv = KvSettings.from(config);

@@ -29,13 +29,13 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /** The key-value store on a real node. */
-final class KvParts implements ServiceParts {
+final class KvFrontend implements ServiceFrontend {
   private final KvSettings settings;
   private final long moveBytesPerSecond;
   private final ZnodeLimits znodeLimits;
   private final Supplier<RegisterClient> registers;
 
-  KvParts(Config config, Supplier<RegisterClient> registers) {
+  KvFrontend(Config config, Supplier<RegisterClient> registers) {
     this.registers = registers;
     settings = KvSettings.from(config);
     moveBytesPerSecond = PlacementSettings.from(config).moveBytesPerSecond();

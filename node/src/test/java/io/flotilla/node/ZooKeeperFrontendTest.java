@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules that join ZooKeeper's block with the rest of a node's settings. Nothing is opened. */
-class ZooKeeperPartsTest {
+class ZooKeeperFrontendTest {
   @TempDir
   private Path folder;
 
@@ -47,7 +47,7 @@ class ZooKeeperPartsTest {
         flotilla.zookeeper { port = 2181, host = %s, tls { certificate = a, key = b, client-ca = c } }
         """.formatted(insecure, host)).withFallback(ConfigFactory.load());
 
-    assertThat(ZooKeeperParts.checked(config).gateway().requiresAuthentication()).isEqualTo(isRequired);
+    assertThat(ZooKeeperFrontend.checked(config).gateway().requiresAuthentication()).isEqualTo(isRequired);
   }
 
   private NodeSettings read(String block) throws IOException {

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Access control on a real node. It is not in the list of {@link NodeSettings}, because the server needs its {@code credentials}. */
-record AccessParts(ServiceParts.Started started, Credentials credentials) {
+record AccessFrontend(ServiceFrontend.Started started, Credentials credentials) {
   /** Every node has this section, even without files, because it may get a replica of {@code meta}. */
   private static final Service S3_SECRETS = new Service() {
     @Override
@@ -28,13 +28,13 @@ record AccessParts(ServiceParts.Started started, Credentials credentials) {
     }
   };
 
-  static AccessParts start(NodeContext node, HttpContext http, Path folder) {
+  static AccessFrontend start(NodeContext node, HttpContext http, Path folder) {
     HttpSettings settings = http.settings();
     AccessService access = new AccessService(node, settings.controlsAccess());
     Logins logins = new Logins(settings);
     AccessRoutes names = new AccessRoutes(access.client(), new S3KeyClient(node.groups(), access.client()), settings, http.bodies());
     List<Route> routes = Stream.concat(names.routes().stream(), logins.routes().stream()).toList();
-    return new AccessParts(new ServiceParts.Started(List.of(access, S3_SECRETS), routes),
+    return new AccessFrontend(new ServiceFrontend.Started(List.of(access, S3_SECRETS), routes),
         new Credentials(settings, access.client(), LocalToken.write(folder), logins));
   }
 }

@@ -39,14 +39,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** ZooKeeper's protocol on a real node. A node without the port still has the routes, because other nodes may have the port. */
-final class ZooKeeperParts implements ServiceParts {
-  private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperParts.class);
+final class ZooKeeperFrontend implements ServiceFrontend {
+  private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperFrontend.class);
 
   private final Optional<ZooKeeperSettings> settings;
   private final ZnodeLimits znodeLimits;
   private final Duration containerDelay;
 
-  ZooKeeperParts(Config config) {
+  ZooKeeperFrontend(Config config) {
     settings = ZooKeeperSettings.isOn(config) ? Optional.of(checked(config)) : Optional.empty();
     znodeLimits = ZnodeLimits.from(config);
     containerDelay = SettingsReader.of(config).duration(ZooKeeperSettings.BLOCK + ".container-delay");

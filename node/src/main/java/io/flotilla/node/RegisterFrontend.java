@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** The registers on a real node. Their requests have the same time limit as those for keys. */
-final class RegisterParts implements ServiceParts {
+final class RegisterFrontend implements ServiceFrontend {
   private final Duration requestLimit;
   private volatile Optional<RegisterClient> client = Optional.empty();
 
-  RegisterParts(Config config) {
+  RegisterFrontend(Config config) {
     requestLimit = KvSettings.from(config).requestTimeout();
   }
 

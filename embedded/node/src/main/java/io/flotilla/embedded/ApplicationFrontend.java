@@ -13,7 +13,7 @@ import io.flotilla.kv.client.KvClients;
 import io.flotilla.kv.client.KvSettings;
 import io.flotilla.kv.client.OpenCalls;
 import io.flotilla.kv.coordination.CoordinationClient;
-import io.flotilla.node.ServiceParts;
+import io.flotilla.node.ServiceFrontend;
 import io.flotilla.raft.machine.StateMachine;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
@@ -24,14 +24,14 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Props;
 
 /** What an embedded node has in addition to a process: the application's machines, and its clients. Thread-safe. */
-final class ApplicationParts implements ServiceParts {
+final class ApplicationFrontend implements ServiceFrontend {
   private record Running(NodeContext node, MachineService machines, CoordinationClient client) {}
 
   private final Map<String, Supplier<? extends StateMachine>> machines;
   private final OpenCalls calls = new OpenCalls();
   private final CompletableFuture<Running> running = new CompletableFuture<>();
 
-  ApplicationParts(Map<String, Supplier<? extends StateMachine>> machines) {
+  ApplicationFrontend(Map<String, Supplier<? extends StateMachine>> machines) {
     this.machines = Map.copyOf(machines);
   }
 

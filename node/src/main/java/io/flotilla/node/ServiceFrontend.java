@@ -10,20 +10,20 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 
 /**
- * The upper half of a {@link Service}: its settings, ports, routes and metrics. {@link NodeSettings} lists the constructors.
+ * The frontend of a {@link Service}: its settings, ports, routes and metrics. {@link NodeSettings} lists the constructors.
  * A constructor reads and checks the settings, and opens nothing. So a wrong value stops the node before it starts.
  */
-public interface ServiceParts {
+public interface ServiceFrontend {
   /** Reads the settings. It throws an {@link IllegalArgumentException} with the key, its value and the rule. */
   @FunctionalInterface
   interface Factory {
-    ServiceParts read(Config config);
+    ServiceFrontend read(Config config);
   }
 
   /**
    * What {@link #start} has started.
    *
-   * @param services the lower half, followed by anything else that must be stopped with the node, such as a port
+   * @param services the service, followed by anything else that must be stopped with the node, such as a port
    */
   record Started(List<Service> services, List<Route> routes, GaugeRefresh gauges) {
     public Started(List<Service> services, List<Route> routes) {
