@@ -1,6 +1,6 @@
 /**
- * Makes one node follow the registry. {@link io.flotilla.cluster.host.GroupManager} starts and removes replicas as {@code Reconciliation} decides,
- * and changes the membership of the groups that this node leads. {@code Founding} decides whether a new node may found the cluster.
+ * Makes one node follow the registry. Start at the actor {@link io.flotilla.cluster.host.GroupManager}, which lists its parts. Their
+ * decisions are pure: {@code Reconciliation} says which replicas to start and remove, and {@code Founding} whether a new node may found the cluster.
  *
  * <p>{@code IdentityCheck} decides which nodes belong to the cluster, and {@link io.flotilla.cluster.host.NodeGate} drops the messages
  * of all others.

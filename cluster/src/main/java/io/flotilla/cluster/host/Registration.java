@@ -1,0 +1,84 @@
+package io.flotilla.cluster.host;
+
+import io.flotilla.cluster.Contact;
+import io.flotilla.cluster.client.LevelClient;
+import io.flotilla.cluster.host.GroupManager.Command;
+import io.flotilla.cluster.host.GroupManager.LevelRead;
+import io.flotilla.cluster.host.GroupManager.Settings;
+import io.flotilla.cluster.registry.NodeEntry;
+import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.cluster.registry.RegistryStateMachine;
+import io.flotilla.codec.Level;
+import io.flotilla.persistence.FolderLevel;
+import io.flotilla.raft.PeerId;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+
+/** Enters this node's address and data folder into the registry, with the command that fits the cluster's level. */
+final class Registration {
+  private final ActorContext<Command> context;
+  private final Settings settings;
+  private final LevelClient levels;
+  private final FolderLevel folder;
+  private final IdentityKeeper identity;
+  private final RegistryLink registry;
+  private final LocalReplicas replicas;
+  private boolean isReadingLevel;
+
+  Registration(ActorContext<Command> context, Settings settings, LevelClient levels, FolderLevel folder, IdentityKeeper identity,
+      RegistryLink registry, LocalReplicas replicas) {
+    this.context = context;
+    this.settings = settings;
+    this.levels = levels;
+    this.folder = folder;
+    this.identity = identity;
+    this.registry = registry;
+    this.replicas = replicas;
+  }
+
+  void maybeRegister() {
+    if (!isReadingLevel && identity.mayRegister()) {
+      isReadingLevel = true;
+      context.pipeToSelf(levels.read(Registry.META), (level, failure) -> new LevelRead(failure == null ? level : Optional.empty()));
+    }
+  }
+
+  /** The folder is raised before the node registers. Otherwise an older program could open it with newer data in it. */
+  void onLevelRead(Optional<Integer> read) {
+    isReadingLevel = false;
+    if (read.isEmpty() || isRegistered() || !identity.mayRegister()) {
+      return;
+    }
+    int level = read.get();
+    Contact self = settings.self();
+    if (level == Level.FIRST && PeerId.isWitness(self.id())) {
+      reportEarlyWitness();
+      return;
+    }
+    replicas.clearFailure(Registry.META, RegistryStateMachine.WITNESS_NEEDS_UPGRADE);
+    RegistryCommand.RegisterNode node =
+        new RegistryCommand.RegisterNode(self.id(), self.host(), self.port(), settings.http(), settings.zone(),
+            identity.record().folderId());
+    if (level <= Level.HIGHEST) {
+      folder.raiseTo(level);
+    }
+    registry.tell(level == Level.FIRST ? node : new RegistryCommand.JoinNode(node, Level.HIGHEST));
+  }
+
+  /** The witness keeps asking, and joins after the upgrade. A cluster that is being founded needs no operator for that. */
+  private void reportEarlyWitness() {
+    String reason = RegistryStateMachine.WITNESS_NEEDS_UPGRADE;
+    boolean joinsExistingCluster = !registry.latest().groups().isEmpty() && identity.record().replicas().isEmpty();
+    if (joinsExistingCluster && replicas.noteFailure(Registry.META, reason)) {
+      context.getLog().warn("{} cannot join: {}", settings.self().id(), reason);
+    }
+  }
+
+  boolean isRegistered() {
+    Contact self = settings.self();
+    NodeEntry entry = registry.latest().nodes().get(self.id());
+    return entry != null && entry.address().equals(self.address()) && entry.http().equals(settings.http())
+        && entry.zone().equals(settings.zone()) && entry.folderId().equals(identity.record().folderId());
+  }
+}
