@@ -34,6 +34,7 @@ import io.flotilla.text.Printable;
 import io.flotilla.text.RawText;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -44,13 +45,14 @@ import picocli.CommandLine.ScopeType;
 /** {@code flotilla}: lists the commands and prints their failures. Exit status: 0 success, 1 failed, 2 wrong usage. */
 @Command(name = "flotilla", mixinStandardHelpOptions = true, versionProvider = FlotillaCommand.Version.class, scope = ScopeType.INHERIT,
     description = "A strongly consistent, replicated data platform.",
-    subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class, UpgradeCommand.class, KvCommand.class, WatchCommand.class,
-      LeaseCommand.class, LockCommand.class, GroupsCommand.class, NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class,
-      TransactionsCommand.class, AccessCommand.class, BackupCommand.class, RestoredCommand.class, RecoverCommand.class, ZkCommand.class,
-      TablesCommand.class, TableCommand.class, RegisterCommand.class, FilesCommand.class, MapReduceCommand.class,
-      BenchCommand.class, SimulateCommand.class, CompletionCommand.class},
     footer = {"", "Exit status: 0 success, 1 failed, 2 wrong usage."})
 final class FlotillaCommand {
+  private static final List<Class<?>> COMMANDS = List.of(UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class,
+      UpgradeCommand.class, KvCommand.class, WatchCommand.class, LeaseCommand.class, LockCommand.class, GroupsCommand.class,
+      NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class, TransactionsCommand.class, AccessCommand.class,
+      BackupCommand.class, RestoredCommand.class, RecoverCommand.class, ZkCommand.class, TablesCommand.class, TableCommand.class,
+      RegisterCommand.class, FilesCommand.class, MapReduceCommand.class, BenchCommand.class, SimulateCommand.class,
+      CompletionCommand.class);
   private static final Set<String> BINARY_LABELS = Set.of("VALUE", "COLUMN=VALUE", "SUFFIX", "COMMAND", "TEXT");
 
   static final class Version implements IVersionProvider {
@@ -62,7 +64,20 @@ final class FlotillaCommand {
 
   /** The whole command line, ready to execute. */
   static CommandLine commandLine() {
-    CommandLine commandLine = NodeMain.withConventions(new CommandLine(new FlotillaCommand()), FlotillaCommand::execute);
+    return commandLineOf(COMMANDS);
+  }
+
+  /** The command line for these arguments. It has only the command that they name, because picocli is slow to read all. */
+  static CommandLine commandLineFor(String... arguments) {
+    List<Class<?>> named = COMMANDS.stream()
+        .filter(command -> arguments.length > 0 && command.getAnnotation(Command.class).name().equals(arguments[0])).toList();
+    return commandLineOf(named.isEmpty() ? COMMANDS : named);
+  }
+
+  private static CommandLine commandLineOf(List<Class<?>> commands) {
+    CommandLine commandLine = new CommandLine(new FlotillaCommand());
+    commands.forEach(commandLine::addSubcommand);
+    NodeMain.withConventions(commandLine, FlotillaCommand::execute);
     commandLine.setExecutionExceptionHandler(FlotillaCommand::onFailure);
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
     commandLine.setExpandAtFiles(false); // Values, and the arguments of other programs, may begin with @.

@@ -7,6 +7,6 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] args) {
-    System.exit(StandardStreams.run(args, exact -> FlotillaCommand.commandLine().execute(exact)));
+    System.exit(StandardStreams.run(args, exact -> FlotillaCommand.commandLineFor(exact).execute(exact)));
   }
 }

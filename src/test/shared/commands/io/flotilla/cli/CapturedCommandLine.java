@@ -11,7 +11,7 @@ final class CapturedCommandLine {
 
   /** Runs a command and returns its exit status. */
   int run(String... arguments) {
-    CommandLine commandLine = FlotillaCommand.commandLine();
+    CommandLine commandLine = FlotillaCommand.commandLineFor(arguments);
     commandLine.setOut(new PrintWriter(out, true));
     commandLine.setErr(new PrintWriter(err, true));
     return commandLine.execute(arguments);
