@@ -105,9 +105,12 @@ class RollingUpgradeTest {
   }
 
   private void assertThatTheFormerLevelIsInForce(NodeProcess upgraded) throws IOException, InterruptedException {
-    assertThat(Cli.run(folder, "upgrade", "--endpoint", upgraded.url()).out())
+    assertThat(upgrade().out()) // From level 2 on, the old n1 answers.
         .containsPattern(level == Level.FIRST ? "n1 +older +1" : "n1 +1\\.0\\.0 +2")
         .contains("at level " + level, "n1 runs an older version");
+    Cli.Result refused = upgrade("finish");
+    assertThat(refused.status()).isEqualTo(1);
+    assertThat(refused.err()).contains("n1 runs an older version");
     String[] add = {"kv", "add", "visits", "1", "--endpoint", upgraded.url()};
     Cli.until(result -> level == Level.FIRST ? result.err().contains("run: flotilla upgrade finish") : result.status() == 0, folder, add);
   }

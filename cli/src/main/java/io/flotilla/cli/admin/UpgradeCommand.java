@@ -2,6 +2,7 @@ package io.flotilla.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
+import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.Tables;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,6 +77,9 @@ public final class UpgradeCommand implements Callable<Integer> {
     if (!spec.commandLine().getParseResult().matchedArgs().isEmpty()) {
       throw new ParameterException(spec.commandLine(), "options must follow 'finish'"); // Otherwise another cluster could be raised.
     }
+    olderAnsweringNode(Endpoints.ok(requests.sendToNewer(Request.get(PATH)))).ifPresent(obstacle -> {
+      throw new CommandFailedException(obstacle);
+    });
     Request finish = Request.json("POST", PATH, Map.of());
     Endpoints.Answer answer = requests.sendToNewer(finish);
     while (answer.status() == HttpURLConnection.HTTP_ACCEPTED) {
@@ -84,6 +89,18 @@ public final class UpgradeCommand implements Callable<Integer> {
     }
     JsonNode finished = Endpoints.ok(answer);
     requests.print(finished, "The cluster is at level %s.".formatted(finished.path("level")));
+  }
+
+  /** Names the older nodes, if the status is from one of them. Such a node considers the upgrade finished at its own highest level. */
+  private static Optional<String> olderAnsweringNode(JsonNode status) {
+    List<JsonNode> answering = status.path("nodes").valueStream().filter(node -> node.hasNonNull("highestLevel")).toList();
+    int highest = answering.stream().mapToInt(node -> node.path("highestLevel").asInt()).max().orElse(0);
+    if (status.path("highestLevel").asInt() >= highest) {
+      return Optional.empty();
+    }
+    return Optional.of(answering.stream().filter(node -> node.path("highestLevel").asInt() < highest)
+        .map(node -> node.path("id").asText() + " runs an older version; upgrade it, or drain and remove it")
+        .collect(Collectors.joining(". ")));
   }
 
   private static boolean isRunning(Path folder) throws IOException {
@@ -96,7 +113,8 @@ public final class UpgradeCommand implements Callable<Integer> {
       nodes.row(node.path("id").asText(), node.path("version").asText("no answer"), node.path("highestLevel").asText("?"),
           node.path("folderLevel").asText("?"));
     }
-    String next = status.hasNonNull("next") ? "Next: " + status.path("next").asText() : "Nothing is left to do.";
+    String next = olderAnsweringNode(status).or(() -> Optional.ofNullable(status.path("next").textValue()))
+        .map(step -> "Next: " + step).orElse("Nothing is left to do.");
     return "%s%n%nThe cluster is at level %s. %s".formatted(nodes.text(), status.path("level").asText("?"), next);
   }
 }
