@@ -46,7 +46,7 @@ final class MachineRunner {
   private static final long MAX_UNFORESEEN_BYTES = 16 << 20;
 
   private final ReplicaSpec replica;
-  /** On a node, {@code NodeParts} in the module http-api chooses the machine of each group. */
+  /** On a node, the services choose the machine of each group. */
   private final StateMachine machine;
   private final Optional<Spilling> spilling;
   private final ActorRef<? super Report> peer;
