@@ -51,7 +51,7 @@ public final class ClusterMembers extends AbstractMatchingBehavior<ClusterMember
    * The actor's collaborators.
    *
    * @param peers the addresses of the nodes that may be members, and have answered lately
-   * @param level the level of this node's folder. From level 2 on, no node of an older version can belong to the cluster
+   * @param level the level of this node's folder. From level 2 on, no node of level 1 can belong to the cluster
    * @param reachable receives the addresses of the reachable members, including this node
    */
   public record Setup(Supplier<Set<String>> peers, IntSupplier level, ClusterDirectory directory, GroupClient groups,

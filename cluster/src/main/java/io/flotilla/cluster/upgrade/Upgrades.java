@@ -94,13 +94,13 @@ public final class Upgrades implements UpgradeAdmin {
     });
   }
 
-  /** Raises these groups to the level of {@code meta}. The reply is {@code Done} only if that is at least the wanted level. */
+  /** Raises these groups to the level of {@code meta}, if that has reached the wanted level already. */
   CompletionStage<AdminReply> catchUp(List<String> groups, int wantedLevel) {
     if (groups.isEmpty()) {
       return new AdminReply.Done().now();
     }
-    return RegistryChanges.with(levels.read(Registry.META), level -> raiseGroups(groups, level)
-        .thenApply(reply -> level >= wantedLevel ? reply : new AdminReply.Conflict("meta is at level " + level)));
+    return RegistryChanges.with(levels.read(Registry.META), level -> level >= wantedLevel ? raiseGroups(groups, level)
+        : new AdminReply.Conflict("meta is at level " + level).now());
   }
 
   private CompletionStage<AdminReply> raiseGroups(Collection<String> groups, int level) {
