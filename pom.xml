@@ -15,6 +15,9 @@
 
   <properties>
     <surefire.jit>-XX:TieredStopAtLevel=1</surefire.jit>
+    <summary.skip>${maven.test.skip}</summary.skip>
+    <!-- The summary gets this value unless -Dgroups chooses areas. -->
+    <groups/>
   </properties>
 
   <modules>
@@ -118,8 +121,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- The parent's execution collects the jars of a program, and there is none here. -->
-          <execution><id>default</id><phase>none</phase></execution>
           <execution>
             <id>openapi-generator</id><phase>process-test-resources</phase><goals><goal>copy</goal></goals>
             <configuration>
@@ -132,6 +133,71 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <!-- Without a toolchain, the next plugin would run whichever java is on the PATH. -->
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId>
+        <configuration><useJdk>Never</useJdk></configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
+        <dependencies>
+          <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></dependency>
+        </dependencies>
+        <configuration><executable>java</executable></configuration>
+        <executions>
+          <execution>
+            <id>error-prone</id><phase>pre-integration-test</phase><goals><goal>exec</goal></goals>
+            <configuration>
+              <includePluginDependencies>true</includePluginDependencies>
+              <arguments>
+                <argument>@src/test/resources/error-prone.options</argument>
+                <argument>-cp</argument><classpath/>
+                <argument>src/test/java/io/flotilla/scenarios/build/ErrorProne.java</argument>
+              </arguments>
+              <skip>${lint.skip}</skip>
+            </configuration>
+          </execution>
+          <execution>
+            <id>summary-of-test</id><phase>test</phase><goals><goal>exec</goal></goals>
+            <configuration>
+              <arguments>
+                <argument>-cp</argument><argument>${project.build.testOutputDirectory}</argument>
+                <argument>-Dphase=test</argument><argument>-Dgoals=${session.goals}</argument>
+                <argument>-Dstart=${maven.build.timestamp}</argument><argument>-Dleft-out=${surefire.left-out}</argument>
+                <argument>-Dgroups=${groups}</argument>
+                <argument>io.flotilla.scenarios.build.Summary</argument>
+              </arguments>
+              <skip>${summary.skip}</skip>
+            </configuration>
+          </execution>
+          <execution>
+            <id>summary-of-verify</id><phase>verify</phase><goals><goal>exec</goal></goals>
+            <configuration>
+              <arguments>
+                <argument>-cp</argument><argument>${project.build.testOutputDirectory}</argument>
+                <argument>-Dphase=verify</argument><argument>-Dgoals=${session.goals}</argument>
+                <argument>-Dstart=${maven.build.timestamp}</argument><argument>-Dleft-out=${surefire.left-out}</argument>
+                <argument>-Dgroups=${groups}</argument>
+                <argument>io.flotilla.scenarios.build.Summary</argument>
+              </arguments>
+              <skip>${summary.skip}</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>skipped-tests</id>
+      <activation><property><name>skipTests</name></property></activation>
+      <properties><summary.skip>true</summary.skip></properties>
+    </profile>
+    <profile>
+      <id>chosen-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><summary.skip>true</summary.skip></properties>
+    </profile>
+  </profiles>
 </project>

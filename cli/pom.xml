@@ -14,6 +14,8 @@
 
   <properties>
     <surefire.jit>-XX:TieredStopAtLevel=1</surefire.jit>
+    <!-- The class path of commands: see 'flotilla'. -->
+    <libraries.phase>package</libraries.phase>
   </properties>
 
   <dependencies>
@@ -47,8 +49,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The class path of commands: see 'flotilla'. -->
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
     </plugins>
   </build>
 </project>

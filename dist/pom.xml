@@ -98,7 +98,7 @@
             <configuration><useJdk>Never</useJdk></configuration>
           </plugin>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.1</version>
+            <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
                 <phase>prepare-package</phase><goals><goal>exec</goal></goals>

@@ -14,6 +14,8 @@
 
   <properties>
     <surefire.jit>-XX:TieredStopAtLevel=1</surefire.jit>
+    <!-- The class path of nodes: see 'flotilla'. -->
+    <libraries.phase>package</libraries.phase>
   </properties>
 
   <dependencies>
@@ -41,8 +43,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The class path of nodes: see 'flotilla'. -->
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <executions>

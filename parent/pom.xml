@@ -54,9 +54,9 @@
     <spring-integration.version>7.2.0</spring-integration.version>
     <!-- The compiler does not start unless this folder exists. -->
     <javac.archive.directory>${maven.multiModuleProjectDirectory}/persistence/target</javac.archive.directory>
+    <client.shade.phase>package</client.shade.phase>
+    <client.jar.always>true</client.jar.always>
     <errorprone.version>2.50.0</errorprone.version>
-    <!-- What the gates let through; a module may add to it, with a reason. -->
-    <errorprone.options>-XepDisableWarningsInGeneratedCode -Xep:RemoveUnusedImports:WARN -Xep:ArrayRecordComponent:OFF -Xep:AnnotateFormatMethod:OFF</errorprone.options>
     <!-- Tests whose time goes into starting things gain from -XX:TieredStopAtLevel=1; those that compute for long would lose. -->
     <surefire.jit>-XX:+TieredCompilation</surefire.jit>
     <!-- Pekko's limits for probes and for the start of an actor system are a few seconds, which is little on a busy machine. -->
@@ -65,8 +65,18 @@
       -Dpekko.actor.testkit.typed.default-timeout=60s -Dpekko.actor.testkit.typed.system-shutdown-default=60s
       -Dpekko.logger-startup-timeout=60s -Dpekko.remote.artery.bind.bind-timeout=60s
     </surefire.patience>
-    <!-- A JUnit tag expression for the tests that "mvn test" leaves to "mvn verify". -->
-    <surefire.deferred>slow</surefire.deferred>
+    <surefire.max-threads>2</surefire.max-threads>
+    <!-- JUnit's tag expressions for the tiers: the tests that "mvn test" leaves to "mvn verify", and those that "mvn verify" leaves out too.
+         No test has the tag "nothing". -->
+    <surefire.deferred>verify | slow</surefire.deferred>
+    <surefire.left-out>slow</surefire.left-out>
+    <excludedGroups>nothing</excludedGroups>
+    <surefire.first.phase>test</surefire.first.phase>
+    <!-- Whether to skip Error Prone, which takes minutes. -->
+    <lint.skip>${maven.test.skip}</lint.skip>
+    <maven.test.skip>false</maven.test.skip>
+    <!-- A module with a main class sets this to "package". -->
+    <libraries.phase>none</libraries.phase>
     <surefire.argLine>-Xmx1g -XX:+UseSerialGC ${surefire.jit} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dorg.slf4j.simpleLogger.defaultLogLevel=warn ${surefire.patience}</surefire.argLine>
   </properties>
 
@@ -202,20 +212,7 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
-        <plugin>
-          <!-- For the modules with a main class: the jars that they need, in one folder. -->
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version>
-          <executions>
-            <execution>
-              <phase>package</phase>
-              <goals><goal>copy-dependencies</goal></goals>
-              <configuration>
-                <includeScope>runtime</includeScope>
-                <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              </configuration>
-            </execution>
-          </executions>
-        </plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.1</version></plugin>
         <!-- These two keep their jars out of the folder from which the launcher takes its class path. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.3.1</version>
@@ -242,31 +239,16 @@
             <compilerArgs>
               <arg>-Xlint:all,-processing,-classfile,-serial</arg>
               <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
               <!-- Each compilation is a virtual machine of its own, over before optimised code pays: a quarter less time. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:CompileThresholdScaling=0.2</arg>
               <arg>-J-XX:+UseSerialGC</arg>
-              <!-- The first compilation saves the loaded classes of javac and Error Prone for all later ones. -->
+              <!-- The first compilation saves the loaded classes of javac for all later ones. -->
               <arg>-J-XX:+AutoCreateSharedArchive</arg>
               <arg>-J-XX:SharedArchiveFile=${javac.archive.directory}/javac.jsa</arg>
               <arg>-J-Xlog:disable</arg>
               <arg>-J-Xms512m</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne ${errorprone.options}</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -285,7 +267,7 @@
                 junit.jupiter.execution.parallel.mode.classes.default = concurrent
                 junit.jupiter.execution.parallel.config.strategy = fixed
                 junit.jupiter.execution.parallel.config.fixed.parallelism = 2
-                junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2
+                junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${surefire.max-threads}
                 junit.jupiter.tempdir.cleanup.mode.default = on_success
               </configurationParameters>
             </properties>
@@ -298,7 +280,8 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId><version>3.2.0</version>
         <executions>
           <execution>
-            <!-- Finds an installed JDK by itself: Maven may run on an older one. -->
+            <!-- Finds an installed JDK by itself: Maven may run on an older one. The goal is not marked as thread-safe, but it only
+                 reads after the first module. So .mvn/jvm.config turns off the warning that each module would get. -->
             <goals><goal>select-jdk-toolchain</goal></goals>
             <configuration><version>[25,)</version></configuration>
           </execution>
@@ -324,6 +307,24 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version>
+        <executions>
+          <execution>
+            <!-- For the modules with a main class: the jars that they need, in one folder. -->
+            <id>libraries</id><phase>${libraries.phase}</phase><goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- For Error Prone, which checks all modules at the end of the build. -->
+            <id>class-path</id><phase>pre-integration-test</phase><goals><goal>build-classpath</goal></goals>
+            <configuration><outputFile>${project.build.directory}/class-path</outputFile><skip>${lint.skip}</skip></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.1.0</version>
         <configuration>
           <java>
@@ -344,13 +345,13 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
         <executions>
           <execution>
-            <id>default-test</id><phase>test</phase><goals><goal>test</goal></goals>
-            <configuration><excludedGroups>${surefire.deferred}</excludedGroups></configuration>
+            <id>default-test</id><phase>${surefire.first.phase}</phase><goals><goal>test</goal></goals>
+            <configuration><excludedGroups>${surefire.deferred},${excludedGroups}</excludedGroups></configuration>
           </execution>
           <execution>
             <id>slow-tests</id><phase>integration-test</phase><goals><goal>test</goal></goals>
             <configuration>
-              <groups>${surefire.deferred}</groups>
+              <excludedGroups>!(${surefire.deferred}),${surefire.left-out},${excludedGroups}</excludedGroups>
               <!-- A class may have tests in both tiers. Without the suffix, its second report would replace the first. -->
               <reportNameSuffix>slow</reportNameSuffix>
             </configuration>
@@ -378,16 +379,73 @@
       </build>
     </profile>
     <profile>
+      <!-- "mvn verify -Pfull" runs all tests. -->
+      <id>full</id>
+      <properties><surefire.left-out>nothing</surefire.left-out></properties>
+    </profile>
+    <profile>
+      <!-- "mvn verify -Pfull -Dgroups=…" runs only the tests of these areas. -->
+      <id>chosen-areas</id>
+      <activation><property><name>groups</name></property></activation>
+      <properties>
+        <surefire.left-out>nothing</surefire.left-out>
+        <surefire.first.phase>none</surefire.first.phase>
+        <lint.skip>true</lint.skip>
+      </properties>
+    </profile>
+    <profile>
       <!-- "mvn test -Dmutants=…" plays these mutants. -->
       <id>chosen-mutants</id>
       <activation><property><name>mutants</name></property></activation>
-      <properties><surefire.deferred>slow &amp; !mutants</surefire.deferred></properties>
+      <properties>
+        <surefire.deferred>(verify | slow) &amp; !mutants</surefire.deferred>
+        <surefire.first.phase>test</surefire.first.phase>
+      </properties>
     </profile>
     <profile>
-      <!-- "mvn test -Dtest=…" runs these tests, even if they are slow. No test has the tag "nothing". -->
+      <!-- "mvn test -Dtest=…" runs these tests, whatever their tier is. -->
       <id>chosen-tests</id>
       <activation><property><name>test</name></property></activation>
-      <properties><surefire.deferred>nothing</surefire.deferred></properties>
+      <properties>
+        <surefire.deferred>nothing</surefire.deferred>
+        <surefire.first.phase>test</surefire.first.phase>
+        <lint.skip>true</lint.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The build of the script 'flotilla': only the jars, without any check. It has its own folder, so other builds neither skip their
+           checks nor replace the jars of a running cluster. Maven must run on a JDK 25, because the compiler runs inside it. -->
+      <id>launcher</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <surefire.first.phase>none</surefire.first.phase>
+        <!-- No application has this thin client on its class path. -->
+        <client.shade.phase>none</client.shade.phase>
+        <client.jar.always>false</client.jar.always>
+      </properties>
+      <build>
+        <directory>${project.basedir}/target/launcher</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <fork>false</fork>
+              <showWarnings>false</showWarnings>
+              <proc>none</proc>
+              <compilerArgs combine.self="override"/>
+            </configuration>
+            <executions><execution><id>default-testCompile</id><phase>none</phase></execution></executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId>
+            <executions><execution><id>default</id><phase>none</phase></execution></executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId>
+            <executions><execution><id>default</id><phase>none</phase></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

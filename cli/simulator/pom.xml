@@ -14,6 +14,7 @@
 
   <properties>
     <surefire.jit>-XX:TieredStopAtLevel=1</surefire.jit>
+    <libraries.phase>package</libraries.phase>
   </properties>
 
   <dependencies>
@@ -40,7 +41,12 @@
       <plugin>
         <!-- What this command needs in addition to the class path of the others: see 'flotilla'. -->
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
-        <configuration><includeArtifactIds>flotilla-simulation,flotilla-simulation-engine</includeArtifactIds></configuration>
+        <executions>
+          <execution>
+            <id>libraries</id>
+            <configuration><includeArtifactIds>flotilla-simulation,flotilla-simulation-engine</includeArtifactIds></configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

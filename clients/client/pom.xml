@@ -31,7 +31,7 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <!-- Otherwise a second build would shade the jar of the first one again. -->
-          <forceCreation>true</forceCreation>
+          <forceCreation>${client.jar.always}</forceCreation>
           <archive><manifestEntries><Automatic-Module-Name>io.flotilla.client</Automatic-Module-Name></manifestEntries></archive>
         </configuration>
       </plugin>
@@ -40,7 +40,7 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version>
         <executions>
           <execution>
-            <phase>package</phase><goals><goal>shade</goal></goals>
+            <phase>${client.shade.phase}</phase><goals><goal>shade</goal></goals>
             <configuration>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <relocations>

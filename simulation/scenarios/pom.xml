@@ -12,6 +12,11 @@
   <name>Flotilla simulation</name>
   <description>The engine with Flotilla's own scenarios and swarms, and the theatre's recorder.</description>
 
+  <properties>
+    <!-- Players and MutantsTest limit the work to two runs at a time. With only two threads, one of them would just wait for the other. -->
+    <surefire.max-threads>4</surefire.max-threads>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-simulation-engine</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-zookeeper</artifactId></dependency>

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
+@Tag("cluster")
 class AdministrationTest {
   private static final String STORE = "g1";
   private static final int SNAPSHOT_AFTER_ENTRIES = 200;

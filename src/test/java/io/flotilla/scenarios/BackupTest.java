@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A store goes from one node to 16 groups on five nodes, is saved there while nodes die, and goes back to one node. */
 @Tag("slow")
+@Tag("tools")
 class BackupTest {
   private static final int GROUPS = 16;
   private static final int KEYS = 3_000;

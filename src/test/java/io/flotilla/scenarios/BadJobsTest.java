@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests faulty jobs and input. The error must name the job or the place in the input, and the node must continue to run. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("jobs")
 class BadJobsTest {
   private Path folder;
   private Path jar;

@@ -48,7 +48,7 @@ final class Browser implements AutoCloseable {
   final ChromeDriver driver;
 
   Browser() {
-    assumeTrue((CHROMIUM.canExecute() && DRIVER.canExecute()) || System.getenv("FLOTILLA_REQUIRE_BROWSER") != null, "needs Chromium and its driver");
+    assumeTrue((CHROMIUM.canExecute() && DRIVER.canExecute()) || System.getenv("FLOTILLA_REQUIRE_BROWSER") != null, "needs chromium and chromedriver");
     ChromeOptions options = new ChromeOptions().setBinary(CHROMIUM).addArguments("--headless", "--hide-scrollbars", "--disable-gpu", "--disable-dev-shm-usage");
     if (System.getProperty("user.name").equals("root")) {
       options.addArguments("--no-sandbox"); // Chromium's sandbox does not start as root.

@@ -36,6 +36,7 @@ import org.openqa.selenium.Keys;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(600)
 @Tag("slow")
+@Tag("tools")
 class ConsoleTest {
   @AutoClose
   private Browser browser;

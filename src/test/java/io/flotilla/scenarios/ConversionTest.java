@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Converts a cluster that c516f53 has written, starts it, and compares its answers with those of c516f53. */
 @Tag("slow")
+@Tag("release")
 class ConversionTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path GOLDEN = Path.of("cli/src/test/resources/golden/cluster-format-1.zip");

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(600)
 @Tag("slow")
+@Tag("store")
 class CoordinationTest {
   private LocalCluster cluster;
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("consensus")
 class FaultsTest {
   private static final String STORE = "g1";
   private static final Duration LONG_STOP = Duration.ofSeconds(5);

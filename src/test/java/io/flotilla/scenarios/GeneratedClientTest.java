@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Generates a client from a node's OpenAPI description with the options of the guide, and runs a program with it. */
 @Tag("slow")
+@Tag("clients")
 class GeneratedClientTest {
   /** Maven copies it there. It contains its own Jackson and Logback, so it must stay off the class path. */
   private static final Path GENERATOR = Path.of("target/openapi/openapi-generator-cli.jar").toAbsolutePath();

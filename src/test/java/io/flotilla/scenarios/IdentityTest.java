@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("cluster")
 class IdentityTest {
   private static final Map<String, String> ALL_UP = Map.of("n1", "up", "n2", "up", "n3", "up");
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * Runs ESLint, Pyflakes and ShellCheck. Without one of these programs its test is skipped, unless {@code FLOTILLA_REQUIRE_LINTERS} names it.
  * {@code .ci/eslint.config.mjs} has the rules for JavaScript. The files in {@code .ci/not-linted} are older than the checks.
  */
-@Tag("slow")
+@Tag("verify")
 class LintTest {
   private static final Path HOME = Path.of(System.getProperty("flotilla.home", "")).toAbsolutePath();
   private static final Set<String> NOT_SOURCES = Set.of("target", "node_modules", ".git", ".flotilla");
@@ -46,9 +46,6 @@ class LintTest {
     String program = linter.getFirst();
     boolean isInstalled = Stream.of(System.getenv("PATH").split(File.pathSeparator))
         .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
-    if (!isInstalled) {
-      System.out.printf("Skipping the check by %s, because it is not on the PATH.%n", program);
-    }
     assumeTrue(isInstalled || System.getenv().getOrDefault("FLOTILLA_REQUIRE_LINTERS", "").contains(program), "needs " + program);
     List<String> exempt = Files.readAllLines(HOME.resolve(".ci/not-linted"));
     List<String> files = sourcesIn(HOME).filter(isChecked).map(file -> HOME.relativize(file).toString())

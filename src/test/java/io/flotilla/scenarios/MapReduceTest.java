@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.MethodName.class)
 @Tag("slow")
+@Tag("jobs")
 class MapReduceTest {
   private static final int REDUCERS = 10;
 

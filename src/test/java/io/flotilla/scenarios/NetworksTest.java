@@ -1,7 +1,7 @@
 package io.flotilla.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.bench.SlowLink;
@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes behind bad links, among idle strangers, and at addresses other than 127.0.0.1. */
 @Tag("slow")
+@Tag("cluster")
 class NetworksTest {
   private static final int FLOOD = 1_100;
 
@@ -93,7 +94,7 @@ class NetworksTest {
 
   @Test
   void nodesFindEachOtherByIpv6() throws IOException {
-    assumeThat(NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1"))).isNotNull();
+    assumeTrue(NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) != null, "needs IPv6 on loopback");
     try (NodeProcess n1 = new NodeProcess(folder, "n1", port); NodeProcess n2 = new NodeProcess(folder, "n2", port + 2)) {
       String config = NodeProcess.listed("initial-nodes", List.of(n1, n2)).replace("127.0.0.1", "\"::1\"") + "flotilla.remoting.host = \"::1\"";
       n1.start("n1", config);

@@ -11,7 +11,7 @@ import java.util.jar.JarFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("verify")
 class NodeClassPathTest {
   private static final String NEVER_ON_A_NODE =
       "(io/flotilla/(cli|convert|simulation|bench|terminal|signer)|org/junit|org/assertj|org/apache/pekko/(actor/testkit|testkit|persistence/testkit))/.*";

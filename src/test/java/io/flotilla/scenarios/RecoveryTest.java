@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Six nodes in three zones lose a zone, and then one more node, while clients write. */
 @Tag("slow")
+@Tag("consensus")
 class RecoveryTest {
   private static final String PATH = "/v1/cluster/recover";
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Cases in which a node must not start. It must exit with status 1, report the reason, and leave the data unchanged. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("cluster")
 class RefusalsTest {
   private static final String MARKER = "a value that the test can find on disk";
 

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Three nodes of a release get today's version, while the Java clients of that release check their work. */
 @Tag("slow")
+@Tag("release")
 class RollingUpgradeTest {
   /** A node that was down needs a snapshot from a node that may have the other version. */
   private static final String SETTINGS = """

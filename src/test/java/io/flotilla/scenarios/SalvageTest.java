@@ -48,6 +48,7 @@ class SalvageTest {
   }
 
   @Test
+  @Tag("tools")
   void oneFolderOfThreeIsRestoredBesideTheOldNodes() throws Exception {
     for (NodeProcess node : nodes) {
       node.start(node.id(), config);
@@ -75,6 +76,7 @@ class SalvageTest {
   }
 
   @Test
+  @Tag("release")
   void oneFolderOfTheFirstReleaseHasAllKeys() throws Exception {
     Release release = Release.ofLevel(1);
     for (NodeProcess node : nodes) {

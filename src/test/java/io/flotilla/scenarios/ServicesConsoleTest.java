@@ -31,6 +31,7 @@ import org.openqa.selenium.Keys;
 /** The screens for ZooKeeper and files in a real browser. {@link ConsoleTest} has them turned off, and without permission. */
 @Timeout(600)
 @Tag("slow")
+@Tag("tools")
 class ServicesConsoleTest {
   private static final String STRANGE_NAME = "<img src=x>#?&+%\u202e" + "k".repeat(300);
 

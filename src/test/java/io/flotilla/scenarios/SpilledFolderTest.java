@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An operator's tools on a node whose records are on disk: its sizes, a salvage of its folder, and a restore. */
 @Tag("slow")
+@Tag("store")
 class SpilledFolderTest {
   private static final int KEYS = 60;
   /** The values are three times as large as the node's memory for state. */

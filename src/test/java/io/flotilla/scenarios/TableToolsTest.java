@@ -41,6 +41,7 @@ import org.openqa.selenium.Keys;
 /** Tables in the command line, the thin client, the console and MapReduce, on one real node. */
 @Timeout(600)
 @Tag("slow")
+@Tag("store")
 class TableToolsTest {
   private static final String STRANGE_ROW = "<b>a/..|}?#%+ é</b>";
   /** Five such values exceed a page. */

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Transactions over four groups on real nodes. {@code -Dtransactions.rounds=N} repeats the failures. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("store")
 class TransactionsTest {
   private static final int GROUPS = 4;
   private static final Bank BANK = new Bank(IntStream.range(0, 100).mapToObj("%02d$"::formatted).toList());

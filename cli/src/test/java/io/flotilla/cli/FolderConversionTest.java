@@ -24,12 +24,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Converts a cluster that c516f53 has written. The file README in the archive describes it. */
+@Tag("slow")
+@Tag("release")
 class FolderConversionTest {
   private static final Path GOLDEN = Path.of("src/test/resources/golden/cluster-format-1.zip");
 

@@ -28,10 +28,13 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Salvages the golden folder of 83f65c34. Its node was killed with a frozen move and a transaction without a commit. */
+@Tag("slow")
+@Tag("tools")
 class SalvageCommandTest {
   private static final Path GOLDEN = Path.of("../src/test/compatibility/level-1/data.zip");
   private static final Path FORMAT_1 = Path.of("src/test/resources/golden/cluster-format-1.zip");

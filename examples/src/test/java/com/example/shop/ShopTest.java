@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("clients")
 @FlotillaTest(nodes = 3)
 class ShopTest {
   @Test

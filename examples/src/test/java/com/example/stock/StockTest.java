@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("clients")
 @FlotillaTest(nodes = 3, machines = @FlotillaTest.Machine(name = "stock", type = Stock.class))
 class StockTest {
   @Test

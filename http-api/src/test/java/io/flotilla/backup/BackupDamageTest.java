@@ -12,9 +12,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.assertj.core.api.AbstractThrowableAssert;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No damaged backup passes, and each refusal names a line. */
+@Tag("verify")
 class BackupDamageTest {
   @Test
   void eachTruncationIsRefused() throws IOException {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Many clients send large values to a server with a small heap. The server must not run out of memory, and must work normally afterwards. */
 @Tag("slow")
+@Tag("clients")
 class FloodTest {
   private static final int CONNECTIONS = 2000;
   private static final int VALUE_BYTES = 1 << 20;

@@ -20,9 +20,12 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.MemberStatus;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real actor systems with a node's settings for Pekko Cluster. The test decides which of them are peers. */
+@Tag("slow")
+@Tag("cluster")
 class ClusterMembersTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -22,12 +22,15 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** TLS from PKCS #12 files. Each has one certificate without a DNS name, and also serves as a trust store. */
+@Tag("slow")
+@Tag("cluster")
 class KeyStoresTest {
   @TempDir
   private static Path folder;

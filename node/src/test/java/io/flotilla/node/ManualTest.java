@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the routes and metrics of a running node with the manual, the OpenAPI description and the dashboard. */
 @Tag("slow")
+@Tag("tools")
 class ManualTest {
   private static final Pattern ROUTE_ROW = Pattern.compile("(?m)^\\| `([A-Z]+ /\\S*)` \\| ([a-z]+) \\|");
   private static final Pattern METRIC_ROW = Pattern.compile("(?m)^\\| `(flotilla_\\w+)` \\| (\\w+) \\| ([^|]*)\\|");

@@ -12,10 +12,13 @@ import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.event.Logging;
 import org.apache.pekko.testkit.javadsl.TestKit;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Pekko gives up the start of an actor system after a few seconds, which a busy machine may need to load classes. */
+@Tag("slow")
+@Tag("cluster")
 class SlowStartTest {
   /** A logger that needs longer for its start than Pekko allows by default. */
   public static final class SlowLogger extends AbstractActor {

@@ -9,12 +9,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the script {@code jvm/start-node} with a JVM that only prints its flags and its version. */
+@Tag("slow")
+@Tag("tools")
 class StartNodeTest {
   private static final Path JVM = Path.of("jvm").toAbsolutePath();
   private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the contract with each client, on one cluster. */
 @Tag("slow")
+@Tag("clients")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class BothClientsTest {

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The thin client at a node with TLS and access control. The name {@code shop} may write {@code shop/}. */
 @Tag("slow")
+@Tag("clients")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ThinClientAccessTest {

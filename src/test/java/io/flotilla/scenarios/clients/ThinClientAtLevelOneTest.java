@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The thin client at a node of the release of level 1, which has no pipeline. */
 @Tag("slow")
+@Tag("release")
 class ThinClientAtLevelOneTest {
   private static final Duration TTL = Duration.ofMinutes(10);
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("cluster")
 class LocalClusterTest {
   @Test
   void aFailedStartEndsTheListedNodes(@TempDir Path folder) throws IOException {

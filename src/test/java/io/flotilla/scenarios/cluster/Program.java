@@ -62,7 +62,7 @@ public enum Program {
   private static void requirePackaged() {
     String classes = HOME.resolve("cli", "target", "classes").toString();
     if (System.getProperty("surefire.test.class.path", "").contains(classes)) {
-      throw new IllegalStateException("this test starts real processes: tag it \"slow\", and run it with mvn verify");
+      throw new IllegalStateException("this test starts real processes: give it the tag \"verify\", or \"slow\" and an area, and run it with mvn verify");
     }
   }
 

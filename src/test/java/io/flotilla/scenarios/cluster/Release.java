@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,22 +98,10 @@ public final class Release {
   /** Uses the release's own poms, so that its libraries are the released ones too. Leaves out tests and checks. */
   private static void build(String commit, Path home) throws IOException, InterruptedException {
     Path log = home.resolve("build.log");
-    run(Program.HOME, log, List.of("git", "archive", "--output", home.resolve("source.tar").toString(), commit));
-    run(home, log, List.of("tar", "xf", "source.tar"));
-    List<String> maven = new ArrayList<>(List.of("mvn", "-B", "package", "-pl", "cli,examples", "-am",
-        "-Dmaven.test.skip=true", "-Dspotless.check.skip=true", "-Derrorprone.options=-XepDisableAllChecks"));
-    Optional.ofNullable(System.getProperty("localRepository")) // set by Surefire
-        .ifPresent(repository -> maven.add("-Dmaven.repo.local=" + repository));
-    run(home, log, maven);
-  }
-
-  private static void run(Path folder, Path log, List<String> command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true)
-        .redirectOutput(log.toFile()).start();
-    process.getOutputStream().close();
-    int status = process.waitFor();
-    if (status != 0) {
-      throw new IOException("%s ended with %d; its output is in %s".formatted(String.join(" ", command), status, log));
-    }
+    Maven.run(new ProcessBuilder("git", "archive", "--output", home.resolve("source.tar").toString(), commit)
+        .directory(Program.HOME.toFile()), log);
+    Maven.run(new ProcessBuilder("tar", "xf", "source.tar").directory(home.toFile()), log);
+    Maven.run(home, Maven.localRepository(), log, "package", "-pl", "cli,examples", "-am", "-Dmaven.test.skip=true",
+        "-Dspotless.check.skip=true", "-Derrorprone.options=-XepDisableAllChecks");
   }
 }

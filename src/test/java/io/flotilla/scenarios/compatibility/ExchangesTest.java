@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * are among the answers of {@link GoldenFolderTest}.
  */
 @Tag("slow")
+@Tag("release")
 class ExchangesTest {
   static final String FILE = "exchanges.jsonl";
 

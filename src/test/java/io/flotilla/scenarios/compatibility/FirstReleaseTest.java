@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * that it has built, and as one that is compiled against today's classes.
  */
 @Tag("slow")
+@Tag("release")
 class FirstReleaseTest {
   private static final Path OLD = Path.of("src/test/resources/c516f53").toAbsolutePath();
   private static final String OLD_JAR = "old.jar";

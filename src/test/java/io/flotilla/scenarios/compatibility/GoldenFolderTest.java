@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Opens the data folder of each release. Its node was killed during a job, a move and a transaction, as
  * {@link GoldenFolder} describes. Today's node must finish all three, and then answer as the release did.
  */
-@Tag("slow")
+@Tag("verify")
 class GoldenFolderTest {
   @ParameterizedTest
   @MethodSource("io.flotilla.scenarios.compatibility.Levels#released")

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Opens the folder of an embedded node of each release, with a user's state machine and its sessions. It is apart from
  * the {@link GoldenFolder}, because a node without that machine refuses it.
  */
-@Tag("slow")
+@Tag("verify")
 class GoldenMachineTest {
   private static final String FILE = "machine.zip";
   private static final SessionStamp IN_SNAPSHOT = new SessionStamp(new UUID(0, 1), 0);

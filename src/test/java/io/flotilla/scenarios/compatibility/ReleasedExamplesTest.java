@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the unchanged examples of each release against today's node. */
 @Tag("slow")
+@Tag("release")
 class ReleasedExamplesTest {
   static final String SOURCES = "examples.zip";
 

@@ -121,6 +121,7 @@ class CounterServiceTest {
 
   @Test
   @Tag("slow")
+  @Tag("cluster")
   void aRealNodeServesTheRoutesThePortAndTheMetricAndKeepsTheValue(@TempDir Path folder) throws Exception {
     int httpPort = LocalCluster.freePorts(3);
     try (NodeProcess node = new NodeProcess(folder, "n1", httpPort)) {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the samples with the unpacked archive. */
 @Tag("slow")
+@Tag("tools")
 class DeploymentTest {
   private static final String FLOTILLA = "/opt/flotilla/bin/flotilla";
   private static final double MIB = 1 << 20;

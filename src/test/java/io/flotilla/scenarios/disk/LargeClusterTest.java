@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The limits are so small that the nodes spill all the time, and hold five times the state that they may have in memory. */
 @Tag("slow")
+@Tag("store")
 class LargeClusterTest {
   private static final String SETTINGS = """
       flotilla.cluster { groups = 2, balance = off }

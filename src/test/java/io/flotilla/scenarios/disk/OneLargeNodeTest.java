@@ -1,7 +1,7 @@
 package io.flotilla.scenarios.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.scenarios.cluster.Await;
@@ -51,6 +51,7 @@ class OneLargeNodeTest {
   }
 
   @Test
+  @Tag("release")
   void aFolderOfLevel1GrowsToFourTimesTheHeap() throws IOException, InterruptedException {
     int oldKeys = 40;
     int keys = 4 * HEAP_MIB;
@@ -92,6 +93,7 @@ class OneLargeNodeTest {
   }
 
   @Test
+  @Tag("store")
   void aDamagedTableFileIsNamedAndGivesNoWrongValue() throws IOException, InterruptedException {
     int keys = 3;
     config += "flotilla.kv { records-in-memory = 2 MiB }\n";
@@ -135,10 +137,12 @@ class OneLargeNodeTest {
 
   /** The node has a small file system of its own, which only Linux lets a process create. */
   @Test
+  @Tag("store")
   void aFullDiskRefusesWritesUntilARangeIsDeleted() throws IOException, InterruptedException {
     Path disk = Files.createDirectory(folder.resolve("disk"));
     String onSmallDisk = "unshare -rm sh -c 'mount -t tmpfs -o size=400m none \"$0\" && exec \"$@\"' '%s' ".formatted(disk);
-    assumeThat(Cli.run(new ProcessBuilder("sh", "-c", onSmallDisk + "true").directory(folder.toFile())).status()).isZero();
+    assumeTrue(Cli.run(new ProcessBuilder("sh", "-c", onSmallDisk + "true").directory(folder.toFile())).status() == 0,
+        "needs unshare, and the right to mount a file system");
     node.startAfter("exec " + onSmallDisk + "\"$@\"", "disk/n1", config + """
         flotilla.kv { records-in-memory = 8 MiB, history-size = 1 MiB }
         flotilla.raft.retain-log-size = 0

@@ -40,6 +40,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** One cluster goes through all failures, because each start of five nodes is costly. Clients write through n1. */
 @Tag("slow")
+@Tag("files")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FileFaultsTest {
   private static final String BUCKET = "faults";

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code flotilla files} and {@code flotilla bench --s3} in a shell, with a real node. */
 @Tag("slow")
+@Tag("files")
 class FilesCommandsTest {
   @Test
   void aFolderComesBackUnchanged(@TempDir Path home) throws Exception {

@@ -35,6 +35,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.MethodName.class)
 @Tag("slow")
+@Tag("jobs")
 class ObjectJobsTest {
   private static final String BUCKET = "data";
   private static final List<String> BUILT_IN = List.of("wordcount", "sort");

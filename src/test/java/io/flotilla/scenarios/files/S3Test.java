@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The S3 interface on one cluster of three nodes, which all groups of cases share. */
 @Tag("slow")
+@Tag("files")
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 class S3Test {
   @TempDir

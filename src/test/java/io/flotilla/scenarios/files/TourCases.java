@@ -27,7 +27,7 @@ abstract class TourCases extends BucketFixture {
       "bash, s3cmd_tour.sh, command -v s3cmd"})
   void theClientPassesItsTour(String interpreter, String tour, String check, @TempDir Path home) throws Exception {
     boolean isRequired = System.getenv().containsKey("FLOTILLA_REQUIRE_S3_CLIENTS");
-    assumeTrue(isRequired || Cli.run(cluster.program("n1", home, "sh", "-c", check)).status() == 0, "fails: " + check);
+    assumeTrue(isRequired || Cli.run(cluster.program("n1", home, "sh", "-c", check)).status() == 0, "needs " + tour.substring(0, tour.indexOf('_')));
     for (String resource : List.of(tour, "odd_files.sh")) {
       try (InputStream content = TourCases.class.getResourceAsStream("/s3/" + resource)) {
         Files.copy(content, home.resolve(resource));

@@ -29,6 +29,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** {@code up --files} and the keys, as an operator uses them. */
 @Tag("slow")
+@Tag("files")
 class UpWithFilesTest {
   @TempDir
   private Path home;

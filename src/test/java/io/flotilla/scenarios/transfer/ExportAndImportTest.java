@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** All tests share one node with two groups, access control, and small limits. Each test has its own prefix. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("tools")
 class ExportAndImportTest {
   private static final int MAX_VALUE_BYTES = 100_000;
   private static final String PUT = "\"op\":\"put\"";

@@ -38,6 +38,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /** The failures of two data nodes and a witness. All data contains a marker, which must never reach the witness. */
 @Tag("slow")
+@Tag("consensus")
 class WitnessTest {
   private static final String WITNESS = "n3.witness";
   private static final List<String> DATA_NODES = List.of("n1", "n2");

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real ZooKeeper's data goes into a cluster, is saved there under writes, and is restored into other clusters. */
 @Tag("slow")
+@Tag("zookeeper")
 class MoveDataTest {
   private static final String IMPORT = "/v1/zookeeper/import";
   private static final String LINE = "{'znode':'%s','acl':[{'scheme':'world','id':'anyone','permissions':31}],'czxid':1,"

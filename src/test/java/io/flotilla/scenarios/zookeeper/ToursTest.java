@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A tour is skipped without its client, unless {@code FLOTILLA_REQUIRE_ZOOKEEPER_CLIENTS} is set.
  */
 @Tag("slow")
+@Tag("zookeeper")
 class ToursTest {
   /** Only this Python sees Debian's packages. */
   private static final String PYTHON = "/usr/bin/python3";

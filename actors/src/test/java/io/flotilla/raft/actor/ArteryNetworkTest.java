@@ -25,10 +25,13 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three actor systems that behave like three nodes. Each has its own RocksDB, and they communicate by Artery. */
+@Tag("slow")
+@Tag("consensus")
 class ArteryNetworkTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String GROUP = "g1";

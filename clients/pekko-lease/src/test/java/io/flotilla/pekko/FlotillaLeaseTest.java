@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import scala.jdk.javaapi.FutureConverters;
 
 @Tag("slow")
+@Tag("clients")
 @FlotillaTest(config = "flotilla.access = on")
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FlotillaLeaseTest {

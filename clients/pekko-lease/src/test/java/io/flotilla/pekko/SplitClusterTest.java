@@ -31,6 +31,7 @@ import scala.jdk.javaapi.FutureConverters;
 
 /** Cuts a Pekko cluster in two, and lets each side remove the other. Both sides still reach the store. */
 @Tag("slow")
+@Tag("clients")
 @FlotillaTest
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SplitClusterTest {

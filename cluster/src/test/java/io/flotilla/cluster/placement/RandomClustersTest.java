@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks the plans for random clusters against the formulas for the fewest moves. */
 @Tag("slow")
+@Tag("cluster")
 class RandomClustersTest {
   private static final int CLUSTERS = 10_000;
 

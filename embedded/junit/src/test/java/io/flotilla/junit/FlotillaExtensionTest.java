@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("clients")
 @FlotillaTest(nodes = 3, config = "flotilla.cluster.groups = 2")
 class FlotillaExtensionTest {
   /** The second run needs the node that the first one has left crashed. */

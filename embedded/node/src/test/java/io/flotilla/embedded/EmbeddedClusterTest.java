@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Five nodes in one JVM. The test proposes through n4, which lacks the machine and never crashes. */
 @Tag("slow")
+@Tag("clients")
 class EmbeddedClusterTest {
   private static final List<String> FOUNDERS = List.of("n1", "n2", "n3");
 

@@ -57,6 +57,7 @@ class GuestTest {
 
   @Test
   @Tag("slow")
+  @Tag("clients")
   void fiftyStartsAndStopsLeaveNoThreadPortOrFile() throws Exception {
     int httpPort = Nodes.freePort();
     Config plain = Nodes.config(folder, port, "");

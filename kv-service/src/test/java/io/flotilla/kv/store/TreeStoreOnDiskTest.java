@@ -26,12 +26,15 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A store above a real RocksDB, compared with a sorted map. */
+@Tag("slow")
+@Tag("store")
 class TreeStoreOnDiskTest {
   private static final int KEYS = 6_000;
   private static final Span EVERYTHING = Span.covering(KeyRange.ALL);

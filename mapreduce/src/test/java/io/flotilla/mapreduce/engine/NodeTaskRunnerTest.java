@@ -55,6 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** If a job's code crashes or hangs, only its own JVM must be affected. The node must report the failure and continue. */
 @Tag("slow")
+@Tag("jobs")
 class NodeTaskRunnerTest {
   private static final long PATIENCE_SECONDS = 120;
   /** Only for attempts that hang. The time also includes the loading of classes in a new JVM. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs simulated clusters in virtual time, and checks rules that must hold despite all failures. Each run depends only on its seed. */
 @Tag("slow")
+@Tag("jobs")
 class SchedulerChaosTest {
   private static final int MAPS = 9;
   private static final int REDUCERS = 4;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a process at random moments with SIGKILL. Afterwards every acknowledged event must exist, and no temporary files may remain. */
 @Tag("slow")
+@Tag("consensus")
 class CrashTest {
   private static final int FOLDERS = 2;
   private static final int KILLS = 5;

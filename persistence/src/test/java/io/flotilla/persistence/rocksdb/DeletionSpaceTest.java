@@ -6,9 +6,12 @@ import io.flotilla.persistence.rocksdb.JournalStore.Append;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
+@Tag("store")
 class DeletionSpaceTest {
   private static final int EVENT_BYTES = 16 << 10;
   private static final int EVENTS_PER_ROUND = 100;

@@ -14,9 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same seed gives the same run, no matter which runs came before it in the same process. */
+@Tag("slow")
+@Tag("consensus")
 class DeterminismTest {
   private static final long FIRST_SEED = 1;
   private static final long LAST_SEED = 6;

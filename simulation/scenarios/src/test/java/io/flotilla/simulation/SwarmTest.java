@@ -1,6 +1,7 @@
 package io.flotilla.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.flotilla.simulation.cluster.SameRecords;
 import io.flotilla.simulation.scenario.Players;
@@ -10,22 +11,35 @@ import io.flotilla.simulation.scenario.all.Swarm;
 import io.flotilla.simulation.world.Observer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Plays the same seeds in each build. {@code -Dsim.seeds=N} plays N random seeds instead. {@code -Dsim.seed=N} replays the seed N. */
-@Tag("slow")
+/**
+ * Plays the first and the telling seeds of each swarm in {@code mvn verify}. The swarm's area adds further fixed seeds, and fresh ones.
+ * {@code -Dsim.seeds=N} plays N random seeds instead of all these. {@code -Dsim.seed=N} replays the seed N.
+ */
+@Execution(ExecutionMode.CONCURRENT)
 class SwarmTest {
   private static final int SEEDS = 8;
+  private static final int FRESH_SEEDS = Integer.getInteger("sim.fresh-seeds", 2);
+  private static final Map<String, List<String>> AREAS = Map.of(
+      "consensus", List.of("SWARM1", "SWARM15", "SWARM17", "SWARM19"),
+      "store", List.of("SWARM2", "SWARM5", "SWARM6", "SWARM9", "SWARM12", "SWARM13"),
+      "cluster", List.of("SWARM3", "SWARM4", "SWARM16", "SWARM18"),
+      "files", List.of("SWARM14"),
+      "zookeeper", List.of("SWARM11"),
+      "clients", List.of("SWARM10"),
+      "tools", List.of("SWARM7", "SWARM8"));
   private static final Set<String> WITHOUT_STORE = Set.of("SWARM1", "SWARM11", "SWARM14", "SWARM15", "SWARM17", "SWARM19");
 
   /**
@@ -45,37 +59,98 @@ class SwarmTest {
       Map.of("SWARM2", List.of(200_340L, 300_002L, 440_217L), "SWARM1", List.of(323_767L, 324_181L, 403_467L),
           "SWARM6", List.of(3_111L), "SWARM8", List.of(22L), "SWARM10", List.of(440_751L));
 
-  static Stream<Arguments> runs() {
-    return Swarm.all().stream().flatMap(scenario -> seeds(scenario).mapToObj(seed -> Arguments.of(scenario, seed)));
+  @TestFactory
+  @Tag("verify")
+  Stream<DynamicTest> firstAndTellingSeeds() {
+    return Swarm.all().stream().flatMap(swarm -> runs(swarm, chosenSeeds().orElseGet(() -> LongStream.concat(LongStream.of(1),
+        TELLING_SEEDS.getOrDefault(swarm.id(), List.of()).stream().mapToLong(seed -> seed)))));
   }
 
-  private static LongStream seeds(Scenario scenario) {
-    Long replayed = Long.getLong("sim.seed");
-    Long fresh = Long.getLong("sim.seeds");
-    if (replayed != null) {
-      return LongStream.of(replayed);
+  @TestFactory
+  @Tag("slow")
+  @Tag("consensus")
+  Stream<DynamicTest> ofConsensus() {
+    return furtherSeeds("consensus");
+  }
+
+  @TestFactory
+  @Tag("slow")
+  @Tag("store")
+  Stream<DynamicTest> ofStore() {
+    return furtherSeeds("store");
+  }
+
+  @TestFactory
+  @Tag("slow")
+  @Tag("cluster")
+  Stream<DynamicTest> ofCluster() {
+    return furtherSeeds("cluster");
+  }
+
+  @TestFactory
+  @Tag("slow")
+  @Tag("files")
+  Stream<DynamicTest> ofFiles() {
+    return furtherSeeds("files");
+  }
+
+  @TestFactory
+  @Tag("slow")
+  @Tag("zookeeper")
+  Stream<DynamicTest> ofZooKeeper() {
+    return furtherSeeds("zookeeper");
+  }
+
+  @TestFactory
+  @Tag("slow")
+  @Tag("clients")
+  Stream<DynamicTest> ofClients() {
+    return furtherSeeds("clients");
+  }
+
+  @TestFactory
+  @Tag("slow")
+  @Tag("tools")
+  Stream<DynamicTest> ofTools() {
+    return furtherSeeds("tools");
+  }
+
+  @Test
+  void eachSwarmHasOneArea() {
+    assertThat(AREAS.values().stream().flatMap(List::stream))
+        .containsExactlyInAnyOrderElementsOf(Swarm.all().stream().map(Scenario::id).toList());
+    assertThat(Stream.of(SwarmTest.class.getDeclaredMethods()).flatMap(method -> Stream.of(method.getAnnotationsByType(Tag.class))))
+        .map(Tag::value).containsAll(AREAS.keySet());
+  }
+
+  private static Optional<LongStream> chosenSeeds() {
+    return Optional.ofNullable(Long.getLong("sim.seed")).map(LongStream::of)
+        .or(() -> Optional.ofNullable(Long.getLong("sim.seeds")).map(SwarmTest::randomSeeds));
+  }
+
+  private static LongStream randomSeeds(long count) {
+    return new SplittableRandom().longs(count).map(seed -> seed >>> 16);
+  }
+
+  private static Stream<DynamicTest> furtherSeeds(String area) {
+    if (chosenSeeds().isPresent()) {
+      return Stream.empty();
     }
-    return fresh == null
-        ? LongStream.concat(LongStream.rangeClosed(1, SEEDS), TELLING_SEEDS.getOrDefault(scenario.id(), List.of()).stream().mapToLong(seed -> seed))
-        : new SplittableRandom().longs(fresh).map(seed -> seed >>> 16);
+    return Swarm.all().stream().filter(swarm -> AREAS.get(area).contains(swarm.id())).flatMap(swarm -> {
+      Stream<DynamicTest> runs = runs(swarm, LongStream.concat(LongStream.rangeClosed(2, SEEDS), randomSeeds(FRESH_SEEDS)));
+      DynamicTest mixes = dynamicTest(swarm + " mixes replicas in memory and on disk", () -> assertThatItMixesReplicas(swarm));
+      return WITHOUT_STORE.contains(swarm.id()) ? runs : Stream.concat(runs, Stream.of(mixes));
+    });
   }
 
-  @ParameterizedTest(name = "{0}, seed {1}")
-  @MethodSource("runs")
-  @Execution(ExecutionMode.CONCURRENT)
-  void allLawsHold(Scenario scenario, long seed) {
-    ScenarioRun run = Players.play(scenario, seed);
-    assertThat(run.failure()).as(run.toString()).isEmpty();
+  private static Stream<DynamicTest> runs(Scenario swarm, LongStream seeds) {
+    return seeds.mapToObj(seed -> dynamicTest("%s, seed %d".formatted(swarm, seed), () -> {
+      ScenarioRun run = Players.play(swarm, seed);
+      assertThat(run.failure()).as(run.toString()).isEmpty();
+    }));
   }
 
-  static Stream<Scenario> swarmsWithStores() {
-    return Swarm.all().stream().filter(swarm -> !WITHOUT_STORE.contains(swarm.id()));
-  }
-
-  @ParameterizedTest(name = "{0}")
-  @MethodSource("swarmsWithStores")
-  @Execution(ExecutionMode.CONCURRENT)
-  void mixesReplicasInMemoryAndOnDisk(Scenario swarm) {
+  private static void assertThatItMixesReplicas(Scenario swarm) {
     AtomicBoolean hasMixed = new AtomicBoolean();
     Scenario observed = new Scenario(swarm.id(), swarm.title(), world -> {
       world.observeWith(new Observer() {
@@ -91,6 +166,6 @@ class SwarmTest {
       ScenarioRun _ = Players.play(observed, seed);
     }
 
-    assertThat(hasMixed).isTrue();
+    assertThat(hasMixed).as(swarm.toString()).isTrue();
   }
 }

@@ -49,6 +49,7 @@ import org.slf4j.LoggerFactory;
  * <p>The tests share both trees. Those that change the root or leave different trees run last.
  */
 @Tag("slow")
+@Tag("zookeeper")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ZooKeeperComparisonTest {
   private static final int USUAL_SEEDS = 6;

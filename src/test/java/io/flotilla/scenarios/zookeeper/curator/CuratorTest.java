@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The recipes work while each node in turn gets {@code kill -9}, and then all nodes at once. No session ends by that. */
 @Tag("slow")
+@Tag("zookeeper")
 class CuratorTest {
   private static final RetryPolicy FOREVER = new RetryForever(100);
   private static final RetryPolicy NEVER = new RetryNTimes(0, 0);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node at its limits of connections, sessions, watches and state. */
 @Tag("slow")
+@Tag("zookeeper")
 class FullNodeTest {
   private static OneNode node;
 

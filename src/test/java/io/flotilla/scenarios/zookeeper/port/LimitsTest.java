@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limits of frames and memory, with the default settings. */
 @Tag("slow")
+@Tag("zookeeper")
 class LimitsTest {
   private static final int MAX_FRAME_BYTES = 1_048_575;
   /** A sixteenth of the heap, at most. */

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A million seeded frames, while another client works. */
 @Tag("slow")
+@Tag("zookeeper")
 class RandomFramesTest {
   private static final int CONNECTIONS = 2_000;
   private static final int FRAMES_EACH = 500;

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** ZooKeeper's Java client at a node with access control, TLS and SASL. */
 @Tag("slow")
+@Tag("zookeeper")
 class TlsAndSaslTest {
   private static final String LOGIN = "TlsAndSaslTest ";
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code up --zookeeper}, as a new user runs it. */
 @Tag("slow")
+@Tag("zookeeper")
 class UpTest {
   @TempDir
   private Path folder;

@@ -15,7 +15,7 @@ import java.util.jar.Manifest;
 /** A JVM that runs {@link MutantHunt}, and plays one mutant at a time. It ends when this JVM closes its input, or ends too. */
 final class Hunter implements AutoCloseable {
   private final Process process;
-  private final Writer names;
+  private final Writer files;
   private final BufferedReader findings;
 
   Hunter(Path temporary) throws IOException {
@@ -24,7 +24,7 @@ final class Hunter implements AutoCloseable {
         "-XX:TieredStopAtLevel=1", "--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED",
         "-javaagent:" + agent(temporary), "-cp", System.getProperty("java.class.path"), MutantHunt.class.getName());
     process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    names = process.outputWriter(StandardCharsets.UTF_8);
+    files = process.outputWriter(StandardCharsets.UTF_8);
     findings = process.inputReader(StandardCharsets.UTF_8);
   }
 
@@ -40,8 +40,8 @@ final class Hunter implements AutoCloseable {
   }
 
   Finding play(Mutant mutant) throws IOException {
-    names.write(mutant.name() + "\n");
-    names.flush();
+    files.write(mutant.file() + "\n");
+    files.flush();
     for (String line = findings.readLine(); line != null; line = findings.readLine()) {
       if (line.startsWith(Finding.MARK)) {
         return Finding.parse(line);

@@ -15,6 +15,7 @@ import java.util.Set;
  * A change to the product's source that removes one rule. Each mutant is a file. It contains lines of {@code key: value}, then the text to find,
  * and then the text that replaces it.
  *
+ * @param area the area of the tests that play it, which is the name of its folder
  * @param name the name of the file, without its ending
  * @param pitfall what goes wrong in the changed product
  * @param source the path of the source file, relative to the root of the repository
@@ -25,8 +26,8 @@ import java.util.Set;
  * @param firstSeed the first seed to play. A seed that is known to detect the mutant saves time, and changes nothing else
  * @param seeds the number of runs in which the mutant must be detected
  */
-record Mutant(String name, String pitfall, String source, String find, String put, String hunt, Set<String> laws, long firstSeed,
-    int seeds) {
+record Mutant(String area, String name, String pitfall, String source, String find, String put, String hunt, Set<String> laws,
+    long firstSeed, int seeds) {
   /** Tests run in the folder of their module. */
   static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
   static final String FOLDER = "simulation/scenarios/src/test/resources/mutants";
@@ -35,22 +36,22 @@ record Mutant(String name, String pitfall, String source, String find, String pu
   private static final String FIND = "---- find\n";
   private static final String PUT = "---- put\n";
 
-  /** Reads all mutants, sorted by name. */
+  /** Reads all mutants, sorted by area and name. */
   static List<Mutant> all() throws IOException {
     List<Mutant> mutants = new ArrayList<>();
-    try (var files = Files.list(REPOSITORY.resolve(FOLDER))) {
-      for (Path file : files.sorted().toList()) {
-        mutants.add(read(file.getFileName().toString().replace(ENDING, "")));
+    try (var files = Files.walk(REPOSITORY.resolve(FOLDER))) {
+      for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+        mutants.add(read(file));
       }
     }
     return mutants;
   }
 
-  static Mutant read(String name) throws IOException {
-    return parse(name, Files.readString(REPOSITORY.resolve(FOLDER).resolve(name + ENDING)));
+  static Mutant read(Path file) throws IOException {
+    return parse(file.getParent().getFileName().toString(), file.getFileName().toString().replace(ENDING, ""), Files.readString(file));
   }
 
-  private static Mutant parse(String name, String text) {
+  private static Mutant parse(String area, String name, String text) {
     int find = text.indexOf(FIND);
     int put = text.indexOf(PUT);
     Map<String, String> header = new HashMap<>();
@@ -58,14 +59,14 @@ record Mutant(String name, String pitfall, String source, String find, String pu
       int colon = line.indexOf(':');
       header.put(line.substring(0, colon), line.substring(colon + 1).strip());
     });
-    return new Mutant(name, header.get("pitfall"), header.get("source"), text.substring(find + FIND.length(), put).stripTrailing(),
+    return new Mutant(area, name, header.get("pitfall"), header.get("source"), text.substring(find + FIND.length(), put).stripTrailing(),
         text.substring(put + PUT.length()).stripTrailing(), header.get("hunt"), Set.of(header.get("laws").split(", ")),
         Long.parseLong(header.getOrDefault("first-seed", "1")), Integer.parseInt(header.get("seeds")));
   }
 
   /** The path of the mutant's own file, relative to the root of the repository. */
   String file() {
-    return FOLDER + "/" + name + ENDING;
+    return FOLDER + "/" + area + "/" + name + ENDING;
   }
 
   Scenario scenario() {

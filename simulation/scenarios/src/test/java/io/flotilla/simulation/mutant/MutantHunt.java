@@ -13,7 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 
 /**
- * Reads names of mutants from standard input, plays the scenario of each until a law is broken, and prints the {@link Finding}.
+ * Reads the files of mutants from standard input, plays the scenario of each until a law is broken, and prints the {@link Finding}.
  * This is a separate program, because mutants replace classes of its JVM.
  */
 public final class MutantHunt {
@@ -32,10 +32,10 @@ public final class MutantHunt {
     Runtime.getRuntime().halt(0);
   }
 
-  private static void huntAll(BufferedReader names) throws IOException, ClassNotFoundException, UnmodifiableClassException {
+  private static void huntAll(BufferedReader files) throws IOException, ClassNotFoundException, UnmodifiableClassException {
     Implant implant = new Implant();
-    for (String name = names.readLine(); name != null; name = names.readLine()) {
-      System.out.println(implantAndHunt(implant, Mutant.read(name)).line());
+    for (String file = files.readLine(); file != null; file = files.readLine()) {
+      System.out.println(implantAndHunt(implant, Mutant.read(Mutant.REPOSITORY.resolve(file))).line());
       System.out.flush();
     }
   }

@@ -30,7 +30,7 @@ final class Selection {
 
   private static Mutant named(String name, List<Mutant> all) {
     return all.stream().filter(mutant -> mutant.name().equals(name)).findFirst().orElseThrow(
-        () -> new IllegalArgumentException("-Dmutants: \"%s\" must be the name of a file in %s, without \"%s\""
+        () -> new IllegalArgumentException("-Dmutants: \"%s\" must be the name of a file below %s, without \"%s\""
             .formatted(name, Mutant.FOLDER, Mutant.ENDING)));
   }
 
@@ -42,7 +42,7 @@ final class Selection {
       return files;
     } catch (IOException e) {
       throw new IllegalArgumentException(("-Dmutants=changed needs git and a commit to compare %s with (%s). "
-          + "Name the mutants instead (-Dmutants=a,b), or play all with mvn verify").formatted(repository, e.getMessage()), e);
+          + "Name the mutants instead (-Dmutants=a,b), or play all with mvn verify -Pfull").formatted(repository, e.getMessage()), e);
     }
   }
 

@@ -69,12 +69,12 @@ class SelectionTest {
     git.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
     try {
       assertThat(git.start().waitFor()).as("%s", command).isZero();
-    } catch (IOException e) {
-      abort("git is not installed: " + e.getMessage());
+    } catch (IOException _) {
+      abort("needs git");
     }
   }
 
   private static Mutant mutant(String name, String source) {
-    return new Mutant(name, "", source, "", "", "", Set.of(), 1, 1);
+    return new Mutant("store", name, "", source, "", "", "", Set.of(), 1, 1);
   }
 }

@@ -8,11 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
+@Tag("tools")
 class RecordingTest {
   private static final Pattern JAVA_OR_HEX = Pattern.compile("\\w\\[|\\w=|[a-z][A-Z]|[0-9a-f]{12}");
 

@@ -11,9 +11,12 @@ import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.scenario.ScenarioRun;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The product's own limits, which are too large for a scenario that is played with many seeds. */
+@Tag("slow")
+@Tag("consensus")
 class ManyRegistersTest {
   private static final List<String> NAMES = IntStream.range(0, 1024).mapToObj(number -> "r" + number).sorted().toList();
 

@@ -1,0 +1,11 @@
+package io.flotilla.scenarios.build;
+
+import java.util.List;
+
+/** The tags that divide the slow tests. CONTRIBUTING.md describes them. */
+final class Areas {
+  static final List<String> ALL =
+      List.of("consensus", "store", "cluster", "files", "zookeeper", "jobs", "clients", "tools", "release");
+
+  private Areas() {}
+}
