@@ -82,7 +82,7 @@ fetch_libraries() { # folder in benchmarks with a pom.xml, file for the class pa
 start_for_programs() { # further options of "up"
   fetch_libraries store-peers "$WORK/classpath"
   flotilla up --detach --nodes 3 --data "$DATA" --http-port "$FLOTILLA_PORT" "$@" > /dev/null
-  JAVA=("$(readlink "/proc/$(node_field "$DATA" n1 pid)/exe")" -Dflotilla.log.level=ERROR -cp "$ROOT/cli/target/lib/*:$(cat "$WORK/classpath")")
+  JAVA=("$(readlink "/proc/$(node_field "$DATA" n1 pid)/exe")" -Dflotilla.log.level=ERROR -cp "$ROOT/cli/target/launcher/lib/*:$(cat "$WORK/classpath")")
   CONTACT=$(ask "$DATA" /v1/cluster | json_field address)
   describe_machine
   printf '\n| figure, median of %s | measured | beside | ratio |\n| --- | ---: | ---: | ---: |\n' "$NUMBER"

@@ -23,7 +23,7 @@ is_available() { # form
   fi
   case $1 in
     # As in the launcher, the jars of Flotilla come first, because their settings override those of the libraries.
-    java | thin | http | etcd-http) echo "$(printf %s: "$ROOT"/cli/target/lib/flotilla-*.jar)$ROOT/cli/target/lib/*" > "$WORK/$1.classpath" ;;
+    java | thin | http | etcd-http) echo "$(printf %s: "$ROOT"/cli/target/launcher/lib/flotilla-*.jar)$ROOT/cli/target/launcher/lib/*" > "$WORK/$1.classpath" ;;
     *) fetch_libraries stores "$WORK/$1.classpath" "-P$1" || { say "skipping $1: Maven could not fetch its libraries"; return 1; } ;;
   esac
 }

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the installed archive. These are the tests that run the whole launcher. */
-@Tag("slow")
 class ArchiveTest {
   private static final String WITH_CACHE = "export XDG_CACHE_HOME=\"$PWD/my cache\"\n";
   private static final String HOME_OF_EXTENSION = "flotilla-junit.home";
@@ -55,6 +54,7 @@ class ArchiveTest {
   }
 
   @Test
+  @Tag("verify")
   void theArchiveHasLessThan100MegabytesAndRocksDbForTheSupportedPlatforms() throws IOException {
     assertThat(Files.size(Installation.ARCHIVE)).isLessThan(100_000_000);
     String name = jarsIn("lib").filter(jar -> jar.startsWith("rocksdbjni-")).findFirst().orElseThrow();
@@ -67,12 +67,14 @@ class ArchiveTest {
   }
 
   @Test
+  @Tag("verify")
   void bothProgramsHaveTheJarsOfTheCheckoutAndEachJarIsThereOnce() {
     assertThat(jarsIn("lib")).containsExactlyInAnyOrderElementsOf(namesOf(Program.NODE.jars()));
     assertThat(jarsIn("lib", "lib/cli")).containsExactlyInAnyOrderElementsOf(namesOf(Program.COMMAND.jars()));
   }
 
   @Test
+  @Tag("verify")
   void theListOfLicencesNamesEachLibrary() throws IOException {
     String list = Files.readString(installation.home().resolve("licenses/README.md"));
     String names = Pattern.compile("`([\\w-]+)`[, ]").matcher(list).results().map(name -> name.group(1))
@@ -82,6 +84,8 @@ class ArchiveTest {
   }
 
   @Test
+  @Tag("slow")
+  @Tag("tools")
   void anOrdinaryUserTakesTheTourOfTheReadme() throws Exception {
     int port = LocalCluster.freePorts(3);
     try {
@@ -106,10 +110,11 @@ class ArchiveTest {
   }
 
   @Test
+  @Tag("verify")
   void commandsThatStartTogetherCreateOneCacheAndLeaveTheirInputAlone() throws Exception {
     String out = succeed(WITH_CACHE + """
-        echo first | { ./flotilla --version > /dev/null && cat; } &
-        echo second | { ./flotilla --version > /dev/null && cat; }
+        echo first | { ./flotilla completion > /dev/null && cat; } &
+        echo second | { ./flotilla completion > /dev/null && cat; }
         wait $!
         """);
     assertThat(out.lines()).containsExactlyInAnyOrder("first", "second");
@@ -117,10 +122,11 @@ class ArchiveTest {
   }
 
   @Test
+  @Tag("verify")
   void ctrlCDuringATrialRunEndsTheCommandAndLeavesNothing() throws Exception {
     String out = succeed(WITH_CACHE + """
         set -m # The command gets a process group, as in a terminal.
-        env --default-signal=INT ./flotilla --version & # A build in the background ignores that signal.
+        env --default-signal=INT ./flotilla completion & # A build in the background ignores that signal.
         until compgen -G "$XDG_CACHE_HOME/flotilla/trial.*/*" > /dev/null; do sleep 0.05; done
         kill -INT -- -$!
         wait $! || echo "status $?"
@@ -130,6 +136,14 @@ class ArchiveTest {
   }
 
   @Test
+  @Tag("verify")
+  void theHelpAndTheVersionMakeNoTrialRun() throws Exception {
+    assertThat(succeed(WITH_CACHE + "./flotilla --version; ./flotilla --help; ./flotilla up --help")).contains("Flotilla 1.", "--detach");
+    assertThat(cachesOf(work)).isEmpty();
+  }
+
+  @Test
+  @Tag("verify")
   void aNodeMakesNoTrialRun() throws Exception {
     assertThat(succeed(WITH_CACHE + "./flotilla node --help")).contains("--config");
     assertThat(cachesOf(work)).isEmpty();
@@ -137,6 +151,7 @@ class ArchiveTest {
 
   @Test
   @FlotillaTest(processes = true)
+  @Tag("verify")
   void theExtensionForJUnitRunsANodeAsAProcess(TestCluster cluster) {
     cluster.client().put("greeting", "hello");
     cluster.crash("n1");
@@ -147,6 +162,7 @@ class ArchiveTest {
 
   /** It also shows that commands need no folder for caches. */
   @Test
+  @Tag("verify")
   void bashCompletesCommandsAndOptions() throws Exception {
     String out = succeed("""
         ./flotilla completion > completion.bash

@@ -5,6 +5,8 @@ import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.LocalNode;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -71,8 +73,9 @@ final class Readiness {
 
   private boolean isReady(HttpClient client, LocalNode node, StringJoiner reasons) {
     try {
-      HttpResponse<byte[]> answer = client.send(HttpRequest.newBuilder(URI.create(node.entry().http() + "/readyz")).timeout(ANSWER)
-          .build(), BodyHandlers.ofByteArray());
+      URI url = URI.create(node.entry().http() + "/readyz");
+      requireOpenPort(url);
+      HttpResponse<byte[]> answer = client.send(HttpRequest.newBuilder(url).timeout(ANSWER).build(), BodyHandlers.ofByteArray());
       if (answer.statusCode() == OK) {
         return true;
       }
@@ -91,6 +94,13 @@ final class Readiness {
       Thread.currentThread().interrupt();
     }
     return false;
+  }
+
+  /** A request that the HTTP client cannot send costs far more processor time, which the starting nodes need. */
+  private static void requireOpenPort(URI url) throws IOException {
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(url.getHost(), url.getPort()), (int) ANSWER.toMillis());
+    }
   }
 
   /** A node gives a reason for each of its groups, and it may have hundreds. This shows one of them, if possible one that needs the operator. */
