@@ -44,6 +44,12 @@
       <id>s3a</id>
       <dependencies>
         <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-aws</artifactId><version>${hadoop.version}</version></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- What the sources in s3a need: Hadoop's tests of a file system. -->
+      <id>contracts</id>
+      <dependencies>
         <dependency>
           <groupId>org.apache.hadoop</groupId><artifactId>hadoop-common</artifactId><version>${hadoop.version}</version><type>test-jar</type>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
