@@ -49,7 +49,7 @@ class ArchiveTest {
   }
 
   @BeforeEach
-  void createWorkingFolder() throws IOException {
+  void createWorkingFolder() throws IOException, InterruptedException {
     work = installation.newWorkingFolder();
   }
 

@@ -22,6 +22,8 @@ import org.openqa.selenium.logging.LogEntry;
 /** A headless Chromium, used by keyboard. Without Chromium the tests are skipped, unless {@code FLOTILLA_REQUIRE_BROWSER} is set. */
 final class Browser implements AutoCloseable {
   /** Without these paths, Selenium would download a browser. */
+  static final String MISSING = "needs chromium and chromedriver";
+
   private static final File CHROMIUM = new File(System.getProperty("browser", "/usr/bin/chromium"));
   private static final File DRIVER = new File(System.getProperty("browser.driver", "/usr/bin/chromedriver"));
   private static final int DESKTOP_WIDTH = 1200;
@@ -47,8 +49,13 @@ final class Browser implements AutoCloseable {
 
   final ChromeDriver driver;
 
+  /** Whether the tests in a browser run. If they are required, they fail without one. */
+  static boolean isWanted() {
+    return (CHROMIUM.canExecute() && DRIVER.canExecute()) || System.getenv("FLOTILLA_REQUIRE_BROWSER") != null;
+  }
+
   Browser() {
-    assumeTrue((CHROMIUM.canExecute() && DRIVER.canExecute()) || System.getenv("FLOTILLA_REQUIRE_BROWSER") != null, "needs chromium and chromedriver");
+    assumeTrue(isWanted(), MISSING);
     ChromeOptions options = new ChromeOptions().setBinary(CHROMIUM).addArguments("--headless", "--hide-scrollbars", "--disable-gpu", "--disable-dev-shm-usage");
     if (System.getProperty("user.name").equals("root")) {
       options.addArguments("--no-sandbox"); // Chromium's sandbox does not start as root.

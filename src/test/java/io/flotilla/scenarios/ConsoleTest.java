@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,8 @@ import org.openqa.selenium.Keys;
 @Timeout(600)
 @Tag("slow")
 @Tag("tools")
+// Surefire would not report the tests as skipped if an assumption failed before all of them.
+@EnabledIf(value = "io.flotilla.scenarios.Browser#isWanted", disabledReason = Browser.MISSING)
 class ConsoleTest {
   @AutoClose
   private Browser browser;

@@ -36,9 +36,6 @@ public final class Installation {
     assertThat(unpacked.status()).as(unpacked.err()).isZero();
     Installation installation = new Installation(folder);
     installation.linkProgramsExceptMaven();
-    boolean canRunJava = installation.run(installation.newWorkingFolder(), "test -x \"$JAVA_HOME/bin/java\"").status() == 0;
-    assumeTrue(canRunJava || System.getenv("FLOTILLA_REQUIRE_LINTERS") != null, "needs a JDK that an ordinary user can run");
-    assertThat(canRunJava).as("an ordinary user can run the JDK").isTrue();
     return installation;
   }
 
@@ -46,12 +43,21 @@ public final class Installation {
     return folder.resolve("my programs").resolve(NAME);
   }
 
-  /** A folder of the user. It has links to the launcher and to the manual, so commands are spelled as in a checkout. */
-  public Path newWorkingFolder() throws IOException {
+  /**
+   * A folder of the user. It has links to the launcher and to the manual, so commands are spelled as in a checkout.
+   * Skips the calling test if that user cannot run the JDK.
+   */
+  public Path newWorkingFolder() throws IOException, InterruptedException {
     Path work = Files.createTempDirectory(folder, "work ");
     Files.createSymbolicLink(work.resolve("flotilla"), work.relativize(home().resolve("bin/flotilla")));
     Files.createSymbolicLink(work.resolve("docs"), home().resolve("docs"));
-    return IS_ROOT ? Files.setAttribute(work, "unix:uid", USER) : work;
+    if (IS_ROOT) {
+      Files.setAttribute(work, "unix:uid", USER);
+    }
+    boolean canRunJava = run(work, "test -x \"$JAVA_HOME/bin/java\"").status() == 0;
+    assumeTrue(canRunJava || System.getenv("FLOTILLA_REQUIRE_LINTERS") != null, "needs a JDK that an ordinary user can run");
+    assertThat(canRunJava).as("an ordinary user can run the JDK").isTrue();
+    return work;
   }
 
   /** Runs a script of bash, which ends at the first command that fails. */

@@ -103,7 +103,7 @@ class DeploymentTest {
   }
 
   /** Each node has one slot, so the reduce tasks fetch map output by the advertised names. */
-  private static List<String> countWords(Pods pods, Container pod) throws IOException {
+  private static List<String> countWords(Pods pods, Container pod) throws IOException, InterruptedException {
     Path work = installation.newWorkingFolder();
     for (int number = 0; number < 6; number++) {
       Files.writeString(work.resolve(number + ".txt"), "one two two\n");
