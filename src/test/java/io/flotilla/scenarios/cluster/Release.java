@@ -101,7 +101,10 @@ public final class Release {
     Maven.run(new ProcessBuilder("git", "archive", "--output", home.resolve("source.tar").toString(), commit)
         .directory(Program.HOME.toFile()), log);
     Maven.run(new ProcessBuilder("tar", "xf", "source.tar").directory(home.toFile()), log);
+    // Without these elements, the compiler runs inside Maven and without Error Prone. That takes a quarter of the time.
+    Path parent = home.resolve("parent/pom.xml");
+    Files.writeString(parent, Files.readString(parent).replaceAll("(?s)<(fork|compilerArgs|annotationProcessorPaths)>.*?</\\1>", ""));
     Maven.run(home, Maven.localRepository(), log, "package", "-pl", "cli,examples", "-am", "-Dmaven.test.skip=true",
-        "-Dspotless.check.skip=true", "-Derrorprone.options=-XepDisableAllChecks");
+        "-Dspotless.check.skip=true");
   }
 }
