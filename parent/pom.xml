@@ -17,6 +17,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <scala.binary>2.13</scala.binary>
+    <scala.version>2.13.18</scala.version>
     <pekko.version>1.7.0</pekko.version>
     <pekko-http.version>1.3.0</pekko-http.version>
     <kryo.version>5.6.2</kryo.version>
@@ -107,6 +108,8 @@
         <groupId>org.apache.pekko</groupId><artifactId>pekko-bom_${scala.binary}</artifactId>
         <version>${pekko.version}</version><type>pom</type><scope>import</scope>
       </dependency>
+      <!-- The version of Pekko. Pekko HTTP names an older one, and the two programs must not get different ones. -->
+      <dependency><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>${scala.version}</version></dependency>
       <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-http_${scala.binary}</artifactId><version>${pekko-http.version}</version></dependency>
       <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId><version>${kryo.version}</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
