@@ -19,32 +19,34 @@
     <scala.binary>2.13</scala.binary>
     <scala.version>2.13.18</scala.version>
     <pekko.version>1.7.0</pekko.version>
-    <pekko-http.version>1.3.0</pekko-http.version>
-    <kryo.version>5.6.2</kryo.version>
+    <pekko-http.version>1.4.2</pekko-http.version>
+    <kryo.version>5.7.1</kryo.version>
+    <!-- Released versions must still read the files that this one writes before an upgrade is finished. So it is their version. -->
     <rocksdb.version>10.10.1.1</rocksdb.version>
-    <jackson.version>2.22.4</jackson.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <jackson.version>2.23.1</jackson.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <selenium.version>4.53.0</selenium.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <picocli.version>4.7.7</picocli.version>
     <progressbar.version>0.10.2</progressbar.version>
     <uplot.version>1.6.30</uplot.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <xz.version>1.12</xz.version>
-    <zstd.version>1.5.7-28</zstd.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <xz.version>1.13</xz.version>
+    <zstd.version>1.6.0-2</zstd.version>
+    <netty.version>4.2.22.Final</netty.version>
     <!-- The version that Micrometer uses. -->
     <prometheus.version>1.10.0</prometheus.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
-    <zookeeper.version>3.9.5</zookeeper.version>
-    <dropwizard-metrics.version>4.2.30</dropwizard-metrics.version>
-    <snappy.version>1.1.10.7</snappy.version>
+    <!-- The port has the protocol of 3.9, and the tests compare it with this server. -->
+    <zookeeper.version>3.9.7</zookeeper.version>
+    <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
+    <snappy.version>1.1.10.12</snappy.version>
     <curator.version>5.9.0</curator.version>
-    <commons-cli.version>1.10.0</commons-cli.version>
-    <logback.version>1.5.18</logback.version>
-    <junit.version>5.14.1</junit.version>
+    <commons-cli.version>1.11.0</commons-cli.version>
+    <logback.version>1.6.10</logback.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <openapi-generator.version>7.27.0</openapi-generator.version>
@@ -52,7 +54,7 @@
     <jakarta-annotation.version>2.1.1</jakarta-annotation.version>
     <fabric8.version>8.0.0</fabric8.version>
     <snakeyaml.version>3.0.1</snakeyaml.version>
-    <spring-integration.version>7.2.0</spring-integration.version>
+    <spring-integration.version>7.2.1</spring-integration.version>
     <!-- The compiler does not start unless this folder exists. -->
     <javac.archive.directory>${maven.multiModuleProjectDirectory}/persistence/target</javac.archive.directory>
     <client.shade.phase>package</client.shade.phase>
