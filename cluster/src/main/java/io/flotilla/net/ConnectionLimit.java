@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -99,6 +100,11 @@ public final class ConnectionLimit {
       place.isInUse = true;
       place.isHandedOver = true;
     }
+  }
+
+  /** Closes the connection from this peer, if it is still open. */
+  public synchronized void close(InetSocketAddress peer) {
+    Optional.ofNullable(byPeer.get(peer)).ifPresent(this::evict);
   }
 
   /** Closes the connections that were not heard for this long. */

@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -13,12 +14,16 @@ import org.apache.pekko.stream.Materializer;
 
 /** Reads request bodies, with limits on their size, their total memory and the time. */
 public final class Bodies {
+  /** Closes the connection of a request whose body is streamed, without reading any more. */
+  public static final AttributeKey<Runnable> CUT = AttributeKey.create("cut", Runnable.class);
+
   /** The largest bodies of operators are lists of nodes. */
   private static final long MAX_ADMIN_BYTES = 64 * 1024;
 
   private final HttpSettings settings;
   private final ByteBudget budget;
   private final Materializer materializer;
+  private final DiscardPace pace = new DiscardPace();
 
   public Bodies(HttpSettings settings, ByteBudget budget, Materializer materializer) {
     this.settings = settings;
@@ -40,7 +45,8 @@ public final class Bodies {
       CompletionStage<T> answer = entity instanceof HttpEntity.Strict strict
           // Copied, because the library's bytes are a slice of the socket's read buffer and would keep the whole buffer in memory.
           ? use.apply(strict.getData().toArray())
-          : new BodyCollector(what, declaredBytes, maxBytes, share, settings).collect(entity, materializer).thenCompose(use);
+          : new BodyCollector(what, declaredBytes, maxBytes, share, settings)
+              .collect(entity, materializer, () -> awaitTurnOrCut(request)).thenCompose(use);
       return answer.whenComplete((_, _) -> share.giveBack());
     } catch (RuntimeException e) {
       share.giveBack();
@@ -83,8 +89,22 @@ public final class Bodies {
     if (entity.isStrict() || tooMuch || request.getHeader("Expect").isPresent()) {
       return CompletableFuture.completedFuture(null);
     }
+    return awaitTurnOrCut(request).thenCompose(hasTurn -> hasTurn ? drop(entity) : CompletableFuture.completedFuture(null));
+  }
+
+  private CompletionStage<Void> drop(HttpEntity entity) {
     // A body of any size exceeds this limit. So the collector drops it as it drops the rest of a body that is too large.
-    return new BodyCollector("body", OptionalLong.empty(), -1, budget.take(0), settings).collect(entity, materializer).handle((_, _) -> null);
+    return new BodyCollector("body", OptionalLong.empty(), -1, budget.take(0), settings)
+        .collect(entity, materializer, () -> CompletableFuture.completedFuture(true)).handle((_, _) -> null);
+  }
+
+  private CompletionStage<Boolean> awaitTurnOrCut(HttpRequest request) {
+    return pace.awaitTurn(request.entity().getContentLengthOption().orElse(settings.maxValueBytes())).thenApply(hasTurn -> {
+      if (!hasTurn) {
+        request.getAttribute(CUT).ifPresent(Runnable::run);
+      }
+      return hasTurn;
+    });
   }
 
   private static void checkSize(String what, long bytes, long maxBytes) {

@@ -8,13 +8,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.util.ByteString;
 
 /**
- * Collects one streamed body. If the body is too large, or the memory budget is exhausted, it drops the rest as it arrives. It does not cancel
- * the stream, because the library would then cut the connection without a response. Only the stream's thread accesses the fields.
+ * Collects one streamed body. If the body is too large, or the memory budget is exhausted, it waits for a turn and drops the rest. It does not
+ * cancel the stream, because the library would then cut the connection without a response. Only the stream's thread accesses the fields.
  */
 final class BodyCollector {
   /** Bytes of a refused request's body that are read before the response is sent. */
@@ -22,6 +23,7 @@ final class BodyCollector {
   /** If a refused request's body pauses this long, the response is sent. */
   private static final Duration DISCARD_PAUSE = Duration.ofSeconds(1);
   private static final int FIRST_CAPACITY_BYTES = 4096;
+  private static final CompletionStage<?> GO_ON = CompletableFuture.completedFuture(true);
 
   private final String what;
   private final long maxBytes;
@@ -30,6 +32,7 @@ final class BodyCollector {
   private final CompletableFuture<byte[]> body = new CompletableFuture<>();
   private ByteBuffer collected;
   private long receivedBytes;
+  private boolean hasWaited;
   /** The reason why the rest is dropped; {@code null} while collecting. */
   private RefusedException refusal;
 
@@ -47,24 +50,38 @@ final class BodyCollector {
     this.collected = ByteBuffer.allocate((int) declaredBytes.orElse(0));
   }
 
-  /** Completes with the whole body, or fails with a {@link RefusedException} if it is too large, too slow or incomplete. */
-  CompletionStage<byte[]> collect(HttpEntity entity, Materializer materializer) {
+  /**
+   * Completes with the whole body, or fails with a {@link RefusedException} if it is too large, too slow or incomplete.
+   *
+   * @param turnToDiscard completes when the rest of a refused body may be read
+   */
+  CompletionStage<byte[]> collect(HttpEntity entity, Materializer materializer, Supplier<CompletionStage<?>> turnToDiscard) {
     entity.getDataBytes()
         .keepAlive(DISCARD_PAUSE, ByteString::emptyByteString)
-        .runForeach(this::onBytes, materializer)
+        .runFoldAsync(true, (_, bytes) -> onBytes(bytes, turnToDiscard).thenApply(_ -> true), materializer)
         .whenComplete((_, failure) -> onEnd(failure));
     return body.orTimeout(settings.bodyTimeout().toMillis(), TimeUnit.MILLISECONDS).exceptionallyCompose(this::refused);
   }
 
-  private void onBytes(ByteString bytes) {
+  /** The next bytes are read once the result has completed. */
+  private CompletionStage<?> onBytes(ByteString bytes, Supplier<CompletionStage<?>> turnToDiscard) {
     receivedBytes += bytes.size();
-    if (refusal == null) {
+    boolean wasCollecting = refusal == null;
+    if (wasCollecting) {
       append(bytes);
     }
-    boolean pause = bytes.isEmpty();
+    // After a long wait for the turn, the stream reports a pause that the client has not made.
+    boolean pause = bytes.isEmpty() && !hasWaited;
+    hasWaited &= !bytes.isEmpty();
     if (refusal != null && (pause || receivedBytes > MAX_DISCARDED_BYTES)) {
       body.completeExceptionally(refusal);
     }
+    if (!wasCollecting || refusal == null || body.isDone()) {
+      return GO_ON;
+    }
+    CompletableFuture<?> turn = turnToDiscard.get().toCompletableFuture();
+    hasWaited = !turn.isDone();
+    return turn;
   }
 
   private void append(ByteString bytes) {

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
+import io.flotilla.net.TcpTap;
+import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The server respects its limits. Requests beyond a limit are refused and not applied. */
@@ -158,6 +161,28 @@ class OverloadTest {
       assertThat(connection.receive().status()).isEqualTo(200);
       stopped.join();
       assertThat(connection.isClosedByServer()).isTrue();
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("clients")
+  void refusedBodiesBeyondThePaceLoseTheirConnectionsAndAreNotRead() {
+    try (TestServer server = new TestServer(TcpTap.CONFIG.root().render())) {
+      List<RawConnection> flood = IntStream.range(0, 100).mapToObj(_ -> server.connect()).toList();
+      flood.forEach(connection -> connection.send(PUT + (8 << 20) + "\r\n\r\nx"));
+
+      assertThat(flood.stream().map(OverloadTest::outcomeOf)).containsOnly("413", "closed");
+      assertThat(server.send("PUT", "/v1/kv/a", "small").statusCode()).isEqualTo(200);
+      flood.forEach(RawConnection::close);
+    }
+  }
+
+  private static String outcomeOf(RawConnection connection) {
+    try {
+      return Integer.toString(connection.receive().status());
+    } catch (UncheckedIOException _) {
+      return "closed";
     }
   }
 

@@ -1,5 +1,6 @@
 package io.flotilla.http.server;
 
+import io.flotilla.http.Bodies;
 import io.flotilla.http.ResponseMarks;
 import io.flotilla.net.ConnectionLimit;
 import java.net.InetSocketAddress;
@@ -62,6 +63,7 @@ final class ConnectionStage extends GraphStage<FlowShape<HttpRequest, HttpRespon
 
   private final class Logic extends GraphStageLogic {
     private AsyncCallback<HttpResponse> answered;
+    private Optional<InetSocketAddress> peer = Optional.empty();
     private boolean hasRequest;
     private boolean withinLimit;
     private boolean answering;
@@ -117,13 +119,15 @@ final class ConnectionStage extends GraphStage<FlowShape<HttpRequest, HttpRespon
       if (!hasRequest) {
         hasRequest = true;
         withinLimit = connections.admit();
-        request.getAttribute(AttributeKeys.remoteAddress).flatMap(peer -> peer.getAddress().map(ip -> new InetSocketAddress(ip, peer.getPort())))
-            .ifPresent(limit::handOver);
+        peer = request.getAttribute(AttributeKeys.remoteAddress)
+            .flatMap(remote -> remote.getAddress().map(ip -> new InetSocketAddress(ip, remote.getPort())));
+        peer.ifPresent(limit::handOver);
       }
       answering = true;
       busy = true;
       connections.busy();
-      CompletableFuture<HttpResponse> answer = (withinLimit ? handler : refusal).apply(request).toCompletableFuture();
+      HttpRequest marked = request.entity().isStrict() ? request : request.addAttribute(Bodies.CUT, () -> peer.ifPresent(limit::close));
+      CompletableFuture<HttpResponse> answer = (withinLimit ? handler : refusal).apply(marked).toCompletableFuture();
       if (answer.isDone()) {
         onAnswer(answer.join());
       } else {
