@@ -322,7 +322,13 @@ public final class LeaderPitfallScenarios {
     candidate.disk().become(new DiskConditions(Delay.millis(180, 200), Delay.micros(20, 100), DiskConditions.Space.ENOUGH));
     simulation.world().network().setConditions(candidate, voter, SLOW_ANSWERS);
     simulation.disconnect(leader);
-    await(simulation, raft.after(leader, 1), "campaign", role -> role instanceof Role.Candidate);
+    simulation.runUntil(_ -> isCandidate(simulation, raft.after(leader, 1)) || simulation.watch().leads(raft.after(leader, 2)), LIMIT);
+    if (!isCandidate(simulation, raft.after(leader, 1))) {
+      // The voter has timed out first and won, so the story begins again.
+      simulation.heal();
+      promiseOutlivesTheTerm(simulation, raft);
+      return;
+    }
     boolean _ = simulation.until(() -> isCampaigning(simulation, raft.after(leader, 2)), ANSWER_ON_ITS_WAY);
     simulation.reconnect(leader);
     simulation.world().network().cut(simulation.node(leader), candidate);
@@ -448,6 +454,10 @@ public final class LeaderPitfallScenarios {
 
   private static boolean isCampaigning(Simulation simulation, PeerId peer) {
     return simulation.state(peer).map(RaftState::role).filter(Role.PreCandidate.class::isInstance).isPresent();
+  }
+
+  private static boolean isCandidate(Simulation simulation, PeerId peer) {
+    return simulation.state(peer).map(RaftState::role).filter(Role.Candidate.class::isInstance).isPresent();
   }
 
   private static void await(Simulation simulation, PeerId peer, String what, Predicate<Role> condition) {
