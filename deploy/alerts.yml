@@ -28,10 +28,10 @@ groups:
         labels: { severity: warning }
         annotations: { summary: "{{ $labels.node }} will have no room for more data within four hours. Check its disk, add a node, or delete keys." }
       - alert: FlotillaNodePauses
-        expr: max by (instance) (jvm_gc_pause_seconds_max and on (instance) flotilla_build_info) > 0.35
-        for: 10m
+        # The gauge shows a pause for only about two minutes, so "for" would miss pauses that are further apart.
+        expr: max by (instance) (max_over_time(jvm_gc_pause_seconds_max[1h]) and on (instance) flotilla_build_info) > 0.35
         labels: { severity: warning }
-        annotations: { summary: "Garbage collections stop {{ $labels.instance }} long enough to start elections. Give it more heap or processors." }
+        annotations: { summary: "Within the last hour, a garbage collection stopped {{ $labels.instance }} long enough to start an election. Give it more heap or processors." }
       - alert: FlotillaCertificateExpires
         expr: flotilla_tls_certificate_expiry_seconds - time() < 14 * 24 * 3600
         for: 1h

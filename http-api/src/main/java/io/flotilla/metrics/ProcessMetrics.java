@@ -26,6 +26,10 @@ public final class ProcessMetrics {
         .description("always 1; the tags contain the version of Flotilla and of Java")
         .tags("version", version, "java", Runtime.version().toString())
         .register(registry);
+    // The maxima of the pools do not add up to this. With ZGC, each of the two generations reports the whole heap.
+    Gauge.builder("flotilla.heap.max", Runtime.getRuntime()::maxMemory).baseUnit("bytes")
+        .description("the largest size of the heap")
+        .register(registry);
   }
 
   /**

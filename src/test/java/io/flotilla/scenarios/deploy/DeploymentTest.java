@@ -70,7 +70,7 @@ class DeploymentTest {
       Await.until("the health check of Compose passes", () -> node.exec(healthCheck).status() == 0);
 
       assertThat(node.exec(List.of(FLOTILLA, "kv", "put", "greeting", "hello")).status()).isZero();
-      assertThat(maxHeapOf(node) / MIB).isBetween(600.0, 700.0);
+      assertThat(maxHeapOf(node) / MIB).isBetween(600.0, 704.0);
       assertThat(node.stop()).isEqualTo(143);
       assertThat(node.exec(healthCheck).status()).isNotZero();
       assertThat(messagesOf(node)).anyMatch(text -> text.startsWith("The variable FLOTILLA_PASWORD has no effect"))
@@ -121,7 +121,7 @@ class DeploymentTest {
   private static double maxHeapOf(Container node) throws IOException {
     try (var metrics = URI.create(node.local("http://0.0.0.0:8080/metrics")).toURL().openStream()) {
       return new String(metrics.readAllBytes(), StandardCharsets.UTF_8).lines()
-          .filter(line -> line.startsWith("jvm_memory_max_bytes{area=\"heap\""))
+          .filter(line -> line.startsWith("flotilla_heap_max_bytes "))
           .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ')))).sum();
     }
   }
