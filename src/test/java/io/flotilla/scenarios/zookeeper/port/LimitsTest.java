@@ -21,6 +21,7 @@ import org.apache.zookeeper.proto.AddWatchRequest;
 import org.apache.zookeeper.proto.AuthPacket;
 import org.apache.zookeeper.proto.CheckVersionRequest;
 import org.apache.zookeeper.proto.CreateRequest;
+import org.apache.zookeeper.proto.DeleteRequest;
 import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.MultiHeader;
 import org.apache.zookeeper.proto.SetDataRequest;
@@ -110,6 +111,30 @@ class LimitsTest {
     assertThat(client.next()).contains(new RawClient.Answer(3, created.zxid(), 0, 68));
     assertThat(client.next()).contains(new RawClient.Answer(4, created.zxid(), -6, 0));
     assertThat(client.next()).isEmpty();
+  }
+
+  /** The longer pipeline pauses the reads, so the node's answers meet a closed socket before it has read all requests. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 1_500})
+  void theRequestsOfAClosedSocketAreAppliedAndEndItsSession(int writes) throws Exception {
+    String path = "/closing" + writes;
+    RawClient other = node.session();
+    RawClient client = node.session();
+    assertThat(other.create(path, 0)).isZero();
+    assertThat(client.call(OpCode.create, new CreateRequest(path + "/lock", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, 1))).isZero();
+    ByteArrayOutputStream requests = new ByteArrayOutputStream();
+    for (int version = 0; version < writes; version++) {
+      requests.writeBytes(client.request(OpCode.setData, RawClient.bytesOf(new SetDataRequest(path, null, version))));
+    }
+    requests.writeBytes(client.request(OpCode.closeSession, new byte[0]));
+
+    node.expectClose("session_closed", () -> {
+      client.write(requests.toByteArray());
+      client.close();
+    });
+
+    assertThat(other.exists(path + "/lock")).isEqualTo(-101);
+    assertThat(other.call(OpCode.delete, new DeleteRequest(path, writes))).isZero();
   }
 
   @Test

@@ -21,7 +21,7 @@ final class Connection {
   private record AwaitingHandshake() implements Phase {}
 
   /** Clients send their first requests without waiting for the answer to the handshake. */
-  private record Attaching(List<byte[]> earlyFrames) implements Phase {}
+  private record Attaching(List<byte[]> earlyFrames, boolean isNewSession) implements Phase {}
 
   private record Serving(RequestBatches batches, Outbox outbox, long attachedNanos) implements Phase {}
 
@@ -34,6 +34,7 @@ final class Connection {
   private Attachment attachment = new Attachment(0, 0);
   private Duration timeout = Duration.ZERO;
   private long heardNanos;
+  private boolean isClientGone;
   /** Since when a frame of the client waits for a confirmed renewal. */
   private OptionalLong unconfirmedSinceNanos = OptionalLong.empty();
 
@@ -48,7 +49,7 @@ final class Connection {
       switch (phase) {
         case AwaitingHandshake _ -> Handshake.parse(frame)
             .ifPresentOrElse(handshake -> onHandshake(handshake, frame.length), () -> close(CloseReason.BAD_FRAME));
-        case Attaching(var earlyFrames) -> earlyFrames.add(frame);
+        case Attaching(var earlyFrames, _) -> earlyFrames.add(frame);
         case Serving serving -> onRequest(serving.batches(), frame);
         case Closed _ -> {}
       }
@@ -69,7 +70,7 @@ final class Connection {
     var login = new TreeCommand.Login(Credentials.hash("SHA-256", password), timeoutMillis, gateway.random.nextLong(), handshake.lastZxidSeen());
     TreeCommand command =
         isNew ? new TreeCommand.Open(login, gateway.settings.maxSessions()) : new TreeCommand.Attach(handshake.sessionId(), login);
-    phase = new Attaching(new ArrayList<>());
+    phase = new Attaching(new ArrayList<>(), isNew);
     Attempt attempt = new Attempt(handshake, frameBytes, password, gateway.nanos());
     gateway.tree.send(command, true, patience(), outcome -> onAttachOutcome(attempt, outcome));
   }
@@ -84,7 +85,7 @@ final class Connection {
 
   /** Only the tree can say "expired". On a guess, a client would give up a session that is alive. */
   private void onAttachOutcome(Attempt attempt, TreeOutcome outcome) {
-    if (!(phase instanceof Attaching(var earlyFrames))) {
+    if (!(phase instanceof Attaching(var earlyFrames, _))) {
       return;
     }
     if (outcome instanceof TreeOutcome.Replied(TreeReply.Attached attached)) {
@@ -142,6 +143,23 @@ final class Connection {
   /** If the client is closing its session, the answer to that follows. */
   void onSessionLost() {
     serving().filter(serving -> !serving.batches().isClosingSession()).ifPresent(_ -> close(CloseReason.SESSION_LOST));
+  }
+
+  /**
+   * A client need not wait for its answers, so its requests go on. Those behind the handshake of an existing session are dropped.
+   * Otherwise they could follow the writes of the client's next connection.
+   */
+  void onDisconnected() {
+    isClientGone = true;
+    if (phase instanceof Serving serving) {
+      serving.batches().onDisconnected();
+    } else if (!(phase instanceof Attaching attaching && attaching.isNewSession())) {
+      close(CloseReason.DISCONNECTED);
+    }
+  }
+
+  boolean isClientGone() {
+    return isClientGone;
   }
 
   void onDrained() {

@@ -43,7 +43,15 @@ public final class Gateway {
     actor.tell(new GatewayActor.Drained(socket));
   }
 
-  /** Reports that the socket is closed, by either side. */
+  /**
+   * Reports that the client or the network has closed the socket. The gateway applies the writes that have arrived, and then calls
+   * {@link ClientSocket#close}. Until then, the socket must count their memory.
+   */
+  public void disconnected(ClientSocket socket) {
+    actor.tell(new GatewayActor.Disconnected(socket));
+  }
+
+  /** Reports that the node has closed the socket. Its waiting requests are dropped. */
   public void closed(ClientSocket socket) {
     actor.tell(new GatewayActor.Closed(socket));
   }

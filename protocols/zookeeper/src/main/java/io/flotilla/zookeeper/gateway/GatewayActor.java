@@ -27,6 +27,8 @@ final class GatewayActor implements TreeCalls {
 
   record Drained(ClientSocket socket) implements Command {}
 
+  record Disconnected(ClientSocket socket) implements Command {}
+
   record Closed(ClientSocket socket) implements Command {}
 
   private record TreeAnswered(TreeOutcome outcome, Consumer<TreeOutcome> handler) implements Command {}
@@ -79,6 +81,7 @@ final class GatewayActor implements TreeCalls {
       case Accepted(var socket)                   -> onAccepted(socket);
       case Received(var socket, var frames)       -> find(socket).ifPresent(connection -> connection.onFrames(frames));
       case Drained(var socket)                    -> find(socket).ifPresent(Connection::onDrained);
+      case Disconnected(var socket)               -> find(socket).ifPresent(Connection::onDisconnected);
       case Closed(var socket)                     -> Optional.ofNullable(connections.remove(socket)).ifPresent(Connection::onClosed);
       case TreeAnswered(var outcome, var handler) -> handler.accept(outcome);
       case Deferred(var task)                     -> task.run();

@@ -83,18 +83,29 @@ final class RequestBatches {
       startNext();
       outbox.maybeFlush();
     }
+    if (connection.isClientGone() && requests.isEmpty()) {
+      close(CloseReason.DISCONNECTED);
+    }
   }
 
-  /** The end of a session waits for no wave, because some clients close their socket right after it. */
+  void onDisconnected() {
+    watches.clear();
+    proceed();
+  }
+
+  /** The end of a session waits for no wave, because other clients may wait for its locks. */
   private boolean mayStart(Waiting.Kind kind) {
     boolean isWrite = kind == Waiting.Kind.WRITE || kind == Waiting.Kind.DELETE;
-    return outbox.unsentBytes() <= ClientSocket.BUSY_BYTES && (!isWrite || gateway.writeBatcher.admits(this));
+    boolean isClientBehind = !connection.isClientGone() && outbox.unsentBytes() > ClientSocket.BUSY_BYTES;
+    return !isClientBehind && (!isWrite || gateway.writeBatcher.admits(this));
   }
 
   private void startNext() {
     Waiting first = requests.first();
     if (!credentials.isAdmitted() && !authenticates(first.decode())) {
       answerAndClose(requests.removeFirst(), ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH, NO_BODY, CloseReason.NOT_AUTHENTICATED);
+    } else if (first.kind() == Waiting.Kind.READ && connection.isClientGone()) {
+      requests.removeFirst();
     } else if (first.kind() == Waiting.Kind.LOCAL) {
       serveLocally(requests.removeFirst(), (Request.Local) first.decode());
     } else {

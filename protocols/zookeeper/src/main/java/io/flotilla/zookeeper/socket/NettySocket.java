@@ -45,6 +45,8 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   private volatile List<Identity> identities = List.of();
   private Optional<Future<?>> deadline = Optional.empty();
   private Optional<CloseReason> closeReason = Optional.empty();
+  /** The channel is closed, but the gateway still applies its requests. So the connection keeps its place and its room. */
+  private boolean isFinishing;
   /** Both since the last {@link #closeIfStalled}. */
   private long movedBytes;
   private boolean hasWaitedForClient;
@@ -135,7 +137,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     int bytes = sizeOf(frames);
     unsentBytes.addAndGet(bytes);
     onPortThread(() -> {
-      if (closeReason.isEmpty()) {
+      if (closeReason.isEmpty() && !isFinishing) {
         write(frames, bytes);
         inbox.onAnswered(answeredFrames, answeredBytes);
         resume();
@@ -161,7 +163,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     }
   }
 
-  /** Also after a write that has failed. Netty then closes the channel. */
+  /** Also after a write that has failed. The channel then closes when it has read the rest of its input. */
   private void onWritten(int bytes) {
     movedBytes += bytes;
     long left = unsentBytes.addAndGet(-bytes);
@@ -189,7 +191,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   void closeIfStalled() {
     boolean isNotRead = inbox.holdsRoom() && unsentBytes.get() > BUSY_BYTES;
     boolean waitsForClient = isNotRead || inbox.isInsideLargeFrame();
-    if (hasWaitedForClient && waitsForClient && movedBytes < MIN_BYTES_PER_SECOND) {
+    if (!isFinishing && hasWaitedForClient && waitsForClient && movedBytes < MIN_BYTES_PER_SECOND) {
       abort(isNotRead ? CloseReason.SLOW_READER : CloseReason.SLOW_WRITER);
     }
     hasWaitedForClient = waitsForClient;
@@ -202,7 +204,9 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   }
 
   private void closeAfterWrites(CloseReason reason) {
-    if (closeReason.isEmpty()) {
+    if (isFinishing) {
+      end(reason);
+    } else if (closeReason.isEmpty()) {
       end(reason);
       sendLast(Unpooled.EMPTY_BUFFER);
     }
@@ -230,13 +234,25 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
       if (!identities.isEmpty()) {
         gateway.closed(this);
       }
+      if (isFinishing) {
+        leavePort();
+      }
     }
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    end(CloseReason.DISCONNECTED);
     cancelDeadline();
+    if (closeReason.isEmpty() && !identities.isEmpty()) {
+      isFinishing = true;
+      gateway.disconnected(this);
+    } else {
+      end(CloseReason.DISCONNECTED);
+      leavePort();
+    }
+  }
+
+  private void leavePort() {
     sockets.onClosed(this, closeReason.orElseThrow());
     LOG.debug("The connection from {} is closed: {}", channel.remoteAddress(), closeReason.orElseThrow());
   }
@@ -249,7 +265,10 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     } else {
       LOG.error("The connection from {} has failed", channel.remoteAddress(), failure);
     }
-    abort(failure instanceof DecoderException ? CloseReason.NOT_AUTHENTICATED : CloseReason.DISCONNECTED);
+    if (failure instanceof DecoderException) {
+      end(CloseReason.NOT_AUTHENTICATED);
+    }
+    Peers.closeNow(channel);
   }
 
   private void abortAfter(Duration limit) {

@@ -58,6 +58,7 @@ public final class ZooKeeperPort implements Service {
         .option(ChannelOption.SO_BACKLOG, BACKLOG)
         .option(ChannelOption.SO_REUSEADDR, true)
         .childOption(ChannelOption.TCP_NODELAY, true)
+        .childOption(ChannelOption.AUTO_CLOSE, false) // After a failed write, the client's last requests may still be unread.
         .childOption(ChannelOption.ALLOCATOR, sockets.buffers())
         .childOption(ChannelOption.RECVBUF_ALLOCATOR, new ReadSizes(sockets.room()))
         .childHandler(new ChannelInitializer<SocketChannel>() {

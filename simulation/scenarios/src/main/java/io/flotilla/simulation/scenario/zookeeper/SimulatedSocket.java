@@ -46,6 +46,8 @@ final class SimulatedSocket implements ClientSocket {
   private boolean isOpenAtGateway = true;
   private boolean isOpenAtClient = true;
   private boolean isCut;
+  /** The end of the client's frames has arrived, and the gateway does not know that yet. */
+  private boolean hasUnreadEnd;
 
   SimulatedSocket(Node node, Gateway gateway, SessionLaws sessions, RandomGenerator random, Listener listener) {
     this.world = node.world();
@@ -69,7 +71,10 @@ final class SimulatedSocket implements ClientSocket {
 
   void hangUp() {
     isOpenAtClient = false;
-    carryToGateway(this::closeAtGateway);
+    carryToGateway(() -> {
+      hasUnreadEnd = true;
+      read();
+    });
   }
 
   /** From now on nothing arrives, and neither side learns that the other has closed the socket. */
@@ -132,6 +137,10 @@ final class SimulatedSocket implements ClientSocket {
     }
     if (!frames.isEmpty()) {
       gateway.received(this, frames);
+    }
+    if (hasUnreadEnd && unread.isEmpty()) {
+      hasUnreadEnd = false;
+      gateway.disconnected(this);
     }
   }
 
