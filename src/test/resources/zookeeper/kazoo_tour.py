@@ -194,6 +194,15 @@ class Tour(unittest.TestCase):
             self.assertEqual(jobs.get(LIMIT_SECONDS), expected)
             self.assertTrue(jobs.consume())
 
+    def test_children_whose_names_exceed_a_frame(self):
+        names = ["%04d%s" % (number, "x" * 4000) for number in range(300)]
+        self.zk.create("/wide")
+        for result in [self.zk.create_async("/wide/" + name) for name in names]:
+            result.get(LIMIT_SECONDS)
+        self.assertEqual(self.zk.get_children("/wide"), names)
+        self.zk.delete("/wide", recursive=True)
+        self.assertIsNone(self.zk.exists("/wide"))
+
     def test_digest(self):
         owner = self.connect(auth_data=[("digest", "ada:secret")])
         acl = [make_digest_acl("ada", "secret", all=True)]

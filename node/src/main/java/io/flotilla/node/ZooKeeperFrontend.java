@@ -106,7 +106,7 @@ final class ZooKeeperFrontend implements ServiceFrontend {
     ZooKeeperMetrics metrics = new ZooKeeperMetrics(registry);
     AnswerLatencies latencies = new AnswerLatencies(metrics);
     ZooKeeperService service =
-        ZooKeeperService.start(node, settings.gateway(), InstantSource.system(), latencies, TreeStateMachine.HISTORY_BYTES);
+        ZooKeeperService.start(node, settings.gateway(), InstantSource.system(), latencies, TreeStateMachine.Limits.USUAL);
     Gateway gateway = service.gateway().orElseThrow();
     ServerStates states = new ServerStates(node, gateway, latencies);
     ZooKeeperPort port = new ZooKeeperPort(settings.port(), gateway,

@@ -16,28 +16,28 @@ import java.util.TreeSet;
 
 /** The tree's group and a node's gateway to it. It uses only its {@link NodeContext}, so it runs on real and on simulated nodes. */
 public final class ZooKeeperService implements Service {
-  private final long historyBytes;
+  private final TreeStateMachine.Limits limits;
   private final Optional<Gateway> gateway;
 
-  private ZooKeeperService(long historyBytes, Optional<Gateway> gateway) {
-    this.historyBytes = historyBytes;
+  private ZooKeeperService(TreeStateMachine.Limits limits, Optional<Gateway> gateway) {
+    this.limits = limits;
     this.gateway = gateway;
   }
 
   /** A node without the port creates no group. It can still have a replica of the tree, if other nodes have the port. */
   public static ZooKeeperService withoutGateway() {
-    return new ZooKeeperService(TreeStateMachine.HISTORY_BYTES, Optional.empty());
+    return new ZooKeeperService(TreeStateMachine.Limits.USUAL, Optional.empty());
   }
 
   /**
    * Starts the gateway.
    *
    * @param wallClock only for {@code ctime} and {@code mtime}
-   * @param historyBytes how much of the latest changes this node's replica remembers
+   * @param limits for this node's replica
    */
   public static ZooKeeperService start(NodeContext node, GatewaySettings settings, InstantSource wallClock, GatewayEvents events,
-      long historyBytes) {
-    return new ZooKeeperService(historyBytes, Optional.of(Gateway.start(node, settings, wallClock, events)));
+      TreeStateMachine.Limits limits) {
+    return new ZooKeeperService(limits, Optional.of(Gateway.start(node, settings, wallClock, events)));
   }
 
   public Optional<Gateway> gateway() {
@@ -46,7 +46,7 @@ public final class ZooKeeperService implements Service {
 
   @Override
   public Map<String, MachineFactory> kinds() {
-    return Map.of(GroupKinds.of(TreeClient.GROUP), (_, _) -> new TreeStateMachine(historyBytes));
+    return Map.of(GroupKinds.of(TreeClient.GROUP), (_, _) -> new TreeStateMachine(limits));
   }
 
   @Override

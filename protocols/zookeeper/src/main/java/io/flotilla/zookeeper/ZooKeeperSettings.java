@@ -27,16 +27,16 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
   private static final int MIN_FRAME_BYTES = 4 * 1024;
   private static final int MAX_FRAME_BYTES = 16 << 20;
   private static final int MIN_FRAMES_IN_FLIGHT = 4;
-  /** Unsent answers are in direct memory, of which a node has 256 MiB whatever its heap. */
-  private static final int MAX_BYTES_IN_FLIGHT = 96 << 20;
   private static final Duration SHORTEST_TIMEOUT = Duration.ofMillis(500);
   private static final Duration LONGEST_TIME = Duration.ofDays(1);
   private static final int HEAP_BYTES_PER_CONNECTION = 32 * 1024;
   /** The buffers of TLS are three times as large as all the rest. */
   private static final int TLS_FACTOR = 4;
-  private static final int HEAP_BYTES_PER_WATCH = 2 * 1024;
-  /** By default, requests may use this fraction of the heap (1/16). The rest leaves room for their copies. */
-  private static final int HEAP_SHARE = 16;
+  /** The most heap that one count of {@code max-watches} stands for. */
+  private static final int WATCH_BYTES = 512;
+  /** With these two defaults, {@link #sharedHeapBytes} is at most a tenth of a heap of 256 MiB or more. */
+  private static final int WATCH_HEAP_SHARE = 40;
+  private static final int HEAP_SHARE = 64;
 
   /** Whether the node has the port. */
   public static boolean isOn(Config root) {
@@ -51,12 +51,12 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
    */
   public static ZooKeeperSettings from(Config root, boolean controlsAccess, long heapBytes, OpenFiles files) {
     SettingsReader block = SettingsReader.ofBlock(root, BLOCK);
-    int maxFrameBytes = (int) block.size("max-frame-size", MIN_FRAME_BYTES, MAX_FRAME_BYTES);
+    int maxFrameBytes = maxFrameBytes(block);
     Optional<TlsSettings> tls = TlsSettings.ofServer(root, TLS);
     PortSettings port = new PortSettings(block.text("host"), block.integer("port", 1, SettingsReader.MAX_PORT),
         maxConnections(block, heapBytes / (tls.isPresent() ? TLS_FACTOR : 1), files),
         maxFrameBytes,
-        maxBytesInFlight(block, heapBytes, maxFrameBytes),
+        maxBytesInFlight(root, heapBytes),
         tls,
         saslUsers(block));
     Duration minTimeout = block.duration("min-session-timeout", SHORTEST_TIMEOUT, LONGEST_TIME);
@@ -64,11 +64,23 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
         block.duration("max-session-timeout", minTimeout, LONGEST_TIME),
         block.duration("container-delay", Duration.ofMillis(1), LONGEST_TIME),
         maxFrameBytes,
+        (int) port.maxBytesInFlight(),
         block.integer("max-sessions", 1, MAX_COUNT),
-        count(block, "max-watches", heapBytes / HEAP_BYTES_PER_WATCH),
+        count(block, "max-watches", heapBytes / WATCH_HEAP_SHARE / WATCH_BYTES),
         SuperUsers.read(root),
         controlsAccess);
     return new ZooKeeperSettings(port, gateway);
+  }
+
+  /** The most heap that all connections share: for requests, answers, events and watches. Each connection needs some of its own too. */
+  public long sharedHeapBytes() {
+    long requestsAndTheirCopies = 2 * (port.maxBytesInFlight() + port.maxFrameBytes());
+    return requestsAndTheirCopies + port.maxUnparsedBytes() + 2L * gateway.maxHeldBytes() + (long) WATCH_BYTES * gateway.maxWatches();
+  }
+
+  /** The most direct memory in the port's buffers. Netty rounds the size of each one up by at most a quarter. */
+  public long directBytes() {
+    return port.maxUnsentBytes() * 5 / 4;
   }
 
   private static int maxConnections(SettingsReader block, long heapBytes, OpenFiles files) {
@@ -80,10 +92,16 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
     return Math.min(wanted, files.forZooKeeper());
   }
 
-  private static long maxBytesInFlight(SettingsReader block, long heapBytes, int maxFrameBytes) {
-    long least = (long) MIN_FRAMES_IN_FLIGHT * maxFrameBytes;
-    return block.isAuto(IN_FLIGHT) ? Math.clamp(heapBytes / HEAP_SHARE, least, MAX_BYTES_IN_FLIGHT)
-        : block.size(IN_FLIGHT, least, MAX_BYTES_IN_FLIGHT);
+  private static int maxFrameBytes(SettingsReader block) {
+    return (int) block.size("max-frame-size", MIN_FRAME_BYTES, MAX_FRAME_BYTES);
+  }
+
+  /** It also limits the size of an answer. */
+  public static long maxBytesInFlight(Config root, long heapBytes) {
+    SettingsReader block = SettingsReader.ofBlock(root, BLOCK);
+    long least = (long) MIN_FRAMES_IN_FLIGHT * maxFrameBytes(block);
+    return block.isAuto(IN_FLIGHT) ? Math.clamp(heapBytes / HEAP_SHARE, least, PortSettings.MAX_UNSENT_BYTES)
+        : block.size(IN_FLIGHT, least, PortSettings.MAX_UNSENT_BYTES);
   }
 
   private static SaslUsers saslUsers(SettingsReader block) {

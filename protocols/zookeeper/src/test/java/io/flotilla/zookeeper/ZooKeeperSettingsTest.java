@@ -3,6 +3,7 @@ package io.flotilla.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.os.OpenFiles;
 import io.flotilla.zookeeper.wire.Identity;
@@ -51,6 +52,18 @@ class ZooKeeperSettingsTest {
   void aWrongSuperUserIsNotShown(String entry) {
     assertThatThrownBy(() -> read("super-users = [\"sasl:admin\", \"%s\"]".formatted(entry), 65_536))
         .hasMessageStartingWith("flotilla.zookeeper.super-users, entry 2: must be").message().doesNotContain("secret");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {256, 300, 512, 1024, 2048, 4096, 8192})
+  void theSharedMemoryIsASmallPartOfTheHeap(long heapMebibytes) {
+    long heapBytes = heapMebibytes << 20;
+    Config config = ConfigFactory.parseString("flotilla.zookeeper.port = 2181").withFallback(ConfigFactory.defaultReference());
+
+    ZooKeeperSettings settings = ZooKeeperSettings.from(config, false, heapBytes, new OpenFiles(65_536));
+
+    assertThat(settings.sharedHeapBytes()).isLessThanOrEqualTo(heapBytes / 10);
+    assertThat(settings.directBytes()).isLessThanOrEqualTo(heapBytes / 20);
   }
 
   @Test

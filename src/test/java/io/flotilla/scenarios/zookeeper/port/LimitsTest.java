@@ -39,8 +39,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("zookeeper")
 class LimitsTest {
   private static final int MAX_FRAME_BYTES = 1_048_575;
-  /** A sixteenth of the heap, at most. */
-  private static final long ROOM_BYTES = 16 << 20;
+  /** For requests. Unsent answers have twice as much. */
+  private static final long ROOM_BYTES = 4 << 20;
 
   private static OneNode node;
 
@@ -138,14 +138,16 @@ class LimitsTest {
   }
 
   @Test
-  void anAnswerThatIsTooLargeBecomesAnError() throws IOException {
+  void anAnswerMayExceedTheLargestFrameButNotTheNodesRoom() throws IOException {
     RawClient client = node.session();
     assertThat(client.create("/wide", 0)).isZero();
-    for (int child = 0; child < 11; child++) {
-      assertThat(client.call(OpCode.getChildren, new GetDataRequest("/wide", false))).isZero();
-      assertThat(client.create("/wide/" + child + "x".repeat(100_000), 0)).isZero();
+    for (int child = 0; child < 8; child++) {
+      assertThat(client.create("/wide/" + child + "x".repeat(499_995), 0)).isZero();
     }
 
+    client.send(OpCode.getChildren, new GetDataRequest("/wide", false));
+    assertThat(client.next().orElseThrow().bodyBytes()).isEqualTo(4 + 8 * 500_000);
+    assertThat(client.create("/wide/" + "x".repeat(500_000), 0)).isZero();
     assertThat(client.call(OpCode.getChildren, new GetDataRequest("/wide", false))).isEqualTo(-5);
     assertThat(client.exists("/wide")).isZero();
   }
@@ -235,7 +237,7 @@ class LimitsTest {
       }
     });
 
-    assertThat(node.metric("buffer_bytes")).isLessThan(ROOM_BYTES * 3 / 2); // Netty rounds each buffer up.
+    assertThat(node.metric("buffer_bytes")).isLessThan(2 * ROOM_BYTES * 3 / 2); // Netty rounds each buffer up.
     assertThat(node.session().call(OpCode.getData, new GetDataRequest("/medium", false))).isZero();
   }
 
@@ -268,12 +270,14 @@ class LimitsTest {
 
     assertThat(node.ask("ruok")).isEqualTo("imok");
     assertThat(node.ask("isro")).isEqualTo("rw");
-    assertThat(node.ask("srvr")).matches("Zookeeper version: 3\\.9\\.0-flotilla-\\S+\n" + figures);
-    assertThat(node.ask("stat")).matches("Zookeeper version: \\S+\nClients:\n\n" + figures);
-    assertThat(node.ask("mntr")).matches("(zk_[a-z_]+\t\\S+\n)+").contains("zk_server_state\tleader\n", "zk_synced_followers\t0\n");
+    assertThat(node.ask("srvr")).matches("Zookeeper version: 3\\.9\\.0-flotilla-\\S+, built on \\d\\d/\\d\\d/20\\d\\d \\S+ GMT\n" + figures);
+    assertThat(node.ask("stat")).matches("Zookeeper version: .+\nClients:\n\n" + figures);
+    assertThat(node.ask("mntr")).matches("zk_version\t.+\n(zk_[a-z_]+\t\\S+\n)+")
+        .contains("zk_server_state\tleader\n", "zk_synced_followers\t0\n");
     Await.until("mntr and the metrics count the same znodes",
         () -> node.ask("mntr").contains("zk_znode_count\t" + node.metric("znodes") + "\n"));
-    assertThat(node.ask("conf")).matches("(\\w+=-?\\d+\n)+").contains("clientPort=" + node.port() + "\n", "maxSessionTimeout=40000\n");
+    assertThat(node.ask("conf")).matches("(\\w+=-?\\d+\n)+serverId=n1\n")
+        .contains("clientPort=" + node.port() + "\n", "maxSessionTimeout=40000\n");
     assertThat(node.ask("envi")).startsWith("Environment:\nzookeeper.version=3.9.0-flotilla-").doesNotContain("/");
     assertThat(node.ask("dump")).isEqualTo("dump is not executed because it is not in the whitelist.\n");
     assertThat(node.ask("help")).isEmpty();

@@ -20,7 +20,7 @@ public enum CloseReason {
   UNKNOWN_OPCODE,
   /** A failed {@code auth}, SASL or TLS, or none in time where one is required. */
   NOT_AUTHENTICATED,
-  /** The client does not read its events. */
+  /** The client does not read its frames, or the node holds too many events for it. */
   SLOW_READER,
   /** The client has stalled inside a large frame, while other frames waited for its memory. */
   SLOW_WRITER,

@@ -212,6 +212,10 @@ final class Connection {
     return !(phase instanceof Closed);
   }
 
+  long heldEventBytes() {
+    return serving().map(serving -> serving.batches().heldEventBytes()).orElse(0L);
+  }
+
   Attachment attachment() {
     return attachment;
   }

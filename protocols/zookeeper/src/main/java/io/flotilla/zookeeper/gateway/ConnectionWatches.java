@@ -2,15 +2,20 @@ package io.flotilla.zookeeper.gateway;
 
 import io.flotilla.zookeeper.wire.Request;
 import io.flotilla.zookeeper.wire.Watch;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** The watches of one connection. It is subscribed to those that it has, and to those that its request batch in progress asks for. */
 final class ConnectionWatches {
+  private static final Comparator<Watch> ORDER = Comparator.comparing(Watch::kind).thenComparing(Watch::path);
+
   private final Subscriptions subscriptions;
   private final RequestBatches owner;
-  private final Set<Watch> active = new HashSet<>();
+  /** A hash table would keep its largest capacity after the watches have fired. */
+  private final Set<Watch> active = new TreeSet<>(ORDER);
   private Set<Watch> wanted = Set.of();
 
   ConnectionWatches(Subscriptions subscriptions, RequestBatches owner) {

@@ -67,6 +67,7 @@ final class GatewayActor implements TreeCalls {
   private Behavior<Command> onCommand(Command command) {
     try {
       handle(command);
+      gatewayContext.eventMemory.enforceLimit(connections.values());
       return Behaviors.same();
     } catch (RuntimeException bug) {
       gatewayContext.events.failed(bug);
@@ -100,6 +101,7 @@ final class GatewayActor implements TreeCalls {
     connections.values().forEach(Connection::onTick);
     gatewayContext.renewals.onTick();
     gatewayContext.writeBatcher.release();
+    gatewayContext.largeReads.proceed();
     if (connections.isEmpty() && !gatewayContext.renewals.hasMarks()) {
       gatewayContext.feed.stop();
       timers.cancel(Tick.INSTANCE);

@@ -16,6 +16,9 @@ final class GatewayContext {
   final Feed feed;
   final Renewals renewals;
   final WriteBatcher writeBatcher;
+  final LargeReads largeReads;
+  final AnswerMemory answerMemory;
+  final EventMemory eventMemory;
 
   private final LongSupplier clock;
 
@@ -31,6 +34,9 @@ final class GatewayContext {
     feed = new Feed(tree, subscriptions);
     renewals = new Renewals(tree, clock);
     writeBatcher = new WriteBatcher(soon);
+    largeReads = new LargeReads(tree, random, settings.maxHeldBytes());
+    answerMemory = new AnswerMemory(settings.maxHeldBytes(), soon);
+    eventMemory = new EventMemory(settings.maxHeldBytes());
   }
 
   long nanos() {

@@ -7,17 +7,18 @@ import java.util.List;
 /**
  * The gateway's part of {@code flotilla.zookeeper}. {@code application.conf} explains each value.
  *
+ * @param maxHeldBytes for the answers that have not yet gone to their sockets, and as much again for such events. No answer is larger
  * @param requiresAuthentication whether a client needs a certificate or SASL
  */
 public record GatewaySettings(Duration minSessionTimeout, Duration maxSessionTimeout, Duration containerDelay, int maxFrameBytes,
-    int maxSessions, int maxWatches, List<Identity> superUsers, boolean requiresAuthentication) {
+    int maxHeldBytes, int maxSessions, int maxWatches, List<Identity> superUsers, boolean requiresAuthentication) {
   private static final int ANSWER_EXTRA_BYTES = 1024;
 
   public GatewaySettings {
     superUsers = List.copyOf(superUsers);
   }
 
-  /** The largest data of a request comes back with a {@code Stat}. */
+  /** The largest answer in one message. The largest data of a request comes back with a {@code Stat}. */
   public int maxAnswerBytes() {
     return maxFrameBytes + ANSWER_EXTRA_BYTES;
   }

@@ -13,9 +13,11 @@ final class Outbox {
   private final GatewayContext gateway;
   private final ClientSocket socket;
   private final long thirdOfTimeoutNanos;
-  private final List<byte[]> frames = new ArrayList<>();
-  private final List<Waiting> answered = new ArrayList<>();
+  private List<byte[]> frames = new ArrayList<>();
+  private List<Waiting> answered = new ArrayList<>();
+  private List<Notice> notices = new ArrayList<>();
   private long heldBytes;
+  private long noticeBytes;
   private int answeredFrames;
   private long answeredBytes;
   private long renewalSentNanos;
@@ -28,7 +30,14 @@ final class Outbox {
     thirdOfTimeoutNanos = timeoutNanos / 3;
   }
 
-  void addEvent(byte[] frame) {
+  void addEvent(Notice notice) {
+    addFrame(notice.frame());
+    notices.add(notice);
+    noticeBytes += notice.frame().length;
+    gateway.eventMemory.hold(notice);
+  }
+
+  void addFrame(byte[] frame) {
     frames.add(frame);
     heldBytes += frame.length;
   }
@@ -39,7 +48,7 @@ final class Outbox {
   }
 
   void addAnswer(byte[] frame, int requestBytes) {
-    addEvent(frame);
+    addFrame(frame);
     answeredFrames++;
     answeredBytes += requestBytes;
   }
@@ -70,11 +79,27 @@ final class Outbox {
     for (Waiting request : answered) {
       Opcode.of(request.operation().opcode()).ifPresent(opcode -> gateway.events.answered(opcode, nowNanos - request.receivedNanos()));
     }
-    frames.clear();
-    answered.clear();
+    clear();
+  }
+
+  /** Takes new lists, because those of an idle connection must not keep the capacity of its largest burst. */
+  void clear() {
+    notices.forEach(gateway.eventMemory::release);
+    frames = new ArrayList<>();
+    answered = new ArrayList<>();
+    notices = new ArrayList<>();
     heldBytes = 0;
+    noticeBytes = 0;
     answeredFrames = 0;
     answeredBytes = 0;
+  }
+
+  long eventBytes() {
+    return noticeBytes;
+  }
+
+  long answerBytes() {
+    return heldBytes - noticeBytes;
   }
 
   /** Here and in the socket. */

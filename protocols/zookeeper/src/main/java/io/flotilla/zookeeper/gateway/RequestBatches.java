@@ -3,18 +3,18 @@ package io.flotilla.zookeeper.gateway;
 import io.flotilla.zookeeper.tree.Answer;
 import io.flotilla.zookeeper.tree.Run;
 import io.flotilla.zookeeper.tree.TreeCommand;
-import io.flotilla.zookeeper.tree.TreeQuery;
 import io.flotilla.zookeeper.tree.TreeReply;
 import io.flotilla.zookeeper.wire.Acl;
 import io.flotilla.zookeeper.wire.ErrorCode;
 import io.flotilla.zookeeper.wire.Frames;
 import io.flotilla.zookeeper.wire.Jute;
+import io.flotilla.zookeeper.wire.Opcode;
 import io.flotilla.zookeeper.wire.Request;
 import io.flotilla.zookeeper.wire.Watch;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.proto.SetSASLResponse;
@@ -32,6 +32,8 @@ import org.apache.zookeeper.proto.SetSASLResponse;
  */
 final class RequestBatches {
   private static final long MAX_UNSENT_BYTES = 8 << 20;
+  /** A {@code setData} in a {@code multi} has at least 23 bytes, and its result has 77. */
+  private static final int MULTI_GROWTH = 4;
   private static final byte[] NO_BODY = new byte[0];
   /** The only error with a body. The Java client reads a token from each answer to SASL; without one, it would reconnect forever. */
   private static final byte[] NO_SASL_TOKEN = new Jute.Writer().write(new SetSASLResponse(null)).take();
@@ -42,8 +44,13 @@ final class RequestBatches {
   private final Outbox outbox;
   private final RequestQueue requests = new RequestQueue();
   private final ConnectionWatches watches;
-  private final Deque<Notice> queued = new ArrayDeque<>(1);
+  private final AnswerMemory.Share memory;
+  /** Linked, so that an idle connection does not keep the capacity of its largest burst. */
+  @SuppressWarnings("JdkObsolete")
+  private final Deque<Notice> queued = new LinkedList<>();
   private long queuedBytes;
+  /** The size of the last request batch's answers. Its client is no slow reader while it reads them. */
+  private long lastAnswerBytes;
   private Optional<InProgress> run = Optional.empty();
   private long lastNumber;
   /** The zxid in the last answer. The gateway's own answers repeat it. */
@@ -58,6 +65,7 @@ final class RequestBatches {
     this.credentials = credentials;
     this.outbox = outbox;
     watches = new ConnectionWatches(gateway.subscriptions, this);
+    memory = gateway.answerMemory.newShare();
     lastZxid = lastZxidSeen;
   }
 
@@ -83,6 +91,7 @@ final class RequestBatches {
       startNext();
       outbox.maybeFlush();
     }
+    memory.onOutboxChanged(outbox.answerBytes());
     if (connection.isClientGone() && requests.isEmpty()) {
       close(CloseReason.DISCONNECTED);
     }
@@ -97,7 +106,17 @@ final class RequestBatches {
   private boolean mayStart(Waiting.Kind kind) {
     boolean isWrite = kind == Waiting.Kind.WRITE || kind == Waiting.Kind.DELETE;
     boolean isClientBehind = !connection.isClientGone() && outbox.unsentBytes() > ClientSocket.BUSY_BYTES;
-    return !isClientBehind && (!isWrite || gateway.writeBatcher.admits(this));
+    return !isClientBehind && (!isWrite || (gateway.writeBatcher.admits(this) && reserveForMultis()));
+  }
+
+  /** Unlike a read, a write cannot drop its answer. The room of a request also covers its answer, except for a {@code multi}. */
+  private boolean reserveForMultis() {
+    long bytes = 0;
+    for (Waiting request : requests.nextRun()) {
+      bytes += request.operation().opcode() == Opcode.MULTI.number() ? (long) MULTI_GROWTH * request.frameBytes() : 0;
+    }
+    memory.onOutboxChanged(outbox.answerBytes());
+    return memory.reserve(Math.min(bytes, gateway.settings.maxAnswerBytes()), this::proceed);
   }
 
   private void startNext() {
@@ -153,7 +172,7 @@ final class RequestBatches {
     Run sent = new Run(connection.attachment(), credentials.caller(), gateway.settings.maxAnswerBytes(),
         next.stream().map(Waiting::operation).toList());
     if (kind == Waiting.Kind.READ) {
-      gateway.tree.ask(new TreeQuery.Read(sent), connection.patience(), outcome -> onOutcome(next.size(), outcome));
+      new ReadCall(gateway, sent, connection.patience(), memory, outcome -> onOutcome(next.size(), outcome)).send();
       return;
     }
     long wave = gateway.writeBatcher.join();
@@ -193,7 +212,9 @@ final class RequestBatches {
   }
 
   private void deliver(InProgress answered) {
+    lastAnswerBytes = 0;
     for (Answer answer : answered.answers()) {
+      lastAnswerBytes += answer.body().length;
       fireQueuedUpTo(answer.zxid());
       deliver(requests.removeFirst(), answer);
     }
@@ -205,6 +226,7 @@ final class RequestBatches {
     fireQueuedUpTo(Long.MAX_VALUE);
     watches.endRun();
     run = Optional.empty();
+    memory.onDelivered(outbox.answerBytes());
     connection.onRunAnswered();
   }
 
@@ -220,7 +242,7 @@ final class RequestBatches {
     for (int i = 0; i < answer.watches().size(); i++) {
       Watch watch = asked.get(i);
       Answer.WatchOutcome outcome = answer.watches().get(i);
-      outcome.missedEvent().ifPresent(type -> outbox.addEvent(Frames.event(Frames.NO_ZXID, type, watch.path())));
+      outcome.missedEvent().ifPresent(type -> outbox.addFrame(Frames.event(Frames.NO_ZXID, type, watch.path())));
       if (outcome == Answer.WatchOutcome.SET) {
         watches.set(watch);
       }
@@ -234,10 +256,11 @@ final class RequestBatches {
     if (run.isPresent()) {
       queued.addLast(notice);
       queuedBytes += notice.frame().length;
+      gateway.eventMemory.hold(notice);
     } else {
       fire(notice);
     }
-    if (queuedBytes + outbox.unsentBytes() > MAX_UNSENT_BYTES) {
+    if (queuedBytes + outbox.unsentBytes() > MAX_UNSENT_BYTES + lastAnswerBytes) {
       close(CloseReason.SLOW_READER);
     }
   }
@@ -246,6 +269,7 @@ final class RequestBatches {
     while (!queued.isEmpty() && queued.getFirst().change().zxid() <= zxid) {
       Notice notice = queued.removeFirst();
       queuedBytes -= notice.frame().length;
+      gateway.eventMemory.release(notice);
       fire(notice);
     }
   }
@@ -253,7 +277,7 @@ final class RequestBatches {
   /** Without READ, a one-time watch ends silently. */
   private void fire(Notice notice) {
     if (watches.fire(notice) && (credentials.caller().permissionsIn(notice.change().acl()) & Acl.READ) != 0) {
-      outbox.addEvent(notice.frame());
+      outbox.addEvent(notice);
     }
   }
 
@@ -261,6 +285,10 @@ final class RequestBatches {
     List<Watch> asked = new ArrayList<>();
     reads.forEach(request -> request.aboutWatches().ifPresent(read -> asked.addAll(read.watches())));
     return asked;
+  }
+
+  long heldEventBytes() {
+    return queuedBytes + outbox.eventBytes();
   }
 
   boolean isClosingSession() {
@@ -279,7 +307,11 @@ final class RequestBatches {
   void release() {
     watches.clear();
     requests.clear();
+    queued.forEach(gateway.eventMemory::release);
     queued.clear();
+    outbox.clear();
+    run = Optional.empty();
+    memory.close();
     gateway.feed.forget(this);
   }
 }

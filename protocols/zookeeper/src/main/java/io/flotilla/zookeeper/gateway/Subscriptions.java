@@ -13,8 +13,12 @@ import java.util.Set;
 
 /** Which connections have a watch, or are about to get it. */
 final class Subscriptions {
-  /** A watch counts towards the limit once more for each so many characters of its path. Otherwise long paths could fill the heap. */
-  private static final int CHARS_PER_WATCH = 256;
+  /**
+   * A watch counts towards the limit once more for each so many bytes of its path. Otherwise long paths could fill the heap. The
+   * objects of a watch take about 300 bytes and two copies of its path, so each count stands for at most 512 bytes.
+   */
+  private static final int PATH_BYTES_PER_WATCH = 96;
+  private static final int LAST_NARROW_CHAR = 0xFF;
 
   private final int maxWatches;
   private final Map<Watch, Set<RequestBatches>> subscribers = new LinkedHashMap<>();
@@ -44,11 +48,15 @@ final class Subscriptions {
   private void tally(Watch watch, int change) {
     int length = watch.path().length();
     count += change;
-    weight += change * (1L + length / CHARS_PER_WATCH);
+    weight += change * (1L + heapBytesOf(watch.path()) / PATH_BYTES_PER_WATCH);
     if (watch.kind() == Watch.Kind.RECURSIVE) {
       recursiveByLength.merge(length, change, Integer::sum);
       recursiveByLength.remove(length, 0);
     }
+  }
+
+  private static long heapBytesOf(String path) {
+    return path.chars().allMatch(character -> character <= LAST_NARROW_CHAR) ? path.length() : 2L * path.length();
   }
 
   /** Passes a change to each connection that it concerns, once. Returns these connections. */

@@ -154,9 +154,9 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   }
 
   private void write(List<byte[]> frames, int bytes) {
+    sockets.onWriting(frames.size(), bytes);
     ByteBuf buffer = channel.alloc().directBuffer(bytes, bytes);
     frames.forEach(frame -> buffer.writeInt(frame.length).writeBytes(frame));
-    sockets.onWriting(frames.size(), bytes);
     ChannelFuture written = channel.writeAndFlush(buffer).addListener(_ -> onWritten(bytes));
     if (!written.isDone()) {
       sockets.onBlocked(this);

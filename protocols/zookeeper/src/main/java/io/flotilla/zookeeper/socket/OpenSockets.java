@@ -57,17 +57,18 @@ final class OpenSockets {
     receivedFrames += frames;
   }
 
+  /** Makes room before the buffer is allocated. A small request can have a large answer, so pausing the reads is not enough. */
   void onWriting(int frames, long bytes) {
     sentFrames += frames;
     unsentBytes += AROUND_WRITE_BYTES + bytes;
-  }
-
-  /** The operating system has not taken all that the connection has written. A small request can have a large answer. */
-  void onBlocked(NettySocket socket) {
-    sending.add(socket);
-    while (unsentBytes > settings.maxBytesInFlight() && !sending.isEmpty()) {
+    while (unsentBytes > settings.maxUnsentBytes() && !sending.isEmpty()) {
       sending.removeFirst().abort(CloseReason.SLOW_READER);
     }
+  }
+
+  /** The operating system has not taken all that the connection has written. */
+  void onBlocked(NettySocket socket) {
+    sending.add(socket);
   }
 
   void onWritten(NettySocket socket, long bytes, boolean hasMore) {

@@ -6,10 +6,23 @@ import java.util.Optional;
 /**
  * The port's part of {@code flotilla.zookeeper}. {@code application.conf} explains each value.
  *
- * @param maxBytesInFlight for the requests of all connections, and as much again for their unsent answers
+ * @param maxBytesInFlight for the requests of all connections
  */
 public record PortSettings(String host, int port, int maxConnections, int maxFrameBytes, long maxBytesInFlight,
     Optional<TlsSettings> tls, SaslUsers saslUsers) {
+  /** Unsent frames are in direct memory, of which a node has 256 MiB whatever its heap. */
+  public static final int MAX_UNSENT_BYTES = 96 << 20;
+
+  /** For the frames that the clients of all connections have not read yet. */
+  public long maxUnsentBytes() {
+    return Math.min(2 * maxBytesInFlight, MAX_UNSENT_BYTES);
+  }
+
+  /** For what paused connections have read beyond their last frame, in large reads. */
+  public long maxUnparsedBytes() {
+    return maxBytesInFlight / RequestMemory.UNPARSED_SHARE;
+  }
+
   /** Whether a client can prove who it is. */
   public boolean canAuthenticate() {
     return acceptsCertificates() || !saslUsers.isEmpty();

@@ -11,6 +11,8 @@ final class RequestMemory {
     void onRoom();
   }
 
+  static final int UNPARSED_SHARE = 4;
+
   private final long limitBytes;
   private final SequencedSet<Waiter> waiters = new LinkedHashSet<>();
   private long frameBytes;
@@ -26,7 +28,7 @@ final class RequestMemory {
 
   /** Unparsed bytes only slow the reads down. If they kept frames out, all connections could wait for each other. */
   boolean allowsLargeReads() {
-    return waiters.isEmpty() && usedBytes() < limitBytes;
+    return waiters.isEmpty() && usedBytes() < limitBytes && unparsedBytes < limitBytes / UNPARSED_SHARE;
   }
 
   void take(long bytes) {

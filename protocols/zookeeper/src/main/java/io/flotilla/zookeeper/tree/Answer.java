@@ -43,8 +43,12 @@ public record Answer(long zxid, ErrorCode error, byte[] body, List<WatchOutcome>
     return new Answer(zxid, error, NO_BODY, List.of());
   }
 
+  public Answer withBody(byte[] next) {
+    return new Answer(zxid, error, next, watches);
+  }
+
   /** At least the size in a reply. */
-  int sizeBytes() {
+  public int sizeBytes() {
     int bytes = OVERHEAD_BYTES + body.length;
     for (WatchOutcome watch : watches) {
       bytes += 1 + watch.name().length();

@@ -26,8 +26,6 @@ import org.apache.zookeeper.proto.ErrorResponse;
 import org.apache.zookeeper.proto.ExistsResponse;
 import org.apache.zookeeper.proto.GetACLResponse;
 import org.apache.zookeeper.proto.GetAllChildrenNumberResponse;
-import org.apache.zookeeper.proto.GetChildren2Response;
-import org.apache.zookeeper.proto.GetChildrenResponse;
 import org.apache.zookeeper.proto.GetDataResponse;
 import org.apache.zookeeper.proto.GetEphemeralsResponse;
 import org.apache.zookeeper.proto.SyncResponse;
@@ -92,7 +90,7 @@ final class Reads {
     ErrorCode error = ErrorCode.OK;
     switch (request) {
       case Request.Exists exists         -> error = exists(exists.path());
-      case Request.GetData _, Request.GetChildren _ -> out.write(dataOrChildren(request));
+      case Request.GetData _, Request.GetChildren _ -> writeDataOrChildren(request, readable(pathOf(request)));
       case Request.GetAcl(var path)      -> out.write(acl(path));
       case Request.CountDescendants(var path) -> out.write(descendants(path));
       case Request.GetEphemerals(var prefix)  -> out.write(ephemerals(prefix));
@@ -118,27 +116,29 @@ final class Reads {
     return ErrorCode.OK;
   }
 
-  private Record dataOrChildren(Request.Read request) throws Refusal {
-    if (request instanceof Request.GetChildren(String path, _, boolean wantsStat)) {
-      Znode znode = readable(path);
-      List<String> names = children(path);
-      return wantsStat ? new GetChildren2Response(names, znode.stat()) : new GetChildrenResponse(names);
-    }
-    Znode znode = readable(((Request.GetData) request).path());
-    return new GetDataResponse(znode.data().orElse(null), znode.stat());
+  private static String pathOf(Request.Read dataOrChildren) {
+    return dataOrChildren instanceof Request.GetChildren children ? children.path() : ((Request.GetData) dataOrChildren).path();
   }
 
-  private List<String> children(String path) throws Refusal {
-    List<String> names = new ArrayList<>();
-    long[] bytes = {0};
+  private void writeDataOrChildren(Request.Read request, Znode znode) throws Refusal {
+    if (request instanceof Request.GetChildren(String path, _, boolean wantsStat)) {
+      writeChildren(path, znode.children().count());
+      if (wantsStat) {
+        out.write(znode.stat());
+      }
+    } else {
+      out.write(new GetDataResponse(znode.data().orElse(null), znode.stat()));
+    }
+  }
+
+  /** Writes each name at once, because a list of all would take several times the memory of the answer. */
+  private void writeChildren(String path, int count) throws Refusal {
+    out.writeCount(count);
     tree.znodes.visitChildren(path, name -> {
-      names.add(name);
-      bytes[0] += Integer.BYTES + name.length();
-      return bytes[0] <= run.maxAnswerBytes();
+      effortBytes++;
+      return out.writeText(name).sizeBytes() <= run.maxAnswerBytes();
     });
-    effortBytes += names.size();
-    requireRoom(bytes[0]);
-    return names;
+    requireRoom(0);
   }
 
   /** Without ADMIN, the caller does not see the hashes of passwords. */
@@ -178,9 +178,9 @@ final class Reads {
   private void multiRead(List<Request.Read> parts) throws Refusal {
     for (Request.Read part : parts) {
       try {
-        Record result = dataOrChildren(part);
+        Znode znode = readable(pathOf(part));
         Multis.writeSuccess(out, part instanceof Request.GetData ? Opcode.GET_DATA : Opcode.GET_CHILDREN);
-        out.write(result);
+        writeDataOrChildren(part, znode);
       } catch (Refusal refusal) {
         Refusal.unless(refusal.code() != MARSHALLING_ERROR, MARSHALLING_ERROR);
         Multis.writeError(out, refusal.code());

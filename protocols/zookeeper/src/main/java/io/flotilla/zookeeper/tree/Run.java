@@ -5,11 +5,16 @@ import java.util.List;
 /**
  * Consecutive requests of one connection: only writes, or only reads.
  *
- * @param maxAnswerBytes a larger answer becomes an error, because its client would reconnect and ask again forever
+ * @param maxAnswerBytes a larger answer becomes an error, because it would not fit into a message or into memory
  */
 public record Run(Attachment attachment, Caller caller, int maxAnswerBytes, List<Operation> operations) {
   public Run {
     operations = List.copyOf(operations);
+  }
+
+  /** Only the first request, with another limit for its answer. */
+  public Run first(int limitBytes) {
+    return new Run(attachment, caller, limitBytes, operations.subList(0, 1));
   }
 
   /** A request as the client sent it. */

@@ -8,7 +8,7 @@ import java.util.List;
  * @param login that of the connection that has the session
  * @param deadlineMillis the group's time at which it expires. It never moves back
  * @param lastNumber the number of that connection's last request batch of writes, or 0
- * @param lastAnswers what a repetition of that request batch gets
+ * @param lastAnswers what a repetition of that request batch gets. Empty if the tree has forgotten them
  */
 record Session(Attachment attachment, TreeCommand.Login login, long deadlineMillis, long lastNumber, List<Answer> lastAnswers) {
   private static final int OVERHEAD_BYTES = 288;
@@ -30,7 +30,11 @@ record Session(Attachment attachment, TreeCommand.Login login, long deadlineMill
   }
 
   long sizeBytes() {
-    long bytes = OVERHEAD_BYTES;
+    return OVERHEAD_BYTES + answerBytes();
+  }
+
+  long answerBytes() {
+    long bytes = 0;
     for (Answer answer : lastAnswers) {
       bytes += answer.sizeBytes();
     }

@@ -10,10 +10,16 @@ import java.util.function.Predicate;
 
 /** The sessions by id and by deadline. */
 final class Sessions {
+  /** Answers up to this size are always kept. It is a part of the stored format, because old logs are replayed. */
+  private static final int SMALL_ANSWER_BYTES = 256;
+
   private final CopyOnWriteTree<Session> byId = new CopyOnWriteTree<>();
   private final NavigableSet<Session> byDeadline =
       new TreeSet<>(Comparator.comparingLong(Session::deadlineMillis).thenComparingLong(Session::id));
+  private final NavigableSet<Session> withLargeAnswers =
+      new TreeSet<>(Comparator.<Session>comparingLong(session -> session.lastAnswers().getLast().zxid()).thenComparingLong(Session::id));
   private long sizeBytes;
+  private long largeAnswerBytes;
 
   Optional<Session> get(long id) {
     return Optional.ofNullable(byId.get(keyOf(id)));
@@ -32,10 +38,35 @@ final class Sessions {
   /** Stores or removes a session, and returns the previous one. */
   Optional<Session> set(long id, Optional<Session> next) {
     Optional<Session> previous = Optional.ofNullable(next.isPresent() ? byId.put(keyOf(id), next.get()) : byId.remove(keyOf(id)));
-    previous.ifPresent(byDeadline::remove);
-    next.ifPresent(byDeadline::add);
-    sizeBytes += next.map(Session::sizeBytes).orElse(0L) - previous.map(Session::sizeBytes).orElse(0L);
+    previous.ifPresent(this::unindex);
+    next.ifPresent(this::index);
     return previous;
+  }
+
+  private void index(Session session) {
+    byDeadline.add(session);
+    sizeBytes += session.sizeBytes();
+    if (session.answerBytes() > SMALL_ANSWER_BYTES) {
+      withLargeAnswers.add(session);
+      largeAnswerBytes += session.answerBytes();
+    }
+  }
+
+  private void unindex(Session session) {
+    byDeadline.remove(session);
+    sizeBytes -= session.sizeBytes();
+    if (session.answerBytes() > SMALL_ANSWER_BYTES) {
+      withLargeAnswers.remove(session);
+      largeAnswerBytes -= session.answerBytes();
+    }
+  }
+
+  long largeAnswerBytes() {
+    return largeAnswerBytes;
+  }
+
+  Session withOldestLargeAnswers() {
+    return withLargeAnswers.getFirst();
   }
 
   /** Passes the sessions to the visitor in the order of their ids, from {@code start} on, until it returns false. */

@@ -130,6 +130,14 @@ final class Tree {
     setSession(session.id(), Optional.of(session));
   }
 
+  /** A full group accepts deletes, and keeps their answers. Without a limit, those of many sessions could exhaust the heap. */
+  void forgetAnswersAbove(long limitBytes) {
+    while (sessions.largeAnswerBytes() > limitBytes) {
+      Session oldest = sessions.withOldestLargeAnswers();
+      put(oldest.withRun(oldest.lastNumber(), List.of()));
+    }
+  }
+
   /** Ends a session and its ephemeral znodes with one zxid. */
   void end(Session session) {
     beginWrite();

@@ -1,6 +1,7 @@
 package io.flotilla.zookeeper.tree;
 
 import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
 import java.util.Optional;
 
 /** The queries of the tree's group. */
@@ -9,6 +10,14 @@ public sealed interface TreeQuery {
 
   /** A request batch of reads. The reply answers as many of them as fit, and at least the first. */
   record Read(Run run) implements TreeQuery {}
+
+  /**
+   * A piece of the answer to a single read, from this byte of its body on. The reply is {@link TreeReply.Piece} or {@link TreeReply.Busy}.
+   *
+   * @param token random for each read. The replica keeps the answer under it until the last piece
+   */
+  @Since(3)
+  record ReadPiece(Run run, long token, int offset, int maxPieceBytes) implements TreeQuery {}
 
   /** Waits until the tree is beyond the position. The reply is {@link TreeReply.Page} or {@link TreeReply.Forgotten}. */
   record ChangesAfter(Position position) implements TreeQuery {}

@@ -1,6 +1,7 @@
 package io.flotilla.zookeeper.tree;
 
 import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,7 +15,7 @@ public sealed interface TreeReply {
   /** The session does not exist, its password is wrong, or its client has seen other data. */
   record Expired() implements TreeReply {}
 
-  /** Another connection has the session, or the connection has sent a later request batch. */
+  /** Another connection has the session, the connection has sent a later request batch, or the answers to this one are gone. */
   record Superseded() implements TreeReply {}
 
   record TooManySessions() implements TreeReply {}
@@ -32,6 +33,14 @@ public sealed interface TreeReply {
       answers = List.copyOf(answers);
     }
   }
+
+  /** An answer with a piece of its body. Pieces with the same zxid belong together, also if they come from different replicas. */
+  @Since(3)
+  record Piece(Answer part, int bodyBytes) implements TreeReply {}
+
+  /** The replica keeps too many other answers. The query should be repeated after a pause. */
+  @Since(3)
+  record Busy() implements TreeReply {}
 
   /** The changes up to {@code next}. There may be none, because not every write has an event. */
   record Page(List<TreeChange> changes, Position next) implements TreeReply {

@@ -19,23 +19,43 @@ public final class TreeStateMachine implements StateMachine {
   /** Only entries save the group's time, so a restart of all nodes loses the time since the last one. */
   private static final long SAVE_TIME_MILLIS = 10_000;
   private static final int VIEW_HEAP_SHARE = 10;
+  private static final int ANSWER_HEAP_SHARE = 32;
+  private static final int LEVEL_THAT_LIMITS_ANSWERS = 3;
   private static final byte[] SWEEP = TreeCommand.CODEC.encode(new TreeCommand.Sweep());
 
-  private final long historyBytes;
+  /**
+   * Only the simulation lowers these.
+   *
+   * @param sessionAnswerBytes for the large answers that all sessions keep. It is a part of the stored format, because old logs are replayed
+   */
+  public record Limits(long historyBytes, long sessionAnswerBytes) {
+    public static final Limits USUAL = new Limits(HISTORY_BYTES, 8 << 20);
+
+    public Limits withHistoryBytes(long bytes) {
+      return new Limits(bytes, sessionAnswerBytes);
+    }
+  }
+
+  private final Limits limits;
   private final BackupView view;
+  private final LargeAnswers largeAnswers = new LargeAnswers(Runtime.getRuntime().maxMemory() / ANSWER_HEAP_SHARE);
   private Tree tree = Tree.initial();
   private ChangeLog changes;
   private int level = Level.FIRST;
 
   public TreeStateMachine(long historyBytes) {
-    this(historyBytes, Runtime.getRuntime().maxMemory() / VIEW_HEAP_SHARE);
+    this(Limits.USUAL.withHistoryBytes(historyBytes));
+  }
+
+  public TreeStateMachine(Limits limits) {
+    this(limits, Runtime.getRuntime().maxMemory() / VIEW_HEAP_SHARE);
   }
 
   /** {@code viewBytes} limits the old znodes that only a backup still needs. */
-  TreeStateMachine(long historyBytes, long viewBytes) {
-    this.historyBytes = historyBytes;
+  TreeStateMachine(Limits limits, long viewBytes) {
+    this.limits = limits;
     view = new BackupView(viewBytes);
-    changes = new ChangeLog(historyBytes, tree.zxid());
+    changes = new ChangeLog(limits.historyBytes(), tree.zxid());
   }
 
   @Override
@@ -62,11 +82,19 @@ public final class TreeStateMachine implements StateMachine {
       case TreeCommand.Renew renew   -> new Lifecycle(tree).renew(renew);
       case TreeCommand.Close close   -> new Lifecycle(tree).close(close);
       case TreeCommand.Sweep _       -> new Lifecycle(tree).sweep();
-      case TreeCommand.Write write   -> Writes.apply(tree, write);
+      case TreeCommand.Write write   -> write(write);
       case TreeCommand.ImportStep step   -> new Imports(tree).apply(step);
       case TreeCommand.KeepView(long token)    -> view.keep(tree, token);
       case TreeCommand.ReleaseView(long token) -> view.release(token);
     };
+  }
+
+  private TreeReply write(TreeCommand.Write write) {
+    TreeReply reply = Writes.apply(tree, write);
+    if (level >= LEVEL_THAT_LIMITS_ANSWERS) {
+      tree.forgetAnswersAbove(limits.sessionAnswerBytes());
+    }
+    return reply;
   }
 
   @Override
@@ -81,6 +109,7 @@ public final class TreeStateMachine implements StateMachine {
   private Optional<TreeReply> answer(TreeQuery query) {
     return switch (query) {
       case TreeQuery.Read(var run)              -> Optional.of(Reads.answer(tree, run));
+      case TreeQuery.ReadPiece read             -> Optional.of(largeAnswers.read(tree, read));
       case TreeQuery.ChangesAfter(var position) -> changes.after(position, tree.zxid());
       case TreeQuery.Summarize _                -> Optional.of(summary());
       case TreeQuery.DescribeImport _           -> Optional.of(new Imports(tree).state());
@@ -114,7 +143,7 @@ public final class TreeStateMachine implements StateMachine {
     view.clear();
     tree = Tree.initial(); // Otherwise the heap would hold two trees.
     tree = TreeSnapshot.read(content);
-    changes = new ChangeLog(historyBytes, tree.zxid());
+    changes = new ChangeLog(limits.historyBytes(), tree.zxid());
   }
 
   @Override

@@ -46,7 +46,7 @@ final class Writes {
     }
     Session session = found.get();
     if (command.number() == session.lastNumber()) {
-      return new TreeReply.Answers(session.lastAnswers());
+      return session.lastAnswers().isEmpty() ? new TreeReply.Superseded() : new TreeReply.Answers(session.lastAnswers());
     }
     if (command.number() < session.lastNumber()) {
       return new TreeReply.Superseded();

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.BinaryOutputArchive;
@@ -41,6 +42,18 @@ public final class Jute {
       } catch (IOException impossible) {
         throw new UncheckedIOException(impossible);
       }
+    }
+
+    /** Begins a list with so many items, or a text with so many bytes. */
+    public void writeCount(int count) {
+      bytes.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(count).array());
+    }
+
+    public Writer writeText(String text) {
+      byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
+      writeCount(encoded.length);
+      bytes.writeBytes(encoded);
+      return this;
     }
 
     public int sizeBytes() {

@@ -63,6 +63,16 @@ class ImportsTest {
   }
 
   @Test
+  void theCounterOfSequentialNamesWrapsToNegativeNumbers() {
+    load(new SavedZnode("/a", A.data(), A.acl(), A.kind(), A.created(), A.modified(), 0, 0, Integer.MAX_VALUE, 9, 0));
+    Attachment session = tree.open();
+
+    tree.write(session, createZnode("/a/n-", 2), createZnode("/a/n-", 2), createZnode("/a/n-", 2));
+
+    assertThat(List.of("/a/n-2147483647", "/a/n--2147483648", "/a/n--2147483647")).allMatch(path -> tree.exists(session, path));
+  }
+
+  @Test
   void aCopyOfAnyStepChangesNothingAtAnyLaterTimeAlsoAfterASnapshot() throws IOException {
     List<TreeCommand> steps = List.of(new BeginImport(1, 0, 11), new ImportPage(1, 0, List.of(znode("/old"))),
         new GiveUpImport(1), new BeginImport(2, 0, 12), new ImportPage(2, 0, List.of(znode("/older"))),
@@ -224,7 +234,7 @@ class ImportsTest {
 
   @Test
   void aViewIsDroppedWhenTheZnodesThatOnlyItNeedsAreTooLarge() {
-    tree = new TreeDriver(new TreeStateMachine(TreeStateMachine.HISTORY_BYTES, 15_000));
+    tree = new TreeDriver(new TreeStateMachine(TreeStateMachine.Limits.USUAL, 15_000));
     Attachment session = tree.open();
     tree.write(session, createZnode("/a", 0), setData("/a", 10_000), createZnode("/b", 0), setData("/b", 10_000));
     tree.apply(new TreeCommand.KeepView(1));

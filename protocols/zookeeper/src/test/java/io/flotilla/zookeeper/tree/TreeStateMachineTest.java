@@ -19,6 +19,7 @@ import io.flotilla.zookeeper.wire.Identity;
 import io.flotilla.zookeeper.wire.Opcode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -31,6 +32,8 @@ import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.DeleteRequest;
 import org.apache.zookeeper.proto.GetDataRequest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What no client can compare with a real ZooKeeper: repeated commands, the group's time, snapshots and pages. */
 class TreeStateMachineTest {
@@ -164,6 +167,58 @@ class TreeStateMachineTest {
     tree.maxAnswerBytes = 1 << 20;
     assertThat(tree.read(session, large).getFirst()).extracting(Answer::error, Answer::watches)
         .containsExactly(ErrorCode.MARSHALLING_ERROR, List.of());
+  }
+
+  @Test
+  void eachKindOfLargeAnswerComesInPiecesOfOneMoment() {
+    IntStream.range(0, 5).forEach(i -> tree.write(session, createZnode("/" + i + "x".repeat(500_000), EPHEMERAL)));
+    GetDataRequest root = new GetDataRequest("/", false);
+    Part children = new Part(Opcode.GET_CHILDREN, root);
+    tree.maxAnswerBytes = 6 << 20;
+
+    for (Run.Operation read : List.of(operation(Opcode.GET_CHILDREN, Bodies.of(root)), operation(Opcode.GET_CHILDREN2, Bodies.of(root)),
+        operation(Opcode.GET_EPHEMERALS, Bodies.of(root)), operation(Opcode.MULTI_READ, Bodies.multi(List.of(children, children))))) {
+      byte[] whole = tree.read(session, read).getFirst().body();
+      ByteBuffer pieces = ByteBuffer.allocate(whole.length);
+      while (pieces.hasRemaining()) {
+        pieces.put(((TreeReply.Piece) piece(read, 1, pieces.position())).part().body());
+        tree.write(session, createZnode("/0", EPHEMERAL + SEQUENTIAL));
+      }
+      assertThat(whole.length).isGreaterThan(2_500_000);
+      assertThat(Arrays.mismatch(pieces.array(), whole)).isEqualTo(-1);
+    }
+  }
+
+  @Test
+  void anAbandonedLargeAnswerKeepsOthersOutOnlyForAWhile() {
+    IntStream.range(0, 9).forEach(i -> tree.write(session, createZnode("/" + i + "x".repeat(500_000), PERSISTENT)));
+    Run.Operation read = operation(Opcode.GET_CHILDREN, Bodies.of(new GetDataRequest("/", false)));
+    tree.maxAnswerBytes = 6 << 20;
+
+    assertThat(piece(read, 1, 0)).isInstanceOf(TreeReply.Piece.class);
+    IntStream.range(0, 5).forEach(_ -> assertThat(piece(read, 2, 0)).isEqualTo(new TreeReply.Busy()));
+    assertThat(piece(read, 2, 0)).isInstanceOf(TreeReply.Piece.class);
+  }
+
+  private TreeReply piece(Run.Operation read, long token, int offset) {
+    Run run = new Run(session, tree.caller, tree.maxAnswerBytes, List.of(read));
+    return tree.ask(new TreeQuery.ReadPiece(run, token, offset, 1 << 20)).orElseThrow();
+  }
+
+  /** A full group accepts such a {@code multi}. Its answer has 130 KB, although it fails. */
+  @ParameterizedTest
+  @CsvSource({"2, false", "3, true"})
+  void theAnswersThatSessionsKeepAreLimitedFromLevelThreeOn(int level, boolean isLimited) {
+    Part missing = new Part(Opcode.DELETE, new DeleteRequest("/missing", -1));
+    Run.Operation multi = operation(Opcode.MULTI, Bodies.multi(Collections.nCopies(10_000, missing)));
+    tree.machine.useLevel(level);
+    TreeCommand small = tree.nextWrite(session, createZnode("/small", PERSISTENT));
+    tree.apply(small);
+
+    IntStream.range(0, 70).forEach(_ -> tree.write(tree.open(), multi));
+
+    assertThat(tree.summary().sizeBytes() < 8_500_000).isEqualTo(isLimited);
+    assertThat(tree.apply(small)).isInstanceOf(TreeReply.Answers.class);
   }
 
   @Test

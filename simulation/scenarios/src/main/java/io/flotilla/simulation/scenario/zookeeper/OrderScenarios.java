@@ -8,7 +8,10 @@ import io.flotilla.simulation.world.LinkConditions;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import io.flotilla.zookeeper.gateway.CloseReason;
+import io.flotilla.zookeeper.gateway.TreeOutcome;
 import io.flotilla.zookeeper.tree.TreeCommand;
+import io.flotilla.zookeeper.tree.TreeQuery;
+import io.flotilla.zookeeper.tree.TreeReply;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -104,6 +107,42 @@ final class OrderScenarios {
     ops.forEach(client::send);
     story.expectAnswer(client.send(new Op.CloseSession()), Wire.OK);
     story.end();
+  }
+
+  /** The client closes its socket right behind its requests. A long pipeline also has frames that the socket has not read yet. */
+  static void socketClosesBehindRequests(World world) {
+    ZooKeeperStory story = new ZooKeeperStory(world);
+    SimulatedClient client = story.connect(story.follower(0));
+    story.create(client, Op.Mode.EPHEMERAL, PATH);
+    List<Call> writes = new ArrayList<>();
+    for (int round = 1 + world.random().nextInt(12); round > 0; round--) {
+      writes.add(client.send(story.set(PATH)));
+      client.send(new Op.Exists(PATH, true));
+    }
+    client.send(new Op.CloseSession());
+    client.leave();
+    boolean hasEnded = world.kernel().until(() -> story.laws.sessions.alive().isEmpty(), SessionLaws.TIMEOUT.dividedBy(2));
+    require(hasEnded, ZooKeeperStory.PROGRESS, "the session outlives its closeSession");
+    writes.forEach(write -> require(write.effect.isPresent(), TreeLaws.IN_ORDER, "%s is left out", write));
+    story.end();
+  }
+
+  /** The answers of all sessions exceed what the tree keeps. A copy of a write whose answers are gone has no effect. */
+  static void largeAnswersOfManySessions(World world) {
+    ZooKeeperStory story = new ZooKeeperStory(world, ZooKeeperStory.Setup.USUAL.withSessionAnswerBytes(12_000));
+    String path = "/" + "p".repeat(5_000);
+    Op multi = new Op.Multi(List.of(new Op.Create(path, Op.Mode.PERSISTENT), new Op.Delete(path, 0)));
+    for (int session = 0; session < 6; session++) {
+      story.call(story.connect(story.follower(session % 2)), multi);
+    }
+    TreeOutcome summary = world.kernel().await(story.tree(story.leader()).ask(new TreeQuery.Summarize(), ZooKeeperStory.LIMIT));
+    require(summary instanceof TreeOutcome.Replied(TreeReply.Summary tree) && tree.sizeBytes() < 16_000,
+        "Bounded memory", "the sessions keep too much: %s", summary);
+    List<TreeCommand> writes = story.laws.commands().stream().filter(TreeCommand.Write.class::isInstance).toList();
+    TreeOutcome oldest = world.kernel().await(story.repeat(story.leader(), writes.getFirst()));
+    TreeOutcome newest = world.kernel().await(story.repeat(story.leader(), writes.getLast()));
+    require(oldest instanceof TreeOutcome.Replied(TreeReply.Superseded _) && newest instanceof TreeOutcome.Replied(TreeReply.Answers _),
+        ZooKeeperStory.PROGRESS, "the copies get %.100s and %.100s", oldest, newest);
   }
 
   /**

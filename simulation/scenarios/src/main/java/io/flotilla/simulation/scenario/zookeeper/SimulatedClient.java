@@ -100,6 +100,11 @@ final class SimulatedClient implements SimulatedSocket.Listener {
     socket.cut();
   }
 
+  /** The client closes its socket for good, without waiting for its answers. */
+  void leave() {
+    end();
+  }
+
   /** The client's machine fails. Its gateway learns nothing. */
   void fallSilent() {
     socket.cut();

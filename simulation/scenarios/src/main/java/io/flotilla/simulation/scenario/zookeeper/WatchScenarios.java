@@ -2,6 +2,8 @@ package io.flotilla.simulation.scenario.zookeeper;
 
 import static io.flotilla.simulation.law.LawBroken.require;
 
+import io.flotilla.simulation.world.Delay;
+import io.flotilla.simulation.world.LinkConditions;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import io.flotilla.zookeeper.gateway.CloseReason;
@@ -132,5 +134,41 @@ final class WatchScenarios {
     story.call(writer, new Op.CloseSession());
     story.call(watcher, Collections.nCopies(13, new Op.GetChildren(PATH, true)).toArray(Op[]::new));
     require(watcher.events().size() == 12, WatchLaw.EXACT, "six deletes give %d events", watcher.events().size());
+  }
+
+  /**
+   * The names of the children take three messages. Clients list them while the first child changes its name, which is in the first
+   * piece, and the {@code Stat} in the last. In the second round, the leader dies at about the time of the pieces.
+   */
+  void childrenInPieces() {
+    for (int child = 1; child <= 4; child++) {
+      story.create(writer, Op.Mode.PERSISTENT, PATH + "/z" + child + "c".repeat(3_000));
+    }
+    story.create(writer, Op.Mode.PERSISTENT, firstChild(0));
+    List<SimulatedClient> listers = Stream.of(0, 0, 1).map(index -> story.connect(story.follower(index))).toList();
+    Node leader = story.leader();
+    LinkConditions slow = new LinkConditions(Delay.millis(10, 12), Delay.micros(50, 150), 0, 0, 0, 0);
+    world.network().setConditions(story.follower(0), leader, slow);
+    int renames = 0;
+    for (boolean leaderDies : List.of(false, true)) {
+      List<Call> lists = listers.stream().map(lister -> lister.send(new Op.GetChildren(PATH, true))).toList();
+      if (leaderDies) {
+        world.after(Duration.ofMillis(20 + world.random().nextInt(80)), leader::crash);
+      }
+      for (; !lists.stream().allMatch(Call::isDone); renames++) {
+        Op.Write create = new Op.Create(firstChild(renames + 1), Op.Mode.PERSISTENT);
+        Call rename = writer.send(new Op.Multi(List.of(new Op.Delete(firstChild(renames), 0), create)));
+        story.expect(rename::isDone, "a write does not end");
+        story.advance(8);
+      }
+      // An election can take longer than a client waits.
+      lists.stream().filter(list -> !(leaderDies && list.isLost)).forEach(list -> story.expectAnswer(list, Wire.OK));
+    }
+    story.expect(() -> !leader.isUp(), "the leader does not die");
+    story.end();
+  }
+
+  private static String firstChild(int number) {
+    return PATH + "/" + (10_000 + number);
   }
 }

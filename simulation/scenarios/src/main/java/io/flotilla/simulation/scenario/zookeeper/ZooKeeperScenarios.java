@@ -7,6 +7,7 @@ import java.util.List;
 public final class ZooKeeperScenarios {
   private static final ZooKeeperStory.Setup FOUR_NODES = ZooKeeperStory.Setup.USUAL.withNodes(4);
   private static final ZooKeeperStory.Setup SHORT_HISTORY = ZooKeeperStory.Setup.USUAL.withHistoryBytes(2_000);
+  private static final ZooKeeperStory.Setup SMALL_FRAMES = ZooKeeperStory.Setup.USUAL.withMaxFrameBytes(4_096);
 
   private ZooKeeperScenarios() {}
 
@@ -30,7 +31,10 @@ public final class ZooKeeperScenarios {
         new Scenario("ZK16", "WallClocksJump", SessionScenarios::wallClocksJump),
         new Scenario("ZK17", "Sweeps", SessionScenarios::sweeps),
         new Scenario("ZK18", "SessionsSurviveRestart", SessionScenarios::allNodesRestart),
-        new Scenario("ZK19", "CrashDuringImport", world -> new ImportScenario(world).play()));
+        new Scenario("ZK19", "CrashDuringImport", world -> new ImportScenario(world).play()),
+        new Scenario("ZK20", "SocketClosesBehindRequests", OrderScenarios::socketClosesBehindRequests),
+        new Scenario("ZK21", "ChildrenInPieces", world -> new WatchScenarios(world, SMALL_FRAMES).childrenInPieces()),
+        new Scenario("ZK22", "LargeAnswersOfManySessions", OrderScenarios::largeAnswersOfManySessions));
   }
 
   public static Scenario swarm() {

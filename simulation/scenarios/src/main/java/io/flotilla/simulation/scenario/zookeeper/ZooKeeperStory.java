@@ -41,23 +41,34 @@ final class ZooKeeperStory {
   static final Duration LIMIT = Duration.ofSeconds(30);
   private static final int VOTERS = 3;
   private static final int MAX_FRAME_BYTES = 1_048_575;
-  private static final GatewaySettings SETTINGS = new GatewaySettings(SessionLaws.TIMEOUT, SessionLaws.TIMEOUT,
-      ModelTree.CONTAINER_DELAY, MAX_FRAME_BYTES, 1_000, 10_000, List.of(), false);
 
   /** {@code config} has lines of {@code application.conf}. */
-  record Setup(int nodes, long historyBytes, String config) {
-    static final Setup USUAL = new Setup(VOTERS, TreeStateMachine.HISTORY_BYTES, "");
+  record Setup(int nodes, TreeStateMachine.Limits limits, int maxFrameBytes, String config) {
+    static final Setup USUAL = new Setup(VOTERS, TreeStateMachine.Limits.USUAL, MAX_FRAME_BYTES, "");
 
     Setup withNodes(int count) {
-      return new Setup(count, historyBytes, config);
+      return new Setup(count, limits, maxFrameBytes, config);
     }
 
     Setup withHistoryBytes(long bytes) {
-      return new Setup(nodes, bytes, config);
+      return new Setup(nodes, limits.withHistoryBytes(bytes), maxFrameBytes, config);
+    }
+
+    Setup withSessionAnswerBytes(long bytes) {
+      return new Setup(nodes, new TreeStateMachine.Limits(limits.historyBytes(), bytes), maxFrameBytes, config);
+    }
+
+    Setup withMaxFrameBytes(int bytes) {
+      return new Setup(nodes, limits, bytes, config);
     }
 
     Setup withConfig(String lines) {
-      return new Setup(nodes, historyBytes, lines);
+      return new Setup(nodes, limits, maxFrameBytes, lines);
+    }
+
+    GatewaySettings gateway() {
+      return new GatewaySettings(SessionLaws.TIMEOUT, SessionLaws.TIMEOUT, ModelTree.CONTAINER_DELAY, maxFrameBytes,
+          4 * maxFrameBytes, 1_000, 10_000, List.of(), false);
     }
   }
 
@@ -77,7 +88,7 @@ final class ZooKeeperStory {
     this.world = world;
     laws = new TreeLaws(world);
     cluster = ClusterSimulation.of(world, VOTERS, setup.nodes() - VOTERS).config(setup.config())
-        .with(node -> startService(node, setup.historyBytes()));
+        .with(node -> startService(node, setup));
     world.nodes().stream().limit(VOTERS).forEach(Node::start);
     expect(() -> cluster.leader(TreeClient.GROUP).isPresent() && group().settled() && group().replicas().size() == VOTERS,
         "the tree gets no group");
@@ -94,10 +105,10 @@ final class ZooKeeperStory {
     }
   }
 
-  private Service startService(NodeContext context, long historyBytes) {
+  private Service startService(NodeContext context, Setup setup) {
     Node node = world.node(context.self().id());
-    ZooKeeperService service =
-        ZooKeeperService.start(context, SETTINGS, () -> Instant.ofEpochMilli(node.clock().millis()), new BugWatch(world), historyBytes);
+    ZooKeeperService service = ZooKeeperService.start(context, setup.gateway(), () -> Instant.ofEpochMilli(node.clock().millis()),
+        new BugWatch(world), setup.limits());
     gateways.put(node.id(), service.gateway().orElseThrow());
     return new Service() {
       @Override

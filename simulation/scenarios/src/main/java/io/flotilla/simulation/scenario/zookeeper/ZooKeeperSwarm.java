@@ -38,7 +38,7 @@ final class ZooKeeperSwarm {
     String config = "flotilla.raft { snapshot-after-entries = %d, retain-log-size = %d }"
         .formatted(10 + random.nextInt(100), random.nextInt(2) * 100_000);
     long historyBytes = random.nextBoolean() ? 8_000 : TreeStateMachine.HISTORY_BYTES;
-    story = new ZooKeeperStory(world, new ZooKeeperStory.Setup(NODES, historyBytes, config));
+    story = new ZooKeeperStory(world, ZooKeeperStory.Setup.USUAL.withNodes(NODES).withHistoryBytes(historyBytes).withConfig(config));
   }
 
   void play() {

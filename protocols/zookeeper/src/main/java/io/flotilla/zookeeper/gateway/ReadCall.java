@@ -1,0 +1,56 @@
+package io.flotilla.zookeeper.gateway;
+
+import io.flotilla.zookeeper.tree.Answer;
+import io.flotilla.zookeeper.tree.Run;
+import io.flotilla.zookeeper.tree.TreeQuery;
+import io.flotilla.zookeeper.tree.TreeReply;
+import io.flotilla.zookeeper.wire.ErrorCode;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Gets the answers to a request batch of reads. Their size is unknown until they arrive. If the node has no room for them, they are
+ * dropped, and asked for again when there is room.
+ *
+ * @param handler runs at most once. It may get the answers to only the first requests
+ */
+record ReadCall(GatewayContext gateway, Run run, Duration limit, AnswerMemory.Share memory, Consumer<TreeOutcome> handler) {
+  /** The frame of an event that {@code setWatches} finds to be missed, without its path. */
+  private static final int MISSED_EVENT_BYTES = 64;
+
+  void send() {
+    if (!memory.isClosed()) {
+      gateway.tree.ask(new TreeQuery.Read(run), limit, this::onOutcome);
+    }
+  }
+
+  /** The gateway has decoded each request. So the tree's {@code MarshallingError} means that an answer does not fit into a message. */
+  private void onOutcome(TreeOutcome outcome) {
+    if (!(outcome instanceof TreeOutcome.Replied(TreeReply.Answers(var all)))) {
+      handler.accept(outcome);
+      return;
+    }
+    List<Answer> answers = all.stream().takeWhile(answer -> answer.error() != ErrorCode.MARSHALLING_ERROR).toList();
+    if (answers.isEmpty()) {
+      gateway.largeReads.add(this, all.getFirst());
+    } else if (memory.reserve(sizeOf(answers), this::send)) {
+      complete(answers);
+    }
+  }
+
+  void complete(List<Answer> answers) {
+    handler.accept(new TreeOutcome.Replied(new TreeReply.Answers(answers)));
+  }
+
+  private static long sizeOf(List<Answer> answers) {
+    long bytes = 0;
+    for (Answer answer : answers) {
+      bytes += answer.sizeBytes();
+      for (Answer.WatchOutcome watch : answer.watches()) {
+        bytes += watch.missedEvent().isPresent() ? MISSED_EVENT_BYTES : 0;
+      }
+    }
+    return bytes;
+  }
+}

@@ -1,0 +1,191 @@
+package io.flotilla.zookeeper.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.zookeeper.tree.TreeCommand;
+import io.flotilla.zookeeper.tree.TreeQuery;
+import io.flotilla.zookeeper.tree.TreeReply;
+import io.flotilla.zookeeper.tree.TreeStateMachine;
+import io.flotilla.zookeeper.wire.Bodies;
+import io.flotilla.zookeeper.wire.ErrorCode;
+import io.flotilla.zookeeper.wire.Identity;
+import io.flotilla.zookeeper.wire.Opcode;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.jute.Record;
+import org.apache.zookeeper.proto.AddWatchRequest;
+import org.apache.zookeeper.proto.ConnectRequest;
+import org.apache.zookeeper.proto.CreateRequest;
+import org.apache.zookeeper.proto.GetDataRequest;
+import org.apache.zookeeper.proto.SetDataRequest;
+import org.junit.jupiter.api.Test;
+
+/** The memory of frames that wait for a renewal. The gateway's classes run on a tree in the same thread. */
+class HeldFramesTest implements TreeCalls {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final int HELD_BYTES = 4 << 20;
+
+  private final TreeStateMachine machine = new TreeStateMachine(TreeStateMachine.HISTORY_BYTES);
+  private final Deque<Runnable> tasks = new ArrayDeque<>();
+  private final List<Connection> connections = new ArrayList<>();
+  private long nanos;
+  private long index;
+  private boolean isLeaderOld;
+  private final GatewayContext gateway = new GatewayContext(
+      new GatewaySettings(TIMEOUT, TIMEOUT, TIMEOUT, 1_048_575, HELD_BYTES, 100, 100, List.of(), false),
+      this, () -> nanos, InstantSource.system(), new Random(1), (_, _) -> {}, tasks::add);
+
+  @Test
+  void largeAnswersWaitForRoomWhileSmallOnesPass() {
+    new Client().call(Opcode.CREATE, new CreateRequest("/large", new byte[1_000_000], Bodies.OPEN, 0));
+    List<Client> readers = Stream.generate(Client::new).limit(10).toList();
+    nanos += TIMEOUT.toNanos() / 2;
+    readers.forEach(reader -> reader.call(Opcode.GET_DATA, new GetDataRequest("/large", false)));
+    Client renewed = new Client();
+
+    renewed.call(Opcode.GET_DATA, new GetDataRequest("/large", false));
+    assertThat(renewed.frames).as("only the answer to the handshake").hasSize(1);
+    assertThat(new Client().call(Opcode.EXISTS, new GetDataRequest("/large", false))).hasSize(2);
+
+    gateway.renewals.onTick();
+    runTasks();
+    assertThat(Stream.concat(readers.stream(), Stream.of(renewed))).allMatch(client -> client.frames.getLast().length > 1_000_000);
+  }
+
+  @Test
+  void aMultiWaitsForTheRoomOfItsAnswer() {
+    Client writer = new Client();
+    writer.call(Opcode.CREATE, new CreateRequest("/large", new byte[1_000_000], Bodies.OPEN, 0));
+    List<Client> readers = Stream.generate(Client::new).limit(4).toList();
+    nanos += TIMEOUT.toNanos() / 2;
+    readers.forEach(reader -> reader.call(Opcode.GET_DATA, new GetDataRequest("/large", false)));
+    Client renewed = new Client();
+    var part = new Bodies.Part(Opcode.SET_DATA, new SetDataRequest("/", null, -1));
+
+    assertThat(renewed.call(Opcode.MULTI, Bodies.multi(Stream.generate(() -> part).limit(5_000).toList()))).hasSize(1);
+    readers.getFirst().connection.onClosed();
+    runTasks();
+    assertThat(renewed.frames).hasSize(2);
+  }
+
+  @Test
+  void theConnectionThatHoldsTheMostEventsIsClosed() {
+    String longPath = "/" + "p".repeat(100_000);
+    Client hoarder = new Client();
+    hoarder.call(Opcode.ADD_WATCH, new AddWatchRequest("/", 1));
+    Client modest = new Client();
+    modest.call(Opcode.ADD_WATCH, new AddWatchRequest("/small", 0));
+    nanos += TIMEOUT.toNanos() / 2;
+    Client writer = new Client();
+    writer.call(Opcode.CREATE, new CreateRequest("/small", null, Bodies.OPEN, 0));
+
+    for (int event = 0; event < 25; event++) {
+      writer.call(Opcode.CREATE, new CreateRequest(longPath + event, null, Bodies.OPEN, 0));
+      gateway.feed.maybeAsk();
+      runTasks();
+    }
+
+    assertThat(hoarder.closeReason).contains(CloseReason.SLOW_READER);
+    assertThat(modest.call(Opcode.PING, new byte[0])).hasSize(2);
+    gateway.renewals.onTick();
+    runTasks();
+    assertThat(modest.frames).hasSize(4);
+  }
+
+  @Test
+  void aLeaderThatSendsNoPiecesCostsOnlyTheLargeAnswer() {
+    Client client = new Client();
+    Stream.of("/a", "/b").forEach(path -> client.call(Opcode.CREATE, new CreateRequest(path + "x".repeat(600_000), null, Bodies.OPEN, 0)));
+
+    assertThat(client.call(Opcode.GET_CHILDREN, new GetDataRequest("/", false)).getLast().length).isGreaterThan(1_200_000);
+    isLeaderOld = true;
+    ByteBuffer answer = ByteBuffer.wrap(client.call(Opcode.GET_CHILDREN, new GetDataRequest("/", false)).getLast());
+    assertThat(answer.getInt(Integer.BYTES + Long.BYTES)).isEqualTo(ErrorCode.MARSHALLING_ERROR.number());
+    assertThat(client.closeReason).isEmpty();
+  }
+
+  @Override
+  public void send(TreeCommand command, boolean reclaims, Duration limit, Consumer<TreeOutcome> handler) {
+    tasks.add(() -> handler.accept(outcomeOf(machine.apply(++index, 0, TreeCommand.CODEC.encode(command)))));
+  }
+
+  /** An older program cannot decode the name of a new query. */
+  @Override
+  public void ask(TreeQuery query, Duration limit, Consumer<TreeOutcome> handler) {
+    byte[] bytes = isLeaderOld && query instanceof TreeQuery.ReadPiece ? new byte[] {1, 'X'} : TreeQuery.CODEC.encode(query);
+    tasks.add(() -> handler.accept(machine.query(bytes).map(HeldFramesTest::outcomeOf).orElseGet(TreeOutcome.Unknown::new)));
+  }
+
+  private static TreeOutcome outcomeOf(byte[] reply) {
+    return new TreeOutcome.Replied(TreeReply.CODEC.decodeTrusted(reply));
+  }
+
+  private void runTasks() {
+    while (!tasks.isEmpty()) {
+      tasks.removeFirst().run();
+      gateway.eventMemory.enforceLimit(connections);
+    }
+  }
+
+  private final class Client implements ClientSocket {
+    private final List<byte[]> frames = new ArrayList<>();
+    private final Connection connection = new Connection(gateway, this);
+    private Optional<CloseReason> closeReason = Optional.empty();
+
+    Client() {
+      connections.add(connection);
+      connection.onFrames(List.of(Bodies.of(new ConnectRequest(0, 0, 1, 0, new byte[16], false))));
+      runTasks();
+    }
+
+    List<byte[]> call(Opcode opcode, Record request) {
+      return call(opcode, Bodies.of(request));
+    }
+
+    /** Returns all frames that the client has got so far. */
+    List<byte[]> call(Opcode opcode, byte[] body) {
+      connection.onFrames(List.of(ByteBuffer.allocate(2 * Integer.BYTES + body.length).putInt(1).putInt(opcode.number()).put(body).array()));
+      runTasks();
+      return frames;
+    }
+
+    @Override
+    public List<Identity> identities() {
+      return List.of();
+    }
+
+    @Override
+    public SaslStep sasl(byte[] token) {
+      return new SaslStep.Failed();
+    }
+
+    @Override
+    public void send(List<byte[]> sent, int answeredFrames, long answeredBytes) {
+      frames.addAll(sent);
+    }
+
+    @Override
+    public long unsentBytes() {
+      return 0;
+    }
+
+    @Override
+    public boolean isPaused() {
+      return false;
+    }
+
+    @Override
+    public void close(CloseReason reason) {
+      closeReason = Optional.of(reason);
+    }
+  }
+}
