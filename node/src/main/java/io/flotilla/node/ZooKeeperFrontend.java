@@ -109,8 +109,9 @@ final class ZooKeeperFrontend implements ServiceFrontend {
         ZooKeeperService.start(node, settings.gateway(), InstantSource.system(), latencies, TreeStateMachine.Limits.USUAL);
     Gateway gateway = service.gateway().orElseThrow();
     ServerStates states = new ServerStates(node, gateway, latencies);
+    var server = new FourLetterWords.Server(node.self().id(), BuildInfo.version(), BuildInfo.time());
     ZooKeeperPort port = new ZooKeeperPort(settings.port(), gateway,
-        new FourLetterWords(settings.port(), settings.gateway(), BuildInfo.version(), states::ask));
+        new FourLetterWords(settings.port(), settings.gateway(), server, states::ask));
     GaugeRefresh portGauges = metrics.show(port, gateway);
     return new Started(List.of(service, port), routes,
         groupIds -> treeGauges.refresh(groupIds).thenAcceptBoth(portGauges.refresh(groupIds), (_, _) -> {}));

@@ -278,7 +278,8 @@ class LimitsTest {
         () -> node.ask("mntr").contains("zk_znode_count\t" + node.metric("znodes") + "\n"));
     assertThat(node.ask("conf")).matches("(\\w+=-?\\d+\n)+serverId=n1\n")
         .contains("clientPort=" + node.port() + "\n", "maxSessionTimeout=40000\n");
-    assertThat(node.ask("envi")).startsWith("Environment:\nzookeeper.version=3.9.0-flotilla-").doesNotContain("/");
+    assertThat(node.ask("envi").replaceFirst("built on \\d\\d/\\d\\d/", "")).as("no paths")
+        .startsWith("Environment:\nzookeeper.version=3.9.0-flotilla-").doesNotContain("/");
     assertThat(node.ask("dump")).isEqualTo("dump is not executed because it is not in the whitelist.\n");
     assertThat(node.ask("help")).isEmpty();
   }

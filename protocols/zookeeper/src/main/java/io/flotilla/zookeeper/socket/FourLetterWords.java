@@ -1,8 +1,13 @@
 package io.flotilla.zookeeper.socket;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.flotilla.zookeeper.gateway.GatewaySettings;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -21,24 +26,31 @@ public final class FourLetterWords {
   private static final Set<String> NOT_OFFERED =
       Set.of("cons", "crst", "dirs", "dump", "gtmk", "hash", "srst", "stmk", "wchc", "wchp", "wchs");
   private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests\n";
+  private static final DateTimeFormatter BUILD_TIME =
+      DateTimeFormatter.ofPattern("MM/dd/yyyy HH:mm 'GMT'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private final PortSettings port;
   private final GatewaySettings gateway;
+  private final String nodeId;
   private final String version;
   private final Supplier<CompletionStage<Optional<ServerState>>> state;
+
+  /** The node and its program. Clients read the protocol's version from what precedes Flotilla's. */
+  public record Server(String nodeId, String programVersion, Instant buildTime) {}
 
   /**
    * Creates the answers of one node.
    *
-   * @param programVersion Flotilla's. Clients read the protocol's version from what precedes it
    * @param state empty while the tree has no leader that answers
    */
-  public FourLetterWords(PortSettings port, GatewaySettings gateway, String programVersion,
+  public FourLetterWords(PortSettings port, GatewaySettings gateway, Server server,
       Supplier<CompletionStage<Optional<ServerState>>> state) {
     this.port = port;
     this.gateway = gateway;
     this.state = state;
-    version = "3.9.0-flotilla-" + programVersion;
+    nodeId = server.nodeId();
+    // Metricbeat crashes on a version without a date.
+    version = "3.9.0-flotilla-%s, built on %s".formatted(server.programVersion(), BUILD_TIME.format(server.buildTime()));
   }
 
   /** Empty if these four bytes are no word of ZooKeeper. */
@@ -79,8 +91,9 @@ public final class FourLetterWords {
         maxClientCnxns=%d
         minSessionTimeout=%d
         maxSessionTimeout=%d
+        serverId=%s
         """, port.port(), port.tls().isPresent() ? port.port() : -1, gateway.minSessionTimeout().toMillis() / 2, port.maxConnections(),
-        gateway.minSessionTimeout().toMillis(), gateway.maxSessionTimeout().toMillis());
+        gateway.minSessionTimeout().toMillis(), gateway.maxSessionTimeout().toMillis(), nodeId);
   }
 
   private String heading() {
@@ -120,8 +133,23 @@ public final class FourLetterWords {
         + line("ephemerals_count", server.tree().ephemerals())
         + line("approximate_data_size", server.tree().sizeBytes())
         + line("global_sessions", server.tree().sessions())
-        + server.followers().map(followers -> line("learners", followers.answering()) + line("synced_followers", followers.synced()))
-            .orElse("");
+        + openFiles()
+        + server.followers().map(FourLetterWords::ofLeader).orElse("");
+  }
+
+  private static String openFiles() {
+    return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+        ? line("open_file_descriptor_count", unix.getOpenFileDescriptorCount())
+            + line("max_file_descriptor_count", unix.getMaxFileDescriptorCount())
+        : "";
+  }
+
+  /** ZooKeeper 3.6 has renamed {@code followers}, and tools look for either name. A {@code sync} is a read here, so none is queued. */
+  private static String ofLeader(ServerState.Followers followers) {
+    return line("learners", followers.answering())
+        + line("followers", followers.answering())
+        + line("synced_followers", followers.synced())
+        + line("pending_syncs", 0);
   }
 
   private static String line(String key, Object value) {
