@@ -18,10 +18,26 @@ paths:
       operationId: beginTreeImport
       tags: [zookeeper-import]
       summary: Close an unused tree for sessions, and drop the pages of earlier attempts
+      description: >-
+        Give all three parameters or none. Without them, a request that a stalled node handles late ends any import that has begun
+        since, and closes the tree again.
       security: [token: [admin]]
+      parameters:
+        - name: attempt
+          in: query
+          description: The `attempt` of the latest import, plus one.
+          schema: {type: integer, format: int64, minimum: 1}
+        - name: zxid
+          in: query
+          description: The `zxid` that was shown with the latest import.
+          schema: {type: integer, format: int64, minimum: 0}
+        - name: nonce
+          in: query
+          description: A random number, the same in each repetition of the request.
+          schema: {type: integer, format: int64, minimum: 0}
       responses:
         '200': {$ref: '#/components/responses/TreeImport'}
-        '409': {$ref: '#/components/responses/Conflict', description: The tree is in use.}
+        '409': {$ref: '#/components/responses/Conflict', description: 'The tree is in use, or a client or another import has used it meanwhile.'}
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/zookeeper/import/{attempt}:
@@ -115,6 +131,7 @@ components:
           type: integer
           format: int64
           description: The largest size of a znode, which counts its path, its data, its ACL and about 150 bytes.
+        maxAnswerBytes: {type: integer, format: int64, description: 'The largest answer of this node to a client, such as a list of children.'}
         containerDelayMillis: {type: integer, format: int64, description: This node's `flotilla.zookeeper.container-delay`.}
     TreeImportEnd:
       type: object

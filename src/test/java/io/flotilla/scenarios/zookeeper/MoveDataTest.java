@@ -139,7 +139,9 @@ class MoveDataTest {
   }
 
   private void leaveAnImportUnfinished(LocalCluster nodes) throws Exception {
-    nodes.expect(200, "POST", IMPORT, "");
+    String namedBegin = IMPORT + "?attempt=1&zxid=0&nonce=7";
+    nodes.expect(400, "POST", IMPORT + "?attempt=1", "");
+    nodes.expect(200, "POST", namedBegin, "");
     assertThat(fail(nodes, "backup", "create", "none.gz")).contains("an import into ZooKeeper's tree is in progress");
     assertThat(succeed(nodes, "zk", "give-up").out()).contains("The tree is open");
     nodes.expect(409, "POST", IMPORT + "/1/znodes?after=0", LINE.formatted("/stale"));
@@ -150,6 +152,7 @@ class MoveDataTest {
         LINE.formatted("/large','data':'" + "AAAA".repeat(LARGE_BYTES / 2)));
     nodes.expect(200, "POST", IMPORT + "/2/znodes?after=0", LINE.formatted("/stale"));
     nodes.expect(409, "POST", IMPORT + "/2/finish", "{'znodes':1,'checksum':'%s','zxid':1}".formatted("0".repeat(64)));
+    nodes.expect(409, "POST", namedBegin, "");
     nodes.kill(nodes.leader("zk_1"));
     Await.until("the new leader has the page", () -> nodes.expect(200, "GET", IMPORT, "").path("znodes").asInt() == 1);
   }

@@ -9,6 +9,7 @@ import io.flotilla.zookeeper.tree.Znode;
 import io.flotilla.zookeeper.tree.ZnodeKind;
 import io.flotilla.zookeeper.wire.Acl;
 import io.flotilla.zookeeper.wire.Identity;
+import io.flotilla.zookeeper.wire.Jute;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,6 +33,8 @@ import org.apache.zookeeper.server.EphemeralType;
 final class FolderContent {
   private static final Set<String> KNOWN_SCHEMES =
       Set.of(Identity.WORLD, Identity.IP, Identity.DIGEST, Identity.SASL, Identity.X509);
+  /** The answer's header, the count and the {@code Stat}. */
+  private static final int AROUND_NAMES_BYTES = 88;
 
   private final Replay.Result source;
   private final long containerDelayMillis;
@@ -74,8 +77,16 @@ final class FolderContent {
   }
 
   /** What behaves differently from now on, in sentences. */
-  List<String> warnings() {
+  List<String> warnings(long maxAnswerBytes) {
     List<String> warnings = new ArrayList<>();
+    for (SavedZnode znode : znodes) {
+      long bytes = AROUND_NAMES_BYTES + source.tree().getNode(znode.path()).getChildren().stream().mapToLong(Jute::sizeOf).sum();
+      if (bytes > maxAnswerBytes) {
+        warnings.add("Clients cannot list the children of " + znode.describe(
+            "their names take %s bytes, and an answer has at most %s. Give the nodes a heap of 64 times the names' size."
+                .formatted(bytes, maxAnswerBytes)));
+      }
+    }
     if (!unknownSchemes.isEmpty()) {
       warnings.add("ACL entries with these schemes are kept, but apply to no client: %s."
           .formatted(Printable.line(String.join(", ", unknownSchemes))));

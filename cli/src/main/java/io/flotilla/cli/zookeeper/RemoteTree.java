@@ -14,6 +14,7 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** The routes under {@code /v1/zookeeper/import}. Each request is safe to repeat. */
 public final class RemoteTree {
@@ -63,9 +64,17 @@ public final class RemoteTree {
     return stateOf(answer);
   }
 
-  /** Closes the tree for sessions, until the result is finished or closed. */
+  /**
+   * Closes the tree for sessions, until the result is finished or closed. The request names its attempt. Otherwise a stalled node could
+   * begin a further one later, and drop the pages of this one.
+   */
   public TreeUpload begin() throws IOException {
-    return new TreeUpload(this, stateOf(nodes.send(Request.of("POST", PATH))), err);
+    State seen = state("");
+    long nonce = ThreadLocalRandom.current().nextLong(1L << 53);
+    Endpoints.Answer answer =
+        nodes.send(Request.of("POST", "%s?attempt=%s&zxid=%s&nonce=%s".formatted(PATH, seen.attempt() + 1, seen.zxid(), nonce)));
+    boolean isOlderNode = answer.status() == HttpURLConnection.HTTP_BAD_REQUEST; // Release 1.0.0 refuses the parameters.
+    return new TreeUpload(this, stateOf(isOlderNode ? nodes.send(Request.of("POST", PATH)) : answer), err);
   }
 
   void load(long attempt, long after, byte[] lines) throws IOException {
@@ -84,10 +93,11 @@ public final class RemoteTree {
 
   private static State stateOf(Endpoints.Answer answer) throws IOException {
     JsonNode state = Endpoints.ok(answer);
+    long maxDataBytes = state.path("maxDataBytes").asLong();
     return new State(state.path("attempt").asLong(), state.path("phase").asText(),
         new Tally(state.path("znodes").asLong(), state.path("checksum").asText()), state.path("zxid").asLong(),
         Optional.ofNullable(state.path("whyUsed").textValue()),
-        new ZnodeLimits(state.path("maxDataBytes").asLong(), state.path("maxZnodeBytes").asLong()),
+        new ZnodeLimits(maxDataBytes, state.path("maxZnodeBytes").asLong(), state.path("maxAnswerBytes").asLong(maxDataBytes)),
         state.path("containerDelayMillis").asLong());
   }
 }

@@ -59,7 +59,9 @@ final class ZkImportCommand implements Callable<Integer> {
     try (TreeUpload upload = tree.begin()) {
       upload.send(() -> znodes.hasNext() ? Optional.of(znodes.next()) : Optional.empty(), content.znodes().size());
       folder.requireUnchanged();
-      print(content, upload.finish(content.zxid()));
+      long zxid = upload.finish(content.zxid());
+      content.warnings(state.limits().maxAnswerBytes()).forEach(this::say);
+      print(content, zxid);
     }
     return 0;
   }
@@ -79,7 +81,6 @@ final class ZkImportCommand implements Callable<Integer> {
   }
 
   private void print(FolderContent content, long zxid) {
-    content.warnings().forEach(this::say);
     long bytes = content.znodes().stream().mapToLong(SavedZnode::dataBytes).sum();
     spec.commandLine().getOut().println(json
         ? JSON.createObjectNode().put("znodes", content.znodes().size()).put("bytes", bytes).put("zxid", zxid)

@@ -202,7 +202,8 @@ class ReplayTest {
     assertThat(content.znodes()).filteredOn(znode -> !znode.kind().equals(ZnodeKind.PERSISTENT)).singleElement()
         .extracting(SavedZnode::path, SavedZnode::kind, SavedZnode::ageMillis, SavedZnode::data)
         .containsExactly("/ttl", new ZnodeKind.Ttl(60_000), NOW_MILLIS - 1_000, Optional.empty());
-    assertThat(content.warnings()).singleElement().asString().contains("ldap");
+    assertThat(content.warnings(1 << 20)).singleElement().asString().contains("ldap");
+    assertThat(content.warnings(100)).anyMatch(warning -> warning.startsWith("Clients cannot list the children of znode '/':"));
   }
 
   private FolderContent read(Path folder, Optional<Path> logDir) throws IOException, InterruptedException {

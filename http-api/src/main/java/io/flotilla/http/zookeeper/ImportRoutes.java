@@ -7,6 +7,7 @@ import io.flotilla.http.Answers;
 import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
 import io.flotilla.http.Problem;
+import io.flotilla.http.QueryParameters;
 import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.zookeeper.gateway.TreeClient;
@@ -16,11 +17,13 @@ import io.flotilla.zookeeper.transfer.ZnodeLimits;
 import io.flotilla.zookeeper.tree.ImportAttempt;
 import io.flotilla.zookeeper.tree.SavedZnode;
 import io.flotilla.zookeeper.tree.Tally;
+import io.flotilla.zookeeper.tree.TreeCommand;
 import io.flotilla.zookeeper.tree.TreeReply;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -68,8 +71,16 @@ public final class ImportRoutes {
   }
 
   private CompletionStage<HttpResponse> begin(Call call) {
-    call.query();
-    return answer(call, () -> imports.begin(ThreadLocalRandom.current().nextLong()));
+    QueryParameters query = call.query("attempt", "zxid", "nonce");
+    OptionalLong attempt = query.number("attempt", 1, Long.MAX_VALUE);
+    OptionalLong zxid = query.number("zxid", 0, Long.MAX_VALUE);
+    OptionalLong nonce = query.number("nonce", 0, Long.MAX_VALUE);
+    if (attempt.isPresent() != zxid.isPresent() || attempt.isPresent() != nonce.isPresent()) {
+      throw Problem.badRequest("query parameters attempt, zxid and nonce: must be given together").refused();
+    }
+    return answer(call, () -> attempt.isPresent()
+        ? imports.begin(new TreeCommand.BeginImport(attempt.getAsLong(), zxid.getAsLong(), nonce.getAsLong()))
+        : imports.begin(ThreadLocalRandom.current().nextLong()));
   }
 
   private CompletionStage<HttpResponse> load(Call call) {
@@ -161,6 +172,7 @@ public final class ImportRoutes {
     state.whyUsed().ifPresent(reason -> document.put("whyUsed", reason));
     document.put("maxDataBytes", limits.maxDataBytes());
     document.put("maxZnodeBytes", limits.maxBytes());
+    document.put("maxAnswerBytes", limits.maxAnswerBytes());
     document.put("containerDelayMillis", containerDelay.toMillis());
     return document;
   }

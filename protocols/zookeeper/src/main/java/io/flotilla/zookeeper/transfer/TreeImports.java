@@ -22,7 +22,12 @@ public record TreeImports(TreeClient tree, Duration limit) {
     return tree.ask(new TreeQuery.DescribeImport(), limit);
   }
 
-  /** Begins a new attempt, whose number is in the reply. The token must be random. */
+  /** Begins the attempt that the caller has named. A late copy has no effect, also if a stalled node sends it. */
+  public CompletionStage<TreeOutcome> begin(TreeCommand.BeginImport named) {
+    return tree.send(named, true, limit);
+  }
+
+  /** Begins a new attempt, whose number is in the reply. The token must be random. A late call ends any later attempt. */
   public CompletionStage<TreeOutcome> begin(long token) {
     return state().thenCompose(outcome -> outcome instanceof TreeOutcome.Replied(TreeReply.ImportState state)
         ? tree.send(new TreeCommand.BeginImport(state.attempt().number() + 1, state.zxid(), token), true, limit)

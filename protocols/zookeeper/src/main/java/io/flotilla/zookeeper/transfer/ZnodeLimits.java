@@ -2,6 +2,7 @@ package io.flotilla.zookeeper.transfer;
 
 import com.typesafe.config.Config;
 import io.flotilla.settings.SettingsReader;
+import io.flotilla.zookeeper.ZooKeeperSettings;
 import io.flotilla.zookeeper.tree.SavedZnode;
 import java.util.Optional;
 
@@ -10,8 +11,9 @@ import java.util.Optional;
  *
  * @param maxDataBytes no client could read more
  * @param maxBytes the largest {@link SavedZnode#sizeBytes} that fits into one command, and into one reply
+ * @param maxAnswerBytes clients cannot list children whose names take more
  */
-public record ZnodeLimits(long maxDataBytes, long maxBytes) {
+public record ZnodeLimits(long maxDataBytes, long maxBytes, long maxAnswerBytes) {
   private static final String CLIENT_FRAME = "flotilla.zookeeper.max-frame-size";
   private static final String COMMAND = "flotilla.raft.max-command-size";
   private static final String NODE_FRAME = "pekko.remote.artery.advanced.maximum-frame-size";
@@ -20,7 +22,8 @@ public record ZnodeLimits(long maxDataBytes, long maxBytes) {
   public static ZnodeLimits from(Config root) {
     SettingsReader reader = SettingsReader.of(root);
     long messageBytes = Math.min(reader.size(COMMAND, 1, Long.MAX_VALUE), reader.size(NODE_FRAME, 1, Long.MAX_VALUE));
-    return new ZnodeLimits(reader.size(CLIENT_FRAME, 1, Long.MAX_VALUE), messageBytes - HEADER_BYTES);
+    return new ZnodeLimits(reader.size(CLIENT_FRAME, 1, Long.MAX_VALUE), messageBytes - HEADER_BYTES,
+        ZooKeeperSettings.maxBytesInFlight(root, Runtime.getRuntime().maxMemory()));
   }
 
   /** Why the znode cannot be loaded, with its path. */

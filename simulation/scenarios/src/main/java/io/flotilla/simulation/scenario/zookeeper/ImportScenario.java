@@ -55,6 +55,31 @@ final class ImportScenario {
     story.end();
   }
 
+  /**
+   * A node stalls with the first step of an import. The client repeats the step at another node, and gives up. The stalled node
+   * wakes up during the next import.
+   */
+  void stalledBegin() {
+    Node stalled = story.follower(0);
+    Node other = story.follower(1);
+    TreeReply.ImportState seen = run(other, TreeImports::state);
+    var named = new TreeCommand.BeginImport(seen.attempt().number() + 1, seen.zxid(), world.random().nextLong());
+    stalled.pause();
+    CompletionStage<TreeOutcome> late = new TreeImports(story.tree(stalled), ZooKeeperStory.LIMIT).begin(named);
+    run(other, imports -> imports.begin(named));
+    run(other, imports -> imports.giveUp(named.attempt()));
+
+    ModelTree source = source();
+    story.laws.expectImport(source);
+    List<SavedZnode> znodes = znodesOf(source);
+    long attempt = begin(other);
+    run(other, imports -> imports.load(attempt, 0, znodes));
+    stalled.resume();
+    world.kernel().await(late);
+    run(other, imports -> imports.finish(attempt, tallyOf(znodes), source.zxid()));
+    story.end();
+  }
+
   private void load(long attempt, ModelTree source, List<TreeCommand> late) {
     List<SavedZnode> znodes = znodesOf(source);
     int crashAt = PAGE_ZNODES * (1 + world.random().nextInt(2));

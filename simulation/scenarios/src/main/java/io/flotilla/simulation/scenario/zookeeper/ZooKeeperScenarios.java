@@ -34,7 +34,8 @@ public final class ZooKeeperScenarios {
         new Scenario("ZK19", "CrashDuringImport", world -> new ImportScenario(world).play()),
         new Scenario("ZK20", "SocketClosesBehindRequests", OrderScenarios::socketClosesBehindRequests),
         new Scenario("ZK21", "ChildrenInPieces", world -> new WatchScenarios(world, SMALL_FRAMES).childrenInPieces()),
-        new Scenario("ZK22", "LargeAnswersOfManySessions", OrderScenarios::largeAnswersOfManySessions));
+        new Scenario("ZK22", "LargeAnswersOfManySessions", OrderScenarios::largeAnswersOfManySessions),
+        new Scenario("ZK23", "StalledNodeBeginsImport", world -> new ImportScenario(world).stalledBegin()));
   }
 
   public static Scenario swarm() {
