@@ -68,6 +68,7 @@ final class TransactionStory {
     shards.executeAll(Stream.of(new RegistryCommand.AddGroup("g2", new TreeSet<>(List.of("n" + (nodes - 2), "n" + (nodes - 1), "n" + nodes)), "story", true)));
     cluster.expectDone(ShardStory.LIMIT, () -> move(B, "g2"));
     shards.expect(() -> !shards.isMoving(), "the first move does not end");
+    shards.expect(() -> Stream.of("g1", "g2").allMatch(group -> cluster.levels().of(group) == level), "the groups are not raised");
     gate = new Gate(cluster.groups(DOOR));
     gated = cluster.newClient(DOOR, gate);
     expectApplied(record(gated, appendToBoth()));
