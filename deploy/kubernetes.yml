@@ -15,7 +15,7 @@ spec:
     - { name: remoting, port: 7355 }
     - { name: shuffle, port: 7356 }
 ---
-# For clients of the REST API. It has only the nodes that are ready.
+# For clients of the REST API. It has only the nodes that pass the readinessProbe.
 apiVersion: v1
 kind: Service
 metadata:
@@ -44,6 +44,8 @@ spec:
   replicas: 3
   # Otherwise the second pod would wait until the first is ready, and the first needs the second for that.
   podManagementPolicy: Parallel
+  # A rolling update would stop a pod even while another one is down. After a change, run the script update-pods.
+  updateStrategy: { type: OnDelete }
   selector:
     matchLabels: { app.kubernetes.io/name: flotilla }
   template:
@@ -120,10 +122,15 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+          # Not /readyz: one group without a leader would take all pods out of the Service.
           readinessProbe:
-            httpGet: { scheme: HTTPS, port: https, path: /readyz }
+            httpGet: { scheme: HTTPS, port: https, path: /readyz/traffic }
             periodSeconds: 5
             timeoutSeconds: 5
+          # The Service sends requests to a deleted pod for some more seconds. SIGTERM comes after this pause.
+          lifecycle:
+            preStop:
+              exec: { command: [sleep, "10"] }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -26,7 +26,14 @@
       <directory>../cli/jvm</directory><outputDirectory>conf</outputDirectory>
       <includes><include>*.options</include></includes>
     </fileSet>
-    <fileSet><directory>../deploy</directory><outputDirectory>deploy</outputDirectory></fileSet>
+    <fileSet>
+      <directory>../deploy</directory><outputDirectory>deploy</outputDirectory>
+      <excludes><exclude>update-pods</exclude></excludes>
+    </fileSet>
+    <fileSet>
+      <directory>../deploy</directory><outputDirectory>deploy</outputDirectory>
+      <includes><include>update-pods</include></includes><fileMode>0755</fileMode>
+    </fileSet>
     <fileSet>
       <directory>../docs</directory><outputDirectory>docs</outputDirectory>
       <excludes><exclude>screenshots</exclude></excludes>

@@ -97,6 +97,15 @@ class DeployFilesTest {
   }
 
   @Test
+  void kubernetesStopsNoPodForAnUpdateAndPausesBeforeEachStop() {
+    var node = manifests.pod().getContainers().getFirst();
+
+    assertThat(manifests.set().getSpec().getUpdateStrategy().getType()).isEqualTo("OnDelete");
+    assertThat(node.getReadinessProbe().getHttpGet().getPath()).isEqualTo("/readyz/traffic");
+    assertThat(node.getLifecycle().getPreStop().getExec().getCommand()).startsWith("sleep");
+  }
+
+  @Test
   void theDataOfAPodIsOnItsClaim() {
     String claim = manifests.set().getSpec().getVolumeClaimTemplates().getFirst().getMetadata().getName();
     String data = image.environment(manifests.environmentOf("flotilla-0")).get("FLOTILLA_PERSISTENCE_DIRECTORY");
