@@ -30,15 +30,15 @@ class StartNodeTest {
 
   @ParameterizedTest
   @CsvSource({
-    "-Dany=option, Serial",
-    "-Xmx1023m, Serial",
+    "-Dany=option, G1",
+    "-Xmx500m, Serial",
     "-Xmx1g, G1",
     "-Xmx4g -Xmx256m, Serial",
-    "-XX:MaxRAM=1g -XX:MaxRAMPercentage=50 -XX:ErgoHeapSizeLimit=0, Serial",
+    "-XX:MaxRAM=800m -XX:MaxRAMPercentage=50 -XX:ErgoHeapSizeLimit=0, Serial",
     "-XX:MaxRAM=2g -XX:MaxRAMPercentage=50 -XX:ErgoHeapSizeLimit=0, G1",
     "-Xmx4g -XX:+UseSerialGC, Serial",
     "-Xmx4g -XX:+UseParallelGC, Parallel",
-    "-XX:+UseG1GC, G1",
+    "-Xmx256m -XX:+UseG1GC, G1",
     "-XX:-UseSerialGC -XX:+UseG1GC, G1",
     "-Xmx4g -XX:-UseG1GC, Serial"})
   void theHeapDecidesUnlessAnOptionNamesTheCollector(String options, String collector) throws Exception {
@@ -64,8 +64,8 @@ class StartNodeTest {
   }
 
   @Test
-  void theDefaultHeapGetsTheGoalForPausesIfG1IsNamed() throws Exception {
-    assertThat(succeed("-XX:+UseG1GC", Map.of())).contains("-XX:MaxGCPauseMillis=50 ");
+  void theDefaultHeapGetsTheGoalForPausesButASmallerOneDoesNot() throws Exception {
+    assertThat(succeed("-Dany=option", Map.of())).contains("-XX:MaxGCPauseMillis=50 ");
     assertThat(succeed("-Xmx256m -XX:+UseG1GC", Map.of())).doesNotContain("-XX:MaxGCPauseMillis");
   }
 
