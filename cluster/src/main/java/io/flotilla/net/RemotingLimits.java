@@ -1,7 +1,7 @@
 package io.flotilla.net;
 
 import com.typesafe.config.Config;
-import io.flotilla.os.OpenFiles;
+import io.flotilla.os.ProcessLimits;
 import io.flotilla.settings.SettingsReader;
 import java.time.Duration;
 
@@ -19,10 +19,15 @@ public record RemotingLimits(int maxConnections, Duration silenceTimeout) {
 
   /** Throws an {@link IllegalArgumentException} if a value is invalid. The limit of open files may lower the number. */
   public static RemotingLimits from(Config root) {
+    return from(root, ProcessLimits.ofProcess());
+  }
+
+  /** The same for a process with these limits. */
+  public static RemotingLimits from(Config root, ProcessLimits limits) {
     SettingsReader reader = SettingsReader.of(root);
     int wanted = reader.isAuto(MAX_CONNECTIONS)
-        ? Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_CONNECTION, 1, MAX) : reader.integer(MAX_CONNECTIONS, 1, MAX);
-    return new RemotingLimits(Math.min(wanted, OpenFiles.ofProcess().forRemoting()),
+        ? Math.clamp(limits.heapBytes() / HEAP_BYTES_PER_CONNECTION, 1, MAX) : reader.integer(MAX_CONNECTIONS, 1, MAX);
+    return new RemotingLimits(Math.min(wanted, limits.files().forRemoting()),
         reader.duration("flotilla.remoting.silence-timeout", Duration.ofSeconds(1), Duration.ofHours(1)));
   }
 }

@@ -1,8 +1,9 @@
 package io.flotilla.http;
 
 import com.typesafe.config.Config;
+import io.flotilla.net.ConnectionMemory;
 import io.flotilla.net.Hosts;
-import io.flotilla.os.OpenFiles;
+import io.flotilla.os.ProcessLimits;
 import io.flotilla.s3.S3Settings;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.tls.TlsSettings;
@@ -54,13 +55,18 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, i
    * @throws IllegalArgumentException with the key, its value and the valid range
    */
   public static HttpSettings from(Config root) {
+    return from(root, ProcessLimits.ofProcess());
+  }
+
+  /** The same for a process with these limits. */
+  public static HttpSettings from(Config root, ProcessLimits limits) {
     SettingsReader reader = SettingsReader.of(root);
     long maxValueBytes = reader.size("flotilla.kv.max-value-size", MIN_VALUE_LIMIT_BYTES, MAX_BODY_BYTES);
     long maxBatchBytes = reader.size("flotilla.http.max-batch-size", 1, MAX_BODY_BYTES);
     long largestBody = Math.max(maxValueBytes, maxBatchBytes);
     Optional<TlsSettings> tls = TlsSettings.ofHttp(root);
-    ConnectionBudget connections = ConnectionBudget.from(reader, tls.isPresent(), Runtime.getRuntime().maxMemory(),
-        OpenFiles.ofProcess().withFileStore(S3Settings.isOn(root)), ZooKeeperSettings.isOn(root));
+    ConnectionBudget connections = ConnectionBudget.from(reader, tls.isPresent(), ConnectionMemory.countedHeapBytes(root, limits),
+        limits.files().withFileStore(S3Settings.isOn(root)), ZooKeeperSettings.isOn(root));
     return new HttpSettings(
         reader.text("flotilla.http.host"),
         reader.integer("flotilla.http.port", 0, SettingsReader.MAX_PORT),
@@ -69,7 +75,7 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, i
         connections.watchers(),
         connections.spare(),
         reader.isAuto("flotilla.http.max-request-bytes-in-flight")
-            ? Math.max(largestBody, Runtime.getRuntime().maxMemory() / HEAP_SHARE)
+            ? Math.max(largestBody, limits.heapBytes() / HEAP_SHARE)
             : reader.size("flotilla.http.max-request-bytes-in-flight", largestBody, Long.MAX_VALUE),
         maxValueBytes,
         maxBatchBytes,

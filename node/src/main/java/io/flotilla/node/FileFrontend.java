@@ -23,7 +23,8 @@ import io.flotilla.http.files.BucketRoutes;
 import io.flotilla.http.files.FileStatusRoutes;
 import io.flotilla.metrics.FileGauges;
 import io.flotilla.metrics.S3Metrics;
-import io.flotilla.os.OpenFiles;
+import io.flotilla.net.ConnectionMemory;
+import io.flotilla.os.ProcessLimits;
 import io.flotilla.persistence.rocksdb.PersistenceSettings;
 import io.flotilla.s3.S3Events;
 import io.flotilla.s3.S3Keys;
@@ -45,7 +46,7 @@ import java.util.stream.Stream;
 final class FileFrontend implements ServiceFrontend {
   private static final String FOLDER = "files";
   private static final String CHUNKS = FileSettings.BLOCK + ".chunks";
-  /** A busy connection of the chunk port holds up to a third of this. */
+  /** Of the heap that {@link ConnectionMemory} counts. A busy connection of the chunk port holds up to a third of this. */
   private static final int HEAP_BYTES_PER_CONNECTION = 1 << 20;
 
   private final FileSettings settings;
@@ -53,6 +54,7 @@ final class FileFrontend implements ServiceFrontend {
   private final Optional<S3Settings> s3;
   private final Port chunkPort;
   private final Optional<TlsSettings> chunkTls;
+  private final int maxChunkConnections;
   private final Path folder;
   private Optional<ObjectStore> objects = Optional.empty();
 
@@ -64,7 +66,12 @@ final class FileFrontend implements ServiceFrontend {
     chunkPort = new Port("chunks (%s)".formatted(CHUNKS), CHUNKS, chunkBindHost(reader),
         reader.integer(CHUNKS + ".port", 0, SettingsReader.MAX_PORT), Optional.of(NodeSettings.REMOTING_TLS));
     chunkTls = TlsSettings.ofRemoting(config);
+    maxChunkConnections = maxChunkConnections(config, ProcessLimits.ofProcess());
     folder = PersistenceSettings.from(config).directory().resolve(FOLDER);
+  }
+
+  static int maxChunkConnections(Config config, ProcessLimits limits) {
+    return Math.clamp(ConnectionMemory.countedHeapBytes(config, limits) / HEAP_BYTES_PER_CONNECTION, 1, limits.files().forChunks());
   }
 
   /** Only Pekko understands a value such as {@code <getHostAddress>}. */
@@ -118,9 +125,8 @@ final class FileFrontend implements ServiceFrontend {
   }
 
   private FilePlatform openPlatform(Contact self) {
-    int maxConnections = Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_CONNECTION, 1, OpenFiles.ofProcess().forChunks());
     SocketNetwork.Settings network =
-        new SocketNetwork.Settings(self.host(), chunkPort.host(), chunkPort.number(), chunkTls.map(TlsFiles::new), maxConnections);
+        new SocketNetwork.Settings(self.host(), chunkPort.host(), chunkPort.number(), chunkTls.map(TlsFiles::new), maxChunkConnections);
     ChunkFolder disk = openFolder();
     ProcessThreads threads = new ProcessThreads();
     try {

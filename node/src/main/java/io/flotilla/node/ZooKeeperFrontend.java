@@ -11,7 +11,7 @@ import io.flotilla.http.zookeeper.ImportRoutes;
 import io.flotilla.metrics.GaugeRefresh;
 import io.flotilla.metrics.TreeGauges;
 import io.flotilla.metrics.ZooKeeperMetrics;
-import io.flotilla.os.OpenFiles;
+import io.flotilla.os.ProcessLimits;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.s3.S3Settings;
 import io.flotilla.settings.SettingsReader;
@@ -58,7 +58,7 @@ final class ZooKeeperFrontend implements ServiceFrontend {
     boolean needsProtection = !reader.isOn("flotilla.insecure")
         && !HttpSettings.hasAddress(reader.text(ZooKeeperSettings.HOST), InetAddress::isLoopbackAddress);
     ZooKeeperSettings read = ZooKeeperSettings.from(config, needsProtection || HttpSettings.controlsAccess(config),
-        Runtime.getRuntime().maxMemory(), OpenFiles.ofProcess().withFileStore(S3Settings.isOn(config)));
+        ProcessLimits.ofProcess().withFileStore(S3Settings.isOn(config)));
     MessageSizes.check(reader, read.gateway(), RaftGroupSettings.from(config));
     if (needsProtection) {
       refuseIfOpen(read.port());

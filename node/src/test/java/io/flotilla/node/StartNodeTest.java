@@ -57,6 +57,12 @@ class StartNodeTest {
     assertThat(succeed("-Xmx2g", Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseSerialGC"))).doesNotContain("-XX:+UseG1GC");
   }
 
+  @ParameterizedTest
+  @CsvSource({"-Xmx256m, 256", "-Dany=option, 384", "-Xmx8g, 4224", "-Xmx8g -XX:MaxDirectMemorySize=300m, 300"})
+  void theHeapDecidesTheDirectMemoryUnlessAnOptionSetsIt(String options, long mebibytes) throws Exception {
+    assertThat(succeed(options, Map.of())).contains("-XX:MaxDirectMemorySize=%d ".formatted(mebibytes << 20));
+  }
+
   @Test
   void anOptionOverridesTheGoalForPauses() throws Exception {
     assertThat(succeed("-Xmx1g", Map.of())).contains("-XX:MaxGCPauseMillis=50 ");

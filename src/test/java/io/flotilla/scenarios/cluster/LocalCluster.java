@@ -53,7 +53,10 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Starts this many nodes and waits until all groups have leaders. {@code settings} are configuration keys and values, or options of {@code up}. */
   public static LocalCluster start(Path folder, int size, String... settings) {
-    List<String> options = new ArrayList<>(List.of("--http-port", Integer.toString(freePorts(size + 2)), "--heap", "256m"));
+    List<String> options = new ArrayList<>(List.of("--http-port", Integer.toString(freePorts(size + 2))));
+    if (Arrays.stream(settings).noneMatch(setting -> setting.startsWith("--heap"))) {
+      options.add("--heap=256m");
+    }
     Arrays.stream(settings).forEach(setting -> options.add(setting.startsWith("--") ? setting : "-D" + setting));
     LocalCluster cluster = new LocalCluster(folder);
     try {

@@ -1,7 +1,9 @@
 package io.flotilla.s3;
 
 import com.typesafe.config.Config;
+import io.flotilla.net.ConnectionMemory;
 import io.flotilla.os.OpenFiles;
+import io.flotilla.os.ProcessLimits;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.tls.TlsSettings;
 import java.time.Duration;
@@ -22,7 +24,7 @@ public record S3Settings(String host, int port, int maxConnections, Duration sil
   private static final String ENABLED = "flotilla.files.enabled";
   private static final String MAX_CONNECTIONS = "max-connections";
   private static final int MAX = 1_000_000;
-  /** A busy connection holds up to a third of this in direct buffers, whose limit is half the heap. */
+  /** Of the heap that {@link ConnectionMemory} counts. A stalled connection holds up to three quarters of this in direct buffers. */
   private static final int HEAP_BYTES_PER_CONNECTION = 1 << 20;
 
   /** Whether the node has the file store, and thus the port. */
@@ -32,14 +34,15 @@ public record S3Settings(String host, int port, int maxConnections, Duration sil
 
   /** Throws an {@link IllegalArgumentException} with the key, its value and the rule. */
   public static S3Settings from(Config root) {
-    return from(root, Runtime.getRuntime().maxMemory(), OpenFiles.ofProcess());
+    return from(root, ProcessLimits.ofProcess());
   }
 
-  static S3Settings from(Config root, long heapBytes, OpenFiles files) {
+  /** The same for a process with these limits. */
+  public static S3Settings from(Config root, ProcessLimits limits) {
     SettingsReader block = SettingsReader.ofBlock(root, BLOCK);
     return new S3Settings(SettingsReader.of(root).text("flotilla.http.host"),
         block.integer("port", 0, SettingsReader.MAX_PORT),
-        maxConnections(block, heapBytes, files),
+        maxConnections(block, ConnectionMemory.countedHeapBytes(root, limits), limits.files()),
         block.duration("silence-timeout", Duration.ofMillis(100), Duration.ofHours(1)),
         TlsSettings.ofHttp(root));
   }

@@ -1,7 +1,9 @@
 package io.flotilla.zookeeper;
 
 import com.typesafe.config.Config;
+import io.flotilla.net.ConnectionMemory;
 import io.flotilla.os.OpenFiles;
+import io.flotilla.os.ProcessLimits;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.tls.TlsSettings;
 import io.flotilla.zookeeper.gateway.GatewaySettings;
@@ -29,13 +31,12 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
   private static final int MIN_FRAMES_IN_FLIGHT = 4;
   private static final Duration SHORTEST_TIMEOUT = Duration.ofMillis(500);
   private static final Duration LONGEST_TIME = Duration.ofDays(1);
-  private static final int HEAP_BYTES_PER_CONNECTION = 32 * 1024;
+  /** This and the next are of the heap that {@link ConnectionMemory} counts. A connection and a watch each take a quarter of theirs. */
+  private static final int HEAP_BYTES_PER_CONNECTION = 28 * 1024;
+  private static final int HEAP_BYTES_PER_WATCH = 2 * 1024;
   /** The buffers of TLS are three times as large as all the rest. */
   private static final int TLS_FACTOR = 4;
-  /** The most heap that one count of {@code max-watches} stands for. */
-  private static final int WATCH_BYTES = 512;
-  /** With these two defaults, {@link #sharedHeapBytes} is at most a tenth of a heap of 256 MiB or more. */
-  private static final int WATCH_HEAP_SHARE = 40;
+  /** By default, requests may use this fraction of the heap (1/64). Their copies, answers and events take three times as much again. */
   private static final int HEAP_SHARE = 64;
 
   /** Whether the node has the port. */
@@ -49,14 +50,15 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
    * @param controlsAccess what {@code flotilla.access} comes to on this node
    * @throws IllegalArgumentException with the key, its value and the rule
    */
-  public static ZooKeeperSettings from(Config root, boolean controlsAccess, long heapBytes, OpenFiles files) {
+  public static ZooKeeperSettings from(Config root, boolean controlsAccess, ProcessLimits limits) {
+    long countedBytes = ConnectionMemory.countedHeapBytes(root, limits);
     SettingsReader block = SettingsReader.ofBlock(root, BLOCK);
     int maxFrameBytes = maxFrameBytes(block);
     Optional<TlsSettings> tls = TlsSettings.ofServer(root, TLS);
     PortSettings port = new PortSettings(block.text("host"), block.integer("port", 1, SettingsReader.MAX_PORT),
-        maxConnections(block, heapBytes / (tls.isPresent() ? TLS_FACTOR : 1), files),
+        maxConnections(block, countedBytes / (tls.isPresent() ? TLS_FACTOR : 1), limits.files()),
         maxFrameBytes,
-        maxBytesInFlight(root, heapBytes),
+        maxBytesInFlight(root, limits.heapBytes()),
         tls,
         saslUsers(block));
     Duration minTimeout = block.duration("min-session-timeout", SHORTEST_TIMEOUT, LONGEST_TIME);
@@ -66,21 +68,10 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
         maxFrameBytes,
         (int) port.maxBytesInFlight(),
         block.integer("max-sessions", 1, MAX_COUNT),
-        count(block, "max-watches", heapBytes / WATCH_HEAP_SHARE / WATCH_BYTES),
+        count(block, "max-watches", countedBytes / HEAP_BYTES_PER_WATCH),
         SuperUsers.read(root),
         controlsAccess);
     return new ZooKeeperSettings(port, gateway);
-  }
-
-  /** The most heap that all connections share: for requests, answers, events and watches. Each connection needs some of its own too. */
-  public long sharedHeapBytes() {
-    long requestsAndTheirCopies = 2 * (port.maxBytesInFlight() + port.maxFrameBytes());
-    return requestsAndTheirCopies + port.maxUnparsedBytes() + 2L * gateway.maxHeldBytes() + (long) WATCH_BYTES * gateway.maxWatches();
-  }
-
-  /** The most direct memory in the port's buffers. Netty rounds the size of each one up by at most a quarter. */
-  public long directBytes() {
-    return port.maxUnsentBytes() * 5 / 4;
   }
 
   private static int maxConnections(SettingsReader block, long heapBytes, OpenFiles files) {

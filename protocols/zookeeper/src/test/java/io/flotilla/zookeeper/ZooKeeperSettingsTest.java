@@ -3,9 +3,9 @@ package io.flotilla.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.os.OpenFiles;
+import io.flotilla.os.ProcessLimits;
 import io.flotilla.zookeeper.wire.Identity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ZooKeeperSettingsTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
-      "''|65536|16384",
-      "tls { certificate = a, key = b }|65536|4096",
+      "''|65536|10358",
+      "tls { certificate = a, key = b }|65536|2589",
       "''|1024|215",
       "max-connections = 50000|1000000|50000"})
   void theConnectionsFitTheHeapAndTheOpenFiles(String block, long files, int connections) {
@@ -54,18 +54,6 @@ class ZooKeeperSettingsTest {
         .hasMessageStartingWith("flotilla.zookeeper.super-users, entry 2: must be").message().doesNotContain("secret");
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {256, 300, 512, 1024, 2048, 4096, 8192})
-  void theSharedMemoryIsASmallPartOfTheHeap(long heapMebibytes) {
-    long heapBytes = heapMebibytes << 20;
-    Config config = ConfigFactory.parseString("flotilla.zookeeper.port = 2181").withFallback(ConfigFactory.defaultReference());
-
-    ZooKeeperSettings settings = ZooKeeperSettings.from(config, false, heapBytes, new OpenFiles(65_536));
-
-    assertThat(settings.sharedHeapBytes()).isLessThanOrEqualTo(heapBytes / 10);
-    assertThat(settings.directBytes()).isLessThanOrEqualTo(heapBytes / 20);
-  }
-
   @Test
   void thePortIsOffByDefault() {
     assertThat(ZooKeeperSettings.isOn(ConfigFactory.defaultReference())).isFalse();
@@ -73,6 +61,6 @@ class ZooKeeperSettingsTest {
 
   private static ZooKeeperSettings read(String block, long files) {
     return ZooKeeperSettings.from(ConfigFactory.parseString("flotilla.zookeeper { port = 2181 \n %s }".formatted(block))
-        .withFallback(ConfigFactory.defaultReference()), false, 512 << 20, new OpenFiles(files));
+        .withFallback(ConfigFactory.defaultReference()), false, new ProcessLimits(512 << 20, 384 << 20, new OpenFiles(files)));
   }
 }

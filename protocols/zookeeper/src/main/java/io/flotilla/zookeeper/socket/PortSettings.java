@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public record PortSettings(String host, int port, int maxConnections, int maxFrameBytes, long maxBytesInFlight,
     Optional<TlsSettings> tls, SaslUsers saslUsers) {
-  /** Unsent frames are in direct memory, of which a node has 256 MiB whatever its heap. */
+  /** Unsent frames are in direct memory, whose limit may be far below the heap. */
   public static final int MAX_UNSENT_BYTES = 96 << 20;
 
   /** For the frames that the clients of all connections have not read yet. */
