@@ -38,6 +38,11 @@ public final class Endpoints {
   private static final int MAX_CONNECT_MILLIS = 2_000;
   private static final byte[] NO_BODY = new byte[0];
 
+  static {
+    // The JDK keeps only one idle connection to each node. Otherwise a retry after a silence could take another dead one.
+    System.setProperty("http.maxConnections", "1");
+  }
+
   /** A request, without the node that it is sent to. */
   public record Request(String method, String path, Map<String, String> headers, byte[] body) {
     public Request {

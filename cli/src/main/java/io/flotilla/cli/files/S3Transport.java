@@ -1,5 +1,6 @@
 package io.flotilla.cli.files;
 
+import java.net.http.HttpTimeoutException;
 import io.flotilla.signer.RequestSigner;
 import io.flotilla.signer.S3Target;
 import io.flotilla.terminal.Pause;
@@ -28,11 +29,12 @@ final class S3Transport implements AutoCloseable {
 
   private final List<URI> nodes;
   private final RequestSigner signer;
-  private final HttpClient http;
+  private final HttpClient.Builder builder;
   private final Duration timeout;
   private final Duration retryLimit;
   private final PrintWriter err;
   private final AtomicBoolean hasReportedRetry = new AtomicBoolean();
+  private volatile HttpClient http;
   private volatile boolean hasReachedNode;
   private volatile int lastGoodNode;
 
@@ -42,7 +44,7 @@ final class S3Transport implements AutoCloseable {
     this.err = err;
     nodes = target.endpoints();
     signer = new RequestSigner(target.key(), target.region());
-    HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
+    builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
     trusted.ifPresent(builder::sslContext);
     http = builder.build();
   }
@@ -78,6 +80,17 @@ final class S3Transport implements AutoCloseable {
     http.shutdownNow();
   }
 
+  /**
+   * Behind a load balancer, a lost machine leaves idle connections that are open but dead. Only a new client avoids them.
+   * Other threads may still use the former one, so the garbage collector ends it.
+   */
+  @SuppressWarnings("ReferenceEquality")
+  private synchronized void replaceConnections(HttpClient silent) {
+    if (http == silent) {
+      http = builder.build();
+    }
+  }
+
   /** The attempts at one request. */
   private final class Attempts {
     private final StoreRequest request;
@@ -111,8 +124,9 @@ final class S3Transport implements AutoCloseable {
     /** Empty after a failure that is worth a retry. */
     private Optional<StoreResponse> tryAt(URI node) throws InterruptedException {
       HttpRequest.Builder signed = signer.newRequest(request.method(), node, request.resource(), request.headers(), bodyHash);
+      HttpClient used = http;
       try {
-        StoreResponse response = new WatchedExchange().run(http, signed, request, maxSilence);
+        StoreResponse response = new WatchedExchange().run(used, signed, request, maxSilence);
         hasReachedNode = true;
         if (!response.isTemporary()) {
           return Optional.of(response);
@@ -124,6 +138,9 @@ final class S3Transport implements AutoCloseable {
       } catch (SSLHandshakeException e) {
         problem = "%s: no secure connection (%s); --cacert names the certificates to trust".formatted(node, e.getMessage());
       } catch (IOException e) {
+        if (e instanceof HttpTimeoutException) {
+          replaceConnections(used);
+        }
         problem = node + ": " + e.getMessage();
         mayBeApplied = true;
       }

@@ -15,14 +15,14 @@ final class Endpoint {
 
   private final URI url;
   private final Optional<String> authorization;
-  private final HttpClient http;
+  private final Connections connections;
   private final LineQueue lines;
   private volatile long pipelinesFromNanos = System.nanoTime();
 
-  Endpoint(URI url, Optional<String> token, HttpClient http, Tasks tasks) {
+  Endpoint(URI url, Optional<String> token, Connections connections, Tasks tasks) {
     this.url = url;
     this.authorization = token.map(text -> "Bearer " + text);
-    this.http = http;
+    this.connections = connections;
     this.lines = new LineQueue(this, tasks);
   }
 
@@ -77,7 +77,7 @@ final class Endpoint {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + message.target())).method(message.method(), body);
     message.headers().forEach(request::header);
     authorization.ifPresent(value -> request.header("Authorization", value));
-    exchange.start(http, request.build());
+    exchange.start(connections, request.build());
   }
 
   @Override

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * One HTTP request and its response, whose body is read as it arrives. The result does not pass through the future of
- * {@link HttpClient}. That completes in the common pool, which the application may keep busy.
+ * {@code HttpClient}. That completes in the common pool, which the application may keep busy.
  */
 final class Exchange implements HttpResponse.BodySubscriber<Void> {
   /** Otherwise an endless answer would fill the heap. */
@@ -43,8 +43,8 @@ final class Exchange implements HttpResponse.BodySubscriber<Void> {
     this.receiver = receiver;
   }
 
-  void start(HttpClient http, HttpRequest request) {
-    response = http.sendAsync(request, info -> {
+  void start(Connections connections, HttpRequest request) {
+    response = connections.send(request, info -> {
       head = info;
       return this;
     });

@@ -23,7 +23,7 @@ public final class Transport implements AutoCloseable {
   private final Admission admission = new Admission(tasks);
   /** Each call that has not ended, with the action that gives its admission back. */
   private final Map<Call<?>, Runnable> calls = new ConcurrentHashMap<>();
-  private final HttpClient http;
+  private final Connections connections;
   private final Endpoints endpoints;
   private final Duration timeout;
   private final Function<Failure, RuntimeException> exceptions;
@@ -37,9 +37,8 @@ public final class Transport implements AutoCloseable {
         .followRedirects(HttpClient.Redirect.NEVER).proxy(HttpClient.Builder.NO_PROXY)
         .connectTimeout(CONNECT_LIMIT).executor(tasks);
     tls.ifPresent(builder::sslContext);
-    HttpClient client = builder.build();
-    this.http = client;
-    this.endpoints = new Endpoints(urls.stream().map(url -> new Endpoint(url, token, client, tasks)).toList());
+    this.connections = new Connections(builder);
+    this.endpoints = new Endpoints(urls.stream().map(url -> new Endpoint(url, token, connections, tasks)).toList());
     this.timeout = timeout;
     this.exceptions = exceptions;
   }
@@ -104,6 +103,10 @@ public final class Transport implements AutoCloseable {
     return isClosed;
   }
 
+  Connections connections() {
+    return connections;
+  }
+
   Endpoints endpoints() {
     return endpoints;
   }
@@ -117,15 +120,7 @@ public final class Transport implements AutoCloseable {
   public void close() {
     isClosed = true;
     calls.keySet().forEach(call -> call.fail(CLOSED, false));
-    closeConnections();
+    connections.close();
     tasks.close();
-  }
-
-  private void closeConnections() {
-    try {
-      HttpClient.class.getMethod("shutdownNow").invoke(http);
-    } catch (ReflectiveOperationException e) {
-      // Before Java 21, only the garbage collector closes the idle connections of an HttpClient and ends its thread.
-    }
   }
 }
