@@ -1,5 +1,7 @@
 package io.flotilla.junit;
 
+import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,7 +23,8 @@ import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
 
 /** Gives each class or method with {@link FlotillaTest} a cluster, from its start to its end. */
-final class FlotillaExtension implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
+final class FlotillaExtension implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver,
+    InvocationInterceptor {
   private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(FlotillaExtension.class);
   private static final int MAX_NODES = 9;
   private static final int EMBEDDED_JAVA = 25;
@@ -36,6 +39,16 @@ final class FlotillaExtension implements BeforeAllCallback, BeforeEachCallback, 
       this.owner = owner;
       this.cluster = cluster;
     }
+
+    /** Keeps the folder, and names it in the failure. */
+    void onThrown(Throwable failure) {
+      if (!(failure instanceof TestAbortedException)) {
+        hasFailed = true;
+        Exception note = new Exception(cluster.describe());
+        note.setStackTrace(new StackTraceElement[0]);
+        failure.addSuppressed(note);
+      }
+    }
   }
 
   @Override
@@ -46,6 +59,18 @@ final class FlotillaExtension implements BeforeAllCallback, BeforeEachCallback, 
   @Override
   public void beforeEach(ExtensionContext context) {
     prepare(context);
+  }
+
+  /** No callback sees the failure of a dynamic test, because its factory succeeds. */
+  @Override
+  public void interceptDynamicTest(Invocation<Void> test, DynamicTestInvocationContext dynamic, ExtensionContext context)
+      throws Throwable {
+    try {
+      test.proceed();
+    } catch (Throwable failure) {
+      find(context).ifPresent(owned -> owned.onThrown(failure));
+      throw failure;
+    }
   }
 
   @Override
@@ -118,12 +143,7 @@ final class FlotillaExtension implements BeforeAllCallback, BeforeEachCallback, 
     if (owned == null) {
       return;
     }
-    context.getExecutionException().filter(failure -> !(failure instanceof TestAbortedException)).ifPresent(failure -> {
-      owned.hasFailed = true;
-      Exception note = new Exception(owned.cluster.describe());
-      note.setStackTrace(new StackTraceElement[0]);
-      failure.addSuppressed(note);
-    });
+    context.getExecutionException().ifPresent(owned::onThrown);
     if (owned.owner.equals(context.getUniqueId())) {
       owned.cluster.stop();
       if (!owned.hasFailed) {
@@ -133,7 +153,7 @@ final class FlotillaExtension implements BeforeAllCallback, BeforeEachCallback, 
   }
 
   /** This extension has created the folder. Links in it are not followed. */
-  private static void delete(Path folder) throws IOException {
+  static void delete(Path folder) throws IOException {
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(file);
