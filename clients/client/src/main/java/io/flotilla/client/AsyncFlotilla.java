@@ -102,6 +102,11 @@ public final class AsyncFlotilla {
     return new AsyncTable(transport, name);
   }
 
+  /** See {@link Flotilla#registers}. */
+  public AsyncRegisters registers() {
+    return new AsyncRegisters(transport);
+  }
+
   /** See {@link Flotilla#transact}. The function runs on a thread of the client, and may block. */
   public CompletableFuture<Void> transact(Consumer<Transaction> function) {
     return transactAndGet(Transactions.withoutResult(function));

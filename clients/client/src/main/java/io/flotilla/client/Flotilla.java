@@ -145,6 +145,13 @@ public final class Flotilla implements AutoCloseable {
     return new Table(async.table(name));
   }
 
+  // Registers
+
+  /** The registers. A register and a key with the same name are different values. */
+  public Registers registers() {
+    return new Registers(async.registers());
+  }
+
   // Transactions
 
   /**

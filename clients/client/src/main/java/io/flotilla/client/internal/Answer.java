@@ -15,11 +15,15 @@ public record Answer(int status, JsonObject body) {
   static Answer of(int status, HttpHeaders headers, byte[] body, int length) {
     try {
       Optional<String> version = headers.firstValue("Flotilla-Version").filter(any -> status == 200);
+      if (version.isPresent() && headers.firstValue("ETag").isEmpty()) {
+        // A register has no revision. Its field has another name, so that a key without a revision stays malformed.
+        return new Answer(status, new JsonObject(Map.of("content", Arrays.copyOf(body, length), "version", numberIn(version.get()))));
+      }
       return new Answer(status, version.isEmpty() ? JsonObject.parse(body, 0, length) : new JsonObject(Map.of(
           "value", Arrays.copyOf(body, length),
           "cacheable", headers.firstValue("Flotilla-Cacheable").equals(Optional.of("true")),
           "version", numberIn(version.get()),
-          "revision", numberIn(headers.firstValue("ETag").orElse("")))));
+          "revision", numberIn(headers.firstValue("ETag").orElseThrow()))));
     } catch (MalformedAnswerException e) {
       return new Answer(status, new JsonObject(Map.of()));
     }

@@ -60,7 +60,7 @@ final class Attempt {
 
   /** Call it just before the request is written. If it returns false, the request must not be sent. */
   synchronized boolean depart() {
-    if (hasEnded()) {
+    if (hasEnded() || (!request.isRepeatable && mayBeApplied())) {
       return false;
     }
     unrefused++;
@@ -95,9 +95,24 @@ final class Attempt {
   /** The call no longer needs the answer. If the request has left, the node may still apply it. */
   void withdraw() {
     if (hasEnded.compareAndSet(false, true)) {
-      isWithdrawn = true;
-      onWithdrawal.run();
+      onWithdrawn();
     }
+  }
+
+  /** Withdraws the attempt unless it may be applied, and returns whether it has done so. */
+  boolean maybeRecall() {
+    synchronized (this) {
+      if (mayBeApplied() || !hasEnded.compareAndSet(false, true)) {
+        return false;
+      }
+    }
+    onWithdrawn();
+    return true;
+  }
+
+  private void onWithdrawn() {
+    isWithdrawn = true;
+    onWithdrawal.run();
   }
 
   /** The action frees the connection. It may run twice. */

@@ -72,7 +72,7 @@ final class Call<T> implements Attempt.Listener {
       if (hasEnded || !latest.equals(previous)) {
         return;
       }
-      if (request.isWrite && stamp.isEmpty()) {
+      if (request.isWrite && request.isRepeatable && stamp.isEmpty()) {
         stamp = Optional.of(transport.sessions().take());
       }
       attempt = new Attempt(request, stamp, endpoint, this);
@@ -100,7 +100,19 @@ final class Call<T> implements Attempt.Listener {
       }
     }
     transport.connections().onSilence(generation);
-    send(transport.endpoints().after(attempt.endpoint()), Optional.of(attempt));
+    Endpoint next = transport.endpoints().after(attempt.endpoint());
+    if (request.isRepeatable || attempt.maybeRecall()) {
+      send(next, Optional.of(attempt));
+    } else {
+      awaitAnswer(attempt);
+    }
+  }
+
+  /** If the attempt has failed meanwhile, the timer belongs to its successor. */
+  private synchronized void awaitAnswer(Attempt attempt) {
+    if (open.contains(attempt)) {
+      setTimer(Long.MAX_VALUE, this::onTimeLimit);
+    }
   }
 
   @Override
@@ -138,7 +150,7 @@ final class Call<T> implements Attempt.Listener {
       if (lastFailure.kind() == Kind.UNTRUSTED || (request.triesEachUrlOnce && !failed.reachedNode())) {
         hopeless.add(attempt.endpoint());
       }
-      givesUp = failed.isFinal() || hopeless.size() == transport.endpoints().count();
+      givesUp = failed.isFinal() || (hasLostCopy && !request.isRepeatable) || hopeless.size() == transport.endpoints().count();
       if (!givesUp && isLatest(attempt)) {
         retryLater(attempt);
       }

@@ -117,6 +117,11 @@ public final class JsonObject {
     return items.stream().map(item -> as(name, item, JsonObject.class)).toList();
   }
 
+  public List<String> strings(String name) {
+    List<?> items = field(name, List.class);
+    return items.stream().map(item -> as(name, item, String.class)).toList();
+  }
+
   private <T> T field(String name, Class<T> type) {
     return as(name, fields.get(name), type);
   }

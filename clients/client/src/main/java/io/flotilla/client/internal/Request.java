@@ -20,6 +20,7 @@ public final class Request<T> {
   boolean expectsNoTable;
   Duration wait = Duration.ZERO;
   Duration silence = USUAL_SILENCE;
+  boolean isRepeatable = true;
   boolean isUrgent;
   boolean triesEachUrlOnce;
 
@@ -44,6 +45,13 @@ public final class Request<T> {
   /** Like {@link #read}, but all copies carry the same stamp, so that the store applies only one. */
   public static <T> Request<T> write(String subject, Message message, Function<Answer, T> reader) {
     return new Request<>(subject, message, true, reader);
+  }
+
+  /** A write without a stamp. A further copy leaves only if the earlier ones were certainly not applied. */
+  public static <T> Request<T> writeOnce(String subject, Message message, Function<Answer, T> reader) {
+    Request<T> request = write(subject, message, reader);
+    request.isRepeatable = false;
+    return request;
   }
 
   /** The same request as an operation of a pipeline. */
