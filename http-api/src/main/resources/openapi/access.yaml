@@ -25,6 +25,8 @@ paths:
       tags: [access]
       summary: Create a name, or replace all its permissions
       security: [token: [admin]]
+      parameters:
+        - $ref: '#/components/parameters/NamesAsOf'
       requestBody:
         required: true
         content:
@@ -43,6 +45,8 @@ paths:
       tags: [access]
       summary: Remove a name with its tokens
       security: [token: [admin]]
+      parameters:
+        - $ref: '#/components/parameters/NamesAsOf'
       responses:
         '200':
           description: The name is removed.
@@ -107,6 +111,8 @@ paths:
       tags: [access]
       summary: Revoke a token or an S3 key
       security: [token: [admin]]
+      parameters:
+        - $ref: '#/components/parameters/NamesAsOf'
       responses:
         '200':
           description: The token is revoked.
@@ -161,6 +167,11 @@ paths:
 
 components:
   parameters:
+    NamesAsOf:
+      name: Flotilla-As-Of
+      in: header
+      description: The `number` of `GET /v1/access`. The request is then safe to repeat, and gets 409 if another change has come first.
+      schema: {type: integer, format: int64, minimum: 0}
     Name:
       name: name
       in: path
@@ -182,6 +193,7 @@ components:
       required: [accessControl, names]
       properties:
         accessControl: {type: boolean, description: Whether the answering node checks permissions.}
+        number: {type: integer, format: int64, description: Grows with each change of names and tokens.}
         names:
           type: array
           items: {$ref: '#/components/schemas/NameEntry'}

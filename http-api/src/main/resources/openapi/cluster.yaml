@@ -81,6 +81,20 @@ paths:
           description: A named node answers, another one does not, or the cluster is at level 1.
         default: {$ref: '#/components/responses/Problem'}
 
+  /v1/registry:
+    get:
+      operationId: getRegistry
+      tags: [cluster]
+      summary: Show the registry's number, for the header Flotilla-As-Of
+      security: [token: [operate]]
+      responses:
+        '200':
+          description: The number, and the groups that exist at it.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Registry'}
+        default: {$ref: '#/components/responses/Problem'}
+
   /v1/balance:
     get:
       operationId: getBalance
@@ -171,6 +185,8 @@ paths:
       tags: [groups]
       summary: Remove a group
       security: [token: [operate]]
+      parameters:
+        - $ref: '#/components/parameters/RegistryAsOf'
       responses:
         '200':
           description: Its shards have moved away, and the group is removed.
@@ -216,6 +232,8 @@ paths:
       summary: Choose the members of a group
       description: This pins the group, and replaces a change that is in progress.
       security: [token: [operate]]
+      parameters:
+        - $ref: '#/components/parameters/RegistryAsOf'
       requestBody:
         required: true
         content:
@@ -240,6 +258,8 @@ paths:
       tags: [groups]
       summary: Let the cluster choose the members of a group
       security: [token: [operate]]
+      parameters:
+        - $ref: '#/components/parameters/RegistryAsOf'
       responses:
         '200':
           description: The group is not pinned.
@@ -304,6 +324,8 @@ paths:
       tags: [nodes]
       summary: Remove a node
       security: [token: [operate]]
+      parameters:
+        - $ref: '#/components/parameters/RegistryAsOf'
       responses:
         '200':
           description: The node is removed.
@@ -325,6 +347,7 @@ paths:
       summary: Move all replicas away from a node
       security: [token: [operate]]
       parameters:
+        - $ref: '#/components/parameters/RegistryAsOf'
         - name: wait
           in: query
           description: How long to wait until the node is empty. The default and the limit are 50 s.
@@ -350,6 +373,8 @@ paths:
       tags: [nodes]
       summary: Keep a node's replicas while it is down
       security: [token: [operate]]
+      parameters:
+        - $ref: '#/components/parameters/RegistryAsOf'
       requestBody:
         required: true
         content:
@@ -373,6 +398,8 @@ paths:
       tags: [nodes]
       summary: End a pause or a drain
       security: [token: [operate]]
+      parameters:
+        - $ref: '#/components/parameters/RegistryAsOf'
       responses:
         '200':
           description: The node is neither paused nor draining.
@@ -391,6 +418,8 @@ paths:
       tags: [nodes]
       summary: Replace the replicas that a node has lost
       security: [token: [operate]]
+      parameters:
+        - $ref: '#/components/parameters/RegistryAsOf'
       responses:
         '200':
           description: The new replicas have caught up.
@@ -406,8 +435,21 @@ components:
   parameters:
     Group: {name: group, in: path, required: true, schema: {type: string, examples: [g1]}}
     Node: {name: node, in: path, required: true, schema: {type: string, examples: [n1]}}
+    RegistryAsOf:
+      name: Flotilla-As-Of
+      in: header
+      description: The `number` of `GET /v1/registry`. The request is then safe to repeat, and gets 409 if its subject has changed since.
+      schema: {type: integer, format: int64, minimum: 0}
 
   schemas:
+    Registry:
+      type: object
+      required: [number, groups]
+      properties:
+        number: {type: integer, format: int64, description: 'Grows with each change of nodes, groups and shards.'}
+        groups:
+          type: array
+          items: {type: string}
     Cluster:
       type: object
       required: [nodes, groups, id]

@@ -34,6 +34,8 @@ paths:
       tags: [shards]
       summary: Move a shard to another group, and pin it there
       security: [token: [operate]]
+      parameters:
+        - $ref: '#/components/parameters/RegistryAsOf'
       requestBody:
         required: true
         content:
@@ -60,6 +62,8 @@ paths:
       tags: [shards]
       summary: Divide a shard
       security: [token: [operate]]
+      parameters:
+        - $ref: '#/components/parameters/RegistryAsOf'
       requestBody:
         content:
           application/json:
@@ -82,6 +86,8 @@ paths:
       tags: [shards]
       summary: Unite a shard with the next one
       security: [token: [operate]]
+      parameters:
+        - $ref: '#/components/parameters/RegistryAsOf'
       requestBody:
         content:
           application/json:
@@ -106,6 +112,8 @@ paths:
       tags: [shards]
       summary: Let the cluster choose the group of a shard
       security: [token: [operate]]
+      parameters:
+        - $ref: '#/components/parameters/RegistryAsOf'
       responses:
         '200':
           description: The shard is not pinned.

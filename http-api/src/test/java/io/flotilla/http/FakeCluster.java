@@ -5,6 +5,7 @@ import io.flotilla.cluster.host.ClusterIdentity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -42,6 +43,12 @@ final class FakeCluster implements ClusterAdmin {
 
   List<String> changes() {
     return changes;
+  }
+
+  @Override
+  public ClusterAdmin asOf(OptionalLong number) {
+    number.ifPresent(seen -> changes.add("as of " + seen));
+    return this;
   }
 
   @Override

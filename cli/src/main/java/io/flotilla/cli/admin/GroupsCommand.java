@@ -36,7 +36,7 @@ public final class GroupsCommand {
 
   @Command(name = "remove", description = "Moves a group's shards to the other groups, and removes it. After Ctrl-C, the removal continues.")
   void remove(@Mixin AdminRequests cluster, @Parameters(paramLabel = "GROUP") String group) throws IOException {
-    cluster.print(cluster.complete(Request.of("DELETE", path("groups", group))), group + " is removed.");
+    cluster.print(cluster.completeRemoval(group, Request.of("DELETE", path("groups", group))), group + " is removed.");
   }
 
   @Command(name = "members", description = "Pins a group to these members. Returns once they are in force. After Ctrl-C, the change continues.")
@@ -50,7 +50,7 @@ public final class GroupsCommand {
 
   @Command(name = "unpin", description = "Lets the cluster choose a group's members again.")
   void unpin(@Mixin AdminRequests cluster, @Parameters(paramLabel = "GROUP") String group) throws IOException {
-    cluster.print(cluster.send(Request.of("DELETE", path("groups", group, "pin"))), group + " is not pinned.");
+    cluster.print(cluster.beginOnce(Request.of("DELETE", path("groups", group, "pin"))), group + " is not pinned.");
   }
 
   @Command(name = "transfer", description = "Transfers a group's leadership to a node. The balancing may move it again.")

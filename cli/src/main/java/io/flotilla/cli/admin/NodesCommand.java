@@ -38,7 +38,7 @@ public final class NodesCommand {
   @Command(name = "drain", description = "Moves all replicas and chunks away from a node. After Ctrl-C, the drain continues; 'resume' ends it.")
   void drain(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NODE") String id,
       @Option(names = "--detach", description = "return as soon as the drain has begun") boolean detach) throws IOException, InterruptedException {
-    cluster.begin(Request.of("POST", path("nodes", id, "drain") + "?wait=0s"));
+    cluster.beginOnce(Request.of("POST", path("nodes", id, "drain") + "?wait=0s"));
     JsonNode node = cluster.send(Request.get(path("nodes", id)));
     int total = node.path("replicas").asInt();
     String said = "";
@@ -68,17 +68,17 @@ public final class NodesCommand {
   @Command(name = "pause", description = "Keeps a node's replicas even if it is silent, for example during maintenance.")
   void pause(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NODE") String id,
       @Option(names = "--for", required = true, paramLabel = "TIME", description = "how long, such as 30m or 2h") String time) throws IOException {
-    printState(cluster, cluster.begin(Request.json("POST", path("nodes", id, "pause"), Map.of("for", time))));
+    printState(cluster, cluster.beginOnce(Request.json("POST", path("nodes", id, "pause"), Map.of("for", time))));
   }
 
   @Command(name = "resume", description = "Ends a drain or a pause. The node then gets its share of the replicas again.")
   void resume(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NODE") String id) throws IOException {
-    printState(cluster, cluster.begin(Request.of("POST", path("nodes", id, "resume"))));
+    printState(cluster, cluster.beginOnce(Request.of("POST", path("nodes", id, "resume"))));
   }
 
   @Command(name = "remove", description = "Removes a node without replicas and chunks from the cluster.")
   void remove(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NODE") String id) throws IOException {
-    cluster.print(cluster.send(Request.of("DELETE", path("nodes", id))), id + " is removed. You can stop it and delete its data folder.");
+    cluster.print(cluster.beginOnce(Request.of("DELETE", path("nodes", id))), id + " is removed. You can stop it and delete its data folder.");
   }
 
   @Command(name = "repair",

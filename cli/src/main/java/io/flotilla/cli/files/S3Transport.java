@@ -1,6 +1,5 @@
 package io.flotilla.cli.files;
 
-import java.net.http.HttpTimeoutException;
 import io.flotilla.signer.RequestSigner;
 import io.flotilla.signer.S3Target;
 import io.flotilla.terminal.Pause;
@@ -11,6 +10,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

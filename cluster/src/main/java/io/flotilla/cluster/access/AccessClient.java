@@ -63,6 +63,23 @@ public final class AccessClient {
     return propose(change.apply(read), stored -> change(stored, change));
   }
 
+  /**
+   * Applies a change only to the list with the number {@code asOf}, which the administrator has seen. Otherwise a late copy could remove a
+   * name that was added again. For a later list, it succeeds only if that has the change already.
+   */
+  public CompletionStage<AdminReply> changeAsOf(long asOf, AccessList read, UnaryOperator<AccessList> change) {
+    if (asOf > read.number()) {
+      return new AdminReply.Invalid("the request is as of number %d, but the names have only reached %d".formatted(asOf, read.number())).now();
+    }
+    AccessList next = change.apply(read);
+    if (read.number() == asOf) {
+      return propose(next, stored -> changeAsOf(asOf, stored, change));
+    }
+    boolean hasChange = next.names().equals(read.names()) && next.tokens().equals(read.tokens());
+    return hasChange ? new AdminReply.Done().now()
+        : new AdminReply.Conflict("the names have changed since the request was made; check them before you try again").now();
+  }
+
   /** Stores the successor of a list. If another list is in force afterwards, continues with that one. */
   CompletionStage<AdminReply> propose(AccessList next, Function<AccessList, CompletionStage<AdminReply>> otherwise) {
     byte[] command = AccessList.CODEC.encode(next);

@@ -6,6 +6,7 @@ import io.flotilla.raft.Failover;
 import io.flotilla.raft.PeerId;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,9 @@ import java.util.concurrent.CompletionStage;
 /** Shows and changes the cluster, from any node. Thread-safe. Results complete exceptionally only on bugs. */
 public interface ClusterAdmin {
   AdminReply NO_META_LEADER = new AdminReply.Unavailable("the group meta currently has no leader");
+
+  /** See {@link RegistryChanges#asOf}. */
+  ClusterAdmin asOf(OptionalLong number);
 
   CompletionStage<List<NodeView>> nodes();
 

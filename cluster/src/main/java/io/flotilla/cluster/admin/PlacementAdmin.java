@@ -16,6 +16,7 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
 /** Tells the planner what operators want, and shows what it does, from any node. Thread-safe. */
@@ -28,10 +29,24 @@ public final class PlacementAdmin {
   private final ClientTime time;
 
   public PlacementAdmin(GroupClient groups, PlannerClient planner, Optional<ChunkMeter> meter, ClientTime time) {
-    this.changes = new RegistryChanges(groups, time.clock());
+    this(new RegistryChanges(groups, time.clock()), planner, meter, time);
+  }
+
+  private PlacementAdmin(RegistryChanges changes, PlannerClient planner, Optional<ChunkMeter> meter, ClientTime time) {
+    this.changes = changes;
     this.planner = planner;
     this.meter = meter;
     this.time = time;
+  }
+
+  /** See {@link RegistryChanges#asOf}. */
+  public PlacementAdmin asOf(OptionalLong number) {
+    return new PlacementAdmin(changes.asOf(number), planner, meter, time);
+  }
+
+  /** See {@link RegistryChanges#read}. */
+  public CompletionStage<Optional<Registry>> registry() {
+    return changes.read();
   }
 
   /** See {@link PlannerClient#overview}. */

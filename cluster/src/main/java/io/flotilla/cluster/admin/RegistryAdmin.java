@@ -31,6 +31,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -77,6 +78,25 @@ public final class RegistryAdmin implements ClusterAdmin {
     this.clock = clock;
     this.manager = manager;
     this.reachability = reachability;
+  }
+
+  private RegistryAdmin(RegistryAdmin other, OptionalLong asOf) {
+    this.system = other.system;
+    this.directory = other.directory;
+    this.actors = other.actors;
+    this.meta = other.meta;
+    this.levels = other.levels;
+    this.changes = other.changes.asOf(asOf);
+    this.planner = other.planner;
+    this.self = other.self;
+    this.clock = other.clock;
+    this.manager = other.manager;
+    this.reachability = other.reachability;
+  }
+
+  @Override
+  public ClusterAdmin asOf(OptionalLong number) {
+    return new RegistryAdmin(this, number);
   }
 
   /** The reply of one replica. */

@@ -2,12 +2,17 @@ package io.flotilla.cluster.admin;
 
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.client.GroupClient;
+import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.cluster.registry.RegistryReply;
+import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.raft.actor.RaftClock;
+import io.flotilla.raft.machine.RecordStateMachine.Outcome;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -18,11 +23,29 @@ public final class RegistryChanges {
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
   private final RegistryClient meta;
+  private final LevelClient levels;
   private final RaftClock clock;
+  private final OptionalLong asOf;
 
   public RegistryChanges(GroupClient groups, RaftClock clock) {
-    this.meta = new RegistryClient(groups);
+    this(new RegistryClient(groups), new LevelClient(groups), clock, OptionalLong.empty());
+  }
+
+  private RegistryChanges(RegistryClient meta, LevelClient levels, RaftClock clock, OptionalLong asOf) {
+    this.meta = meta;
+    this.levels = levels;
     this.clock = clock;
+    this.asOf = asOf;
+  }
+
+  /** Makes changes for an operator who has seen this number of the registry. See {@link RegistryCommand.AsOf}. */
+  public RegistryChanges asOf(OptionalLong number) {
+    return new RegistryChanges(meta, levels, clock, number);
+  }
+
+  /** The map that the operator has seen, or else the latest one. */
+  public ShardMap seenShards(Registry registry) {
+    return registry.shardsAt(asOf.orElse(registry.number())).orElse(registry.shards());
   }
 
   /** The latest registry. Empty if {@code meta} has no leader. */
@@ -36,6 +59,22 @@ public final class RegistryChanges {
   }
 
   public CompletionStage<AdminReply> execute(RegistryCommand command) {
+    if (asOf.isEmpty()) {
+      return send(command);
+    }
+    RegistryCommand.AsOf dated = new RegistryCommand.AsOf(asOf.getAsLong(), command);
+    return with(levels.read(Registry.META), level -> level >= RegistryCommand.AsOf.LEVEL ? send(dated) : checkAndSend(dated));
+  }
+
+  /** Older replicas cannot check the number. So this node does, which stops all late copies except those that it has already sent. */
+  private CompletionStage<AdminReply> checkAndSend(RegistryCommand.AsOf dated) {
+    return with(read(), registry -> {
+      Outcome<Registry, RegistryReply> outcome = registry.apply(dated);
+      return outcome.next().number() == registry.number() ? AdminReply.of(Optional.of(outcome.reply())).now() : send(dated.command());
+    });
+  }
+
+  private CompletionStage<AdminReply> send(RegistryCommand command) {
     return meta.execute(command, LIMIT).thenApply(AdminReply::of);
   }
 

@@ -118,7 +118,8 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
       case RegistryCommand.MembersInForce report -> Stream.of(report.id());
       case RegistryCommand.ReplicaRemoved(var id, var node) -> Stream.of(id, node);
       case RegistryCommand.ShardCommand _, RegistryCommand.SetNodeState _, RegistryCommand.SetBalancing _, RegistryCommand.Planned _,
-          RegistryCommand.PlaceGroup _, RegistryCommand.UnpinGroup _, RegistryCommand.RecoverGroups _ -> Stream.empty();
+          RegistryCommand.PlaceGroup _, RegistryCommand.UnpinGroup _, RegistryCommand.RecoverGroups _,
+          RegistryCommand.AsOf _ -> Stream.empty();
     };
   }
 
@@ -137,6 +138,7 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
       case RegistryCommand.SetBalancing(var enabled) ->
           next(new Registry(number + 1, nodes, groups, removedGroups, shards, history, Optional.of(enabled)));
       case RegistryCommand.Planned planned -> onPlanned(planned);
+      case RegistryCommand.AsOf(var seen, var decided) -> LateCommands.apply(this, seen, decided);
       case RegistryCommand.RepairNode repair -> onRepairNode(repair.id(), repair.folderId());
       case RegistryCommand.RecoverGroups recover -> onRecoverGroups(recover);
       case RegistryCommand.MembersInForce report -> onMembersInForce(report);

@@ -52,6 +52,15 @@ public sealed interface RegistryCommand {
    */
   record Planned(long number, List<RegistryCommand> commands) implements RegistryCommand {}
 
+  /**
+   * An operator's command, with the registry's number from before its first copy was sent. It changes no node, group or shard that has changed
+   * since. Otherwise a late copy could remove a group that was created again.
+   */
+  @Since(AsOf.LEVEL)
+  record AsOf(long number, RegistryCommand command) implements RegistryCommand {
+    public static final int LEVEL = 3;
+  }
+
   record AddGroup(String id, SortedSet<String> voters, String requestId, boolean pins) implements RegistryCommand {
     public AddGroup {
       voters = Collections.unmodifiableSortedSet(new TreeSet<>(voters));

@@ -44,6 +44,19 @@ public record ShardHistory(SortedMap<Long, EndedMove> endedMoves, SortedMap<Long
     return new ShardHistory(more, changes, oldestNumber);
   }
 
+  /** Whether the shard or its range has changed after this number, even if that was undone. True if it is no longer known. */
+  boolean hasChanged(String shardId, long number, ShardMap latest) {
+    ShardMap map = latest;
+    for (Change change : changes.tailMap(number + 1).reversed().values()) {
+      map = map.withReplaced(change.newIds(), change.former());
+      Optional<Shard> shard = map.find(shardId);
+      if (!shard.equals(latest.find(shardId)) || !shard.map(map::rangeOf).equals(shard.map(latest::rangeOf))) {
+        return true;
+      }
+    }
+    return number < oldestNumber;
+  }
+
   Optional<ShardMap> mapAt(long number, ShardMap latest) {
     ShardMap map = latest;
     for (Map.Entry<Long, Change> change : changes.reversed().entrySet()) {

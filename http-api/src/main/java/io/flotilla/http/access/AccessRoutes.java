@@ -9,6 +9,7 @@ import io.flotilla.cluster.access.S3KeyClient;
 import io.flotilla.cluster.access.Secrets;
 import io.flotilla.http.AdminAnswers;
 import io.flotilla.http.Answers;
+import io.flotilla.http.AsOfHeader;
 import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
 import io.flotilla.http.Durations;
@@ -23,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -36,7 +38,7 @@ public final class AccessRoutes {
   private static final Duration MAX_LIFETIME = Duration.ofDays(3650);
 
   // The responses. See Json.write.
-  private record Names(boolean accessControl, List<NameJson> names) {}
+  private record Names(boolean accessControl, List<NameJson> names, long number) {}
 
   private record NameJson(String name, @JsonUnwrapped Permissions permissions, List<TokenJson> tokens) {}
 
@@ -70,8 +72,8 @@ public final class AccessRoutes {
 
   private CompletionStage<HttpResponse> list(Call call) {
     call.query();
-    return AdminAnswers.show(access.read(), list -> CompletableFuture.completedFuture(
-        Answers.json(new Names(settings.controlsAccess(), list.names().keySet().stream().map(name -> json(list, name)).toList()))));
+    return AdminAnswers.show(access.read(), list -> CompletableFuture.completedFuture(Answers.json(
+        new Names(settings.controlsAccess(), list.names().keySet().stream().map(name -> json(list, name)).toList(), list.number()))));
   }
 
   private CompletionStage<HttpResponse> put(Call call) {
@@ -81,26 +83,33 @@ public final class AccessRoutes {
       Permissions permissions =
           new Permissions(prefixes(body, "read"), prefixes(body, "write"), isSet.test("operate"), isSet.test("jobs"), isSet.test("admin"));
       UnaryOperator<AccessList> change = list -> list.withName(name, permissions);
-      return AdminAnswers.show(access.read(), list -> change(list, change, Answers.json(json(change.apply(list), name))));
+      return AdminAnswers.show(access.read(), list -> change(call, list, change, Answers.json(json(change.apply(list), name))));
     });
   }
 
   private CompletionStage<HttpResponse> remove(Call call) {
     String name = name(call);
-    return ofExisting(name, list -> change(list, current -> current.withoutName(name), Answers.json(Map.of("removed", true))));
+    return AdminAnswers.show(access.read(), list -> {
+      if (!mayBeRepeated(call, list)) {
+        checkExists(list, name);
+      }
+      return change(call, list, current -> current.withoutName(name), Answers.json(Map.of("removed", true)));
+    });
   }
 
   private CompletionStage<HttpResponse> addToken(Call call) {
+    AsOfHeader.checkAbsent(call);
     String name = name(call);
     return bodies.readOptional(call, "expires", expires -> {
       AccessList.Token token = new AccessList.Token(Secrets.create().substring(0, ID_LENGTH), name, expires.map(AccessRoutes::endMillis));
       String secret = "flotilla_" + token.id() + "_" + Secrets.create();
-      return ofExisting(name, list -> change(list, current -> current.withToken(Secrets.hash(secret), token),
+      return ofExisting(name, list -> change(call, list, current -> current.withToken(Secrets.hash(secret), token),
           Answers.json(new NewToken(secret, token.id(), expiry(token))).withStatus(201)));
     });
   }
 
   private CompletionStage<HttpResponse> addS3Key(Call call) {
+    AsOfHeader.checkAbsent(call);
     String name = name(call);
     return bodies.readOptional(call, "expires", expires -> {
       AccessList.Token key = new AccessList.Token(S3KeyClient.newId(), name, expires.map(AccessRoutes::endMillis));
@@ -117,25 +126,36 @@ public final class AccessRoutes {
   private CompletionStage<HttpResponse> revoke(Call call) {
     String name = name(call);
     String id = call.text("token");
-    return ofExisting(name, list -> {
-      if (list.tokensOf(name).stream().noneMatch(token -> token.id().equals(id))) {
+    return AdminAnswers.show(access.read(), list -> {
+      if (!mayBeRepeated(call, list) && list.tokensOf(name).stream().noneMatch(token -> token.id().equals(id))) {
+        checkExists(list, name);
         throw Problem.of(Problem.Kind.NOT_FOUND, "%s has no token with this id".formatted(name)).refused();
       }
-      return change(list, current -> current.withoutToken(id), Answers.json(Map.of("revoked", true)));
+      return change(call, list, current -> current.withoutToken(id), Answers.json(Map.of("revoked", true)));
     });
   }
 
   private CompletionStage<HttpResponse> ofExisting(String name, Function<AccessList, CompletionStage<HttpResponse>> use) {
     return AdminAnswers.show(access.read(), list -> {
-      if (!list.names().containsKey(name)) {
-        throw Problem.of(Problem.Kind.NOT_FOUND, "the name %s does not exist".formatted(name)).refused();
-      }
+      checkExists(list, name);
       return use.apply(list);
     });
   }
 
-  private CompletionStage<HttpResponse> change(AccessList read, UnaryOperator<AccessList> change, HttpResponse done) {
-    return access.change(read, change)
+  private static void checkExists(AccessList list, String name) {
+    if (!list.names().containsKey(name)) {
+      throw Problem.of(Problem.Kind.NOT_FOUND, "the name %s does not exist".formatted(name)).refused();
+    }
+  }
+
+  /** Whether an earlier copy of the request may have changed the list. */
+  private static boolean mayBeRepeated(Call call, AccessList list) {
+    return AsOfHeader.of(call).orElse(list.number()) < list.number();
+  }
+
+  private CompletionStage<HttpResponse> change(Call call, AccessList read, UnaryOperator<AccessList> change, HttpResponse done) {
+    OptionalLong asOf = AsOfHeader.of(call);
+    return (asOf.isPresent() ? access.changeAsOf(asOf.getAsLong(), read, change) : access.change(read, change))
         .thenCompose(reply -> s3Keys.dropEndedSince(read).thenApply(_ -> AdminAnswers.of(reply, done)));
   }
 

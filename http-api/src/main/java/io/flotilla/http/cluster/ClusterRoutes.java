@@ -8,6 +8,7 @@ import io.flotilla.cluster.host.ClusterIdentity;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.http.AdminAnswers;
 import io.flotilla.http.Answers;
+import io.flotilla.http.AsOfHeader;
 import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
 import io.flotilla.http.JsonFields;
@@ -94,6 +95,7 @@ public final class ClusterRoutes {
   }
 
   private CompletionStage<HttpResponse> add(Call call) {
+    AsOfHeader.checkAbsent(call);
     return bodies.readObject(call, List.of("id", "replicas"), body -> {
       String groupId = id(body, "id", body.string("id"));
       NavigableSet<String> replicas = nodes(body, "replicas", body.has("replicas"));
@@ -105,10 +107,11 @@ public final class ClusterRoutes {
   private CompletionStage<HttpResponse> remove(Call call) {
     call.query();
     String groupId = call.groupId();
-    return admin.removeGroup(groupId).thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Removed(groupId, true))));
+    return adminFor(call).removeGroup(groupId).thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Removed(groupId, true))));
   }
 
   private CompletionStage<HttpResponse> transferLeadership(Call call) {
+    AsOfHeader.checkAbsent(call);
     String groupId = call.groupId();
     return bodies.readObject(call, List.of("node"), body -> {
       String node = nodeId(body, "node", body.string("node"));
@@ -124,7 +127,7 @@ public final class ClusterRoutes {
       learners.stream().filter(voters::contains).findFirst().ifPresent(both -> {
         throw body.refused("learners", "'%s' is also in voters; a node must be in only one of the lists".formatted(both));
       });
-      return admin.changeMembers(groupId, voters, learners)
+      return adminFor(call).changeMembers(groupId, voters, learners)
           .thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Members(groupId, voters, learners))));
     });
   }
@@ -132,7 +135,11 @@ public final class ClusterRoutes {
   private CompletionStage<HttpResponse> repair(Call call) {
     call.query();
     String node = call.nodeId();
-    return admin.repairNode(node).thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Repaired(node, true))));
+    return adminFor(call).repairNode(node).thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Repaired(node, true))));
+  }
+
+  private ClusterAdmin adminFor(Call call) {
+    return admin.asOf(AsOfHeader.of(call));
   }
 
   private static String id(JsonFields body, String name, String id) {

@@ -13,6 +13,7 @@ import io.flotilla.cluster.registry.NodeEntry;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.http.AdminAnswers;
 import io.flotilla.http.Answers;
+import io.flotilla.http.AsOfHeader;
 import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
 import io.flotilla.http.Durations;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -46,6 +48,8 @@ public final class PlacementRoutes {
 
   private record StepJson(String subject, String change, String reason, Optional<String> waitingFor) {}
 
+  private record RegistryJson(long number, Set<String> groups) {}
+
   private record Removed(String id, boolean removed) {}
 
   private record Unpinned(String id, boolean pinned) {}
@@ -64,6 +68,7 @@ public final class PlacementRoutes {
 
   public List<Route> routes() {
     return List.of(
+        Route.get("/v1/registry", RequiredPermission.OPERATE, this::registry),
         Route.get("/v1/nodes", RequiredPermission.NAME, this::nodes),
         Route.get("/v1/nodes/samples", RequiredPermission.NAME, this::samples),
         Route.get("/v1/nodes/{node}", RequiredPermission.NAME, this::node),
@@ -74,6 +79,12 @@ public final class PlacementRoutes {
         Route.delete("/v1/groups/{group}/pin", RequiredPermission.OPERATE, this::unpinGroup),
         Route.get("/v1/balance", RequiredPermission.OPERATE, this::balance),
         Route.put("/v1/balance", RequiredPermission.OPERATE, this::setBalance));
+  }
+
+  private CompletionStage<HttpResponse> registry(Call call) {
+    call.query();
+    return AdminAnswers.show(admin.registry(), registry ->
+        CompletableFuture.completedFuture(Answers.json(new RegistryJson(registry.number(), registry.groups().keySet()))));
   }
 
   private CompletionStage<HttpResponse> nodes(Call call) {
@@ -99,31 +110,31 @@ public final class PlacementRoutes {
     String id = call.nodeId();
     Duration wait = call.query("wait").string("wait").map(text -> Durations.parse("query parameter wait", text, Duration.ZERO, RegistryChanges.WAIT))
         .orElse(RegistryChanges.WAIT);
-    return AdminAnswers.after(admin.drain(id, wait), () -> node(id));
+    return AdminAnswers.after(adminFor(call).drain(id, wait), () -> node(id));
   }
 
   private CompletionStage<HttpResponse> resume(Call call) {
     call.query();
     String id = call.nodeId();
-    return AdminAnswers.after(admin.resume(id), () -> node(id));
+    return AdminAnswers.after(adminFor(call).resume(id), () -> node(id));
   }
 
   private CompletionStage<HttpResponse> pause(Call call) {
     String id = call.nodeId();
-    return bodies.readObject(call, List.of("for"), body ->
-        AdminAnswers.after(admin.pause(id, Durations.parse(body.pointer("for"), body.string("for"), Duration.ofSeconds(1), MAX_PAUSE)), () -> node(id)));
+    return bodies.readObject(call, List.of("for"), body -> AdminAnswers.after(
+        adminFor(call).pause(id, Durations.parse(body.pointer("for"), body.string("for"), Duration.ofSeconds(1), MAX_PAUSE)), () -> node(id)));
   }
 
   private CompletionStage<HttpResponse> remove(Call call) {
     call.query();
     String id = call.nodeId();
-    return admin.remove(id).thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Removed(id, true))));
+    return adminFor(call).remove(id).thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Removed(id, true))));
   }
 
   private CompletionStage<HttpResponse> unpinGroup(Call call) {
     call.query();
     String id = call.groupId();
-    return admin.unpin(id).thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Unpinned(id, false))));
+    return adminFor(call).unpin(id).thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Unpinned(id, false))));
   }
 
   private CompletionStage<HttpResponse> balance(Call call) {
@@ -132,7 +143,12 @@ public final class PlacementRoutes {
   }
 
   private CompletionStage<HttpResponse> setBalance(Call call) {
+    AsOfHeader.checkAbsent(call);
     return bodies.readObject(call, List.of("enabled"), body -> AdminAnswers.after(admin.setBalancing(body.bool("enabled")), () -> balance(call)));
+  }
+
+  private PlacementAdmin adminFor(Call call) {
+    return admin.asOf(AsOfHeader.of(call));
   }
 
   private CompletionStage<HttpResponse> show(Function<Overview, HttpResponse> show) {

@@ -6,6 +6,7 @@ import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.http.AdminAnswers;
 import io.flotilla.http.Answers;
+import io.flotilla.http.AsOfHeader;
 import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
 import io.flotilla.http.Keys;
@@ -73,33 +74,37 @@ final class ShardRoutes {
 
   private CompletionStage<HttpResponse> move(Call call) {
     String id = call.id("shard");
-    return bodies.readObject(call, List.of("group"), body -> AdminAnswers.after(admin.move(id, body.string("group")), () -> shard(id)));
+    return bodies.readObject(call, List.of("group"), body -> AdminAnswers.after(adminFor(call).move(id, body.string("group")), () -> shard(id)));
   }
 
   private CompletionStage<HttpResponse> unpin(Call call) {
     call.query();
     String id = call.id("shard");
-    return AdminAnswers.after(admin.unpin(id), () -> shard(id));
+    return AdminAnswers.after(adminFor(call).unpin(id), () -> shard(id));
   }
 
   private CompletionStage<HttpResponse> split(Call call) {
     String id = call.id("shard");
     return bodies.readOptional(call, "at", at -> {
       Optional<String> key = at.map(text -> Keys.of("body at /at", text.getBytes(StandardCharsets.UTF_8)).toString());
-      return AdminAnswers.after(admin.split(id, key), () -> AdminAnswers.show(admin.registry(), registry ->
+      return AdminAnswers.after(adminFor(call).split(id, key), () -> AdminAnswers.show(admin.registry(), registry ->
           measured(registry, registry.shards().shards().stream().dropWhile(shard -> !shard.id().equals(id)).limit(2)).thenApply(Answers::json)));
     });
   }
 
   private CompletionStage<HttpResponse> merge(Call call) {
     String id = call.id("shard");
-    return bodies.readOptional(call, "with", next -> AdminAnswers.after(admin.merge(id, next), () -> shard(id)));
+    return bodies.readOptional(call, "with", next -> AdminAnswers.after(adminFor(call).merge(id, next), () -> shard(id)));
   }
 
   private CompletionStage<HttpResponse> restored(Call call) {
     call.query();
     long revision = ShardAdmin.unusedRevision(Instant.now());
     return admin.raiseRevisions(revision).thenApply(reply -> AdminAnswers.of(reply, Answers.json(Map.of("revision", revision))));
+  }
+
+  private ShardAdmin adminFor(Call call) {
+    return admin.asOf(AsOfHeader.of(call));
   }
 
   private CompletionStage<HttpResponse> shard(String id) {

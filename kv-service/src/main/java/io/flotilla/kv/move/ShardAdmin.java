@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -47,10 +48,19 @@ public final class ShardAdmin implements KeySizes {
   private final RangeClient ranges;
 
   public ShardAdmin(GroupClient groups, PlannerClient planner, RaftClock clock) {
+    this(groups, planner, new RegistryChanges(groups, clock));
+  }
+
+  private ShardAdmin(GroupClient groups, PlannerClient planner, RegistryChanges changes) {
     this.groups = groups;
-    this.changes = new RegistryChanges(groups, clock);
+    this.changes = changes;
     this.planner = planner;
     this.ranges = new RangeClient(groups);
+  }
+
+  /** See {@link RegistryChanges#asOf}. */
+  public ShardAdmin asOf(OptionalLong number) {
+    return new ShardAdmin(groups, planner, changes.asOf(number));
   }
 
   /**
@@ -96,7 +106,7 @@ public final class ShardAdmin implements KeySizes {
 
   /** Moves a shard to another group, and pins it there. Refuses at once if that group has no room. Completes when the move has ended. */
   public CompletionStage<AdminReply> move(String shardId, String group) {
-    return withShard(shardId, (map, shard) -> loadOf(map, shard).thenCompose(load -> RegistryChanges.with(planner.overview(), overview -> {
+    return withShard(shardId, (read, shard) -> loadOf(read.shards(), shard).thenCompose(load -> RegistryChanges.with(planner.overview(), overview -> {
       GroupEntry target = overview.survey().registry().groups().get(group);
       long bytes = load.map(ShardLoad::sizeBytes).orElse(0L);
       if (target != null && !shard.destination().equals(group) && overview.survey().roomOf(target) <= bytes) {
@@ -133,7 +143,10 @@ public final class ShardAdmin implements KeySizes {
     if (at.isPresent()) {
       return changes.execute(new RegistryCommand.SplitShard(shardId, at.get()));
     }
-    return withShard(shardId, (map, shard) -> loadOf(map, shard).thenCompose(load -> {
+    return withShard(shardId, (read, shard) -> loadOf(read.shards(), shard).thenCompose(load -> {
+      if (wasSplit(read, shard)) {
+        return new AdminReply.Done().now();
+      }
       if (load.isEmpty()) {
         return new AdminReply.Unavailable("%s, the group of shard %s, does not reply".formatted(shard.group(), shardId)).now();
       }
@@ -142,15 +155,24 @@ public final class ShardAdmin implements KeySizes {
     }));
   }
 
+  /** Whether the shard was divided after the operator has seen it. A repeated request would choose another middle. */
+  private boolean wasSplit(Registry registry, Shard shard) {
+    ShardMap seen = changes.seenShards(registry);
+    return seen.find(shard.id()).isPresent() && registry.shards().next(shard).filter(next -> seen.find(next.id()).isEmpty()).isPresent();
+  }
+
   /**
    * Unites a shard with the next one.
    *
    * @param nextId the shard that the caller takes for the next one. Empty: whichever it is
    */
   public CompletionStage<AdminReply> merge(String shardId, Optional<String> nextId) {
-    return withShard(shardId, (map, shard) -> nextId.or(() -> map.next(shard).map(Shard::id))
-        .map(next -> map.find(next).isPresent() ? changes.execute(new RegistryCommand.MergeShards(shardId, next)) : noShard(next))
-        .orElseGet(new AdminReply.Conflict("shard %s is the last one, so there is no next shard".formatted(shardId))::now));
+    return withShard(shardId, (read, _) -> {
+      ShardMap map = changes.seenShards(read); // Otherwise a repeated request would merge a further shard.
+      return map.find(shardId).isEmpty() ? noShard(shardId) : nextId.or(() -> map.find(shardId).flatMap(map::next).map(Shard::id))
+          .map(next -> map.find(next).isPresent() ? changes.execute(new RegistryCommand.MergeShards(shardId, next)) : noShard(next))
+          .orElseGet(new AdminReply.Conflict("shard %s is the last one, so there is no next shard".formatted(shardId))::now);
+    });
   }
 
   /** Cancels a move, unless it is already committed. */
@@ -182,8 +204,8 @@ public final class ShardAdmin implements KeySizes {
         .thenApply(load -> load.map(known -> known.shards().getFirst()));
   }
 
-  private CompletionStage<AdminReply> withShard(String shardId, BiFunction<ShardMap, Shard, CompletionStage<AdminReply>> action) {
-    return RegistryChanges.with(changes.read(), registry -> registry.shards().find(shardId).map(shard -> action.apply(registry.shards(), shard))
+  private CompletionStage<AdminReply> withShard(String shardId, BiFunction<Registry, Shard, CompletionStage<AdminReply>> action) {
+    return RegistryChanges.with(changes.read(), registry -> registry.shards().find(shardId).map(shard -> action.apply(registry, shard))
         .orElseGet(() -> noShard(shardId)));
   }
 
