@@ -186,6 +186,10 @@ paths:
       summary: Remove a group
       security: [token: [operate]]
       parameters:
+        - name: deleteData
+          in: query
+          description: Removes the group of a service or of an application, with all its data. This needs the permission `admin`.
+          schema: {type: boolean, default: false}
         - $ref: '#/components/parameters/RegistryAsOf'
       responses:
         '200':
@@ -197,7 +201,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '409':
           $ref: '#/components/responses/Conflict'
-          description: The cluster needs this group.
+          description: The cluster needs this group, or a node still uses it.
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/groups/{group}/leader:

@@ -162,7 +162,7 @@ class CommandLineTest {
   @Test
   void membersAreSentInTheDocumentedFormat() {
     assertThat(flotilla.run("groups", "members", "g1", "--voters", "n1,n2", "--learners", "n3", "--endpoint", url())).isZero();
-    assertThat(requests).containsExactly("PUT /v1/groups/g1/members {\"voters\":[\"n1\",\"n2\"],\"learners\":[\"n3\"]} none");
+    assertThat(requests).hasSize(2).endsWith("PUT /v1/groups/g1/members {\"voters\":[\"n1\",\"n2\"],\"learners\":[\"n3\"]} none");
   }
 
   @Test

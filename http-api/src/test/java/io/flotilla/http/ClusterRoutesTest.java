@@ -48,6 +48,15 @@ class ClusterRoutesTest {
   }
 
   @Test
+  void theRemovalOfDataMustBeAskedForAndCarriesItsNumber() {
+    assertThat(server.send("DELETE", "/v1/groups/zk_1?deleteData=yes", "").statusCode()).isEqualTo(400);
+    assertThat(server.send("DELETE", "/v1/groups/zk_1", "", "Flotilla-As-Of", "-1").statusCode()).isEqualTo(400);
+    server.send("DELETE", "/v1/groups/zk_1?deleteData=false", "");
+    server.send("DELETE", "/v1/groups/zk_1?deleteData=true", "", "Flotilla-As-Of", "57");
+    assertThat(server.cluster.changes()).containsExactly("remove zk_1", "as of 57", "delete zk_1");
+  }
+
+  @Test
   void aRefusedNodeShowsItsClusterButServesNoKeys() {
     server.cluster.identity = new ClusterIdentity(Optional.of(new ClusterId(0xab)), false, true, Set.of(), Set.of(), Set.of(), Set.of(),
         List.of("n1 was removed"));

@@ -82,6 +82,11 @@ final class FakeCluster implements ClusterAdmin {
   }
 
   @Override
+  public CompletionStage<AdminReply> deleteGroup(String groupId) {
+    return change("delete " + groupId);
+  }
+
+  @Override
   public CompletionStage<AdminReply> transferLeadership(String groupId, String node) {
     return change("transfer " + groupId + " to " + node);
   }

@@ -12,6 +12,7 @@ import io.flotilla.files.FilesOff;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.node.FileSettings;
 import io.flotilla.files.platform.FilePlatform;
+import io.flotilla.files.process.ChunkEraser;
 import io.flotilla.files.process.ChunkFolder;
 import io.flotilla.files.process.ProcessThreads;
 import io.flotilla.files.process.SocketNetwork;
@@ -91,7 +92,7 @@ final class FileFrontend implements ServiceFrontend {
   @Override
   public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
     if (s3.isEmpty()) {
-      return new Started(List.of(new FilesOff(node, settings)), routesOf(Optional.empty(), http));
+      return new Started(List.of(new FilesOff(node, settings), ChunkEraser.start(node, folder)), routesOf(Optional.empty(), http));
     }
     S3KeyClient keys = new S3KeyClient(node.groups(), new AccessClient(node.groups()));
     keys.follow(node.time());
@@ -99,7 +100,8 @@ final class FileFrontend implements ServiceFrontend {
     FileService files = FileService.start(node, node.groups(), openPlatform(node.self()), settings);
     objects = Optional.of(files.objects());
     S3Port port = openS3Port(files, access, new S3Metrics(metrics));
-    return new Started(List.of(files, access, port), routesOf(Optional.of(files), http), new FileGauges(metrics, files.admin()));
+    return new Started(List.of(files, ChunkEraser.start(node, folder), access, port), routesOf(Optional.of(files), http),
+        new FileGauges(metrics, files.admin()));
   }
 
   /** The store of the latest start, for the services that start after this one. Empty if the files are off. */

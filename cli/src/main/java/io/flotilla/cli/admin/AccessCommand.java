@@ -5,6 +5,8 @@ import static io.flotilla.cli.common.AdminRequests.path;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.DatedChange;
+import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.Tables;
 import io.flotilla.signer.ClientKey;
@@ -45,7 +47,7 @@ public final class AccessCommand {
 
   @Command(name = "list", description = "Shows the names with their permissions and the ids of their tokens.")
   void list(@Mixin AdminRequests cluster) throws IOException {
-    JsonNode access = readNames(cluster);
+    JsonNode access = cluster.send(Request.get(path("access")));
     Tables table = new Tables("NAME", "PERMISSIONS", "TOKENS");
     access.path("names").forEach(name -> table.row(name.path("name").asText(), permissionsOf(name), name.path("tokens").valueStream()
         .map(AccessCommand::describe).collect(Collectors.joining(", "))));
@@ -55,8 +57,8 @@ public final class AccessCommand {
   @Command(name = "add", description = "Adds a name, or replaces its permissions.")
   void add(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NAME") String name, @Mixin PermissionOptions may,
       @Option(names = "--token", description = "also create a token, and print only that to standard output") boolean withToken) throws IOException {
-    JsonNode added = cluster.changeNames(readNames(cluster), names -> entryOf(names, name), Request.json("PUT", path("access", name),
-        Map.of("read", may.read, "write", may.write, "operate", may.operate, "jobs", may.jobs, "admin", may.admin)));
+    JsonNode added = Endpoints.ok(cluster.ofNames().send(Request.json("PUT", path("access", name),
+        Map.of("read", may.read, "write", may.write, "operate", may.operate, "jobs", may.jobs, "admin", may.admin))));
     String summary = "The permissions of %s: %s.".formatted(name, permissionsOf(added));
     if (withToken) {
       cluster.sayProgress(summary);
@@ -69,11 +71,11 @@ public final class AccessCommand {
 
   @Command(name = "remove", description = "Removes a name with its tokens. Its certificates no longer work either.")
   void remove(@Mixin AdminRequests cluster, @Parameters(paramLabel = "NAME") String name) throws IOException {
-    JsonNode read = readNames(cluster);
-    if (entryOf(read, name).isEmpty()) {
+    DatedChange change = cluster.ofNames();
+    if (!change.state().path("names").findValuesAsText("name").contains(name)) { // The node could take the request for a repeated one.
       throw new CommandFailedException("the name %s does not exist".formatted(name));
     }
-    cluster.print(cluster.changeNames(read, names -> entryOf(names, name), Request.of("DELETE", path("access", name))), name + " is removed.");
+    cluster.print(Endpoints.ok(change.send(Request.of("DELETE", path("access", name)))), name + " is removed.");
     cluster.warnIfOpen();
   }
 
@@ -91,24 +93,12 @@ public final class AccessCommand {
   @Command(name = "revoke", description = "Ends an S3 key, or a token with its logins and watches.")
   void revoke(@Mixin AdminRequests cluster,
       @Parameters(paramLabel = "TOKEN-ID", description = "the ID in flotilla_ID_SECRET, or the access key id") String id) throws IOException {
-    JsonNode read = readNames(cluster);
-    String name = ownerOf(read, id).orElseThrow(() -> new CommandFailedException("no token has this id; 'access list' shows the ids"));
-    JsonNode revoked = cluster.changeNames(read, names -> ownerOf(names, id), Request.of("DELETE", path("access", name, "tokens", id)));
+    DatedChange change = cluster.ofNames();
+    String name = change.state().path("names").valueStream().filter(entry -> entry.findValuesAsText("id").contains(id))
+        .findFirst().orElseThrow(() -> new CommandFailedException("no token has this id; 'access list' shows the ids")).path("name").asText();
+    JsonNode revoked = Endpoints.ok(change.send(Request.of("DELETE", path("access", name, "tokens", id))));
     cluster.print(revoked, "The token %s of %s is revoked.".formatted(id, name));
     cluster.warnIfOpen();
-  }
-
-  private static JsonNode readNames(AdminRequests cluster) throws IOException {
-    return cluster.send(Request.get(path("access")));
-  }
-
-  private static Optional<JsonNode> entryOf(JsonNode names, String name) {
-    return names.path("names").valueStream().filter(entry -> entry.path("name").asText().equals(name)).findFirst();
-  }
-
-  private static Optional<String> ownerOf(JsonNode names, String tokenId) {
-    return names.path("names").valueStream().filter(entry -> entry.findValuesAsText("id").contains(tokenId)).findFirst()
-        .map(entry -> entry.path("name").asText());
   }
 
   private static String profileOf(JsonNode key) {

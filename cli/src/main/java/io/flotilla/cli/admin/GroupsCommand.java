@@ -4,6 +4,8 @@ import static io.flotilla.cli.common.AdminRequests.path;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.DatedChange;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.Tables;
 import java.io.IOException;
@@ -35,8 +37,16 @@ public final class GroupsCommand {
   }
 
   @Command(name = "remove", description = "Moves a group's shards to the other groups, and removes it. After Ctrl-C, the removal continues.")
-  void remove(@Mixin AdminRequests cluster, @Parameters(paramLabel = "GROUP") String group) throws IOException {
-    cluster.print(cluster.completeRemoval(group, Request.of("DELETE", path("groups", group))), group + " is removed.");
+  void remove(@Mixin AdminRequests cluster, @Parameters(paramLabel = "GROUP") String group,
+      @Option(names = "--delete-data", description = "remove the group of a service or an application, and delete all its data for good")
+      boolean deleteData) throws IOException {
+    Request removal = Request.of("DELETE", path("groups", group) + (deleteData ? "?deleteData=true" : ""));
+    DatedChange change = cluster.ofRegistry();
+    List<String> groups = change.state().path("groups").valueStream().map(JsonNode::asText).toList();
+    if (!groups.isEmpty() && !groups.contains(group)) { // The node could take the request for a repeated one.
+      throw new CommandFailedException("group %s does not exist; existing groups: %s".formatted(group, groups));
+    }
+    cluster.print(cluster.complete(change, removal), group + " is removed.");
   }
 
   @Command(name = "members", description = "Pins a group to these members. Returns once they are in force. After Ctrl-C, the change continues.")

@@ -1,21 +1,17 @@
 package io.flotilla.cli.common;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.flotilla.cli.common.Endpoints.Request;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.Stack;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -77,67 +73,32 @@ public final class AdminRequests {
 
   /** Like {@link #begin}, for a change of a node, a group or a shard. A late copy of it undoes no later change. */
   public JsonNode beginOnce(Request change) throws IOException {
-    Endpoints nodes = endpoints.open(ANSWER_LIMIT);
-    return Endpoints.ok(nodes.send(asOf(readRegistry(nodes), change)));
+    return Endpoints.ok(ofRegistry().send(change));
   }
 
   /** Like {@link #beginOnce}, but repeats the request for as long as the change is in progress. */
   public JsonNode complete(Request change) throws IOException {
-    Endpoints nodes = endpoints.open(ANSWER_LIMIT);
-    return complete(nodes, asOf(readRegistry(nodes), change));
+    return complete(ofRegistry(), change);
   }
 
-  /** The same for the removal of a group. Only a repetition may find that the group is gone. */
-  public JsonNode completeRemoval(String group, Request removal) throws IOException {
-    Endpoints nodes = endpoints.open(ANSWER_LIMIT);
-    JsonNode registry = readRegistry(nodes);
-    List<String> groups = registry.path("groups").valueStream().map(JsonNode::asText).toList();
-    if (registry.has("groups") && !groups.contains(group)) {
-      throw new CommandFailedException("group %s does not exist; existing groups: %s".formatted(group, groups));
-    }
-    return complete(nodes, asOf(registry, removal));
-  }
-
-  private JsonNode complete(Endpoints nodes, Request change) throws IOException {
-    Endpoints.Answer answer = nodes.send(change);
+  /** The same for a change that has already read the registry. */
+  public JsonNode complete(DatedChange dated, Request change) throws IOException {
+    Endpoints.Answer answer = dated.send(change);
     while (answer.status() == ACCEPTED) {
       sayProgress(answer.json().path("detail").asText());
-      answer = nodes.send(change);
+      answer = dated.repeat(change);
     }
     return Endpoints.ok(answer);
   }
 
-  /** Has no fields if the node runs an older version. */
-  private static JsonNode readRegistry(Endpoints nodes) throws IOException {
-    Endpoints.Answer answer = nodes.send(Request.get(path("registry")));
-    return answer.status() == HttpURLConnection.HTTP_NOT_FOUND ? MissingNode.getInstance() : Endpoints.ok(answer);
+  /** Reads the registry, for a change of a node, a group or a shard. */
+  public DatedChange ofRegistry() throws IOException {
+    return new DatedChange(endpoints.open(ANSWER_LIMIT), path("registry"));
   }
 
-  /**
-   * Changes the names as they were read. If another change has come first, tries again, unless that one has touched the same subject.
-   *
-   * @param read the answer to {@code GET /v1/access}
-   * @param subject finds the part of such an answer that the change is about
-   */
-  public JsonNode changeNames(JsonNode read, Function<JsonNode, ?> subject, Request change) throws IOException {
-    Endpoints nodes = endpoints.open();
-    JsonNode names = read;
-    while (true) {
-      Endpoints.Answer answer = nodes.send(asOf(names, change));
-      JsonNode latest = answer.status() == HttpURLConnection.HTTP_CONFLICT ? Endpoints.ok(nodes.send(Request.get(path("access")))) : names;
-      if (latest.equals(names) || !subject.apply(latest).equals(subject.apply(read))) {
-        return Endpoints.ok(answer);
-      }
-      names = latest;
-    }
-  }
-
-  private static Request asOf(JsonNode read, Request change) {
-    Map<String, String> headers = new HashMap<>(change.headers());
-    if (read.has("number")) {
-      headers.put("Flotilla-As-Of", read.path("number").asText());
-    }
-    return new Request(change.method(), change.path(), headers, change.body());
+  /** Reads the names, for a change of them. */
+  public DatedChange ofNames() throws IOException {
+    return new DatedChange(endpoints.open(), path("access"));
   }
 
   /** Otherwise an operator could take a new token for protection. */

@@ -153,6 +153,7 @@ public final class Endpoints {
   private final Tokens tokens;
   /** Index of the node that answered last. It is tried first, because an unreachable node can cost a whole timeout. */
   private volatile int first;
+  private volatile boolean hasLostChange;
 
   /**
    * Creates a client of these nodes.
@@ -276,6 +277,9 @@ public final class Endpoints {
         unavailable = answer;
       } catch (IOException e) {
         lost = new IOException("%s: %s%s".formatted(node, e.getMessage(), request.isChange() ? " (unknown)" : ""), e);
+        if (request.isChange()) {
+          hasLostChange = true;
+        }
         if (afterLoss == AfterLoss.FAIL) {
           throw lost;
         }
@@ -285,6 +289,11 @@ public final class Endpoints {
       return unavailable;
     }
     throw lost == null ? refused : lost;
+  }
+
+  /** Whether a change has reached a node that then did not answer. */
+  boolean hasLostChange() {
+    return hasLostChange;
   }
 
   /** Like {@link #send}, but skips the nodes that do not know the path, because they run an older version. */

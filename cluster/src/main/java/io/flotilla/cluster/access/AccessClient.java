@@ -7,6 +7,7 @@ import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.raft.machine.SectionedStateMachine;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -77,7 +78,7 @@ public final class AccessClient {
     }
     boolean hasChange = next.names().equals(read.names()) && next.tokens().equals(read.tokens());
     return hasChange ? new AdminReply.Done().now()
-        : new AdminReply.Conflict("the names have changed since the request was made; check them before you try again").now();
+        : new AdminReply.Conflict("the names have %s; check them before you try again".formatted(RegistryCommand.AsOf.OUTDATED)).now();
   }
 
   /** Stores the successor of a list. If another list is in force afterwards, continues with that one. */

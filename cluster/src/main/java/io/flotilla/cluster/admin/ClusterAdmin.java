@@ -30,6 +30,9 @@ public interface ClusterAdmin {
   /** Removes a group. Completes once its shards have moved to other groups. */
   CompletionStage<AdminReply> removeGroup(String groupId);
 
+  /** See {@link GroupDeletion}. */
+  CompletionStage<AdminReply> deleteGroup(String groupId);
+
   CompletionStage<AdminReply> transferLeadership(String groupId, String node);
 
   /** Changes a group's membership. Completes once the change is committed and only the new membership is in force. */

@@ -173,7 +173,14 @@ public final class RegistryAdmin implements ClusterAdmin {
     return changes.execute(new RegistryCommand.RemoveGroup(groupId), RegistryChanges.WAIT, registry ->
         registry.groups().containsKey(groupId) && registry.groups().get(groupId).leaving()
             ? new AdminReply.InProgress("%s has %d shards left".formatted(groupId, registry.shards().countOf(groupId)), "groups/" + groupId)
-            : new AdminReply.Done());
+            : new AdminReply.Done())
+        .thenApply(reply -> reply instanceof AdminReply.Conflict(var detail) && GroupKinds.isOfService(groupId)
+            ? new AdminReply.Conflict(detail + "; to delete that data, add --delete-data, or the query parameter deleteData=true") : reply);
+  }
+
+  @Override
+  public CompletionStage<AdminReply> deleteGroup(String groupId) {
+    return new GroupDeletion(system, directory, actors, levels, changes).delete(groupId);
   }
 
   @Override

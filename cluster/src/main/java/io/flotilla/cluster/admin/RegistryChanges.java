@@ -43,9 +43,14 @@ public final class RegistryChanges {
     return new RegistryChanges(meta, levels, clock, number);
   }
 
+  /** The number that the operator has seen, or else the latest one. */
+  long seenNumber(Registry registry) {
+    return asOf.orElse(registry.number());
+  }
+
   /** The map that the operator has seen, or else the latest one. */
   public ShardMap seenShards(Registry registry) {
-    return registry.shardsAt(asOf.orElse(registry.number())).orElse(registry.shards());
+    return registry.shardsAt(seenNumber(registry)).orElse(registry.shards());
   }
 
   /** The latest registry. Empty if {@code meta} has no leader. */

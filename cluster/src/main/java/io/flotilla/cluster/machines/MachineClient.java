@@ -1,16 +1,22 @@
 package io.flotilla.cluster.machines;
 
 import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.cluster.machines.MachineCommand.Guarded;
 import io.flotilla.cluster.machines.MachineCommand.Stamped;
 import io.flotilla.cluster.registry.GroupKinds;
+import io.flotilla.codec.Level;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntSupplier;
 
 /** Sends commands and queries to the group of a {@link SessionMachine}. Results complete on the router's thread. Thread-safe. */
 public final class MachineClient {
@@ -23,7 +29,7 @@ public final class MachineClient {
 
     record Thrown(String detail) implements Result {}
 
-    /** {@code isFull}: the group's state or its disks have reached their limit. */
+    /** {@code isFull}: the group's state, its sessions or its disks have reached their limit. */
     record NotApplied(String detail, boolean isFull) implements Result {
       public NotApplied(String detail) {
         this(detail, false);
@@ -36,20 +42,38 @@ public final class MachineClient {
     record Unknown(String detail) implements Result {}
   }
 
+  /**
+   * Protects an application's group from late commands and from too many sessions.
+   *
+   * @param folderLevel the level of the node's data folder. No group is above it
+   * @param maxSessionBytes limits the sessions of callers' stamps
+   */
+  public record Guards(IntSupplier folderLevel, long maxSessionBytes) {
+    private static final Guards NONE = new Guards(() -> Level.FIRST, Long.MAX_VALUE);
+  }
+
+  private static final byte[] MALFORMED = MachineReply.CODEC.encode(new MachineReply.Malformed());
+
   private final String name;
   private final String groupId;
   private final GroupClient groups;
   private final ClusterDirectory directory;
   private final UUID sessionId;
+  private final Guards guards;
   private final NavigableSet<Long> outstanding = new TreeSet<>();
   private long nextSequence;
 
   public MachineClient(String name, GroupClient groups, ClusterDirectory directory, UUID sessionId) {
+    this(name, groups, directory, sessionId, Guards.NONE);
+  }
+
+  public MachineClient(String name, GroupClient groups, ClusterDirectory directory, UUID sessionId, Guards guards) {
     this.name = name;
     this.groupId = GroupKinds.firstGroupOf(name);
     this.groups = groups;
     this.directory = directory;
     this.sessionId = sessionId;
+    this.guards = guards;
   }
 
   /** Repeats the command in this client's own session until it has a result, or until the time limit. */
@@ -59,17 +83,15 @@ public final class MachineClient {
 
   private CompletionStage<Result> propose(GroupRequest.Kind kind, byte[] command, Duration limit) {
     Stamped stamped = stamp(command);
-    return send(kind, MachineCommand.CODEC.encode(stamped), limit).whenComplete((_, _) -> settle(stamped.sequence()));
+    return send(kind, stamped, Long.MAX_VALUE, limit).whenComplete((_, _) -> settle(stamped.sequence()));
   }
 
   /**
-   * The same in the caller's session, which has one command at a time. So the caller can repeat the command on any node. The result
-   * is never {@link Result.NotApplied}, because an earlier call with this stamp may have been applied.
+   * The same in the caller's session, which has one command at a time. So the caller can repeat the command on any node.
+   * {@link Result.NotApplied} says nothing about other calls with this stamp.
    */
   public CompletionStage<Result> propose(UUID session, long sequence, byte[] command, Duration limit) {
-    return send(new Stamped(session, sequence, sequence, command), limit).thenApply(result ->
-        result instanceof Result.NotApplied(var detail, _)
-            ? new Result.Unknown(detail + "; another call with this stamp may have been applied") : result);
+    return send(GroupRequest.Kind.COMMAND, new Stamped(session, sequence, sequence, command), guards.maxSessionBytes(), limit);
   }
 
   /** Like {@link #propose(byte[], Duration)}, for a command that a full group still accepts. */
@@ -97,12 +119,30 @@ public final class MachineClient {
     outstanding.remove(sequence);
   }
 
-  private CompletionStage<Result> send(Stamped command, Duration limit) {
-    return send(GroupRequest.Kind.COMMAND, MachineCommand.CODEC.encode(command), limit);
+  /** A group below the level of the guards refuses them as malformed, and then gets the bare command. */
+  private CompletionStage<Result> send(GroupRequest.Kind kind, Stamped command, long maxSessionBytes, Duration limit) {
+    if (guards.folderLevel().getAsInt() < Guarded.LEVEL) {
+      return send(kind, MachineCommand.CODEC.encode(command), limit);
+    }
+    byte[] guarded = MachineCommand.CODEC.encode(new Guarded(viewVersion(), maxSessionBytes, command));
+    return groups.send(new GroupRequest(groupId, kind, guarded, limit, false)).thenCompose(reply ->
+        reply instanceof GroupReply.Answered(var bytes) && Arrays.equals(bytes, MALFORMED)
+            ? send(kind, MachineCommand.CODEC.encode(command), limit)
+            : CompletableFuture.completedFuture(resultOf(reply, guarded, limit)));
+  }
+
+  /** A node that has not seen the group in the registry accepts any generation. */
+  private long viewVersion() {
+    ClusterView view = directory.latest();
+    return view.version() > 0 && view.members().containsKey(groupId) ? view.version() : Long.MAX_VALUE;
   }
 
   private CompletionStage<Result> send(GroupRequest.Kind kind, byte[] payload, Duration limit) {
-    return groups.send(new GroupRequest(groupId, kind, payload, limit, false)).thenApply(reply -> switch (reply) {
+    return groups.send(new GroupRequest(groupId, kind, payload, limit, false)).thenApply(reply -> resultOf(reply, payload, limit));
+  }
+
+  private Result resultOf(GroupReply reply, byte[] payload, Duration limit) {
+    return switch (reply) {
       case GroupReply.Answered(var bytes) -> resultOf(MachineReply.CODEC.decodeTrusted(bytes));
       case GroupReply.NotApplied(var reason) -> new Result.NotApplied(describe(reason, limit),
           reason == GroupReply.Reason.STATE_FULL || reason == GroupReply.Reason.DISKS_FULL);
@@ -111,7 +151,7 @@ public final class MachineClient {
       case GroupReply.Failed _ -> new Result.Thrown("%s has failed; the log of its leader has the reason".formatted(groupId));
       case GroupReply.OutcomeUnknown _ -> new Result.Unknown(
           "%s did not reply within %d ms; the command may have been applied".formatted(groupId, limit.toMillis()));
-    });
+    };
   }
 
   private Result resultOf(MachineReply reply) {
@@ -122,6 +162,11 @@ public final class MachineClient {
       case MachineReply.Threw(var exception) -> new Result.Thrown("%s threw %s".formatted(name, exception));
       case MachineReply.Superseded _ -> new Result.Unknown(
           "%s has applied a later command of this session, and no longer knows the outcome of this one".formatted(name));
+      case MachineReply.SessionsFull _ -> new Result.NotApplied(
+          "the sessions of %s take all of their %d bytes; reuse a session, or wait until old ones end"
+              .formatted(groupId, guards.maxSessionBytes()), true);
+      case MachineReply.OtherGeneration _ -> new Result.Unknown(
+          "%s was removed and created again; the command may have been applied to the former group".formatted(groupId));
       case MachineReply.Malformed _ -> new Result.NotApplied("the leader of %s cannot read the command".formatted(groupId));
     };
   }

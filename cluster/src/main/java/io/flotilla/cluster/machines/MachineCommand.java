@@ -12,6 +12,17 @@ sealed interface MachineCommand {
   @Since(2)
   record Stamped(UUID sessionId, long sequence, long firstOutstanding, byte[] command) implements MachineCommand {}
 
+  /**
+   * A stamped command with two limits.
+   *
+   * @param viewVersion the version of the sender's view. A group that was created after it is not the one that the sender meant
+   * @param maxSessionBytes the command begins no new session if the sessions take this much
+   */
+  @Since(Guarded.LEVEL)
+  record Guarded(long viewVersion, long maxSessionBytes, Stamped stamped) implements MachineCommand {
+    static final int LEVEL = 3;
+  }
+
   /** The command of an alarm, which may be applied more than once. */
   @Since(2)
   record Alarmed(byte[] command) implements MachineCommand {}

@@ -21,6 +21,14 @@ sealed interface MachineReply {
   @Since(2)
   record Superseded() implements MachineReply {}
 
+  /** This copy was not applied, because it would begin a further session. */
+  @Since(MachineCommand.Guarded.LEVEL)
+  record SessionsFull() implements MachineReply {}
+
+  /** The command was meant for an earlier group with this id, and did not enter the log. */
+  @Since(MachineCommand.Guarded.LEVEL)
+  record OtherGeneration() implements MachineReply {}
+
   /** The bytes were no {@link MachineCommand}, and did not enter the log. */
   @Since(2)
   record Malformed() implements MachineReply {}

@@ -1,5 +1,9 @@
 package io.flotilla.cluster.machines;
 
+import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
+import io.flotilla.cluster.admin.GroupDeletion;
+import io.flotilla.cluster.admin.RegistryChanges;
+import io.flotilla.cluster.client.LevelClient;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.registry.GroupKinds;
@@ -10,6 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -23,15 +28,29 @@ public final class MachineService implements Service {
 
   private final NodeContext node;
   private final UUID sessionId;
+  private final Set<String> retired;
+  private final MachineClient.Guards guards;
   private final Map<String, MachineFactory> kinds = new TreeMap<>();
   private final Map<String, MachineClient> clients = new ConcurrentHashMap<>();
 
   /** {@code machines} creates the empty machines, by their names. */
   public MachineService(NodeContext node, Map<String, Supplier<? extends StateMachine>> machines) {
+    this(node, machines, Set.of(), Long.MAX_VALUE);
+  }
+
+  /**
+   * The same with more settings.
+   *
+   * @param retired the machines that only run their existing replicas. Their groups are not created, and may be removed
+   * @param maxSessionBytes limits the sessions of callers' stamps in each group
+   */
+  public MachineService(NodeContext node, Map<String, Supplier<? extends StateMachine>> machines, Set<String> retired, long maxSessionBytes) {
     this.node = node;
+    this.retired = Set.copyOf(retired);
+    this.guards = new MachineClient.Guards(node::folderLevel, maxSessionBytes);
     RandomGenerator random = node.newRandom();
     sessionId = new UUID(random.nextLong(), random.nextLong());
-    machines.forEach((name, machine) -> kinds.put(checked(name), (_, _) -> new SessionMachine(name, machine.get())));
+    machines.forEach((name, machine) -> kinds.put(checked(name), (_, generation) -> new SessionMachine(name, generation, machine.get())));
   }
 
   /** Returns the name, or throws an {@link IllegalArgumentException} with the rule. */
@@ -45,7 +64,14 @@ public final class MachineService implements Service {
 
   /** The client of a machine. This node need not have the machine itself. */
   public MachineClient client(String name) {
-    return clients.computeIfAbsent(checked(name), _ -> new MachineClient(name, node.groups(), node.directory(), sessionId));
+    return clients.computeIfAbsent(checked(name), _ -> new MachineClient(name, node.groups(), node.directory(), sessionId, guards));
+  }
+
+  /** Removes the group of a machine with its data. See {@link GroupDeletion}. */
+  public CompletionStage<AdminReply> deleteGroup(String name) {
+    RegistryChanges changes = new RegistryChanges(node.groups(), node.clock());
+    return new GroupDeletion(node.system(), node.directory(), node.actors(), new LevelClient(node.groups()), changes)
+        .delete(GroupKinds.firstGroupOf(checked(name)));
   }
 
   @Override
@@ -55,6 +81,6 @@ public final class MachineService implements Service {
 
   @Override
   public SortedSet<String> wantedGroups() {
-    return new TreeSet<>(kinds.keySet().stream().map(GroupKinds::firstGroupOf).toList());
+    return new TreeSet<>(kinds.keySet().stream().filter(name -> !retired.contains(name)).map(GroupKinds::firstGroupOf).toList());
   }
 }

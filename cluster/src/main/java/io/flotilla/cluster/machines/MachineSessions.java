@@ -61,6 +61,11 @@ final class MachineSessions {
     return session.replies.get(command.sequence());
   }
 
+  /** No session ends early to make room. Otherwise its stamp could be applied twice. */
+  boolean hasRoomFor(UUID id, long maxBytes) {
+    return byLastUse.containsKey(id) || sizeBytes() < maxBytes;
+  }
+
   private Session use(UUID id, long timeMillis, long firstOutstanding) {
     Session session = byLastUse.computeIfAbsent(id, _ -> new Session());
     byLastUse.putLast(id, session);

@@ -2,6 +2,7 @@ package io.flotilla.cluster.machines;
 
 import io.flotilla.cluster.machines.MachineCommand.Alarmed;
 import io.flotilla.cluster.machines.MachineCommand.ForgetSessions;
+import io.flotilla.cluster.machines.MachineCommand.Guarded;
 import io.flotilla.cluster.machines.MachineCommand.Stamped;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.persistence.SnapshotContent;
@@ -16,6 +17,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,12 +35,19 @@ public final class SessionMachine implements StateMachine {
   private static final byte[] FORGET_SESSIONS = MachineCommand.CODEC.encode(new ForgetSessions());
 
   private final String name;
+  private final long generation;
   private final StateMachine machine;
   private MachineSessions sessions = new MachineSessions();
   private int level;
 
   public SessionMachine(String name, StateMachine machine) {
+    this(name, 0, machine);
+  }
+
+  /** Refuses the commands that were sent to a group before this generation. */
+  SessionMachine(String name, long generation, StateMachine machine) {
     this.name = name;
+    this.generation = generation;
     this.machine = machine;
   }
 
@@ -51,7 +60,9 @@ public final class SessionMachine implements StateMachine {
     sessions.forgetExpired(timeMillis);
     try {
       return switch (MachineCommand.CODEC.decode(bytes)) {
-        case Stamped stamped -> sessions.once(stamped, timeMillis, () -> run(index, timeMillis, stamped.command()));
+        case Stamped stamped -> runOnce(index, timeMillis, stamped);
+        case Guarded(_, var maxSessionBytes, var stamped) -> sessions.hasRoomFor(stamped.sessionId(), maxSessionBytes)
+            ? runOnce(index, timeMillis, stamped) : MachineReply.CODEC.encode(new MachineReply.SessionsFull());
         case Alarmed(var command) -> MachineReply.CODEC.encode(run(index, timeMillis, command));
         case ForgetSessions _ -> new byte[0];
       };
@@ -59,6 +70,10 @@ public final class SessionMachine implements StateMachine {
       UnknownEntryException.throwUnlessUnchecked(index, level, malformed.getMessage());
       return MachineReply.CODEC.encode(new MachineReply.Malformed());
     }
+  }
+
+  private byte[] runOnce(long index, long timeMillis, Stamped stamped) {
+    return sessions.once(stamped, timeMillis, () -> run(index, timeMillis, stamped.command()));
   }
 
   /** The session keeps an exception like any reply. Otherwise a late copy could succeed after its sender saw the failure. */
@@ -99,14 +114,19 @@ public final class SessionMachine implements StateMachine {
   @Override
   public CommandCheck commandCheck() {
     CommandCheck own = machine.commandCheck();
+    Function<byte[], Optional<MachineReply>> checkOwn = command -> own.refusalOf(command).map(SessionMachine::replyOf);
+    boolean takesGuarded = level >= Guarded.LEVEL;
     return bytes -> {
       try {
-        Optional<byte[]> refusal = switch (MachineCommand.CODEC.decode(bytes)) {
-          case Stamped stamped -> own.refusalOf(stamped.command());
-          case Alarmed(var command) -> own.refusalOf(command);
+        Optional<MachineReply> refusal = switch (MachineCommand.CODEC.decode(bytes)) {
+          case Stamped stamped -> checkOwn.apply(stamped.command());
+          // This comes before the level. Otherwise the sender would repeat the command without its guards.
+          case Guarded guarded when guarded.viewVersion() < generation -> Optional.of(new MachineReply.OtherGeneration());
+          case Guarded guarded -> takesGuarded ? checkOwn.apply(guarded.stamped().command()) : Optional.of(new MachineReply.Malformed());
+          case Alarmed(var command) -> checkOwn.apply(command);
           case ForgetSessions _ -> Optional.empty();
         };
-        return refusal.map(SessionMachine::replyOf).map(MachineReply.CODEC::encode);
+        return refusal.map(MachineReply.CODEC::encode);
       } catch (MalformedException _) {
         return Optional.of(MachineReply.CODEC.encode(new MachineReply.Malformed()));
       } catch (RuntimeException thrown) {

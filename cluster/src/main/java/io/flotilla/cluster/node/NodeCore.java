@@ -5,6 +5,7 @@ import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.Reachability;
 import io.flotilla.cluster.admin.ClusterAdmin;
+import io.flotilla.cluster.admin.GroupDeletion;
 import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.admin.RegistryAdmin;
 import io.flotilla.cluster.client.GroupClient;
@@ -143,6 +144,7 @@ public final class NodeCore {
     ActorRef<GroupManager.Command> manager = startManager(own);
     startPlanning(onPlan);
     add(new WantedGroups(node, services.wantedGroups())).start();
+    node.spawn(GroupDeletion.serve(services::prepareDeletion), GroupDeletion.NAME);
     ClusterAdmin admin = new RegistryAdmin(node.system(), node.directory(), node.actors(), node.groups(), node.self().id(),
         manager, reachability, node.clock());
     PlacementAdmin placement = new PlacementAdmin(node.groups(), node.planner(), services.chunkMeter(), node.time());

@@ -44,6 +44,14 @@ public interface Service {
     return Collections.emptySortedSet();
   }
 
+  /**
+   * Called before a group is removed that this node does not want. The removal may still fail, so the service only notes which of its
+   * data outside the group belongs to this generation. It returns an obstacle, which continues a sentence that begins with the node's id.
+   */
+  default CompletionStage<Optional<String>> prepareDeletion(String groupId, long generation) {
+    return CompletableFuture.completedFuture(Optional.empty());
+  }
+
   /** Measures shards for the planner. Only the service whose groups serve shards has a meter. */
   default Optional<ShardMeter> shardMeter() {
     return Optional.empty();

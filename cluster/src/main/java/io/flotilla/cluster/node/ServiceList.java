@@ -1,5 +1,6 @@
 package io.flotilla.cluster.node;
 
+import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.Background;
 import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.cluster.planner.DrainCheck;
@@ -73,6 +74,15 @@ final class ServiceList {
 
   List<String> wantedGroups() {
     return services.stream().flatMap(service -> service.wantedGroups().stream()).toList();
+  }
+
+  /** Returns the obstacle to the removal of the group, if there is one. */
+  CompletionStage<Optional<String>> prepareDeletion(String groupId, long generation) {
+    if (wantedGroups().contains(groupId)) {
+      return CompletableFuture.completedFuture(Optional.of("still uses it (restart it with the service off, or with the machine retired)"));
+    }
+    return Asks.gather(services.stream().map(service -> service.prepareDeletion(groupId, generation)))
+        .thenApply(obstacles -> obstacles.stream().flatMap(Optional::stream).findFirst());
   }
 
   ShardMeter shardMeter() {

@@ -12,6 +12,7 @@ import io.flotilla.cluster.registry.RegistryCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
@@ -26,6 +27,7 @@ final class WantedGroups implements Service {
 
   private static final Duration PAUSE = Duration.ofMillis(250);
   private static final String NOT_YET = "it is being created";
+  private static final String REMOVED = "it was removed; restart this node to create it again";
 
   private final NodeContext node;
   private final List<String> wanted;
@@ -58,12 +60,16 @@ final class WantedGroups implements Service {
 
   private Behavior<Tick> creating() {
     return Behaviors.receive((context, tick) -> {
+      // The first view has the groups of the node's own record. One of them may have been removed while the node was down.
+      boolean knowsRegistry = node.directory().latest().version() > 0;
       Optional<String> next = missing().findFirst();
-      if (next.isEmpty()) {
+      if (next.isEmpty() && knowsRegistry) {
+        obstacle = REMOVED;
         return Behaviors.stopped();
       }
-      CompletionStage<Void> attempt = create(next.get()).thenAccept(reply -> obstacle = obstacleIn(reply));
-      Background.watch("The creation of " + next.get(), attempt);
+      CompletionStage<Void> attempt = next.map(groupId -> create(groupId).thenAccept(reply -> obstacle = obstacleIn(reply)))
+          .orElseGet(() -> CompletableFuture.completedFuture(null));
+      next.ifPresent(groupId -> Background.watch("The creation of " + groupId, attempt));
       context.pipeToSelf(attempt.handle((_, _) -> PAUSE).thenCompose(node.time()::after), (_, _) -> tick);
       return Behaviors.same();
     });

@@ -24,7 +24,7 @@ final class LateCommands {
     }
     Outcome<Registry, RegistryReply> outcome = registry.apply(command);
     return outcome.next().number() == registry.number() ? outcome : late.changedSubject(command)
-        .map(subject -> registry.refused(Reason.CONFLICT, "%s has changed since the request was made; check it before you try again", subject))
+        .map(subject -> registry.refused(Reason.CONFLICT, "%s has %s; check it before you try again", subject, RegistryCommand.AsOf.OUTDATED))
         .orElse(outcome);
   }
 
@@ -32,6 +32,7 @@ final class LateCommands {
   private boolean isRepeated(RegistryCommand command) {
     return switch (command) {
       case RegistryCommand.RemoveGroup(var id) -> isGone(id);
+      case RegistryCommand.DeleteServiceGroup(var id) -> isGone(id);
       case RegistryCommand.SetNodeState(var id, var state, var pause) -> Optional.ofNullable(registry.nodes().get(id))
           .filter(node -> node.stateNumber() > seen && node.state() == state && node.pause().equals(pause)).isPresent();
       default -> false;
@@ -47,6 +48,7 @@ final class LateCommands {
   private Optional<String> changedSubject(RegistryCommand command) {
     return switch (command) {
       case RegistryCommand.RemoveGroup(var id) -> ifCreatedAgain(id);
+      case RegistryCommand.DeleteServiceGroup(var id) -> ifCreatedAgain(id);
       case RegistryCommand.SetMembers(var id, _) -> ifMembersChanged(id);
       case RegistryCommand.UnpinGroup(var id) -> ifMembersChanged(id);
       case RegistryCommand.SetNodeState set -> named("node " + set.id(), registry.nodes().get(set.id()).stateNumber() > seen);

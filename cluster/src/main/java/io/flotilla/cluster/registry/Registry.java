@@ -98,10 +98,11 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
     return idsIn(command).anyMatch(PeerId::isWitness);
   }
 
-  /** Only the id of an existing group counts. So a command from before the groups of services is refused as it was then. */
+  /** Only an existing or a deleted group counts. So a command from before the groups of services is refused as it was then. */
   private boolean namesServiceGroup(RegistryCommand command, String id) {
     boolean namesNode = command instanceof RegistryCommand.RegisterNode || command instanceof RegistryCommand.JoinNode;
-    return !namesNode && groups.containsKey(id);
+    boolean confirmsDeletion = command instanceof RegistryCommand.ReplicaRemoved && GroupKinds.isOfService(id);
+    return confirmsDeletion || (!namesNode && groups.containsKey(id));
   }
 
   private static Stream<String> idsIn(RegistryCommand command) {
@@ -119,7 +120,7 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
       case RegistryCommand.ReplicaRemoved(var id, var node) -> Stream.of(id, node);
       case RegistryCommand.ShardCommand _, RegistryCommand.SetNodeState _, RegistryCommand.SetBalancing _, RegistryCommand.Planned _,
           RegistryCommand.PlaceGroup _, RegistryCommand.UnpinGroup _, RegistryCommand.RecoverGroups _,
-          RegistryCommand.AsOf _ -> Stream.empty();
+          RegistryCommand.AsOf _, RegistryCommand.DeleteServiceGroup _ -> Stream.empty();
     };
   }
 
@@ -131,6 +132,8 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
       case RegistryCommand.AddGroup add -> onAddGroup(add);
       case RegistryCommand.AddServiceGroup add -> onAddServiceGroup(add);
       case RegistryCommand.RemoveGroup remove -> onRemoveGroup(remove.id());
+      case RegistryCommand.DeleteServiceGroup(var id) ->
+          GroupKinds.isOfService(id) && groups.containsKey(id) ? withoutGroup(groups.get(id)) : noGroup(id);
       case RegistryCommand.SetMembers set -> onSetMembers(set.id(), set.members(), true);
       case RegistryCommand.PlaceGroup place -> onSetMembers(place.id(), place.members(), false);
       case RegistryCommand.UnpinGroup(var id) -> groups.containsKey(id) ? withGroup(groups.get(id).withPin(false)) : noGroup(id);
@@ -280,15 +283,16 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
     if (groups.values().stream().noneMatch(other -> other.takesShards() && !other.id().equals(id))) {
       return refused(Reason.CONFLICT, "%s cannot be removed: no other group could take its shards", id);
     }
-    if (shards.uses(id)) {
-      return withGroup(group.withLeaving());
-    }
+    return shards.uses(id) ? withGroup(group.withLeaving()) : withoutGroup(group);
+  }
+
+  private Outcome<Registry, RegistryReply> withoutGroup(GroupEntry group) {
     SortedMap<String, GroupEntry> fewer = new TreeMap<>(groups);
-    fewer.remove(id);
+    fewer.remove(group.id());
     SortedSet<String> holders = new TreeSet<>(group.replicas().keySet());
     holders.addAll(group.departing());
     SortedMap<String, SortedSet<String>> removed = new TreeMap<>(removedGroups);
-    removed.put(id, holders);
+    removed.put(group.id(), holders);
     return changed(nodes, fewer, removed);
   }
 

@@ -59,6 +59,8 @@ public sealed interface RegistryCommand {
   @Since(AsOf.LEVEL)
   record AsOf(long number, RegistryCommand command) implements RegistryCommand {
     public static final int LEVEL = 3;
+    /** The command line recognises the refusal of a late request by these words. */
+    public static final String OUTDATED = "changed since the request was made";
   }
 
   record AddGroup(String id, SortedSet<String> voters, String requestId, boolean pins) implements RegistryCommand {
@@ -77,6 +79,10 @@ public sealed interface RegistryCommand {
 
   /** Removes a group. If it has shards, it is only marked as leaving. The planner then moves them away and repeats this command. */
   record RemoveGroup(String id) implements RegistryCommand {}
+
+  /** Removes the group of a service with its data. Always sent inside {@link AsOf}, which names the incarnation. */
+  @Since(AsOf.LEVEL)
+  record DeleteServiceGroup(String id) implements RegistryCommand {}
 
   /** An operator's choice of members, which pins the group. */
   record SetMembers(String id, Members members) implements RegistryCommand {}

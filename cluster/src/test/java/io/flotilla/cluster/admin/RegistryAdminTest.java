@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -211,6 +212,19 @@ class RegistryAdminTest {
     assertThat(done(admin.removeGroup("g1"))).isInstanceOf(AdminReply.Unavailable.class);
     admin = admin(_ -> CompletableFuture.completedFuture(new GroupReply.OutcomeUnknown()));
     assertThat(done(admin.removeGroup("g1"))).isInstanceOf(AdminReply.OutcomeUnknown.class);
+  }
+
+  @Test
+  void belowLevel3TheNodeItselfRefusesALateRemoval() {
+    RegistryCommand add = new RegistryCommand.AddGroup("g2", nodes("n1"), "request", false);
+    meta.apply(add);
+    ClusterAdmin dated = admin.asOf(OptionalLong.of(done(new RegistryClient(meta.groups).read(PATIENCE)).orElseThrow().number()));
+    assertThat(done(dated.removeGroup("g2"))).isEqualTo(new AdminReply.Done());
+    meta.apply(new RegistryCommand.ReplicaRemoved("g2", "n1"));
+    assertThat(done(dated.removeGroup("g2"))).isEqualTo(new AdminReply.Done());
+    meta.apply(add);
+    assertThat(done(dated.removeGroup("g2"))).asString().contains("Conflict", "group g2 has changed");
+    assertThat(done(admin.deleteGroup("zk_1"))).asString().contains("Conflict", "needs level 3");
   }
 
   @Test

@@ -1,9 +1,11 @@
 package io.flotilla.embedded;
 
+import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.machines.MachineService;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.register.ProposerClient;
 import io.flotilla.cluster.register.RegisterClient;
+import io.flotilla.embedded.MachineException.Outcome;
 import io.flotilla.http.HttpContext;
 import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvClient;
@@ -14,10 +16,12 @@ import io.flotilla.kv.client.KvSettings;
 import io.flotilla.kv.client.OpenCalls;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.node.ServiceFrontend;
+import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.machine.StateMachine;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -25,14 +29,19 @@ import org.apache.pekko.actor.typed.Props;
 
 /** What an embedded node has in addition to a process: the application's machines, and its clients. Thread-safe. */
 final class ApplicationFrontend implements ServiceFrontend {
+  /** Sessions may take this part of the memory for state. Otherwise they could fill the node for an hour. */
+  private static final int STATE_BYTES_PER_SESSION_BYTE = 4;
+
   private record Running(NodeContext node, MachineService machines, CoordinationClient client) {}
 
   private final Map<String, Supplier<? extends StateMachine>> machines;
+  private final Set<String> retired;
   private final OpenCalls calls = new OpenCalls();
   private final CompletableFuture<Running> running = new CompletableFuture<>();
 
-  ApplicationFrontend(Map<String, Supplier<? extends StateMachine>> machines) {
+  ApplicationFrontend(Map<String, Supplier<? extends StateMachine>> machines, Set<String> retired) {
     this.machines = Map.copyOf(machines);
+    this.retired = Set.copyOf(retired);
   }
 
   /** The application gets a client of its own, so that closing it does not affect the REST API. */
@@ -43,7 +52,8 @@ final class ApplicationFrontend implements ServiceFrontend {
         () -> ProposerClient.start(node.time(), node.directory(), node.actors(), node.groups(), settings.requestTimeout()));
     CoordinationClient client = new CoordinationClient(store, node.groups(), node.directory(), node.time(), node.newRandom(),
         (hub, name) -> node.system().systemActorOf(hub, name, Props.empty()));
-    MachineService service = new MachineService(node, machines);
+    long maxStateBytes = RaftGroupSettings.from(node.system().settings().config()).maxStateBytes();
+    MachineService service = new MachineService(node, machines, retired, maxStateBytes / STATE_BYTES_PER_SESSION_BYTE);
     running.complete(new Running(node, service, client));
     return new Started(List.of(service), List.of());
   }
@@ -54,6 +64,22 @@ final class ApplicationFrontend implements ServiceFrontend {
 
   MachineGroup group(String name) {
     return new MachineGroup(running.join().machines().client(name), calls, MachineGroup.DEFAULT_TIMEOUT);
+  }
+
+  /** See {@link FlotillaNode#deleteGroup}. */
+  boolean deleteGroup(String name) {
+    AdminReply reply = calls.<AdminReply>make(() -> running.join().machines().deleteGroup(name),
+        () -> CompletableFuture.completedFuture(new AdminReply.Unavailable("the node has stopped")),
+        new AdminReply.OutcomeUnknown("the node has stopped; the group may have been removed")).join();
+    return switch (reply) {
+      case AdminReply.Done _ -> true;
+      case AdminReply.NotFound _ -> false;
+      case AdminReply.Conflict(var detail) -> throw new MachineException(Outcome.NOT_APPLIED, detail);
+      case AdminReply.Invalid(var detail) -> throw new MachineException(Outcome.NOT_APPLIED, detail);
+      case AdminReply.Unavailable(var detail) -> throw new MachineException(Outcome.NOT_APPLIED, detail);
+      case AdminReply.InProgress(var detail, _) -> throw new MachineException(Outcome.UNKNOWN, detail);
+      case AdminReply.OutcomeUnknown(var detail) -> throw new MachineException(Outcome.UNKNOWN, detail);
+    };
   }
 
   /** Whether the node knows no other node, neither from its configuration nor from its data. */

@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -89,6 +91,18 @@ public final class FlotillaNode implements AutoCloseable {
     return application.group(name);
   }
 
+  /**
+   * Removes the group of a machine, and deletes its data for good. Waits until all nodes have deleted their replicas, for about a minute at most.
+   * All nodes must run, and each must lack the machine or have it as a {@link Builder#retiredMachine}.
+   *
+   * @return false if the group does not exist
+   * @throws MachineException with {@code NOT_APPLIED} and the reason, or with {@code UNKNOWN} if the removal may have begun. Then call it again
+   * @throws IllegalArgumentException if no machine can have this name
+   */
+  public boolean deleteGroup(String name) {
+    return application.deleteGroup(name);
+  }
+
   /** The reasons that {@code /readyz} would show. Empty if the node is ready. Blocks for a moment. */
   public List<String> whyNotReady() {
     List<String> silent = List.of("this node does not answer");
@@ -159,6 +173,7 @@ public final class FlotillaNode implements AutoCloseable {
   public static final class Builder {
     private final Config config;
     private final Map<String, Supplier<? extends StateMachine>> machines = new TreeMap<>();
+    private final Set<String> retired = new TreeSet<>();
     private Config pekko = ConfigFactory.empty();
     private Duration startTimeout = Duration.ofMinutes(1);
 
@@ -179,6 +194,16 @@ public final class FlotillaNode implements AutoCloseable {
       }
       requireNewMachines(name, factory);
       machines.put(name, factory);
+      return this;
+    }
+
+    /**
+     * Like {@link #machine}, for a machine that the application gives up. Its existing replicas keep running. But this node does not create
+     * its group, and agrees to {@link FlotillaNode#deleteGroup}.
+     */
+    public Builder retiredMachine(String name, Supplier<? extends StateMachine> factory) {
+      machine(name, factory);
+      retired.add(name);
       return this;
     }
 
@@ -223,7 +248,7 @@ public final class FlotillaNode implements AutoCloseable {
     }
 
     private FlotillaNode launch() {
-      ApplicationFrontend application = new ApplicationFrontend(machines);
+      ApplicationFrontend application = new ApplicationFrontend(machines, retired);
       NodeSettings settings = EmbeddedConfig.read(config, pekko, application);
       ListeningPorts.check(settings);
       try {

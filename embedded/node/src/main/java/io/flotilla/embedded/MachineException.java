@@ -17,13 +17,24 @@ public final class MachineException extends RuntimeException {
   }
 
   private final Outcome outcome;
+  private final boolean isFull;
 
   MachineException(Outcome outcome, String message) {
+    this(outcome, message, false);
+  }
+
+  MachineException(Outcome outcome, String message, boolean isFull) {
     super(message);
     this.outcome = outcome;
+    this.isFull = isFull;
   }
 
   public Outcome outcome() {
     return outcome;
+  }
+
+  /** Whether the group has refused this call because its state, its sessions or its disks are full. An immediate retry is useless then. */
+  public boolean isFull() {
+    return isFull;
   }
 }

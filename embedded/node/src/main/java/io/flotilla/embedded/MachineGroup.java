@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -54,11 +55,12 @@ public final class MachineGroup {
    * nothing. So the caller can repeat a command whose outcome is unknown. A refusal is {@code UNKNOWN} too, because an earlier call
    * may have been applied. Only a command that is too large is {@code NOT_APPLIED}.
    *
-   * @param stamp a session has one command at a time, and each new one has a higher sequence number
+   * @param stamp a session has one command at a time, and each new one has a higher sequence number. A new session is refused
+   *     with {@link MachineException#isFull} while the sessions take a quarter of {@code flotilla.raft.max-state-size}
    */
   public CompletableFuture<byte[]> propose(byte[] command, SessionStamp stamp) {
     Objects.requireNonNull(command, "command");
-    return call(() -> client.propose(stamp.sessionId(), stamp.sequence(), command, timeout), CUT_OFF, CUT_OFF);
+    return call(() -> client.propose(stamp.sessionId(), stamp.sequence(), command, timeout), CUT_OFF, CUT_OFF, MachineGroup::stampedReplyIn);
   }
 
   /** Asks the leader's machine, which has applied every command that was acknowledged before. Waits while it answers "not yet". */
@@ -68,14 +70,26 @@ public final class MachineGroup {
   }
 
   private CompletableFuture<byte[]> call(Supplier<CompletionStage<Result>> request, Result notSent, Result cutOff) {
+    return call(request, notSent, cutOff, MachineGroup::replyIn);
+  }
+
+  private CompletableFuture<byte[]> call(Supplier<CompletionStage<Result>> request, Result notSent, Result cutOff,
+      Function<Result, byte[]> reader) {
     return calls.make(request, () -> CompletableFuture.completedFuture(notSent), cutOff)
-        .thenApplyAsync(MachineGroup::replyIn, Thread::startVirtualThread);
+        .thenApplyAsync(reader, Thread::startVirtualThread);
+  }
+
+  private static byte[] stampedReplyIn(Result result) {
+    if (result instanceof Result.NotApplied(var detail, var isFull)) {
+      throw new MachineException(Outcome.UNKNOWN, detail + "; another call with this stamp may have been applied", isFull);
+    }
+    return replyIn(result);
   }
 
   private static byte[] replyIn(Result result) {
     return switch (result) {
       case Result.Replied(var reply) -> reply;
-      case Result.NotApplied(var detail, _) -> throw new MachineException(Outcome.NOT_APPLIED, detail);
+      case Result.NotApplied(var detail, var isFull) -> throw new MachineException(Outcome.NOT_APPLIED, detail, isFull);
       case Result.TooLarge(var detail) -> throw new MachineException(Outcome.NOT_APPLIED, detail);
       case Result.Unknown(var detail) -> throw new MachineException(Outcome.UNKNOWN, detail);
       case Result.Thrown(var detail) -> throw new MachineException(Outcome.THROWN, detail);

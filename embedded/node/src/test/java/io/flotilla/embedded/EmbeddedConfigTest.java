@@ -1,5 +1,6 @@
 package io.flotilla.embedded;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -55,7 +56,7 @@ class EmbeddedConfigTest {
     });
     try {
       Config application = Nodes.config(folder, 7355, "");
-      return EmbeddedConfig.read(application, ConfigFactory.parseString(pekko), new ApplicationFrontend(Map.of())).config();
+      return EmbeddedConfig.read(application, ConfigFactory.parseString(pekko), new ApplicationFrontend(Map.of(), Set.of())).config();
     } finally {
       thread.setContextClassLoader(before);
     }

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -76,6 +77,31 @@ class FlotillaNodeTest {
           RegisterReply.Found.class, found -> assertThat(found.value()).asString(UTF_8).isEqualTo("east"));
       assertThat(Counter.countIn(node.group("counter").propose(Counter.INCREMENT, stamp).join())).isEqualTo(1);
       assertThat(Nodes.count(node)).isEqualTo(20);
+    }
+  }
+
+  @Test
+  void aGroupIsDeletedWithItsDataOnceNoNodeUsesIt() throws Exception {
+    Config filesOn = config("files { enabled = on, s3.port = %d, chunks.port = %d }".formatted(Nodes.freePort(), Nodes.freePort()));
+    try (FlotillaNode node = Nodes.withCounter(filesOn)) {
+      node.group("counter").withTimeout(Nodes.LIMIT).propose(Counter.INCREMENT).join();
+      assertThatThrownBy(() -> node.deleteGroup("counter")).isInstanceOf(MachineException.class).hasMessageContaining("n1 still uses it");
+    }
+    Path chunk = Files.createFile(Files.createDirectories(folder().resolve("files/7")).resolve("7.chunk"));
+
+    try (FlotillaNode node = FlotillaNode.builder(config("http { enabled = on, port = %d }".formatted(Nodes.freePort())))
+        .retiredMachine("counter", Counter::new).startTimeout(Nodes.LIMIT).start()) {
+      assertThat(Nodes.count(node)).isEqualTo(1);
+      assertThat(node.deleteGroup("counter")).isTrue();
+      assertThat(node.deleteGroup("counter")).isFalse();
+      assertThat(Nodes.send(node, "DELETE", "/v1/groups/files_1").body()).contains("409", "deleteData=true");
+      assertThat(Nodes.send(node, "DELETE", "/v1/groups/g1?deleteData=true").statusCode()).isEqualTo(400);
+      assertThat(Nodes.send(node, "DELETE", "/v1/groups/files_1?deleteData=true").statusCode()).isEqualTo(200);
+      Nodes.await(() -> Files.exists(chunk), false);
+    }
+
+    try (FlotillaNode node = Nodes.withCounter(filesOn)) {
+      assertThat(Nodes.count(node)).isZero();
     }
   }
 

@@ -105,9 +105,21 @@ public final class ClusterRoutes {
   }
 
   private CompletionStage<HttpResponse> remove(Call call) {
-    call.query();
+    boolean deletesData = deletesData(call);
     String groupId = call.groupId();
-    return adminFor(call).removeGroup(groupId).thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Removed(groupId, true))));
+    return (deletesData ? adminFor(call).deleteGroup(groupId) : adminFor(call).removeGroup(groupId))
+        .thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Removed(groupId, true))));
+  }
+
+  /** The permission to operate gives no access to any data, so it must not destroy any. */
+  private static boolean deletesData(Call call) {
+    String text = call.query("deleteData").string("deleteData").orElse("false");
+    if (text.equals("true")) {
+      call.caller().check("deleteData", RequiredPermission.ADMIN);
+    } else if (!text.equals("false")) {
+      throw Problem.badRequest("query parameter deleteData: must be true or false, not '%s'".formatted(text)).refused();
+    }
+    return text.equals("true");
   }
 
   private CompletionStage<HttpResponse> transferLeadership(Call call) {

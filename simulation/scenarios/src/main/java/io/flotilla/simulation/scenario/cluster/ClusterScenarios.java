@@ -27,7 +27,8 @@ public final class ClusterScenarios {
         new Scenario("CL2", "LostWhileTheClusterBegins", ClusterScenarios::lostWhileTheClusterBegins),
         new Scenario("CL3", "NodesComeAndGo", ClusterScenarios::nodesComeAndGo),
         new Scenario("CL4", "OutdatedDesiredMembers", ClusterScenarios::outdatedDesiredMembers),
-        new Scenario("CL5", "LateRequests", LateRequests::play));
+        new Scenario("CL5", "LateRequests", LateRequests::play),
+        new Scenario("CL6", "DeletedGroup", DeletedGroup::play));
   }
 
   /** n2 reads a change of members, and then loses its connection to {@code meta} on n1. The group changes again, and then n2 becomes its leader. */

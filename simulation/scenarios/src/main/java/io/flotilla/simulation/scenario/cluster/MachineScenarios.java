@@ -10,6 +10,7 @@ import io.flotilla.cluster.machines.MachineService;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Members;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.codec.Level;
 import io.flotilla.raft.PeerId;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.law.LawBroken;
@@ -29,6 +30,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /** An application's state machine in a cluster of five nodes, which n1 to n3 found. Clients use n4, which lacks the machine. */
@@ -38,7 +40,9 @@ public final class MachineScenarios {
   private static final String CLIENT = "n4";
   private static final String WITNESS = "n3.witness";
   private static final String CODE = "Nodes with the code";
+  private static final String SESSIONS = "Bounded sessions";
   private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final long MAX_SESSION_BYTES = 2_000;
   private static final byte[] ANY = new byte[0];
 
   private final World world;
@@ -51,7 +55,8 @@ public final class MachineScenarios {
     withCode.addAll(dataNodesOf(List.of(voters)));
     cluster = ClusterSimulation.of(world, 3, 2).config("flotilla.raft.snapshot-after-entries = 8").with(node -> {
       String id = node.self().id();
-      services.put(id, new MachineService(node, withCode.contains(id) ? Map.of(NAME, () -> new TallyMachine(world)) : Map.of()));
+      services.put(id, new MachineService(node, withCode.contains(id) ? Map.of(NAME, () -> new TallyMachine(world)) : Map.of(),
+          Set.of(), MAX_SESSION_BYTES));
       return services.get(id);
     });
     List.of("n1", "n2", world.idOf(3), CLIENT).forEach(node -> world.node(node).start());
@@ -63,7 +68,8 @@ public final class MachineScenarios {
         new Scenario("UM1", "MachineCountsOnce", world -> new MachineScenarios(world, "n1", "n2", "n3").countOnce()),
         new Scenario("UM2", "StampKeepsItsOutcome", world -> new MachineScenarios(world, "n1", "n2", "n3").repeatStamps()),
         new Scenario("UM3", "MachineFollowsItsCode", world -> new MachineScenarios(world, "n2").followCode()),
-        new Scenario("UM4", "WitnessNeedsNoCode", world -> new MachineScenarios(world, "n1", "n2", WITNESS).failOver()).withWitnesses(3));
+        new Scenario("UM4", "WitnessNeedsNoCode", world -> new MachineScenarios(world, "n1", "n2", WITNESS).failOver()).withWitnesses(3),
+        new Scenario("UM5", "SessionsAreLimited", world -> new MachineScenarios(world, "n1", "n2", "n3").fillSessions()));
   }
 
   /** Bursts of commands on a bad network, while leaders crash and a new node replaces an old one. */
@@ -107,6 +113,20 @@ public final class MachineScenarios {
     countOf(client("n1").propose(counting, 1, TallyMachine.command(30, 0), LIMIT));
     expect(Result.Unknown.class, client("n1").propose(counting, 0, first, LIMIT));
     expectCount(30);
+  }
+
+  /** A caller begins a new session for each command. The existing sessions and the nodes' own ones must keep working. */
+  private void fillSessions() {
+    BooleanSupplier isRaised = () -> cluster.levels().of(GROUP) == Level.HIGHEST && cluster.view(CLIENT).members().containsKey(GROUP);
+    require(world.kernel().until(isRaised, LIMIT), "Progress", "%s is not raised", GROUP);
+    world.advance(Duration.ofSeconds(2));
+    List<Result> results = IntStream.range(0, 20)
+        .mapToObj(number -> world.kernel().await(client(CLIENT).propose(new UUID(0, number), 0, TallyMachine.command(number, 0), LIMIT))).toList();
+    int admitted = (int) results.stream().filter(Result.Replied.class::isInstance).count();
+    require(results.getLast() instanceof Result.NotApplied(_, var isFull) && isFull, SESSIONS, "the last session gets %s", results.getLast());
+    require(countOf(client("n1").propose(new UUID(0, 0), 0, TallyMachine.command(0, 0), LIMIT)) == 1, TallyMachine.LAW, "another reply");
+    countOf(client("n1").propose(TallyMachine.command(20, 0), LIMIT));
+    expectCount(admitted + 1);
   }
 
   /** The application is rolled out node by node. Neither the planner nor an operator can give the group to the other nodes. */

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A write of a register has no stamp, so the client repeats only what was certainly not applied. */
-class RegistersTest {
+class RegisterCallsTest {
   @RegisterExtension
   final FakeCluster cluster = new FakeCluster();
 
@@ -63,12 +63,13 @@ class RegistersTest {
     AsyncRegisters registers = registersAt(node);
     CompletableFuture<Long> write = registers.put("written", "east");
     await("the write", () -> !node.requests.isEmpty());
-    var unused = registers.get("read");
+    CompletableFuture<?> read = registers.get("read");
     await("the repetition of a later read", () -> node.requests.size() >= 3);
 
     SUCCEEDS.answer(node.requests.get(0));
 
     assertThat(resultOf(write)).isEqualTo(1);
+    assertThat(read).isNotDone();
     assertThat(node.requests).filteredOn(request -> request.target().endsWith("written")).hasSize(1);
   }
 
