@@ -45,7 +45,8 @@ spec:
   # Otherwise the second pod would wait until the first is ready, and the first needs the second for that.
   podManagementPolicy: Parallel
   # A rolling update would stop a pod even while another one is down. After a change, run the script update-pods.
-  updateStrategy: { type: OnDelete }
+  # The null removes the default that Kubernetes has stored for an earlier manifest.
+  updateStrategy: { type: OnDelete, rollingUpdate: null }
   selector:
     matchLabels: { app.kubernetes.io/name: flotilla }
   template:

@@ -34,6 +34,21 @@ paths:
               schema: {$ref: '#/components/schemas/Health'}
         default: {$ref: '#/components/responses/Problem'}
 
+  /readyz/traffic:
+    get:
+      operationId: checkReadinessForTraffic
+      tags: [operations]
+      summary: Check that the node can serve the groups that have a leader
+      description: Like `/readyz`, but groups without a leader do not count as long as one group of the node has a leader.
+      security: []
+      responses:
+        '200':
+          description: The status is `ready`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Health'}
+        default: {$ref: '#/components/responses/Problem'}
+
   /metrics:
     get:
       operationId: getMetrics

@@ -117,6 +117,15 @@ public final class FakeMeta implements AutoCloseable {
     testKit.spawn(peer(groupId), RaftPaths.groupName(groupId));
   }
 
+  /** Starts a replica that only reports this role, and knows no leader. */
+  public void spawnWithoutLeader(String groupId, String role) {
+    ReplicaStatus status = new ReplicaStatus(groupId, PeerId.of("n1"), role, Optional.empty(), 0, 0, 0, 0, 0, Membership.NONE, false, 0, 0, 0, 0);
+    testKit.spawn(Behaviors.receive(RaftPeer.Command.class).onMessage(RaftPeer.GetStatus.class, question -> {
+      question.replyTo().tell(status);
+      return Behaviors.same();
+    }).build(), RaftPaths.groupName(groupId));
+  }
+
   /** Creates the specification of a replica. The test never starts it. */
   public static ReplicaSpec replica(String groupId, long generation, PeerId self, Membership bootstrap) {
     return new ReplicaSpec(groupId, self, bootstrap, RaftGroupSettings.from(ConfigFactory.load()), RegistryStateMachine::new,

@@ -177,6 +177,16 @@ class ClusterRoutesTest {
   }
 
   @Test
+  void aNodeThatLacksOnlySomeLeadersGetsTrafficButIsNotReady() {
+    server.cluster.be(new Readiness(List.of("g1: why"), List.of("g1"), true));
+    assertThat(server.get("/readyz/traffic").statusCode()).isEqualTo(200);
+    assertThat(server.get("/readyz").statusCode()).isEqualTo(503);
+
+    server.cluster.be(new Readiness(List.of("g1: why", "meta: why"), List.of("g1", "meta"), false));
+    assertThat(server.get("/readyz/traffic").body()).contains("503", "meta: why");
+  }
+
+  @Test
   void readyzContainsTheReasons() {
     assertThat(server.get("/readyz").statusCode()).isEqualTo(200);
     server.cluster.be(new Readiness(List.of("g1: why", "meta: why"), List.of("g1")));

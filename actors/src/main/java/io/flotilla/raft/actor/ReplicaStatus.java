@@ -23,6 +23,10 @@ public record ReplicaStatus(String groupId, PeerId self, String role, Optional<P
     return role.equals("leader");
   }
 
+  public boolean isRunning() {
+    return !role.equals("recovering") && !role.equals("stopped");
+  }
+
   /** The status of a replica that is not running, or not yet. */
   static ReplicaStatus idle(String groupId, PeerId self, String role) {
     return new ReplicaStatus(groupId, self, role, Optional.empty(), 0, 0, 0, 0, 0, Membership.NONE, false, 0, 0, 0, 0);

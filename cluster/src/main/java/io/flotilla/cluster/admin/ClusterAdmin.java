@@ -102,10 +102,20 @@ public interface ClusterAdmin {
    *
    * @param reasons why it is not ready; empty: it is ready
    * @param groupsWithoutLeader the groups whose replicas on this node know no leader
+   * @param lacksOnlyLeaders the node has no other reason, and knows the leader of another group. So it is not cut off
    */
-  record Readiness(List<String> reasons, List<String> groupsWithoutLeader) {
+  record Readiness(List<String> reasons, List<String> groupsWithoutLeader, boolean lacksOnlyLeaders) {
     public Readiness(List<String> reasons) {
       this(reasons, List.of());
+    }
+
+    public Readiness(List<String> reasons, List<String> groupsWithoutLeader) {
+      this(reasons, groupsWithoutLeader, false);
+    }
+
+    /** Whether the node can serve the groups that work. A group without a leader is no better at another node. */
+    public Readiness forTraffic() {
+      return lacksOnlyLeaders ? new Readiness(List.of()) : this;
     }
 
     public boolean ready() {

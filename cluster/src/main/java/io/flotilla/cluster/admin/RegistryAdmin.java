@@ -296,10 +296,14 @@ public final class RegistryAdmin implements ClusterAdmin {
         }
       });
       reasons.putAll(hosted.failures());
+      // A replica that still recovers knows no leader either, but its group lacks its vote.
+      boolean allRun = statuses.stream().allMatch(status -> status.filter(ReplicaStatus::isRunning).isPresent());
+      boolean hasOwnFault = !allRun || !hosted.failures().isEmpty() || reasons.size() > withoutLeader.size();
+      boolean knowsSomeLeaders = !withoutLeader.isEmpty() && withoutLeader.size() < expected.size();
       return new Readiness(expected.isEmpty() && !hosted.registered()
           ? List.of("this node is not registered yet, because that needs a leader of the group meta")
           : reasons.entrySet().stream().map(reason -> reason.getKey() + ": " + reason.getValue()).toList(),
-          List.copyOf(withoutLeader));
+          List.copyOf(withoutLeader), knowsSomeLeaders && !hasOwnFault);
     });
   }
 

@@ -184,6 +184,18 @@ class RegistryAdminTest {
     assertThat(done(admin.readiness()).ready()).isFalse();
   }
 
+  @ParameterizedTest
+  @CsvSource({"pre-candidate, meta, true", "recovering, meta, false", "stopped, meta, false", "pre-candidate, g7, false"})
+  void aGroupWithoutLeaderKeepsTrafficAwayOnlyIfTheNodeIsTheCause(String role, String otherGroup, boolean getsTraffic) {
+    meta.spawnWithoutLeader("g7", role);
+    hosted = hosted(true, otherGroup, "g7");
+
+    ClusterAdmin.Readiness readiness = done(admin.readiness());
+
+    assertThat(readiness.ready()).isFalse();
+    assertThat(readiness.forTraffic().ready()).isEqualTo(getsTraffic);
+  }
+
   @Test
   void aRepairIsDoneOnceTheNewReplicasAreMembers() {
     assertThat(done(admin.repairNode("n9"))).isInstanceOf(AdminReply.NotFound.class);

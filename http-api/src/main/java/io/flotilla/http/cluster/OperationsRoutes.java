@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
@@ -45,7 +46,8 @@ public final class OperationsRoutes {
   public List<Route> routes() {
     return List.of(
         Route.get("/livez", RequiredPermission.NOTHING, this::livez),
-        Route.get("/readyz", RequiredPermission.NOTHING, this::readyz),
+        Route.get("/readyz", RequiredPermission.NOTHING, call -> readyz(call, UnaryOperator.identity())),
+        Route.get("/readyz/traffic", RequiredPermission.NOTHING, call -> readyz(call, ClusterAdmin.Readiness::forTraffic)),
         Route.get("/metrics", RequiredPermission.NAME, this::metrics));
   }
 
@@ -54,9 +56,9 @@ public final class OperationsRoutes {
     return CompletableFuture.completedFuture(status("alive"));
   }
 
-  private CompletionStage<HttpResponse> readyz(Call call) {
+  private CompletionStage<HttpResponse> readyz(Call call, UnaryOperator<ClusterAdmin.Readiness> purpose) {
     call.query();
-    return admin.readiness().thenApply(readiness -> {
+    return admin.readiness().thenApply(purpose).thenApply(readiness -> {
       List<String> reasons = readiness.withServices(whyNotReady.get()).reasons();
       return reasons.isEmpty() ? status("ready") : Answers.problem(Problem.unavailable(String.join("; ", reasons), 1)
           .with(Map.of("reasons", reasons, "groupsWithoutLeader", readiness.groupsWithoutLeader())));
