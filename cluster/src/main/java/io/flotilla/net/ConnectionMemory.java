@@ -21,7 +21,7 @@ public final class ConnectionMemory {
   private static final Part REMOTING_TLS = new Part(new Use(0, 0.085, 0), new Use(0, 0, 0));
   private static final Part HTTP = new Part(new Use(0, 0.125, 0.47), new Use(0, 0, 0.19));
   private static final Part FILES = new Part(new Use(0, 0.22, 0.26), new Use(16 * MIB, 0, 0.75));
-  private static final Part ZOOKEEPER = new Part(new Use(16 * MIB, 0.067, 0.5), new Use(0, 0.04, 0));
+  private static final Part ZOOKEEPER = new Part(new Use(16 * MIB, 0.067, 0.52), new Use(0, 0.04, 0));
 
   /** The most that a part of the node takes of each kind of memory. */
   private record Part(Use heap, Use direct) {}

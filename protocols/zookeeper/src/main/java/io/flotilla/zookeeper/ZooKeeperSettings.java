@@ -31,8 +31,8 @@ public record ZooKeeperSettings(PortSettings port, GatewaySettings gateway) {
   private static final int MIN_FRAMES_IN_FLIGHT = 4;
   private static final Duration SHORTEST_TIMEOUT = Duration.ofMillis(500);
   private static final Duration LONGEST_TIME = Duration.ofDays(1);
-  /** This and the next are of the heap that {@link ConnectionMemory} counts. A connection and a watch each take a quarter of theirs. */
-  private static final int HEAP_BYTES_PER_CONNECTION = 28 * 1024;
+  /** This and the next are of the heap that {@link ConnectionMemory} counts. A connection and a watch each take about a quarter of theirs. */
+  private static final int HEAP_BYTES_PER_CONNECTION = 26 * 1024;
   private static final int HEAP_BYTES_PER_WATCH = 2 * 1024;
   /** The buffers of TLS are three times as large as all the rest. */
   private static final int TLS_FACTOR = 4;
