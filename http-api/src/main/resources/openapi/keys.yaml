@@ -447,6 +447,7 @@ components:
         `createdRevision` and `lease`. An item that stands for all keys below a delimiter has only `prefix`.
       properties:
         key: {type: string}
+        keyBytes: {type: string, format: byte, description: The exact key. Only a key that is not UTF-8 has it.}
         value: {type: [string, 'null'], format: byte, description: Null with `values=none`.}
         version: {$ref: '#/components/schemas/Version'}
         revision: {$ref: '#/components/schemas/Revision'}

@@ -19,6 +19,7 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.text.FileKind;
+import io.flotilla.text.Utf8;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -38,7 +39,7 @@ public final class Json {
       .addModule(new SimpleModule()
           .addSerializer(Optional.class, new OptionalSerializer())
           .addSerializer(LeaseId.class, ToStringSerializer.instance)
-          .addSerializer(Key.class, ToStringSerializer.instance))
+          .addSerializer(Key.class, new KeySerializer()))
       .addModule(WitnessFields.module())
       .build();
   /** Parts of the library's messages that only make sense to a Java programmer. */
@@ -55,6 +56,18 @@ public final class Json {
     @Override
     public boolean isEmpty(SerializerProvider serializers, Object value) {
       return ((Optional<?>) value).isEmpty();
+    }
+  }
+
+  /** A key that is not UTF-8 has the text of another key. So a field such as {@code keyBytes} follows with its bytes. */
+  private static final class KeySerializer extends JsonSerializer<Key> {
+    @Override
+    public void serialize(Key key, JsonGenerator json, SerializerProvider serializers) throws IOException {
+      json.writeString(key.toString());
+      boolean isUtf8 = Utf8.firstMalformed(key.utf8(), 0, key.utf8().length) == key.utf8().length;
+      if (!isUtf8 && json.getOutputContext().inObject()) {
+        json.writeBinaryField(json.getOutputContext().getCurrentName() + "Bytes", key.utf8());
+      }
     }
   }
 

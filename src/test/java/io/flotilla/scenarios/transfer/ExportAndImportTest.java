@@ -81,7 +81,8 @@ class ExportAndImportTest {
         Skipped 1 key with a lease.
         """);
     assertThat(Files.readString(folder.resolve("export.jsonl")))
-        .startsWith(lines + "{\"key\":\"t/all/leased\",\"value\":\"MQ==\",\"lease\":\"").endsWith("\"}\n");
+        .startsWith(lines.replaceFirst("}", ",\"first\":true}") + "{\"key\":\"t/all/leased\",\"value\":\"MQ==\",\"lease\":\"")
+        .endsWith("\",\"last\":true}\n");
   }
 
   @Test
@@ -212,8 +213,8 @@ class ExportAndImportTest {
           Imported 2 keys: 2 created, 0 replaced, 0 unchanged.
           Skipped 1 key outside the prefix.
           Skipped 1 key with a lease.
-          {"key":"t/etcd/empty","value":""}
-          {"key":"t/etcd/größe","value":"/wA="}
+          {"key":"t/etcd/empty","value":"","first":true}
+          {"key":"t/etcd/größe","value":"/wA=","last":true}
           """);
     } finally {
       etcd.destroyForcibly().waitFor();

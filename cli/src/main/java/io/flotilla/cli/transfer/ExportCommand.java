@@ -4,6 +4,7 @@ import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.ProgressDisplay;
@@ -11,6 +12,7 @@ import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.common.Retries;
 import io.flotilla.kv.KvLimits;
 import io.flotilla.terminal.Terminal;
+import io.flotilla.text.Printable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
@@ -28,6 +30,8 @@ import picocli.CommandLine.Spec;
       "", "An export is a scan, so it does not show one moment. A backup does."})
 public final class ExportCommand implements Callable<Integer> {
   private static final String LINE_END = "}\n";
+  /** The marks are fields, and no lines of their own, because scripts expect a key in each line. */
+  private static final String EXPORT_END = ",\"last\":true" + LINE_END;
 
   @Spec
   private CommandSpec spec;
@@ -61,23 +65,28 @@ public final class ExportCommand implements Callable<Integer> {
             .map(cursor -> scan + "&cursor=" + Endpoints.encode(cursor));
       }
     }
-    print(keys == 0 ? "" : LINE_END);
+    print(keys == 0 ? "" : EXPORT_END);
     err.println("Exported %s.".formatted(Quantities.count(keys, "key"))
         + (leased == 0 ? "" : " An import will skip %s with a lease.".formatted(Quantities.count(leased, "key"))));
     return 0;
   }
 
-  /**
-   * Leaves the last line open. So an export that fails between two pages ends in the middle of a line, and an import refuses it.
-   */
-  private String textOf(JsonNode items) {
+  /** Leaves the last line open, because it may need the mark of the end. */
+  private String textOf(JsonNode items) throws IOException {
     StringBuilder text = new StringBuilder();
     for (JsonNode item : items) {
+      if (item.has("keyBytes")) {
+        throw new CommandFailedException("the key '%s' is not UTF-8; delete it with the cluster client, or export other prefixes"
+            .formatted(Printable.line(item.get("keyBytes").binaryValue())));
+      }
       ObjectNode line =
           JSON.createObjectNode().put("key", item.required("key").asText()).put("value", item.required("value").asText());
       if (item.hasNonNull("lease")) {
         line.set("lease", item.get("lease"));
         leased++;
+      }
+      if (keys == 0) {
+        line.put("first", true);
       }
       text.append(keys++ == 0 ? "" : LINE_END).append(line).setLength(text.length() - 1);
     }

@@ -73,15 +73,27 @@ final class Formats {
     }
   }
 
+  /** Only counts the marks, so that exports may be joined and their lines may be sorted. */
   private static void readLines(Lines lines, Selection selection) throws IOException {
+    long openExports = 0;
     for (Optional<Fields> next = lines.nextObject(); next.isPresent(); next = lines.nextObject()) {
       Fields line = next.get();
-      line.allowOnly("key", "value", "lease", "version", "revision"); // 'kv scan --json' also prints the last two.
+      // 'kv scan --json' also prints the version and the revision.
+      line.allowOnly("key", "value", "lease", "first", "last", "version", "revision");
+      openExports += (line.has("first") ? 1 : 0) - (line.has("last") ? 1 : 0);
       Entry entry = new Entry("line " + lines.number(), line.key("key"), line.base64("value"));
       if (selection.takes(entry.key().utf8(), line.has("lease"))) {
         selection.add(entry);
       }
     }
+    if (openExports != 0) {
+      throw new BadFileException("line " + lines.number(), cutOff(openExports > 0));
+    }
+  }
+
+  private static String cutOff(boolean lacksEnd) {
+    return "the export is cut off: it has a line with \"%s\":true, but none with \"%s\":true; to import a part, remove the field"
+        .formatted(lacksEnd ? "first" : "last", lacksEnd ? "last" : "first");
   }
 
   /** A folder of Consul is an ordinary key that ends with a slash. Its empty value may be null. */

@@ -4,15 +4,19 @@ import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.Fields;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.common.Retries;
+import io.flotilla.kv.Key;
+import io.flotilla.kv.KvLimits;
 import io.flotilla.terminal.Interruption;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -28,7 +32,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "import", description = "Writes the keys of an export, a backup, etcd or Consul. Checks all input first.",
     footer = {"", "Examples:",
       "  flotilla kv import config.jsonl",
-      "  flotilla kv import shop.gz --prefix config/",
+      "  flotilla kv import shop.gz --prefix config/ --to-prefix old-config/",
       "  etcdctl get '' --prefix -w json | flotilla kv import --from etcd -",
       "  consul kv export | flotilla kv import --from consul -",
       "", "Keys with a lease are skipped. An import is not atomic, but can be repeated."})
@@ -48,6 +52,9 @@ public final class ImportCommand implements Callable<Integer> {
 
   @Option(names = "--prefix", defaultValue = "", paramLabel = "P", description = "only keys with this prefix")
   private String prefix;
+
+  @Option(names = "--to-prefix", paramLabel = "Q", description = "replace the prefix P of each key by Q")
+  private String toPrefix;
 
   @Option(names = "--overwrite", description = "replace the values of existing keys")
   private boolean overwrites;
@@ -77,15 +84,36 @@ public final class ImportCommand implements Callable<Integer> {
 
   private Selection read(Spool spool) throws IOException {
     Duplicates duplicates = new Duplicates(Runtime.getRuntime().maxMemory() / 4);
-    Selection selection = new Selection(prefix, entry -> {
+    Selection selection = new Selection(prefix, found -> {
+      Entry entry = toPrefix == null ? found : moved(found);
       duplicates.note(entry.key());
       spool.add(entry);
     });
     try (ProgressDisplay progress = ProgressDisplay.ofFile(err(), "reading", file)) {
       Formats.read(progress.counting(InputFile.open(file)), origin, selection);
     }
+    if (spool.count() == 0) {
+      throw new BadFileException(whyNone(selection));
+    }
     duplicates.requireNone(spool);
     return selection;
+  }
+
+  private Entry moved(Entry entry) throws BadFileException {
+    byte[] key = (toPrefix + entry.key().toString().substring(prefix.length())).getBytes(StandardCharsets.UTF_8);
+    if (key.length < KvLimits.MIN_KEY_BYTES || key.length > KvLimits.MAX_KEY_BYTES) {
+      throw entry.refused("with --to-prefix, the key has %s bytes: must have %s to %s"
+          .formatted(key.length, KvLimits.MIN_KEY_BYTES, KvLimits.MAX_KEY_BYTES));
+    }
+    return new Entry(entry.place(), new Key(key), entry.value());
+  }
+
+  private String whyNone(Selection selection) {
+    if (selection.leased() > 0) {
+      return "all selected keys have a lease, and an import skips those";
+    }
+    return selection.outside() == 0 ? "the input has no keys" : "the input has %s, but none with the prefix %s"
+        .formatted(Quantities.count(selection.outside(), "key"), Fields.quoted(prefix));
   }
 
   /** Prints a failure itself, because after Ctrl-C the process ends as soon as this returns. */

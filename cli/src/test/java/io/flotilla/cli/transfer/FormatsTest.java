@@ -38,10 +38,10 @@ class FormatsTest {
   /** Each has the same three keys. */
   private static final Map<Origin, String> CLEAN = Map.of(
       Origin.FLOTILLA, """
-          {"key":"a","value":"MQ=="}
+          {"key":"a","value":"MQ==","first":true}
           {"key":"folder/","value":""}
           {"key":"größe😀","value":"eDx5","version":1,"revision":7}
-          {"key":"leased","value":"MQ==","lease":"AAF0lLXX"}
+          {"key":"leased","value":"MQ==","lease":"AAF0lLXX","last":true}
           """,
       Origin.ETCD, """
           {"header":{"cluster_id":15372724592520937737,"revision":4},"kvs":[
@@ -146,7 +146,6 @@ class FormatsTest {
     assertThatThrownBy(() -> keysOf(file, origin)).isInstanceOf(BadFileException.class).hasMessageContaining("is not UTF-8");
   }
 
-  /** Only our own lines can be cut into a valid file, at the end of a line. */
   @ParameterizedTest
   @EnumSource
   void eachTruncationIsRefused(Origin origin) throws IOException {
@@ -155,10 +154,20 @@ class FormatsTest {
     for (byte[] file : List.of(plain, gzipped(plain))) {
       for (int length = 0; length < file.length; length++) {
         byte[] cut = Arrays.copyOf(file, length);
-        boolean hasWholeLines = origin == Origin.FLOTILLA && new String(cut, UTF_8).matches("(\\{.*}\n?)+");
-        assertThat(catchThrowable(() -> keysOf(cut, origin)) instanceof BadFileException).as("length " + length)
-            .isEqualTo(!hasWholeLines);
+        assertThat(catchThrowable(() -> keysOf(cut, origin))).as("length " + length).isInstanceOf(BadFileException.class);
       }
+    }
+  }
+
+  @Test
+  void eachStartOfAnExportNeedsAnEnd() throws IOException {
+    String whole = CLEAN.get(Origin.FLOTILLA);
+    String start = whole.substring(0, whole.indexOf('\n') + 1);
+
+    assertThat(keysOf((whole + whole).getBytes(UTF_8), Origin.FLOTILLA)).hasSize(6);
+    assertThat(keysOf(whole.replaceAll(",.(first|last).:true", "").getBytes(UTF_8), Origin.FLOTILLA)).isEqualTo(KEYS);
+    for (String cut : List.of(start, start + whole, whole + start, whole.substring(start.length()))) {
+      assertThatThrownBy(() -> keysOf(gzipped(cut.getBytes(UTF_8)), Origin.FLOTILLA)).hasMessageContaining("is cut off");
     }
   }
 
