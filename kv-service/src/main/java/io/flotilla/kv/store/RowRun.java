@@ -23,22 +23,31 @@ import java.util.Set;
 
 /** Executes one mutation of a row: completely or not at all, even if it throws. It reads one column at a time. */
 final class RowRun {
+  /** Lower levels accept cells that have expired, and examine any number of bytes. Their logs must keep their effect. */
+  private static final int STRICT_LEVEL = 3;
+
   private final Records records;
   private final Mutation mutation;
   private final TableRules rules;
   private final String rowKey;
   private final long maxValueBytes;
+  private final boolean isStrict;
+  private final long maxExaminedBytes;
   private final List<RowMutated.StepResult> results = new ArrayList<>();
   private final Set<Key> changed = new HashSet<>();
+  private final Set<Key> examined = new HashSet<>();
   private long changedKeyBytes;
+  private long examinedBytes;
   private int deletedColumns;
 
-  RowRun(Records records, KvRequest.MutateRow request, long maxValueBytes) {
+  RowRun(Records records, KvRequest.MutateRow request, long maxValueBytes, long maxWorkBytes, int level) {
     this.records = records;
     this.mutation = request.mutation();
     this.rules = request.rules();
     this.rowKey = TableKeys.ofRow(request.table(), request.row());
     this.maxValueBytes = maxValueBytes;
+    this.isStrict = level >= STRICT_LEVEL;
+    this.maxExaminedBytes = isStrict ? Math.max(maxWorkBytes, maxValueBytes) : Long.MAX_VALUE;
   }
 
   KvAnswer execute() {
@@ -46,6 +55,10 @@ final class RowRun {
       if (!holds(mutation.checks().get(i))) {
         return mutation.otherwise().isPresent() ? applyAll(false, mutation.otherwise().get())
             : new KvReply.CheckFailed(i, 0, 0);
+      }
+      Optional<KvReply> refusal = exceededLimit();
+      if (refusal.isPresent()) {
+        return refusal.get();
       }
     }
     return applyAll(true, mutation.steps());
@@ -74,8 +87,11 @@ final class RowRun {
     }
   }
 
-  /** Watchers get all changes of a mutation in one message. */
+  /** Watchers get all changes of a mutation in one message, and the group waits while columns are read from the disk. */
   private Optional<KvReply> exceededLimit() {
+    if (examinedBytes > maxExaminedBytes) {
+      return Optional.of(new KvReply.TooLarge(examinedBytes, maxExaminedBytes));
+    }
     if (records.unpublishedBytes() > maxValueBytes) {
       return Optional.of(new KvReply.TooLarge(records.unpublishedBytes(), maxValueBytes));
     }
@@ -89,6 +105,10 @@ final class RowRun {
   /** Adds the step's result, or returns its refusal. */
   private Optional<KvReply> apply(Mutation.RowStep step) {
     switch (step) {
+      case Mutation.SetCell set when isStrict && hasExpired(set) -> {
+        return Optional.of(new KvReply.Invalid("the column '" + set.column() + "': the timestamp " + set.timestamp().get()
+            + " is older than the family's maxAge allows; a timestamp must be in microseconds since 1970"));
+      }
       case Mutation.SetCell set -> set(set);
       case Mutation.IncrementCell(var column, var by) -> {
         return increment(column, by);
@@ -98,6 +118,12 @@ final class RowRun {
       case Mutation.DeleteRow _ -> onDeleted(deleteColumns(""));
     }
     return Optional.empty();
+  }
+
+  /** No read would find such a cell. The usual cause is a timestamp in milliseconds. */
+  private boolean hasExpired(Mutation.SetCell set) {
+    return set.timestamp().map(timestamp -> StoredColumn.EMPTY.with(new CellVersion(timestamp, set.value())))
+        .filter(alone -> rules.live(set.column(), alone).isEmpty()).isPresent();
   }
 
   private void set(Mutation.SetCell set) {
@@ -157,6 +183,7 @@ final class RowRun {
       keys.add(key);
       hadCells[0] = hadCells[0] || hasCells(key, record);
       deletedColumns++;
+      examine(key, record);
       count(key);
       return exceededLimit().isEmpty();
     });
@@ -172,7 +199,14 @@ final class RowRun {
   }
 
   private StoredColumn stored(String column) {
-    return StoredColumn.decode(records.of(Key.of(rowKey + column)).value());
+    Key key = Key.of(rowKey + column);
+    Versioned record = records.of(key);
+    examine(key, record);
+    return StoredColumn.decode(record.value());
+  }
+
+  private void examine(Key key, Versioned record) {
+    examinedBytes += examined.add(key) ? record.value().length : 0;
   }
 
   private StoredColumn live(String column) {

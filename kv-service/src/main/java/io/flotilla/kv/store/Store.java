@@ -141,7 +141,7 @@ final class Store {
       case KvRequest.KeyWrite single -> newRun(maxValueBytes, Optional.of(stamp)).execute(single);
       case KvRequest.Batch batch -> newRun(maxValueBytes, Optional.of(stamp)).execute(batch);
       case KvRequest.DeleteRange deletion -> new RangeDeletion(this, deletion).execute();
-      case KvRequest.MutateRow row -> new RowRun(records, row, maxValueBytes).execute();
+      case KvRequest.MutateRow row -> new RowRun(records, row, maxValueBytes, maxWorkBytes(), level.getAsInt()).execute();
       case KvRequest.Grant(var key, Lifetime.Ttl(var ttl, var owner)) -> new KvReply.Granted(leases.grant(leases.newId(key, owner, stamp, 0), ttl).id(), ttl);
       case KvRequest.KeepAlive(var ids) -> new KvReply.Renewed(ids.stream().map(id -> leases.find(id).map(leases::renew).map(StoredLease::ttl)).toList());
       case KvRequest.Revoke(var id) -> withLease(id, lease -> end(lease, Change.Reason.REVOKED));

@@ -30,14 +30,23 @@ final class ModelTable {
     this.nowMillis = nowMillis;
   }
 
-  Mutated mutate(String row, Mutation mutation) {
+  /** Empty if the mutation is refused. */
+  Optional<Mutated> mutate(String row, Mutation mutation) {
     List<Boolean> held = mutation.checks().stream().map(check -> holds(row, check)).toList();
     boolean allHeld = !held.contains(false);
     if (!allHeld && mutation.otherwise().isEmpty()) {
-      return new Mutated(false, List.of(), OptionalInt.of(held.indexOf(false)));
+      return Optional.of(new Mutated(false, List.of(), OptionalInt.of(held.indexOf(false))));
     }
     List<Mutation.RowStep> steps = allHeld ? mutation.steps() : mutation.otherwise().get();
-    return new Mutated(allHeld, steps.stream().map(step -> apply(row, step)).toList(), OptionalInt.empty());
+    if (steps.stream().anyMatch(this::setsExpiredCell)) {
+      return Optional.empty();
+    }
+    return Optional.of(new Mutated(allHeld, steps.stream().map(step -> apply(row, step)).toList(), OptionalInt.empty()));
+  }
+
+  private boolean setsExpiredCell(Mutation.RowStep step) {
+    return step instanceof Mutation.SetCell set
+        && set.timestamp().filter(given -> given < oldestIn(familyOf(set.column()))).isPresent();
   }
 
   private boolean holds(String row, Mutation.ColumnCheck check) {
@@ -112,12 +121,20 @@ final class ModelTable {
   }
 
   private NavigableMap<Long, String> live(String row, String column) {
-    Family family = families.get(column.substring(0, column.indexOf(':')));
-    long oldest = family.maxAge().map(age -> (nowMillis.getAsLong() - age.toMillis()) * 1_000).orElse(0L);
+    Family family = familyOf(column);
+    long oldest = oldestIn(family);
     NavigableMap<Long, String> live = new TreeMap<>(Comparator.reverseOrder());
     columnsOf(row).getOrDefault(column, new TreeMap<>()).entrySet().stream().limit(family.versions())
         .filter(cell -> cell.getKey() >= oldest).forEach(cell -> live.put(cell.getKey(), cell.getValue()));
     return live;
+  }
+
+  private Family familyOf(String column) {
+    return families.get(column.substring(0, column.indexOf(':')));
+  }
+
+  private long oldestIn(Family family) {
+    return family.maxAge().map(age -> (nowMillis.getAsLong() - age.toMillis()) * 1_000).orElse(0L);
   }
 
   private Map<String, NavigableMap<Long, String>> columnsOf(String row) {

@@ -4,6 +4,7 @@ import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.Decimal;
+import io.flotilla.kv.KvReply;
 import io.flotilla.kv.row.Family;
 import io.flotilla.kv.row.Mutation;
 import io.flotilla.kv.row.RowFilter;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -78,8 +80,10 @@ final class RandomUse {
     Mutation mutation = new Mutation(several(random.nextInt(4) / 2, this::anyCheck),
         several(1 + random.nextInt(4), this::anyStep),
         random.nextBoolean() ? Optional.empty() : Optional.of(several(random.nextInt(2), this::anyStep)));
-    Mutated found = story.mutateOnce(table, row, mutation).join();
-    Mutated expected = model.mutate(row, mutation);
+    CompletableFuture<Mutated> result = story.mutateOnce(table, row, mutation);
+    boolean isRefused = TableStory.refusalOf(result).filter(KvReply.Invalid.class::isInstance).isPresent();
+    Optional<Mutated> found = isRefused ? Optional.empty() : Optional.of(result.join());
+    Optional<Mutated> expected = model.mutate(row, mutation);
     require(found.equals(expected), LAW, "a mutation of '%s' gives %s instead of %s", row, found, expected);
   }
 

@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -42,7 +43,8 @@ public final class TableScenarios {
         of("TB2", "Increments and checked mutations count once through moves", TableScenarios::countThroughMoves),
         of("TB3", "A mutation waits for a transaction on any column of its row", TableScenarios::lockedColumn),
         of("TB4", "A dropped table returns from a backup", TableScenarios::backupAndRestore),
-        of("TB5", "The daily sweep drops old versions, and a watcher sees it", TableScenarios::dailySweep));
+        of("TB5", "The daily sweep drops old versions, and a watcher sees it", TableScenarios::dailySweep),
+        of("TB6", "A mutation refuses a cell that has expired, and a row of over 16 MiB", TableScenarios::limits));
   }
 
   public static Scenario swarm() {
@@ -142,6 +144,25 @@ public final class TableScenarios {
 
     use.checkAll();
     IntStream.range(0, 10).forEach(_ -> use.step());
+  }
+
+  private static void limits(TableStory story) {
+    story.result(() -> story.tables.create("t", Map.of("f", Family.keeping(1).withMaxAge(Duration.ofDays(1)))));
+    Table table = story.tables.table("t");
+    long nowMillis = story.world.node(TableStory.DOOR).clock().millis();
+    expectRefusal(story, table, Mutation.set("f:a", nowMillis, new byte[1]), KvReply.Invalid.class);
+
+    IntStream.range(0, 17).forEach(i -> story.result(() -> table.mutate("row", Mutation.set("f:" + i, new byte[1_000_000]))));
+    expectRefusal(story, table, Mutation.deleteRow(), KvReply.TooLarge.class);
+    story.result(() -> table.mutate("row", Mutation.delete("f:0")));
+    require(story.mutateOnce(table, "row", Mutation.of(Mutation.deleteRow())).join().results().getFirst().deleted(),
+        "Contract", "the refused deletion has removed the row");
+  }
+
+  private static void expectRefusal(TableStory story, Table table, Mutation.RowStep step, Class<? extends KvReply> type) {
+    Optional<KvReply> refusal = TableStory.refusalOf(story.mutateOnce(table, "row", Mutation.of(step)));
+    require(refusal.filter(type::isInstance).isPresent(), "Contract", "the mutation gets %s instead of %s", refusal,
+        type.getSimpleName());
   }
 
   private static void dailySweep(TableStory story) {
