@@ -1,6 +1,6 @@
 // The list of tables. With the parameter `table`, the rows of one.
 
-import { get, link, send, unlessMissing } from './api.js';
+import { get, link, request, unlessMissing } from './api.js';
 import { action, button, field } from './controls.js';
 import { ask } from './dialog.js';
 import { html } from './dom.js';
@@ -29,20 +29,21 @@ const find = name => get(`tables/${encodeURIComponent(name)}`).catch(unlessMissi
 const readTables = async session => mayRead(session, 'tables/') ? (await get('tables')).tables
   : (await Promise.all(namedTables(session).map(find))).filter(Boolean);
 
-const tableRow = ({ name, state, families }, session) => [
+const tableRow = ({ name, state, families, incarnation }, session) => [
   state === 'dropping' ? [marked('key', name), ' ', badge('warning', state)]
     : html.a({ class: 'key', href: link('tables', { table: name }) }, name),
   Object.entries(families).map(([family, { versions, maxAge }]) =>
     html.p(marked('key', family), marked('quiet', ` ${plural(versions, 'version')}${maxAge ? `, for ${maxAge}` : ''}`))),
-  mayWrite(session, `tables/${name}/`) && action('Drop', name, () => drop(name))];
+  mayWrite(session, `tables/${name}/`) && action('Drop', name, () => drop(name, incarnation))];
 
 function create() {
   const save = async ({ name, families, versions, maxAge }) => {
     const rules = { versions: Number(versions), ...maxAge && { maxAge } };
     // The request would change the rules of an existing table, and stricter ones delete versions.
     if (await find(name)) throw new Error(`The table ${name} exists already.`);
-    await send('PUT', `tables/${encodeURIComponent(name)}`,
-      { families: Object.fromEntries(families.split(/[\s,]+/).filter(Boolean).map(family => [family, rules])) });
+    const named = Object.fromEntries(families.split(/[\s,]+/).filter(Boolean).map(family => [family, rules]));
+    await request(`tables/${encodeURIComponent(name)}`, { method: 'PUT', body: JSON.stringify({ families: named }),
+      headers: { 'Content-Type': 'application/json', 'Flotilla-Revision': 0 } });
     location.hash = link('tables', { table: name });
   };
   ask('New table', 'Create', save,
@@ -53,9 +54,11 @@ function create() {
     note('The command line can give each family its own rules.'));
 }
 
-function drop(name) {
+/** Drops the table that the list has shown, and no later one with its name. Older nodes show no incarnation. */
+function drop(name, incarnation) {
+  const headers = incarnation ? { 'Flotilla-Incarnation': incarnation } : {};
   const dropAll = async () => {
-    const { status } = await send('DELETE', `tables/${name}`);
+    const { status } = await request(`tables/${name}`, { method: 'DELETE', headers });
     if (status === 202) await dropAll().catch(unlessMissing);
   };
   ask(`Drop ${name}`, 'Drop the table', dropAll, note('All its rows are deleted, and cannot be restored.'));

@@ -36,8 +36,13 @@ paths:
       operationId: putTable
       tags: [tables]
       summary: Create a table, add families, or change their rules
-      description: A change takes a second, until all clients use it.
+      description: Families and rules that are not named stay. A change takes a second, until all clients use it.
       security: [token: [write]]
+      parameters:
+        - name: Flotilla-Revision
+          in: header
+          description: The definition is changed only if it has this `revision`. 0 means that there is no table.
+          schema: {type: integer, format: int64, minimum: 0}
       requestBody:
         required: true
         content:
@@ -55,7 +60,10 @@ paths:
         '404': {$ref: '#/components/responses/NotFound', description: The table is being dropped.}
         '409':
           $ref: '#/components/responses/Conflict'
-          description: The definition leaves out a family, the prefix has other keys, or the cluster is at level 1.
+          description: The table would have over 100 families, the prefix has other keys, or the cluster is at level 1.
+        '412':
+          $ref: '#/components/responses/ConditionFailed'
+          description: The definition has another revision.
         default: {$ref: '#/components/responses/Problem'}
     delete:
       operationId: dropTable
@@ -63,14 +71,19 @@ paths:
       summary: Delete a table with all its rows
       description: This takes at least two seconds. After an error or the answer 202, repeat the request.
       security: [token: [write]]
+      parameters:
+        - name: Flotilla-Incarnation
+          in: header
+          description: Only the table with this `incarnation` is dropped, and no later one with the same name.
+          schema: {type: integer, format: int64, minimum: 0}
       responses:
         '200':
-          description: The table is gone.
+          description: The table is gone. `dropped` is false if the named incarnation was gone already.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TableDropped'}
         '202': {$ref: '#/components/responses/InProgress'}
-        '404': {$ref: '#/components/responses/NotFound', description: There is no such table.}
+        '404': {$ref: '#/components/responses/NotFound', description: There is no such table and no incarnation is named.}
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/tables/{table}/sweep:
@@ -267,8 +280,11 @@ components:
       type: object
       description: A version is garbage if its column has `versions` newer ones, or if it is older than `maxAge`.
       properties:
-        versions: {type: integer, minimum: 1, maximum: 1000, default: 1}
-        maxAge: {$ref: '#/components/schemas/Duration'}
+        versions: {type: integer, minimum: 1, maximum: 1000, description: A new family has 1 unless this is given.}
+        maxAge:
+          type: string
+          description: A duration such as `30d`. In a request, `none` removes the rule.
+          pattern: '^([0-9]{1,13}(ms|s|m|h|d)|none)$'
     TableDefinition:
       type: object
       required: [families]
@@ -286,6 +302,8 @@ components:
           type: object
           additionalProperties: {$ref: '#/components/schemas/ColumnFamily'}
         state: {type: string, description: '`active` or `dropping`.'}
+        incarnation: {type: integer, format: int64, description: A later table with this name has a higher one.}
+        revision: {type: integer, format: int64, description: It grows with each write of the definition.}
     TableList:
       type: object
       required: [tables]

@@ -8,17 +8,23 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 
 /** A fake node that gives prepared answers: a status, a space, and a body with single quotes. */
 final class ScriptedNode implements AutoCloseable {
   /** Closes the connection instead, as a node does that dies. */
   static final String NO_ANSWER = "";
 
-  /** Method, target, and the sequence number if there is one. */
+  private static final List<String> NUMBERS = List.of("Flotilla-Sequence", "Flotilla-Incarnation", "Flotilla-Revision");
+
+  /** Method, target, and the sequence number, incarnation or revision if there is one. */
   final List<String> requests = new CopyOnWriteArrayList<>();
+  /** The bodies of the requests, with single quotes. */
+  final List<String> bodies = new CopyOnWriteArrayList<>();
   private final Queue<String> answers = new ConcurrentLinkedQueue<>();
   private final HttpServer server;
 
@@ -38,8 +44,10 @@ final class ScriptedNode implements AutoCloseable {
   }
 
   private void answer(HttpExchange exchange) throws IOException {
-    String sequence = exchange.getRequestHeaders().getFirst("Flotilla-Sequence");
-    requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + (sequence == null ? "" : " " + sequence));
+    String numbers = NUMBERS.stream().map(exchange.getRequestHeaders()::getFirst).filter(Objects::nonNull)
+        .map(number -> " " + number).collect(Collectors.joining());
+    requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + numbers);
+    bodies.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8).replace('"', '\''));
     String[] answer = answers.remove().split(" ", 2);
     if (!answer[0].equals(NO_ANSWER)) {
       byte[] body = answer[1].replace('\'', '"').getBytes(StandardCharsets.UTF_8);

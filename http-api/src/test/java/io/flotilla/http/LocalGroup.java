@@ -38,7 +38,9 @@ final class LocalGroup implements GroupClient {
     return CompletableFuture.supplyAsync(() -> reply);
   }
 
+  /** Like a leader, it refuses a command above its level. */
   private GroupReply apply(GroupRequest request) {
-    return new GroupReply.Answered(machine.apply(++index, 0, request.payload()));
+    return new GroupReply.Answered(
+        machine.commandCheck().refusalOf(request.payload()).orElseGet(() -> machine.apply(++index, 0, request.payload())));
   }
 }

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -59,8 +60,8 @@ class TableRoutesTest {
 
   @Test
   void aTableIsCreatedChangedListedAndDropped() {
-    assertThat(expect(201, "PUT", "life", WEB)).isEqualTo(
-        "{'name':'life','families':{'page':{'versions':3},'stats':{'versions':1,'maxAge':'30d'}},'state':'active'}");
+    assertThat(expect(201, "PUT", "life", WEB)).startsWith(
+        "{'name':'life','families':{'page':{'versions':3},'stats':{'versions':1,'maxAge':'30d'}},'state':'active',");
     expect(200, "PUT", "life", WEB);
     expect(200, "POST", "life/rows/r", SET);
     String changed = expect(200, "PUT", "life", "{'families':{'page':{},'stats':{},'more':{}}}");
@@ -72,6 +73,62 @@ class TableRoutesTest {
     assertThat(keys(server, "tables/life")).isEmpty();
     expect(404, "GET", "life/rows/r", "");
     expect(201, "PUT", "life", WEB);
+  }
+
+  @Test
+  void aChangeKeepsTheFamiliesAndRulesThatItDoesNotName() {
+    expect(201, "PUT", "kept", WEB);
+
+    assertThat(expect(200, "PUT", "kept", "{'families':{'page':{},'links':{}}}"))
+        .contains("{'links':{'versions':1},'page':{'versions':3},'stats':{'versions':1,'maxAge':'30d'}}");
+    assertThat(expect(200, "PUT", "kept", "{'families':{'page':{'maxAge':'1d'},'stats':{'versions':2}}}"))
+        .contains("'page':{'versions':3,'maxAge':'1d'},'stats':{'versions':2,'maxAge':'30d'}}");
+    assertThat(expect(200, "PUT", "kept", "{'families':{'stats':{'maxAge':'none'}}}")).contains("'stats':{'versions':2}}");
+  }
+
+  @Test
+  void aLateDropLeavesTheNewTable() {
+    String[] old = {"Flotilla-Incarnation", numberIn(expect(201, "PUT", "daily", WEB), "incarnation")};
+    assertThat(expect(200, "DELETE", "daily", "", old)).isEqualTo("{'dropped':true}");
+    assertThat(expect(200, "DELETE", "daily", "", old)).isEqualTo("{'dropped':false}");
+    expect(201, "PUT", "daily", WEB);
+    expect(200, "POST", "daily/rows/r", SET);
+
+    assertThat(expect(200, "DELETE", "daily", "", old)).isEqualTo("{'dropped':false}");
+    expect(400, "DELETE", "daily", "", "Flotilla-Incarnation", "first");
+    expect(400, "DELETE", "daily", "", "Flotilla-Revision", "1");
+    expect(400, "DELETE", "daily/rows/r", "", old);
+    expect(200, "GET", "daily/rows/r", "");
+  }
+
+  @Test
+  void aLateChangeLeavesTheNewRules() {
+    String[] absent = {"Flotilla-Revision", "0"};
+    String[] first = {"Flotilla-Revision", numberIn(expect(201, "PUT", "rules", WEB, absent), "revision")};
+    String fewer = "{'families':{'page':{'versions':1}}}";
+    assertThat(expect(200, "PUT", "rules", fewer, first)).isEqualTo(expect(200, "PUT", "rules", fewer, first));
+    String newer = expect(200, "PUT", "rules", "{'families':{'page':{'versions':9}}}");
+
+    expect(412, "PUT", "rules", fewer, first);
+    expect(412, "PUT", "rules", WEB, absent);
+    expect(412, "PUT", "never", WEB, first);
+    assertThat(expect(200, "GET", "rules", "")).isEqualTo(newer);
+  }
+
+  private static String numberIn(String table, String field) {
+    return Json.parse(table.replace('\'', '"').getBytes(StandardCharsets.UTF_8)).path(field).asText();
+  }
+
+  @Test
+  void level2DropsATable() {
+    try (TestServer old = new TestServer("")) {
+      old.group.useLevel(2);
+      send(old, "PUT", "web", WEB);
+      assertThat(send(old, "POST", "web/rows/a", SET).statusCode()).isEqualTo(200);
+
+      assertThat(send(old, "DELETE", "web", "").statusCode()).isEqualTo(200);
+      assertThat(keys(old, "tables/")).isEmpty();
+    }
   }
 
   @Test
@@ -132,7 +189,7 @@ class TableRoutesTest {
         expect(200, "POST", "swept/rows/r", large(column, 400_000));
       }
     }
-    expect(200, "PUT", "swept", "{'families':{'page':{}}}");
+    expect(200, "PUT", "swept", "{'families':{'page':{'versions':1}}}");
 
     assertThat(expect(200, "POST", "swept/sweep", "")).isEqualTo("{'swept':true}");
     expect(200, "PUT", "swept", "{'families':{'page':{'versions':2}}}");
@@ -168,6 +225,7 @@ class TableRoutesTest {
       400 | POST   | web/rows/bad     | {'then':[]}                              | /then: a mutation must have 1 to 1000
       400 | POST   | web/rows/bad     | SET_THEN{'op':'set','column':'page:a','value':'','timestamp':-1}]} | /then/1/timestamp
       400 | POST   | web/rows/bad     | SET_THEN{'op':'delete','column':'page:a','to':9007199254740993}]}  | /then/1/to
+      400 | POST   | web/rows/bad     | SET_THEN{'op':'set','column':'stats:a','value':'','timestamp':1767225600000}]} | microseconds
       404 | GET    | none             |                                          | there is no table 'none'
       404 | DELETE | taken            |                                          | there is no table 'taken'
       404 | POST   | none/sweep       |                                          | there is no table 'none'
@@ -177,7 +235,7 @@ class TableRoutesTest {
       404 | GET    | going/rows/r     |                                          | is being dropped
       404 | POST   | going/sweep      |                                          | is being dropped
       404 | PUT    | going            | WEB                                      | is being dropped
-      409 | PUT    | web              | {'families':{'page':{},'more':{}}}       | must also have stats
+      409 | PUT    | web              | FAMILIES99                               | would have 101 families
       409 | PUT    | taken            | WEB                                      | tables/taken/, which has other keys
       409 | POST   | web/rows/bad     | SET_THEN{'op':'increment','column':'page:text'}]} | 'page:text' must have a whole
       409 | POST   | web/rows/bad     | SET_THEN{'op':'increment','column':'stats:max'}]} | would exceed 64 bits
@@ -199,8 +257,8 @@ class TableRoutesTest {
       case "NAME65" -> "n".repeat(65);
       case "LARGE" -> large("page:a");
       case "STEPS1001" -> sets(0, 1_001, i -> "page:" + i);
-      case "FAMILIES101" ->
-          IntStream.range(0, 101).mapToObj(i -> "'f" + i + "':{}").collect(Collectors.joining(",", "{'families':{", "}}"));
+      case "FAMILIES99" -> families(99);
+      case "FAMILIES101" -> families(101);
       default -> text.replace("BYTES1025", "b".repeat(1_025)).replace("SET_THEN", SET.replace("]}", ","));
     };
   }
@@ -251,6 +309,10 @@ class TableRoutesTest {
     }
   }
 
+  private static String families(int count) {
+    return IntStream.range(0, count).mapToObj(i -> "'f" + i + "':{}").collect(Collectors.joining(",", "{'families':{", "}}"));
+  }
+
   private static String sets(int first, int count, IntFunction<String> column) {
     return IntStream.range(first, first + count).mapToObj(i -> "{'op':'set','column':'" + column.apply(i) + "','value':''}")
         .collect(Collectors.joining(",", "{'then':[", "]}"));
@@ -291,13 +353,14 @@ class TableRoutesTest {
   }
 
   /** Returns the body with single quotes. */
-  private static String expect(int status, String method, String path, String body) {
-    HttpResponse<String> answer = send(server, method, path, body);
+  private static String expect(int status, String method, String path, String body, String... headers) {
+    HttpResponse<String> answer = send(server, method, path, body, headers);
     assertThat(answer.statusCode()).as(answer::body).isEqualTo(status);
     return answer.body().replace('"', '\'');
   }
 
-  private static HttpResponse<String> send(TestServer to, String method, String path, String body) {
-    return to.send(method, "/v1/tables/" + path, body.replace('\'', '"'), "Content-Type", "application/json");
+  private static HttpResponse<String> send(TestServer to, String method, String path, String body, String... headers) {
+    return to.send(method, "/v1/tables/" + path, body.replace('\'', '"'),
+        Stream.concat(Stream.of("Content-Type", "application/json"), Stream.of(headers)).toArray(String[]::new));
   }
 }

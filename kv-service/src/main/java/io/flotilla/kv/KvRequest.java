@@ -168,6 +168,20 @@ public sealed interface KvRequest {
   }
 
   /**
+   * Like its page, but ends before the first key that was changed after {@code revision}. So it cannot delete what was
+   * written later, however late it arrives. A group below level 3 refuses it as {@link KvReply.Invalid}.
+   *
+   * @param revision must come from {@link GetRevision}, and the page must lie in the range of that reply
+   */
+  @Since(3)
+  record DeleteRangeUpTo(DeleteRange page, long revision) implements Write, WithOwnReply {
+    @Override
+    public List<Key> keys() {
+      return page.keys();
+    }
+  }
+
+  /**
    * If all checks hold, applies {@code operations}, and if not, {@code otherwise}. They are applied in order and at one revision, or not at all.
    * Each sees the effects of the earlier ones. Keys in several groups make it a transaction with two-phase commit.
    *

@@ -37,7 +37,11 @@ record FamilyOption(String name, JsonNode rules) {
 
   /** The text that {@link Converter} reads. */
   String text() {
-    return name + ":versions=" + rules.path("versions").asInt(1)
+    return name + ":" + rulesText();
+  }
+
+  String rulesText() {
+    return "versions=" + rules.path("versions").asInt(1)
         + (rules.hasNonNull("maxAge") ? ",max-age=" + rules.path("maxAge").asText() : "");
   }
 }

@@ -1,12 +1,9 @@
 package io.flotilla.cli.table;
 
-import static io.flotilla.cli.common.Json.JSON;
 import static java.net.HttpURLConnection.HTTP_ACCEPTED;
-import static java.net.HttpURLConnection.HTTP_CREATED;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Answer;
@@ -16,7 +13,10 @@ import io.flotilla.text.Printable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -61,53 +61,56 @@ public final class TablesCommand implements Callable<Integer> {
 
   @Command(name = "create", mixinStandardHelpOptions = true,
       description = "Creates a table, or adds families to it and changes their rules.",
-      footer = {"", "For an existing table, name all its families.",
+      footer = {"", "Families and rules that you do not name stay as they are.",
         "Example: create web --family page:versions=3 --family stats:max-age=30d"})
   int create(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "TABLE") String table,
       @Option(names = "--family", required = true, paramLabel = "NAME[:RULES]", converter = FamilyOption.Converter.class,
-          description = "a column family; may be repeated. RULES: versions=N (default: 1), max-age=TIME, or both with a comma")
+          description = "a column family; may be repeated. RULES: versions=N (1 for a new family), max-age=TIME or "
+              + "max-age=none, or both with a comma")
           List<FamilyOption> families) throws IOException {
-    ObjectNode definition = JSON.createObjectNode();
-    ObjectNode rules = definition.putObject("families");
+    Set<String> names = new HashSet<>();
     for (FamilyOption family : families) {
-      if (rules.replace(family.name(), family.rules()) != null) {
+      if (!names.add(family.name())) {
         throw new ParameterException(spec.subcommands().get("create"),
             "--family '%s': must be given only once".formatted(Printable.line(family.name())));
       }
     }
-    Answer answer = endpoints.open().send(Request.json("PUT", pathOf(table), definition));
-    Endpoints.ok(answer);
-    out().println((answer.status() == HTTP_CREATED ? "created " : "updated ") + table);
+    new TableChange(table, families).apply(endpoints.open()).forEach(out()::println);
     return 0;
   }
 
   @Command(name = "drop", mixinStandardHelpOptions = true, description = "Deletes a table with all its rows.",
       footer = {"", "If it fails, the table may stay in the state 'dropping'. Then repeat it."})
   int drop(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "TABLE") String table) throws IOException {
-    return complete(endpoints, Request.of("DELETE", pathOf(table)), "dropped " + table);
+    Endpoints nodes = endpoints.open(LONG_ANSWER);
+    JsonNode definition = Endpoints.ok(nodes.send(Request.get(pathOf(table))));
+    // Otherwise a copy at a stalled node could drop a later table with this name. Older nodes have no incarnations.
+    Map<String, String> headers = definition.has("incarnation")
+        ? Map.of("Flotilla-Incarnation", definition.path("incarnation").asText()) : Map.of();
+    Answer answer = complete(nodes, new Request("DELETE", pathOf(table), headers, new byte[0]));
+    if (answer.status() != HTTP_NOT_FOUND) {
+      Endpoints.ok(answer);
+    }
+    out().println("dropped " + table);
+    return 0;
   }
 
   @Command(name = "sweep", mixinStandardHelpOptions = true,
       description = "Deletes the versions that the rules of the families no longer keep.")
   int sweep(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "TABLE") String table) throws IOException {
-    return complete(endpoints, Request.of("POST", pathOf(table) + "/sweep"), "swept " + table);
+    Endpoints.ok(complete(endpoints.open(LONG_ANSWER), Request.of("POST", pathOf(table) + "/sweep")));
+    out().println("swept " + table);
+    return 0;
   }
 
   /** Repeats the request for as long as the node is still at work. */
-  private int complete(EndpointOptions endpoints, Request request, String success) throws IOException {
-    Endpoints nodes = endpoints.open(LONG_ANSWER);
+  private Answer complete(Endpoints nodes, Request request) throws IOException {
     Answer answer = nodes.send(request);
-    Endpoints.ok(answer);
     while (answer.status() == HTTP_ACCEPTED) {
       spec.commandLine().getErr().println("still in progress; Ctrl-C does not stop the node's work");
       answer = nodes.send(request);
     }
-    boolean hasEndedMeanwhile = request.method().equals("DELETE") && answer.status() == HTTP_NOT_FOUND;
-    if (!hasEndedMeanwhile) {
-      Endpoints.ok(answer);
-    }
-    out().println(success);
-    return 0;
+    return answer;
   }
 
   static String pathOf(String table) {

@@ -1,6 +1,7 @@
 package io.flotilla.client;
 
 import io.flotilla.client.internal.Answer;
+import io.flotilla.client.internal.JsonObject;
 import io.flotilla.client.internal.JsonText;
 import io.flotilla.client.internal.Message;
 import io.flotilla.client.internal.Request;
@@ -16,6 +17,8 @@ public final class AsyncTable {
   private static final int CREATED = 201;
   private static final int ACCEPTED = 202;
   private static final int NOT_FOUND = 404;
+  private static final int PRECONDITION_FAILED = 412;
+  private static final String REVISION = "Flotilla-Revision";
   /** A node answers a drop within this time. */
   private static final Duration DROP_WAIT = Duration.ofSeconds(50);
   private static final int PAGE_ROWS = 1_000;
@@ -35,30 +38,64 @@ public final class AsyncTable {
   public CompletableFuture<Boolean> create(Family... families) {
     JsonText rules = new JsonText();
     List.of(families).forEach(family -> family.addTo(rules));
-    return transport.send(Request.write("create the table " + name,
-        table("PUT").withBody(new JsonText().with("families", rules)), answer -> {
+    CompletableFuture<Boolean> result = new CompletableFuture<>();
+    define(table("PUT").withBody(new JsonText().with("families", rules)), result);
+    return result;
+  }
+
+  /** Names the revision that it has read. Otherwise a copy at a stalled node could undo a later change. */
+  private void define(Message put, CompletableFuture<Boolean> result) {
+    String subject = "create the table " + name;
+    Futures.continueWith(fence(subject, put, REVISION, "revision"), result, found -> {
+      Message fenced = found.orElseGet(() -> put.withHeader(REVISION, "0"));
+      Request<Integer> request = Request.write(subject, fenced, answer -> {
+        if (answer.status() != PRECONDITION_FAILED) {
           answer.body().string("name"); // Otherwise any success, even a proxy's, would count.
-          return answer.status() == CREATED;
-        }));
+        }
+        return answer.status();
+      });
+      Futures.continueWith(transport.send(request.expecting(PRECONDITION_FAILED)), result, status -> {
+        if (status == PRECONDITION_FAILED) {
+          define(put, result);
+        } else {
+          result.complete(status == CREATED);
+        }
+      });
+    });
   }
 
   /** See {@link Table#drop}. */
   public CompletableFuture<Void> drop() {
     CompletableFuture<Void> result = new CompletableFuture<>();
-    continueDrop(sendDrop(), result);
+    // Without the incarnation, a copy at a stalled node could drop a later table with this name.
+    Futures.continueWith(fence("drop the table " + name, table("DELETE"), "Flotilla-Incarnation", "incarnation"), result,
+        found -> found.ifPresentOrElse(delete -> continueDrop(delete, sendDrop(delete), result), () -> result.complete(null)));
     return result;
   }
 
-  private CompletableFuture<Integer> sendDrop() {
-    return transport.send(Request.write("drop the table " + name, table("DELETE"), Answer::status)
+  /** Reads the definition, and adds its field to the message as a header. Empty if there is no table. */
+  private CompletableFuture<Optional<Message>> fence(String subject, Message message, String header, String field) {
+    return transport.send(Request.<Optional<Message>>read(subject, table("GET"), answer -> {
+      if (answer.status() == NOT_FOUND) {
+        return Optional.empty();
+      }
+      JsonObject definition = answer.body();
+      definition.string("name");
+      // Older nodes lack the field.
+      return Optional.of(definition.has(field) ? message.withHeader(header, "" + definition.number(field)) : message);
+    }).expectingNoTable());
+  }
+
+  private CompletableFuture<Integer> sendDrop(Message delete) {
+    return transport.send(Request.write("drop the table " + name, delete, Answer::status)
         .expectingNoTable().longPoll(DROP_WAIT));
   }
 
   /** Once a node has accepted the drop, no failure may say that it was not applied. */
-  private void continueDrop(CompletableFuture<Integer> answer, CompletableFuture<Void> result) {
+  private void continueDrop(Message delete, CompletableFuture<Integer> answer, CompletableFuture<Void> result) {
     Futures.continueWith(answer, result, status -> {
       if (status == ACCEPTED) {
-        continueDrop(sendDrop().exceptionally(failure -> {
+        continueDrop(delete, sendDrop(delete).exceptionally(failure -> {
           throw new OutcomeUnknownException("the drop of the table " + name + " has begun, but may not have ended", failure);
         }), result);
       } else {

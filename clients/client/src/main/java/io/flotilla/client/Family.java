@@ -4,37 +4,48 @@ import io.flotilla.client.internal.JsonText;
 import io.flotilla.client.internal.Text;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 
-/** A column family of a {@link Table}, with the rules for its versions. Immutable: each option returns a new family. */
+/**
+ * A column family of a {@link Table}, with the rules for its versions. If the family exists, a rule that is not given
+ * stays as it is. Immutable: each option returns a new family.
+ */
 public final class Family {
   private final String name;
-  private final int versions;
-  private final Optional<Duration> maxAge;
+  private final OptionalInt versions;
+  /** As in the REST API. */
+  private final Optional<String> maxAge;
 
-  private Family(String name, int versions, Optional<Duration> maxAge) {
+  private Family(String name, OptionalInt versions, Optional<String> maxAge) {
     this.name = name;
     this.versions = versions;
     this.maxAge = maxAge;
   }
 
-  /** A family that keeps the newest version of each column forever. The name has 1 to 64 of {@code a-z0-9_-}. */
+  /** A new family keeps the newest version of each column forever. The name has 1 to 64 of {@code a-z0-9_-}. */
   public static Family named(String name) {
-    return new Family(Keys.checkedName("family", name), 1, Optional.empty());
+    return new Family(Keys.checkedName("family", name), OptionalInt.empty(), Optional.empty());
   }
 
   /** Each column keeps so many versions, from 1 to 1,000. */
   public Family withVersions(int count) {
-    return new Family(name, count, maxAge);
+    return new Family(name, OptionalInt.of(count), maxAge);
   }
 
   /** Versions that are older than this are dropped, even the newest one. */
   public Family withMaxAge(Duration age) {
-    return new Family(name, versions, Optional.of(age));
+    return new Family(name, versions, Optional.of(Text.of(age)));
+  }
+
+  /** Removes the maximum age of an existing family. */
+  public Family withoutMaxAge() {
+    return new Family(name, versions, Optional.of("none"));
   }
 
   void addTo(JsonText families) {
-    JsonText rules = new JsonText().with("versions", versions);
-    maxAge.ifPresent(age -> rules.with("maxAge", Text.of(age)));
+    JsonText rules = new JsonText();
+    versions.ifPresent(count -> rules.with("versions", count));
+    maxAge.ifPresent(age -> rules.with("maxAge", age));
     families.with(name, rules);
   }
 }

@@ -28,10 +28,10 @@ public final class Table {
   }
 
   /**
-   * Creates the table. If it exists, adds families and changes their rules. So a program can call it at each start.
+   * Creates the table. If it exists, adds these families and changes the rules that they give. All else stays. So a
+   * program can call it at each start.
    *
    * @return whether the table is new. It may be false if the client had to repeat the request
-   * @throws NotAppliedException with {@code CONFLICT} if the table has a family that is not among these
    */
   public boolean create(Family... families) {
     return awaitWrite(async.create(families));

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** What the calls of a table do with answers that a healthy node seldom gives. */
 class TableTest {
   private static final Script LACKS_TABLE = answers(404, "{" + problem("not-applied", "no table") + ",'missing':'table'}");
+  private static final Script HAS_TABLE = answers(200, "{'name':'web','incarnation':5,'revision':7}");
   private static final Script STILL_DROPS = answers(202, "{}");
 
   @RegisterExtension
@@ -59,11 +60,32 @@ class TableTest {
 
   @Test
   void aDropContinuesUntilTheTableIsGone() {
-    FakeNode node = cluster.node(inTurn(STILL_DROPS, STILL_DROPS, LACKS_TABLE));
+    FakeNode node = cluster.node(inTurn(HAS_TABLE, STILL_DROPS, HANGS_UP, STILL_DROPS, LACKS_TABLE));
 
     resultOf(table(node).drop());
 
-    assertThat(node.requests).hasSize(3);
-    assertThat(failureOf(table(STILL_DROPS, refuses(403)).drop())).isInstanceOf(OutcomeUnknownException.class);
+    assertThat(node.requests.stream().skip(1).map(request -> request.headers().get("flotilla-incarnation")))
+        .containsExactly("5", "5", "5", "5");
+    assertThat(failureOf(table(HAS_TABLE, STILL_DROPS, refuses(403)).drop())).isInstanceOf(OutcomeUnknownException.class);
+  }
+
+  @Test
+  void aDropOfAMissingTableSendsNoDeletion() {
+    FakeNode node = cluster.node(inTurn(LACKS_TABLE));
+
+    resultOf(table(node).drop());
+
+    assertThat(node.requests).singleElement().matches(request -> !request.headers().containsKey("flotilla-session"));
+  }
+
+  @Test
+  void aChangeHasOnlyTheNamedRulesAndTheRevisionThatItHasRead() {
+    FakeNode node = cluster.node(inTurn(LACKS_TABLE, refuses(412), HAS_TABLE, HAS_TABLE));
+
+    assertThat(resultOf(table(node).create(Family.named("page"), Family.named("stats").withVersions(2)))).isFalse();
+
+    assertThat(node.requests.stream().map(request -> request.headers().get("flotilla-revision")))
+        .containsExactly(null, "0", null, "7");
+    assertThat(node.requests.get(3).body().replace('"', '\'')).isEqualTo("{'families':{'page':{},'stats':{'versions':2}}}");
   }
 }

@@ -7,11 +7,11 @@ import io.flotilla.http.Problem;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.row.Family;
 import io.flotilla.kv.table.Cell;
+import io.flotilla.kv.table.Definition;
 import io.flotilla.kv.table.Mutated;
 import io.flotilla.kv.table.Row;
 import io.flotilla.kv.table.RowPage;
 import io.flotilla.kv.table.TableException;
-import io.flotilla.kv.table.TableInfo;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Maps the results and failures of tables to status codes and JSON. */
 final class TableAnswers {
-  private record TableJson(String name, Map<String, FamilyJson> families, String state) {}
+  private record TableJson(String name, Map<String, FamilyJson> families, String state, long incarnation, long revision) {}
 
   private record FamilyJson(int versions, @JsonInclude(JsonInclude.Include.NON_NULL) String maxAge) {}
 
@@ -35,18 +35,19 @@ final class TableAnswers {
 
   private TableAnswers() {}
 
-  static HttpResponse of(TableInfo table) {
+  static HttpResponse of(Definition table) {
     return Answers.json(jsonOf(table));
   }
 
-  static HttpResponse of(List<TableInfo> tables) {
+  static HttpResponse of(List<Definition> tables) {
     return Answers.json(Map.of("tables", tables.stream().map(TableAnswers::jsonOf).toList()));
   }
 
-  private static TableJson jsonOf(TableInfo table) {
+  private static TableJson jsonOf(Definition table) {
     Map<String, FamilyJson> families = new LinkedHashMap<>();
-    table.families().forEach((name, family) -> families.put(name, jsonOf(family)));
-    return new TableJson(table.name(), families, table.isDropping() ? "dropping" : "active");
+    table.table().families().forEach((name, family) -> families.put(name, jsonOf(family)));
+    return new TableJson(table.name(), families, table.isDropping() ? "dropping" : "active", table.incarnation(),
+        table.revision());
   }
 
   private static FamilyJson jsonOf(Family family) {
@@ -103,6 +104,8 @@ final class TableAnswers {
     return switch (refusal.reply()) {
       case KvReply.NotFound _ -> noTable(refusal.getMessage());
       case KvReply.TooLarge _ -> Answers.problem(Problem.of(Problem.Kind.TOO_LARGE, refusal.getMessage()));
+      case KvReply.ConditionFailed failed -> Answers.problem(
+          Problem.of(Problem.Kind.PRECONDITION_FAILED, refusal.getMessage()).with(Map.of("revision", failed.revision())));
       case KvReply other -> StoreAnswers.of(other);
     };
   }

@@ -11,14 +11,16 @@ import io.flotilla.kv.row.Mutation;
 import io.flotilla.kv.row.RowFilter;
 import io.flotilla.kv.row.TableLimits;
 import io.flotilla.kv.row.TableNames;
-import io.flotilla.kv.row.TableRules;
 import io.flotilla.kv.table.RowScan;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Parses the bodies and queries of {@code /v1/tables}. Error messages begin with the place of the wrong value. */
 final class TableParser {
@@ -35,22 +37,31 @@ final class TableParser {
 
   // Definitions
 
-  static Map<String, Family> families(byte[] body) {
+  /** Returns the change of each named family. */
+  static Map<String, UnaryOperator<Family>> families(byte[] body) {
     JsonFields document = JsonFields.of("", Json.parse(body));
     document.checkNames(List.of("families"));
-    Map<String, Family> families = new TreeMap<>();
+    Map<String, UnaryOperator<Family>> changes = new TreeMap<>();
     JsonFields byName = document.object("families");
     for (String name : byName.names()) {
-      families.put(at(byName.pointer(name), () -> TableNames.checkFamily(name)), family(byName.object(name)));
+      changes.put(at(byName.pointer(name), () -> TableNames.checkFamily(name)), change(byName.object(name)));
     }
-    return at(document.pointer("families"), () -> TableRules.checked(families));
+    if (changes.isEmpty() || changes.size() > TableLimits.MAX_FAMILIES) {
+      throw document.refused("families",
+          "a table must have 1 to %d families, not %d".formatted(TableLimits.MAX_FAMILIES, changes.size()));
+    }
+    return changes;
   }
 
-  private static Family family(JsonFields rules) {
+  /** A rule that is not named stays. Otherwise the next write could drop versions that the user wants to keep. */
+  private static UnaryOperator<Family> change(JsonFields rules) {
     rules.checkNames(List.of("versions", "maxAge"));
-    return new Family(rules.has("versions") ? (int) rules.number("versions", 1, TableLimits.MAX_VERSIONS) : 1,
-        rules.optionalString("maxAge")
-            .map(text -> Durations.parse(rules.pointer("maxAge"), text, TableLimits.MIN_AGE, TableLimits.MAX_AGE)));
+    OptionalInt versions = rules.has("versions")
+        ? OptionalInt.of((int) rules.number("versions", 1, TableLimits.MAX_VERSIONS)) : OptionalInt.empty();
+    Optional<String> ageText = rules.optionalString("maxAge");
+    Optional<Duration> maxAge = ageText.filter(text -> !text.equals("none"))
+        .map(text -> Durations.parse(rules.pointer("maxAge"), text, TableLimits.MIN_AGE, TableLimits.MAX_AGE));
+    return before -> new Family(versions.orElse(before.versions()), ageText.isPresent() ? maxAge : before.maxAge());
   }
 
   // Mutations

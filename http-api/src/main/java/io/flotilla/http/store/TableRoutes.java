@@ -4,28 +4,30 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.HttpContext;
+import io.flotilla.http.Numbers;
+import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
 import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Route;
 import io.flotilla.http.WriteHeaders;
 import io.flotilla.kv.SessionStamp;
-import io.flotilla.kv.row.Family;
 import io.flotilla.kv.row.Mutation;
 import io.flotilla.kv.row.TableKeys;
 import io.flotilla.kv.row.TableNames;
+import io.flotilla.kv.table.Catalog;
 import io.flotilla.kv.table.Mutated;
 import io.flotilla.kv.table.RowScan;
 import io.flotilla.kv.table.Table;
-import io.flotilla.kv.table.TableInfo;
 import io.flotilla.kv.table.Tables;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.StreamSupport;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.Location;
 
@@ -34,12 +36,17 @@ public final class TableRoutes {
   /** Less than the time after which an idle connection is closed. */
   private static final long MAX_WAIT_SECONDS = 50;
   private static final long MAX_DEFINITION_BYTES = 64 * 1024;
+  /** These are headers, because nodes of level 2 would refuse a request with an unknown parameter. */
+  private static final String INCARNATION = "Flotilla-Incarnation";
+  private static final String REVISION = "Flotilla-Revision";
 
   private final Tables tables;
+  private final Catalog catalog;
   private final HttpContext http;
 
   public TableRoutes(Tables tables, HttpContext http) {
     this.tables = tables;
+    this.catalog = Catalog.of(tables);
     this.http = http;
   }
 
@@ -65,45 +72,66 @@ public final class TableRoutes {
   private CompletionStage<HttpResponse> list(Call call) {
     call.query();
     call.caller().checkRange("the list of tables", KeyRange.prefix(TableKeys.ROOT));
-    return tables.list().thenApply(TableAnswers::of).thenApply(http.reads()::counted);
+    return catalog.list().thenApply(TableAnswers::of).thenApply(http.reads()::counted);
   }
 
   private CompletionStage<HttpResponse> describe(Call call) {
     String name = nameOf(call);
     call.query();
-    return tables.describe(name).thenApply(found ->
+    return catalog.describe(name).thenApply(found ->
         found.map(TableAnswers::of).orElseGet(() -> TableAnswers.noTable("there is no table '%s'".formatted(name))));
   }
 
   private CompletionStage<HttpResponse> create(Call call) {
     String name = nameOf(call);
     checkPlain(call);
+    checkLacks(call, INCARNATION);
+    OptionalLong revision = numberIn(call, REVISION);
     call.checkJson();
-    return http.bodies().read(call.request(), "body", MAX_DEFINITION_BYTES, body -> {
-      Map<String, Family> families = TableParser.families(body);
-      HttpResponse table = TableAnswers.of(new TableInfo(name, new TreeMap<>(families), false));
-      return tables.create(name, families).thenApply(isNew -> isNew ? table.withStatus(201).addHeader(locationOf(name)) : table);
-    });
+    return http.bodies().read(call.request(), "body", MAX_DEFINITION_BYTES, body ->
+        catalog.define(name, TableParser.families(body), revision).thenApply(defined -> {
+          HttpResponse table = TableAnswers.of(defined.definition());
+          return defined.isNew() ? table.withStatus(201).addHeader(locationOf(name)) : table;
+        }));
   }
 
   private CompletionStage<HttpResponse> drop(Call call) {
     String name = nameOf(call);
     checkPlain(call);
-    return await(tables.drop(name), name, "dropped").exceptionally(TableAnswers::ofFailedDrop);
+    checkLacks(call, REVISION);
+    return await(catalog.drop(name, numberIn(call, INCARNATION)), name, "dropped").exceptionally(TableAnswers::ofFailedDrop);
   }
 
   private CompletionStage<HttpResponse> sweep(Call call) {
     String name = nameOf(call);
     checkPlain(call);
-    return await(tables.sweep(name), name, "swept");
+    checkLacks(call, INCARNATION, REVISION);
+    return await(tables.sweep(name).thenApply(_ -> true), name, "swept");
   }
 
   /** The task continues after the answer 202. */
-  private static CompletionStage<HttpResponse> await(CompletableFuture<Void> task, String name, String done) {
+  private static CompletionStage<HttpResponse> await(CompletableFuture<Boolean> task, String name, String done) {
     String note = "the table '%s' is still being %s; repeat the request to wait for the end".formatted(name, done);
     HttpResponse inProgress = Answers.json(Map.of("detail", note)).withStatus(202).addHeader(locationOf(name));
-    return task.thenApply(_ -> Answers.json(Map.of(done, true)))
+    return task.thenApply(result -> Answers.json(Map.of(done, result)))
         .completeOnTimeout(inProgress, MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+  }
+
+  private static OptionalLong numberIn(Call call, String header) {
+    // Repeated headers are one list (RFC 9110 §5.3), which is no number.
+    List<String> values = StreamSupport.stream(call.request().getHeaders().spliterator(), false)
+        .filter(given -> given.name().equalsIgnoreCase(header)).map(given -> given.value().strip()).toList();
+    return values.isEmpty() ? OptionalLong.empty()
+        : OptionalLong.of(Numbers.parse("header " + header, String.join(", ", values), 0, Long.MAX_VALUE));
+  }
+
+  /** Otherwise a client would rely on a protection that it lacks. */
+  private static void checkLacks(Call call, String... headers) {
+    for (String header : headers) {
+      if (call.request().getHeader(header).isPresent()) {
+        throw Problem.badRequest("header %s: not allowed for this request".formatted(header)).refused();
+      }
+    }
   }
 
   /** These requests can be repeated, so they ignore a session. */
@@ -154,6 +182,7 @@ public final class TableRoutes {
     call.query();
     WriteHeaders headers = WriteHeaders.of(call);
     headers.checkUnconditional("not allowed for a row; put a check into the mutation instead");
+    checkLacks(call, INCARNATION, REVISION);
     Optional<SessionStamp> stamp = headers.stamp();
     return mutation -> stamp.isPresent() ? table.mutate(row, mutation, stamp.get()) : table.mutate(row, mutation);
   }

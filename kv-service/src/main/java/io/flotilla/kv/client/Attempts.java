@@ -144,6 +144,7 @@ final class Attempts {
       // A full store must still renew and end leases. Otherwise live ones would expire, and locks could not be released.
       case KvRequest.Delete _, KvRequest.KeepAlive _, KvRequest.LeaseWrite _ -> GroupRequest.Kind.RECLAIMING_COMMAND;
       case KvRequest.DeleteRange _ -> GroupRequest.Kind.RECLAIMING_COMMAND;
+      case KvRequest.DeleteRangeUpTo deletion -> kindOf(deletion.page());
       case KvRequest.MutateRow row when row.onlyDeletes() -> GroupRequest.Kind.RECLAIMING_COMMAND;
       case KvRequest.Put(var key, var value, KvRequest.Condition.RevisionIs _, _)
           when StoredTable.beginsDrop(key.toString(), value) -> GroupRequest.Kind.RECLAIMING_COMMAND;

@@ -31,6 +31,7 @@ record Footprint(List<Span> written, List<Span> read) {
       case KvRequest.Scan scan -> reading(Span.of(scan));
       case KvRequest.ReverseScan reverse -> reading(Span.of(reverse));
       case KvRequest.DeleteRange deletion -> writing(Span.covering(deletion.range()));
+      case KvRequest.DeleteRangeUpTo deletion -> of(deletion.page());
       case KvRequest.ReadRows rows -> of(rows.scan());
       case KvRequest.MutateRow row -> writing(Span.ofPrefix(TableKeys.ofRow(row.table(), row.row())));
       case KvRequest.ListKeys list -> of(list.scan());

@@ -14,14 +14,17 @@ import java.util.Optional;
 final class RangeDeletion {
   private final Store store;
   private final KvRequest.DeleteRange request;
+  private final long upToRevision;
   private final List<Key> keys = new ArrayList<>();
   private long keyBytes;
   private long valueBytes;
   private boolean isFull;
 
-  RangeDeletion(Store store, KvRequest.DeleteRange request) {
+  /** The page ends before the first key that was changed after {@code upToRevision}. */
+  RangeDeletion(Store store, KvRequest.DeleteRange request, long upToRevision) {
     this.store = store;
     this.request = request;
+    this.upToRevision = upToRevision;
   }
 
   RangeDeleted execute() {
@@ -36,7 +39,8 @@ final class RangeDeletion {
     keyBytes += key.length;
     valueBytes += record.value().length;
     boolean isTooLarge = keyBytes > KvLimits.MAX_PAGE_BYTES || valueBytes > store.maxWorkBytes();
-    isFull = keys.size() == request.limit() || (isTooLarge && !keys.isEmpty());
+    boolean isTooNew = record.revision() > upToRevision;
+    isFull = isTooNew || keys.size() == request.limit() || (isTooLarge && !keys.isEmpty());
     return !isFull && keys.add(new Key(key));
   }
 

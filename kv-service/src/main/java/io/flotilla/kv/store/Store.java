@@ -140,7 +140,8 @@ final class Store {
     return switch (write) {
       case KvRequest.KeyWrite single -> newRun(maxValueBytes, Optional.of(stamp)).execute(single);
       case KvRequest.Batch batch -> newRun(maxValueBytes, Optional.of(stamp)).execute(batch);
-      case KvRequest.DeleteRange deletion -> new RangeDeletion(this, deletion).execute();
+      case KvRequest.DeleteRange deletion -> new RangeDeletion(this, deletion, Long.MAX_VALUE).execute();
+      case KvRequest.DeleteRangeUpTo(var page, var revision) -> new RangeDeletion(this, page, revision).execute();
       case KvRequest.MutateRow row -> new RowRun(records, row, maxValueBytes, maxWorkBytes(), level.getAsInt()).execute();
       case KvRequest.Grant(var key, Lifetime.Ttl(var ttl, var owner)) -> new KvReply.Granted(leases.grant(leases.newId(key, owner, stamp, 0), ttl).id(), ttl);
       case KvRequest.KeepAlive(var ids) -> new KvReply.Renewed(ids.stream().map(id -> leases.find(id).map(leases::renew).map(StoredLease::ttl)).toList());

@@ -7,20 +7,25 @@ import io.flotilla.kv.RowsRead;
 import io.flotilla.kv.row.Family;
 import io.flotilla.kv.row.RowFilter;
 import io.flotilla.kv.row.StoredTable;
+import io.flotilla.kv.row.TableLimits;
 import io.flotilla.kv.row.TableRules;
-import io.flotilla.kv.table.Definitions.Definition;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 
-/** Creates a table, or changes its families. It begins again if another client writes the definition first. */
-record Creation(String name, SortedMap<String, Family> families, KvClient client, Definitions definitions, TableTime time) {
-  /** Returns whether the table is new. */
-  CompletionStage<Boolean> start() {
+/** One call of {@link Catalog#define}. It begins again if another client writes the definition first. */
+record Creation(String name, Map<String, UnaryOperator<Family>> changes, OptionalLong revision, KvClient client,
+    Definitions definitions, TableTime time) {
+  private static final Family NEW_FAMILY = Family.keeping(1);
+
+  CompletionStage<Catalog.Defined> start() {
     // The definition is an ordinary key, which a group at level 1 would accept. But it refuses a read of rows.
-    KvRequest probe = new KvRequest.ReadRows(firstKey(), RowFilter.NEWEST, new TableRules(families, 0), true);
+    KvRequest probe = new KvRequest.ReadRows(firstKey(), RowFilter.NEWEST, new TableRules(changed(Map.of()), 0), true);
     return client.ask(probe).thenApply(answer -> TableException.expect(RowsRead.class, answer)).thenCompose(_ -> define());
   }
 
@@ -29,30 +34,50 @@ record Creation(String name, SortedMap<String, Family> families, KvClient client
         KvRequest.Consistency.LINEARIZABLE);
   }
 
-  private CompletionStage<Boolean> define() {
+  private CompletionStage<Catalog.Defined> define() {
     return client.execute(firstKey()).thenCompose(reply -> {
       if (TableException.expect(KvReply.Scanned.class, reply).items().isEmpty()) {
-        return definitions.replace(name, Optional.empty(), new StoredTable.ActiveTable(families, time.clock().millis()))
-            .thenCompose(isWritten -> isWritten ? CompletableFuture.completedFuture(true) : define());
+        return write(Optional.empty(), new StoredTable.ActiveTable(changed(Map.of()), time.clock().millis()));
       }
       return definitions.read(name).thenCompose(found -> change(found.orElseThrow(() -> conflict(
           "the table '%s' needs the prefix %s, which has other keys".formatted(name, Definitions.keyOf(name))))));
     });
   }
 
-  private CompletionStage<Boolean> change(Definition former) {
+  private CompletionStage<Catalog.Defined> change(Definition former) {
     if (!(former.table() instanceof StoredTable.ActiveTable(var before, var sweptMillis))) {
       throw TableException.dropping(name);
     }
-    List<String> missing = before.keySet().stream().filter(family -> !families.containsKey(family)).toList();
-    if (!missing.isEmpty()) {
-      throw conflict("a family cannot be removed, so the definition must also have " + String.join(", ", missing));
+    SortedMap<String, Family> after = changed(before);
+    if (after.equals(before)) {
+      return CompletableFuture.completedFuture(new Catalog.Defined(former, false));
     }
-    if (before.equals(families)) {
-      return CompletableFuture.completedFuture(false);
+    if (after.size() > TableLimits.MAX_FAMILIES) {
+      throw conflict("the table '%s' would have %d families: must have at most %d"
+          .formatted(name, after.size(), TableLimits.MAX_FAMILIES));
     }
-    return definitions.replace(name, Optional.of(former), new StoredTable.ActiveTable(families, sweptMillis))
-        .thenCompose(isWritten -> isWritten ? time.after(Definitions.CACHE_TIME).thenApply(_ -> false) : define());
+    return write(Optional.of(former), new StoredTable.ActiveTable(after, sweptMillis));
+  }
+
+  private SortedMap<String, Family> changed(Map<String, Family> before) {
+    SortedMap<String, Family> after = new TreeMap<>(before);
+    changes.forEach((family, change) -> after.put(family, change.apply(before.getOrDefault(family, NEW_FAMILY))));
+    return after;
+  }
+
+  private CompletionStage<Catalog.Defined> write(Optional<Definition> former, StoredTable next) {
+    long current = former.map(Definition::revision).orElse(0L);
+    if (revision.orElse(current) != current) {
+      throw TableException.changedMeanwhile(name, current, revision.getAsLong());
+    }
+    return definitions.replace(name, former, next).thenCompose(written -> {
+      if (written.isEmpty()) {
+        return define();
+      }
+      Catalog.Defined defined = new Catalog.Defined(written.get(), former.isEmpty());
+      return defined.isNew() ? CompletableFuture.completedFuture(defined)
+          : time.after(Definitions.CACHE_TIME).thenApply(_ -> defined);
+    });
   }
 
   private static TableException conflict(String detail) {

@@ -1,5 +1,6 @@
 package io.flotilla.kv.table;
 
+import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
@@ -10,6 +11,7 @@ import io.flotilla.kv.row.StoredTable;
 import io.flotilla.kv.row.TableKeys;
 import io.flotilla.kv.row.TableRules;
 import io.flotilla.raft.actor.RaftClock;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
@@ -24,13 +26,6 @@ import java.util.concurrent.TimeUnit;
 final class Definitions {
   /** Counted from the moment when the read was sent. So after a change and this time, no client has the old rules. */
   static final Duration CACHE_TIME = Duration.ofSeconds(1);
-
-  /** A definition, and the revision of its key. */
-  record Definition(StoredTable table, long revision) {
-    boolean isDropping() {
-      return table instanceof StoredTable.DroppingTable;
-    }
-  }
 
   /** Stale reads have their own entries. They must work without a leader, and writes must not use what they find. */
   private record Use(String table, boolean isStale) {}
@@ -55,26 +50,32 @@ final class Definitions {
     return read(table, Consistency.LINEARIZABLE);
   }
 
+  /** Only a listing tells when a key was created. */
   private CompletionStage<Optional<Definition>> read(String table, Consistency consistency) {
-    return client.execute(new KvRequest.Get(keyOf(table), consistency)).thenApply(reply -> {
-      if (reply instanceof KvReply.NotFound) {
-        return Optional.empty();
-      }
-      KvReply.Found found = TableException.expect(KvReply.Found.class, reply);
-      return StoredTable.decode(found.value()).map(stored -> new Definition(stored, found.revision()));
-    });
+    byte[] end = KeyRange.only(TableKeys.ofTable(table)).end().getBytes(StandardCharsets.UTF_8);
+    KvRequest.Scan onlyKey =
+        new KvRequest.Scan(keyOf(table).utf8(), Optional.empty(), Optional.of(end), 1, Optional.empty(), consistency);
+    return client.execute(new KvRequest.ListKeys(onlyKey, "", true))
+        .thenApply(reply -> TableException.expect(KvReply.Listed.class, reply).items().stream().findFirst()
+            .flatMap(item -> definitionOf(table, (KvReply.ListedKey) item)));
   }
 
-  /** Returns false, and changes nothing, if the definition is no longer the {@code former} one. */
-  CompletionStage<Boolean> replace(String table, Optional<Definition> former, StoredTable next) {
-    KvRequest.Condition unchanged = former.<KvRequest.Condition>map(it -> new KvRequest.Condition.RevisionIs(it.revision))
+  private static Optional<Definition> definitionOf(String table, KvReply.ListedKey key) {
+    return key.value().flatMap(StoredTable::decode)
+        .map(stored -> new Definition(table, stored, key.createdRevision(), key.revision()));
+  }
+
+  /** Returns the new definition. Returns none, and changes nothing, if the definition is no longer the {@code former} one. */
+  CompletionStage<Optional<Definition>> replace(String table, Optional<Definition> former, StoredTable next) {
+    KvRequest.Condition unchanged = former.<KvRequest.Condition>map(it -> new KvRequest.Condition.RevisionIs(it.revision()))
         .orElseGet(KvRequest.Condition.Absent::new);
     return client.execute(new KvRequest.Put(keyOf(table), StoredTable.CODEC.encode(next), unchanged)).thenApply(reply -> {
       cache.keySet().removeIf(use -> use.table.equals(table));
-      if (reply instanceof KvReply.Written || reply instanceof KvReply.ConditionFailed) {
-        return reply instanceof KvReply.Written;
+      if (reply instanceof KvReply.ConditionFailed) {
+        return Optional.empty();
       }
-      throw TableException.of(reply);
+      long revision = TableException.expect(KvReply.Written.class, reply).revision();
+      return Optional.of(new Definition(table, next, former.map(Definition::incarnation).orElse(revision), revision));
     });
   }
 
@@ -92,8 +93,8 @@ final class Definitions {
       if (definition.isDropping()) {
         throw TableException.dropping(table);
       }
-      cache.put(use, new Cached(definition.table.families(), sentNanos));
-      return rulesOf(definition.table.families());
+      cache.put(use, new Cached(definition.table().families(), sentNanos));
+      return rulesOf(definition.table().families());
     });
   }
 

@@ -34,7 +34,8 @@ public final class TableException extends RuntimeException {
   static TableException tooLarge(KvReply.TooLarge reply) {
     return new TableException("the mutation is too large: " + reply.sizeBytes() + ", but the limit is " + reply.maxBytes()
         + ". The written columns with all their versions must fit into flotilla.kv.max-value-size together. "
-        + "A mutation may delete at most " + TableLimits.MAX_DELETED_COLUMNS + " columns, and change 1 MiB of keys", reply);
+        + "A mutation may delete at most " + TableLimits.MAX_DELETED_COLUMNS + " columns, change 1 MiB of keys, "
+        + "and use columns of 16 MiB. Delete a larger row in parts, or as a range of keys", reply);
   }
 
   static TableException unknown(String table) {
@@ -44,6 +45,11 @@ public final class TableException extends RuntimeException {
   static TableException dropping(String table) {
     return new TableException("the table '%s' is being dropped; if that does not end, drop it again".formatted(table),
         new KvReply.NotFound());
+  }
+
+  static TableException changedMeanwhile(String table, long revision, long expected) {
+    return new TableException("the definition of the table '%s' has the revision %d, not %d; read it again"
+        .formatted(table, revision, expected), new KvReply.ConditionFailed(0, revision, 0));
   }
 
   static TableException unfinishedDrop(String table, Throwable cause) {

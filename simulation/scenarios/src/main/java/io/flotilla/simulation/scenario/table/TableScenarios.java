@@ -33,7 +33,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** The scenarios {@code TB…}, and the swarm of tables. */
+/** The scenarios {@code TB…} and {@code LC1}, and the swarm of tables. */
 public final class TableScenarios {
   private TableScenarios() {}
 
@@ -44,7 +44,8 @@ public final class TableScenarios {
         of("TB3", "A mutation waits for a transaction on any column of its row", TableScenarios::lockedColumn),
         of("TB4", "A dropped table returns from a backup", TableScenarios::backupAndRestore),
         of("TB5", "The daily sweep drops old versions, and a watcher sees it", TableScenarios::dailySweep),
-        of("TB6", "A mutation refuses a cell that has expired, and a row of over 16 MiB", TableScenarios::limits));
+        of("TB6", "A mutation refuses a cell that has expired, and a row of over 16 MiB", TableScenarios::limits),
+        of("LC1", "Late copies of the store's destructive commands destroy nothing newer", LateCommands::play));
   }
 
   public static Scenario swarm() {
