@@ -31,7 +31,10 @@ public interface RecordDatabase extends AutoCloseable {
   /** Opens a reader of the keys from {@code start} to before {@code end}. */
   Reader read(byte[] start, byte[] end);
 
-  /** Divides the keys from {@code start} to before {@code end} into parts, in key order, without reading them. */
+  /**
+   * Divides the keys from {@code start} to before {@code end} into parts, in key order, without reading them. Keys
+   * may be left out, and deleted ones may count. So the result must not decide whether a range has keys.
+   */
   List<Part> parts(byte[] start, byte[] end);
 
   /** Deletes the keys from {@code start} to before {@code end}, and drops the files that have no others. */

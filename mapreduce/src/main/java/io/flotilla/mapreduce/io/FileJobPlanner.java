@@ -176,11 +176,10 @@ public final class FileJobPlanner implements JobPlanner {
   }
 
   private List<InputSplit> keySplits(String prefix, int slots) throws IOException, JobRefusedException {
-    List<InputSplit> splits = KeySplits.of(sizes, prefix, settings.minSplitBytes(), settings.maxSplitBytes(), Math.max(1, slots));
-    if (splits.isEmpty()) {
+    if (requireStore().isEmpty(prefix, RecordStore.afterPrefix(prefix))) {
       throw JobRefusedException.invalid("no key of the store matches the input \"%s%s\"".formatted(JobSpec.STORE, prefix));
     }
-    return splits;
+    return KeySplits.of(sizes, prefix, settings.minSplitBytes(), settings.maxSplitBytes(), Math.max(1, slots));
   }
 
   private JobOutput outputOf(JobSpec spec) throws JobRefusedException {

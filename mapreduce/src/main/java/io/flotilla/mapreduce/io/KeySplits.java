@@ -7,6 +7,7 @@ import io.flotilla.kv.KeySizes.Part;
 import io.flotilla.mapreduce.job.InputRange;
 import io.flotilla.mapreduce.job.InputSplit;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,7 @@ final class KeySplits {
     this.sizes = sizes;
   }
 
-  /** Returns an empty list if no key has the prefix. */
+  /** The ranges cover all keys with the prefix. The sizes are estimates, so they decide only where the cuts are. */
   static List<InputSplit> of(KeySizes sizes, String prefix, long minBytes, long maxBytes, int slots) throws IOException {
     List<Part> parts = measure(sizes, new KeyRange(prefix, RecordStore.afterPrefix(prefix)));
     long total = parts.stream().mapToLong(part -> part.size().sizeBytes()).sum();
@@ -41,16 +42,21 @@ final class KeySplits {
 
   /** Adds the part, or divides it into halves until each is small enough. */
   private void add(Part part, long goalBytes) throws IOException {
-    Optional<Key> middle = part.size().middle();
+    Optional<String> middle = part.size().middle().map(Key::toString).filter(at -> isInside(part.range(), at));
     if (part.size().sizeBytes() > goalBytes * 3 / 2 && middle.isPresent()) {
-      String at = middle.get().toString();
+      String at = middle.get();
       for (KeyRange half : List.of(new KeyRange(part.range().start(), at), new KeyRange(at, part.range().end()))) {
         for (Part smaller : measure(sizes, half)) {
           add(smaller, goalBytes);
         }
       }
-    } else if (part.size().keys() > 0) {
+    } else {
       splits.add(new InputSplit(List.of(new InputRange.KeyRange(part.range().start(), part.range().end()))));
     }
+  }
+
+  /** An estimated middle need not be a key, and its text may differ from its bytes. */
+  private static boolean isInside(KeyRange range, String at) {
+    return !at.equals(range.start()) && range.contains(at.getBytes(StandardCharsets.UTF_8));
   }
 }

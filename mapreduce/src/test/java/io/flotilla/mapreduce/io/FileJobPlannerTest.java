@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.flotilla.kv.Key;
+import io.flotilla.kv.KeySizes;
+import io.flotilla.kv.RangeSize;
 import io.flotilla.mapreduce.builtin.Jobs;
 import io.flotilla.mapreduce.engine.LocalJobProbe;
 import io.flotilla.mapreduce.job.InputRange;
+import io.flotilla.mapreduce.job.InputSplit;
 import io.flotilla.mapreduce.job.JobPlan;
 import io.flotilla.mapreduce.job.JobRefusedException;
 import io.flotilla.mapreduce.job.JobSpec;
@@ -22,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
@@ -173,6 +178,21 @@ class FileJobPlannerTest {
       next = keys.beforeKey();
     }
     assertThat(next).isEqualTo("in0");
+  }
+
+  /** The estimates are of no keys, of keys that were deleted, and of a middle that is not in the range. */
+  @ParameterizedTest
+  @CsvSource({"0, 0,", "0, 100000000,", "9, 100000000, in/", "9, 100000000, zzz"})
+  void aWrongEstimateDoesNotDecideWhichKeysAreRead(long keys, long sizeBytes, String middle) throws Exception {
+    memory.set("in/a", "x");
+    RangeSize estimate = new RangeSize(keys, sizeBytes, Optional.ofNullable(middle).map(Key::of));
+    MapReduceSettings settings = TestSettings.with();
+    planner = new FileJobPlanner(settings, new LocalJobProbe(settings, Optional.of(store), Jobs::builtIn), Optional.of(store),
+        range -> CompletableFuture.completedFuture(List.of(new KeySizes.Part(range, estimate))));
+
+    assertThat(planner.plan(spec("wordcount", "kv:in/", folder + "/out", 1), 4).splits())
+        .containsExactly(new InputSplit(List.of(new InputRange.KeyRange("in/", "in0"))));
+    assertThatThrownBy(() -> planner.plan(spec("wordcount", "kv:none/", folder + "/out", 1), 4)).hasMessageContaining("no key");
   }
 
   @Test
