@@ -28,6 +28,9 @@ final class RecordOptions implements AutoCloseable {
   private static final long MEMTABLE_BYTES = 32 << 20;
   private static final long LEVEL_1_BYTES = 128 << 20;
   private static final long BLOCK_BYTES = 8 << 10;
+  /** Records cannot displace indexes and filters from this share of the cache. Without a share, their priority has no effect. */
+  private static final double INDEX_SHARE = 0.5;
+  private static final int AUTOMATIC_SHARDS = -1;
   private static final int FILTER_BITS_PER_KEY = 10;
   /** Otherwise a sync of the journal could wait for a whole file of a compaction. */
   private static final long SYNC_EVERY_BYTES = 1 << 20;
@@ -71,7 +74,7 @@ final class RecordOptions implements AutoCloseable {
 
   private BlockBasedTableConfig tables(long cacheBytes) {
     return new BlockBasedTableConfig()
-        .setBlockCache(own(new LRUCache(cacheBytes)))
+        .setBlockCache(own(new LRUCache(cacheBytes, AUTOMATIC_SHARDS, false, INDEX_SHARE)))
         .setBlockSize(BLOCK_BYTES)
         .setFilterPolicy(own(new BloomFilter(FILTER_BITS_PER_KEY)))
         .setIndexType(IndexType.kTwoLevelIndexSearch)

@@ -15,12 +15,15 @@ final class RocksReader implements RecordDatabase.Reader {
   private final RocksIterator iterator;
   private byte[] key;
 
-  /** With the bounds, the iterator does not walk over the deleted keys beyond them. */
+  /**
+   * With the bounds, the iterator does not walk over the deleted keys beyond them. It uses the cache, but adds nothing to it.
+   * Otherwise one job or backup would displace the records that clients read often.
+   */
   RocksReader(GuardedRocks database, byte[] start, byte[] end) {
     this.database = database;
     lowerBound = new Slice(start);
     upperBound = new Slice(end);
-    options = new ReadOptions().setIterateLowerBound(lowerBound).setIterateUpperBound(upperBound);
+    options = new ReadOptions().setIterateLowerBound(lowerBound).setIterateUpperBound(upperBound).setFillCache(false);
     iterator = database.read(rocks -> database.attach(rocks.newIterator(options)));
   }
 
