@@ -1,6 +1,7 @@
 package io.flotilla.persistence;
 
 import java.util.List;
+import java.util.function.ObjLongConsumer;
 
 /** Read access to events that are in the journal, for sending them elsewhere. Thread-safe. */
 public interface JournalArchive {
@@ -10,4 +11,17 @@ public interface JournalArchive {
    * @return the events that have not been deleted
    */
   List<Object> read(String persistenceId, long fromSequenceNr, long toSequenceNr);
+
+  /**
+   * Passes each event up to this one to the visitor, with its sequence number, in order. Deleted events are left out. Blocks. The
+   * default reads all of them at once, and expects consecutive numbers.
+   *
+   * @param toSequenceNr that of an event that has been written
+   */
+  default void forEachUpTo(String persistenceId, long toSequenceNr, ObjLongConsumer<Object> visitor) {
+    List<Object> events = read(persistenceId, 1, toSequenceNr);
+    for (int i = 0; i < events.size(); i++) {
+      visitor.accept(events.get(i), toSequenceNr - events.size() + 1 + i);
+    }
+  }
 }

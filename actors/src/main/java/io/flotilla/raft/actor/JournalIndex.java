@@ -6,15 +6,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Finds the journal events that hold given log entries. It knows only the events that this run of the replica has written or replayed. Not
- * thread-safe.
- */
+/** Finds the journal events that hold given log entries. Not thread-safe. */
 final class JournalIndex {
   /** Consecutive events with consecutive entries. Any entries after {@code lastIndex} were replaced by later events. */
   record Section(long firstSequenceNr, long lastSequenceNr, long firstIndex, long lastIndex, long bytes) {
     private Section with(Section next) {
       return new Section(firstSequenceNr, next.lastSequenceNr, firstIndex, next.lastIndex, bytes + next.bytes);
+    }
+
+    private Section before(long index) {
+      return new Section(firstSequenceNr, lastSequenceNr, firstIndex, Math.min(lastIndex, index - 1), bytes);
     }
   }
 
@@ -53,9 +54,15 @@ final class JournalIndex {
   private void cutLast(long firstIndex) {
     Map.Entry<Long, Section> last = byFirstIndex.lastEntry();
     if (last != null) {
-      Section section = last.getValue();
-      byFirstIndex.put(last.getKey(),
-          new Section(section.firstSequenceNr, section.lastSequenceNr, section.firstIndex, firstIndex - 1, section.bytes));
+      byFirstIndex.put(last.getKey(), last.getValue().before(firstIndex));
+    }
+  }
+
+  /** Adds the events before those that this index knows. Its own entries replace theirs. */
+  void addOlder(JournalIndex older) {
+    long firstIndex = firstIndex();
+    for (Section section : older.byFirstIndex.headMap(firstIndex).values()) {
+      byFirstIndex.put(section.firstIndex, section.before(firstIndex));
     }
   }
 

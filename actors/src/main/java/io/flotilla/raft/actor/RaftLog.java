@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.apache.pekko.actor.Props;
+import org.apache.pekko.actor.Status;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -121,6 +122,8 @@ final class RaftLog extends AbstractPersistentActor {
     }
   }
 
+  private record RetainedLogRead(Optional<JournalIndex> index) {}
+
   private static final Logger LOG = LoggerFactory.getLogger(RaftLog.class);
 
   private final ReplicaSpec replica;
@@ -171,6 +174,8 @@ final class RaftLog extends AbstractPersistentActor {
   public Receive createReceive() {
     return receiveBuilder()
         .match(Command.class, this::onCommand)
+        .match(RetainedLogRead.class, this::onRetainedLogRead)
+        .match(Status.Failure.class, this::onRetainedLogFailed)
         .match(SaveSnapshotSuccess.class, this::onSaveSnapshotSuccess)
         .match(SaveSnapshotFailure.class, this::onSaveSnapshotFailure)
         .match(DeleteMessagesSuccess.class, _ -> {})
@@ -224,22 +229,46 @@ final class RaftLog extends AbstractPersistentActor {
     if (blank) {
       persist(new RaftLogEvent.Bootstrapped(replica.bootstrap()), event -> {
         onEvent(event);
-        reportRecovered();
+        reportRecovered(Optional.empty());
       });
     } else {
       latestSnapshot.filter(SavedSnapshot::hasFiles) // Older ones would keep every file that a compaction has replaced.
           .ifPresent(latest -> deleteSnapshots(SnapshotSelectionCriteria.create(latest.sequenceNr() - 1, Long.MAX_VALUE)));
-      reportRecovered();
+      latestSnapshot.ifPresentOrElse(this::readRetainedLog, () -> reportRecovered(Optional.empty()));
     }
   }
 
-  private void reportRecovered() {
+  /** Pekko replays only the events after the snapshot. Followers that were away need those before it too. */
+  private void readRetainedLog(SavedSnapshot snapshot) {
+    org.apache.pekko.actor.ActorRef self = getSelf();
+    CompletableFuture<?> _ = CompletableFuture.supplyAsync(() -> RetainedLog.read(replica, snapshot), blocking)
+        .whenComplete((retained, failure) -> self.tell(failure == null ? new RetainedLogRead(retained) : new Status.Failure(failure), self));
+  }
+
+  private void onRetainedLogRead(RetainedLogRead read) {
+    if (read.index().isEmpty()) { // Otherwise the events would seem to lead to the next snapshot.
+      deleteMessages(latestSnapshot.orElseThrow().sequenceNr());
+    }
+    reportRecovered(read.index());
+  }
+
+  private void onRetainedLogFailed(Status.Failure failure) {
+    throw new IllegalStateException("%s cannot read the events before its snapshot".formatted(replica), failure.cause());
+  }
+
+  private void reportRecovered(Optional<JournalIndex> retained) {
     // An EntryLog and its versions belong to one thread. So the peer gets its own copy, which shares the entries.
     EntryLog peersLog = EntryLog.empty(log.baseIndex(), log.baseTerm(), log.baseMembership(), log.baseTimeMillis())
         .append(log.entries(log.baseIndex() + 1, log.lastIndex()));
-    peer.tell(new Recovered(currentTerm, votedFor, peersLog, latestSnapshot, new RecoveredState(recoveredContent, reader(),
-        savedEntries(), journalIndex.sections(), log.baseIndex()), savedLog.baseIndex(), journalIndex.bytesUpTo(log.baseIndex())));
+    RecoveredState state = new RecoveredState(recoveredContent, reader(), savedEntries(), journalIndex.sections(), log.baseIndex());
+    long replayedBytes = journalIndex.bytesUpTo(log.baseIndex());
+    retained.ifPresent(journalIndex::addOlder);
+    peer.tell(new Recovered(currentTerm, votedFor, peersLog, latestSnapshot, state, storedIndex(), replayedBytes));
     recoveredContent = Optional.empty();
+  }
+
+  private long storedIndex() {
+    return Math.min(savedLog.baseIndex(), journalIndex.firstIndex());
   }
 
   private JournalReader reader() {
@@ -313,7 +342,7 @@ final class RaftLog extends AbstractPersistentActor {
       if (!isSavedLogNeeded(saved)) {
         savedLog = EntryLog.empty(saved.lastIncludedIndex(), saved.lastIncludedTerm(), saved.membership(), 0);
       }
-      peer.tell(saved.reply(sequenceNr, Math.min(savedLog.baseIndex(), journalIndex.firstIndex())));
+      peer.tell(saved.reply(sequenceNr, storedIndex()));
       installWhatWaits();
     });
   }

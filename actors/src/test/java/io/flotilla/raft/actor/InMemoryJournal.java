@@ -44,4 +44,10 @@ public final class InMemoryJournal extends InmemJournal {
         EVENTS.computeIfAbsent(event.persistenceId(), _ -> new ConcurrentSkipListMap<>()).put(event.sequenceNr(), event.payload())));
     return super.asyncWriteMessages(messages);
   }
+
+  @Override
+  public Future<BoxedUnit> asyncDeleteMessagesTo(String persistenceId, long toSequenceNr) {
+    EVENTS.getOrDefault(persistenceId, new TreeMap<>()).headMap(toSequenceNr, true).clear();
+    return super.asyncDeleteMessagesTo(persistenceId, toSequenceNr);
+  }
 }

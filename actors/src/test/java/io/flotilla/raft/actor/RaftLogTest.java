@@ -3,7 +3,10 @@ package io.flotilla.raft.actor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import io.flotilla.persistence.StoredContent;
+import io.flotilla.persistence.StreamedSnapshot;
+import io.flotilla.raft.Effect;
 import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.Membership;
 import io.flotilla.raft.PeerId;
@@ -23,7 +26,11 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.AbstractPersistentActor;
 import org.apache.pekko.persistence.DeleteMessagesSuccess;
+import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.RecoveryCompleted;
+import org.apache.pekko.persistence.SaveSnapshotSuccess;
+import org.apache.pekko.persistence.SnapshotMetadata;
+import org.apache.pekko.persistence.SnapshotProtocol;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,6 +124,37 @@ class RaftLogTest {
     assertThat(recovered.log().membership()).isEqualTo(VOTERS);
     assertThat(recovered.snapshot()).contains(saved);
     assertThat(recovered.state().snapshot().map(RaftLogTest::text)).contains("state");
+  }
+
+  @Test
+  void theEntriesThatASnapshotCoversAreStillReadAfterARestart() {
+    append(1, 1, new LogEntry.NoOp(1, 1), new LogEntry.NoOp(2, 1));
+    append(2, 1, new LogEntry.NoOp(3, 1), new LogEntry.NoOp(4, 1));
+    log.tell(new RaftLog.Command.SaveSnapshot(3, _ -> {}, RaftLog.Needed.NOTHING));
+    peer.expectMessageClass(RaftLog.SnapshotSaved.class, PATIENCE);
+    append(3, 2, new LogEntry.NoOp(4, 2));
+
+    assertThat(restart().storedIndex()).isEqualTo(1);
+    log.tell(new RaftLog.Command.ReadEntries(new Effect.SendStoredEntries(PeerId.of("n2"), 2, 1, 3, 0, 0, 1 << 20)));
+    assertThat(peer.expectMessageClass(RaftLog.EntriesRead.class, PATIENCE).entries())
+        .containsExactly(new LogEntry.NoOp(2, 1), new LogEntry.NoOp(3, 1), new LogEntry.NoOp(4, 2));
+  }
+
+  /** No event says that the snapshot has replaced the log, because the replica crashed before it could write one. */
+  @Test
+  void entriesThatAnInstalledSnapshotContradictsAreDeletedAtTheStart() {
+    append(1, 1, new LogEntry.NoOp(1, 1), new LogEntry.NoOp(2, 1));
+    stop();
+    String id = replica(VOTERS).persistenceId();
+    SnapshotHeader header = new SnapshotHeader(2, N1, 2, 2, VOTERS, 0, List.of());
+    TestProbe<Object> saved = TEST_KIT.createTestProbe();
+    Persistence.get(TEST_KIT.system()).snapshotStoreFor("", ConfigFactory.empty()).tell(
+        new SnapshotProtocol.SaveSnapshot(new SnapshotMetadata(id, 2, 0), new StreamedSnapshot(header, _ -> {})), Adapter.toClassic(saved.getRef()));
+    saved.expectMessageClass(SaveSnapshotSuccess.class, PATIENCE);
+
+    assertThat(start(VOTERS).storedIndex()).isEqualTo(2);
+    append(2, 2, new LogEntry.NoOp(3, 2));
+    assertThat(InMemoryJournal.archive().read(id, 1, 2)).isEmpty();
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -32,7 +33,7 @@ public final class RocksPersistence implements Extension {
   private final RocksRecords records;
   private final SnapshotStore snapshots;
   private final DurableRecord nodeRecord;
-  private final JournalArchive journalArchive;
+  private final JournalArchive journalArchive = new Archive();
   private final Serialization serialization;
 
   private RocksPersistence(ExtendedActorSystem system) {
@@ -51,11 +52,6 @@ public final class RocksPersistence implements Extension {
         new SnapshotFolders(records, system.dispatchers().lookup(BLOCKING_DISPATCHER)));
     nodeRecord = new NodeRecordStore(database, writer);
     serialization = SerializationExtension.get(system);
-    journalArchive = (persistenceId, from, to) -> {
-      List<Object> events = new ArrayList<>();
-      replay(persistenceId, from, to, Long.MAX_VALUE, event -> events.add(event.payload()));
-      return events;
-    };
   }
 
   /**
@@ -111,6 +107,21 @@ public final class RocksPersistence implements Extension {
 
   SnapshotStore snapshots() {
     return snapshots;
+  }
+
+  private final class Archive implements JournalArchive {
+    @Override
+    public List<Object> read(String persistenceId, long fromSequenceNr, long toSequenceNr) {
+      List<Object> events = new ArrayList<>();
+      replay(persistenceId, fromSequenceNr, toSequenceNr, Long.MAX_VALUE, event -> events.add(event.payload()));
+      return events;
+    }
+
+    /** Holds only one event at a time. */
+    @Override
+    public void forEachUpTo(String persistenceId, long toSequenceNr, ObjLongConsumer<Object> visitor) {
+      replay(persistenceId, 1, toSequenceNr, Long.MAX_VALUE, event -> visitor.accept(event.payload(), event.sequenceNr()));
+    }
   }
 
   private static final class Id extends AbstractExtensionId<RocksPersistence> {

@@ -35,12 +35,39 @@ public final class CatchUpScenarios {
         RaftStory.of("CU1", "ByOldEntries", 3, LinkConditions.RELIABLE, SMALL + "flotilla.raft.retain-log-size = 1 MiB",
             CatchUpScenarios::byOldEntries),
         RaftStory.of("CU2", "BySnapshot", 3, LinkConditions.RELIABLE, SMALL + "flotilla.raft.retain-log-size = 5000",
-            CatchUpScenarios::bySnapshot));
+            CatchUpScenarios::bySnapshot),
+        RaftStory.of("CU6", "ByOldEntriesAfterRestarts", 3, LinkConditions.RELIABLE, SMALL + "flotilla.raft.retain-log-size = 1 MiB",
+            CatchUpScenarios::byOldEntriesAfterRestarts));
   }
 
   /** The leader's journal still contains all entries that the server missed, so no snapshot is sent. */
   private static void byOldEntries(Simulation simulation, RaftProbes raft) {
-    PeerId away = comeBackUnderLoad(simulation, raft);
+    requireCatchUpFromLog(simulation, comeBackUnderLoad(simulation, raft));
+  }
+
+  /** The other servers restart twice, with snapshots in between. Their journals still have the entries that the snapshots cover. */
+  private static void byOldEntriesAfterRestarts(Simulation simulation, RaftProbes raft) {
+    raft.agree(raft.newCommand(), 3, RaftProbes.Attempts.RETRY);
+    simulation.runUntil(Simulation::converged, LIMIT);
+    PeerId away = raft.after(raft.findLeader(), 1);
+    simulation.crash(away);
+    for (int round = 0; round < 2; round++) {
+      PeerId leader = raft.findLeader();
+      long missedFrom = simulation.state(leader).orElseThrow().log().lastIndex();
+      for (int i = 0; i < MISSED; i++) {
+        CompletionStage<Reply> _ = simulation.client().submit(leader, raft.newCommand().getBytes(StandardCharsets.UTF_8));
+        simulation.advance(BETWEEN_WRITES);
+      }
+      RaftProbes.await(simulation, leader, "take a snapshot of missed entries", state -> state.snapshotIndex() > missedFrom);
+      List<PeerId> others = List.of(raft.after(away, 1), raft.after(away, 2));
+      others.forEach(simulation::crash);
+      others.forEach(simulation::restart);
+    }
+    simulation.restart(away);
+    requireCatchUpFromLog(simulation, away);
+  }
+
+  private static void requireCatchUpFromLog(Simulation simulation, PeerId away) {
     AtomicBoolean isSentSnapshot = new AtomicBoolean();
     require(simulation.until(() -> {
       simulation.state(away).filter(CatchUpScenarios::isReceivingSnapshot).ifPresent(_ -> isSentSnapshot.set(true));
