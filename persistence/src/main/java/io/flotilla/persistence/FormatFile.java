@@ -6,11 +6,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Properties;
+import java.util.zip.CRC32C;
 
 /**
  * The content of the file {@code FORMAT} in a data folder. The format of level 1 is 2, and each level adds one.
@@ -23,6 +26,8 @@ record FormatFile(String nodeId, int level, int creatorLevel) {
   private static final String FORMAT_KEY = "format";
   private static final String NODE_ID_KEY = "nodeId";
   private static final String CREATOR_KEY = "creatorLevel";
+  /** Release 1.0.0 ignores this key, and does not write it. */
+  private static final String CHECKSUM_KEY = "checksum";
   private static final int FORMAT_BEFORE_LEVELS = 1;
 
   /** Reads the file of a folder, and refuses a format that this program cannot open. */
@@ -34,6 +39,9 @@ record FormatFile(String nodeId, int level, int creatorLevel) {
       throw new RefusedException(folder, "its file " + NAME + " is damaged: " + e.getMessage());
     }
     int format = number(folder, FORMAT_KEY, marker.getProperty(FORMAT_KEY, "(none)"));
+    if (marker.containsKey(CHECKSUM_KEY) && !marker.getProperty(CHECKSUM_KEY).equals(checksumOf(marker))) {
+      throw new RefusedException(folder, "its file " + NAME + " is damaged: it does not match its checksum");
+    }
     if (format == FORMAT_BEFORE_LEVELS) {
       throw new RefusedException(folder, "its format is 1, which must be converted. Stop all nodes, and run: "
           + "flotilla upgrade FOLDER..., with the data folders of all nodes");
@@ -56,6 +64,7 @@ record FormatFile(String nodeId, int level, int creatorLevel) {
     marker.setProperty(FORMAT_KEY, Integer.toString(formatOf(level)));
     marker.setProperty(NODE_ID_KEY, nodeId);
     marker.setProperty(CREATOR_KEY, Integer.toString(creatorLevel));
+    marker.setProperty(CHECKSUM_KEY, checksumOf(marker));
     Path unfinished = folder.resolve(NAME + ".new");
     try (OutputStream out = Files.newOutputStream(unfinished)) {
       marker.store(out, "Flotilla data folder");
@@ -63,6 +72,14 @@ record FormatFile(String nodeId, int level, int creatorLevel) {
     sync(unfinished);
     Files.move(unfinished, folder.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
     sync(folder); // Otherwise a power failure could bring the former level back.
+  }
+
+  private static String checksumOf(Properties marker) {
+    CRC32C crc = new CRC32C();
+    for (String key : List.of(FORMAT_KEY, NODE_ID_KEY, CREATOR_KEY)) {
+      crc.update((marker.getProperty(key, "") + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+    return Long.toHexString(crc.getValue());
   }
 
   private static int formatOf(int level) {

@@ -9,6 +9,7 @@ import io.flotilla.scenarios.cluster.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -42,7 +43,7 @@ class LargeClusterTest {
   }
 
   @Test
-  void everyValueSurvivesKillsALostDiskAndAMove() throws IOException, InterruptedException {
+  void everyValueSurvivesKillsADamagedDiskAndAMove() throws IOException, InterruptedException {
     int port = LocalCluster.freePorts(6);
     nodes = IntStream.range(0, 3).mapToObj(i -> new NodeProcess(folder, "n" + (i + 1), port + 2 * i)).toList();
     config = SETTINGS + NodeProcess.listed("initial-nodes", nodes);
@@ -55,6 +56,9 @@ class LargeClusterTest {
     for (int i = 0; i < nodes.size(); i++) {
       killDuringWrites(nodes.get(i), nodes.get((i + 1) % nodes.size()));
     }
+    assertThat(n1.json("GET", "/v1/shards", "").path("shards").path(0).path("keys").asInt()).isBetween(keys * 3 / 4, keys * 3 / 2);
+    loseWriteAheadLog(nodes.getLast());
+    damageSnapshots(nodes.getLast());
     replaceDisk(nodes.getLast());
     n1.expect("POST", "/v1/shards/s1/split", "{\"at\":\"%s\"}".formatted(Numbered.key(keys / 2)));
     CompletableFuture<Void> writes = writeMore(n1);
@@ -76,6 +80,37 @@ class LargeClusterTest {
     writes.join();
     victim.start(victim.id(), config);
     victim.awaitReady();
+  }
+
+  /** The refusal changes nothing, so the node can start again once the files are back. */
+  private void loseWriteAheadLog(NodeProcess node) throws IOException {
+    node.kill();
+    List<Path> logs = filesOf(node, "rocksdb/[0-9]+\\.log");
+    for (Path log : logs) {
+      Files.move(log, folder.resolve(log.getFileName()));
+    }
+    node.start(node.id(), config);
+    assertThat(node.awaitExit()).isOne();
+    assertThat(node.log()).containsAnyOf(logs.stream().map(log -> log.getFileName() + " is missing").toArray(String[]::new));
+    for (Path log : logs) {
+      Files.move(folder.resolve(log.getFileName()), log);
+    }
+  }
+
+  private void damageSnapshots(NodeProcess node) throws IOException {
+    for (Path manifest : filesOf(node, "rocksdb/records/snapshots/.*/MANIFEST-.*")) {
+      byte[] bytes = Files.readAllBytes(manifest);
+      Files.write(manifest, Arrays.copyOf(bytes, bytes.length - 1));
+    }
+    node.start(node.id(), config);
+    node.awaitRefusal("MANIFEST-", "is damaged");
+  }
+
+  private List<Path> filesOf(NodeProcess node, String pattern) throws IOException {
+    Path data = folder.resolve(node.id());
+    try (Stream<Path> files = Files.walk(data)) {
+      return files.filter(file -> data.relativize(file).toString().matches(pattern)).toList();
+    }
   }
 
   private void replaceDisk(NodeProcess node) throws IOException {

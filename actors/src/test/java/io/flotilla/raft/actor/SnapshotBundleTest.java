@@ -11,6 +11,7 @@ import io.flotilla.persistence.StoredContent;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -108,6 +109,15 @@ class SnapshotBundleTest {
       } catch (IOException refused) {
         assertThat(refused).message().isNotBlank();
       }
+    }
+  }
+
+  @Test
+  void contentThatIsDamagedInTheSpoolIsRefused() throws IOException {
+    for (byte[] damaged : List.of(new byte[] {1, 2, 7}, new byte[] {1, 2})) {
+      write(List.of(new byte[] {1, 2}, new byte[] {3}));
+      Path file = Files.write(folder.resolve("spool"), damaged);
+      assertThatThrownBy(spool::content).isInstanceOf(IOException.class).hasMessageContaining(file.toString());
     }
   }
 

@@ -12,6 +12,7 @@ import io.flotilla.files.namespace.TableQuery;
 import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.platform.ChunkDisk;
 import io.flotilla.files.platform.FilePlatform;
+import io.flotilla.text.Printable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -109,8 +110,10 @@ public final class Presence {
     if (stored.isEmpty() ? disk.list().isEmpty() : stored.equals(tableId.map(UUID::toString))) {
       return true;
     }
+    String owner = stored.map(id -> "the namespace %s (says its file %s)".formatted(Printable.line(id), TABLE_ID))
+        .orElse("an unknown namespace (no file %s)".formatted(TABLE_ID));
     String reason = ("the chunks in the folder files belong to %s, but %s has %s. The node serves and deletes no files until "
-        + "the folder is moved away").formatted(stored.map(id -> "the namespace " + id).orElse("an unknown namespace (no file %s)".formatted(TABLE_ID)),
+        + "the folder is moved away").formatted(owner,
         NamespaceClient.GROUP, tableId.map(id -> "the namespace " + id).orElse("a new namespace"));
     if (!reason.equals(obstacle)) {
       LOG.error("The file store cannot start: {}", reason);

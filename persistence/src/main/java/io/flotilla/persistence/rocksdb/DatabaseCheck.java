@@ -37,9 +37,13 @@ final class DatabaseCheck {
       return;
     }
     LogFileCheck.verify(directory);
+    Path manifest = LogFileCheck.currentManifest(directory);
+    WrittenMark mark = WrittenMark.read(directory);
+    mark.verifyManifest(manifest);
     List<ColumnFamilyHandle> families = new ArrayList<>();
-    try (RocksDB rocks = RocksDB.openReadOnly(options.database(), directory.toString(), families(directory, options), families)) {
+    try (RocksDB rocks = RocksDB.openReadOnly(options.database(), directory.toString(), families(manifest, options), families)) {
       try {
+        mark.verifyLogs(manifest, rocks.getLongProperty("rocksdb.min-log-number-to-keep"));
         rocks.verifyChecksum();
       } finally {
         families.forEach(ColumnFamilyHandle::close); // must be closed before the database; otherwise RocksDB aborts the process
@@ -50,18 +54,18 @@ final class DatabaseCheck {
   /** Without the file CURRENT, RocksDB would treat the folder as new and delete its content. */
   private static void checkEmpty(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
-      if (files.anyMatch(file -> file.toString().endsWith(".sst") || file.toString().endsWith(".log"))) {
+      if (files.anyMatch(file -> RecordFolders.isTable(file) || file.toString().endsWith(".log") || file.endsWith(WrittenMark.FILE))) {
         throw new CorruptedDataException("The database " + directory + " has lost its file " + CURRENT);
       }
     }
   }
 
   /** The column families that exist. After a crash during the creation of the database, the second one may be missing. */
-  private static List<ColumnFamilyDescriptor> families(Path directory, RocksOptions options) throws RocksDBException {
+  private static List<ColumnFamilyDescriptor> families(Path manifest, RocksOptions options) throws RocksDBException {
     try (Options defaults = new Options()) {
-      List<byte[]> names = RocksDB.listColumnFamilies(defaults, directory.toString());
+      List<byte[]> names = RocksDB.listColumnFamilies(defaults, manifest.getParent().toString());
       if (names.isEmpty()) { // also if the file cannot be read at all
-        throw new CorruptedDataException("The database %s has lost the list of its files to which %s refers".formatted(directory, CURRENT));
+        throw new CorruptedDataException("The file %s is damaged: it is not a list of files".formatted(manifest));
       }
       return names.stream().map(name -> new ColumnFamilyDescriptor(name, options.records())).toList();
     }

@@ -1,6 +1,8 @@
 package io.flotilla.persistence.rocksdb;
 
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
@@ -54,7 +56,19 @@ final class LogFile {
 
   /** Opens a write-ahead log. Its file name is its log number. */
   static LogFile ofWrites(Path path) throws IOException {
-    return map(path, OptionalLong.of(Long.parseLong(path.getFileName().toString().replace(".log", ""))));
+    return map(path, OptionalLong.of(numberOf(path)));
+  }
+
+  /** The number in the name of a write-ahead log or of a list of files. */
+  static long numberOf(Path path) {
+    return Long.parseLong(path.getFileName().toString().replace(".log", "").replace("MANIFEST-", ""));
+  }
+
+  /** Whether a write-ahead log begins with a record of its own. It may be in use, and is then read only that far. */
+  static boolean hasBegun(Path path) throws IOException {
+    try (InputStream in = new FileInputStream(path.toFile())) {
+      return new LogFile(path, OptionalLong.of(numberOf(path)), ByteBuffer.wrap(in.readNBytes(NUMBERED_HEADER_BYTES))).isRecord(0);
+    }
   }
 
   /** Opens a list of files (MANIFEST). */

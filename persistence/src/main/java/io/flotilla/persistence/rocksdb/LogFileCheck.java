@@ -6,10 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Distinguishes a torn tail from corruption, before RocksDB opens its write-ahead log and its list of files (MANIFEST), which has the same
@@ -18,8 +17,8 @@ import java.util.stream.Stream;
  *
  * <p>A write begins only after the previous one was synced, so a crash can tear only the last write. A record with a wrong checksum is therefore
  * torn if no write begins after it in its own log or in a later one. A later log may still begin with the torn write's sequence number, because
- * recovery continues there. In all other cases the record is corrupt. Damage to the very last write looks like a torn one. For this reason
- * {@link RocksDatabase#close} leaves no log behind.
+ * recovery continues there. In all other cases the record is corrupt. Damage to the very last write looks like a torn one here.
+ * The {@link WrittenMark} finds that.
  */
 final class LogFileCheck {
   private LogFileCheck() {}
@@ -30,9 +29,20 @@ final class LogFileCheck {
    * @throws CorruptedDataException a record is damaged, and not by a crash. The message names the file and the position
    */
   static void verify(Path database) throws IOException {
-    verifyLogs(logFiles(database));
-    for (Path manifest : currentManifest(database)) {
-      verifyManifest(LogFile.ofManifest(manifest));
+    List<LogFile> logs = new ArrayList<>();
+    for (Path file : logFiles(database)) {
+      logs.add(LogFile.ofWrites(file));
+    }
+    verifyLogs(logs);
+    verifyManifest(LogFile.ofManifest(currentManifest(database)));
+  }
+
+  /** Verifies the list of files of a checkpoint. It was written whole, so no crash can have torn it. */
+  static void verifyWhole(Path manifest) throws IOException {
+    LogFile records = LogFile.ofManifest(manifest);
+    int end = records.endOfValidRecords();
+    if (end < Files.size(manifest)) {
+      throw corrupted(records, end);
     }
   }
 
@@ -80,23 +90,30 @@ final class LogFileCheck {
         "Corrupted data in %s: the record at byte %d does not match its checksum".formatted(log.path(), position));
   }
 
-  private static List<LogFile> logFiles(Path database) throws IOException {
-    List<LogFile> logs = new ArrayList<>();
-    for (Path file : files(database, name -> name.matches("\\d+\\.log"))) {
-      logs.add(LogFile.ofWrites(file));
-    }
-    return logs;
+  /** The write-ahead logs, oldest first. */
+  static List<Path> logFiles(Path database) throws IOException {
+    return RecordFolders.list(database).stream().filter(file -> file.getFileName().toString().matches("\\d+\\.log"))
+        .sorted(Comparator.comparingLong(LogFile::numberOf)).toList();
   }
 
-  /** The current list of files. Empty if CURRENT is damaged, which RocksDB reports. */
-  private static List<Path> currentManifest(Path database) throws IOException {
-    String current = Files.readString(database.resolve("CURRENT"), StandardCharsets.ISO_8859_1).strip();
-    return files(database, current::equals);
-  }
-
-  private static List<Path> files(Path database, Predicate<String> name) throws IOException {
-    try (Stream<Path> files = Files.list(database)) {
-      return files.filter(file -> name.test(file.getFileName().toString())).sorted().toList();
+  /**
+   * The list of files that the file CURRENT names.
+   *
+   * @throws CorruptedDataException one of the two is missing, or CURRENT is damaged
+   */
+  static Path currentManifest(Path database) throws IOException {
+    Path current = database.resolve("CURRENT");
+    if (Files.notExists(current)) {
+      throw new CorruptedDataException("The file %s is missing".formatted(current));
     }
+    String line = Files.readString(current, StandardCharsets.ISO_8859_1);
+    if (!line.matches("MANIFEST-\\d{1,18}\n")) {
+      throw new CorruptedDataException("The file %s is damaged: it does not name a list of files".formatted(current));
+    }
+    Path manifest = database.resolve(line.strip());
+    if (Files.notExists(manifest)) {
+      throw new CorruptedDataException("The file %s is missing, or %s is damaged".formatted(manifest, current));
+    }
+    return manifest;
   }
 }

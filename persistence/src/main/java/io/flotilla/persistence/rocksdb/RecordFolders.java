@@ -81,6 +81,10 @@ final class RecordFolders {
     Files.deleteIfExists(path);
   }
 
+  static boolean isTable(Path file) {
+    return file.toString().endsWith(".sst");
+  }
+
   static List<Path> list(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files.toList();

@@ -48,6 +48,8 @@ final class RocksDatabase implements AutoCloseable {
   private final RocksDB rocks;
   private final ColumnFamilyHandle records;
   private final ColumnFamilyHandle content;
+  /** Empty unless writes are synced. Otherwise the mark could reach the disk before the write. */
+  private final Optional<MarkWriter> marks;
 
   /** Shared by readers and writers. {@link #close} takes it exclusively, because it frees native memory. */
   private final ReadWriteLock inUse = new ReentrantReadWriteLock();
@@ -63,6 +65,7 @@ final class RocksDatabase implements AutoCloseable {
     this.rocks = rocks;
     this.records = families.get(0);
     this.content = families.get(1);
+    this.marks = fsync && !readOnly ? Optional.of(new MarkWriter(directory, rocks, families)) : Optional.empty();
   }
 
   /**
@@ -167,7 +170,11 @@ final class RocksDatabase implements AutoCloseable {
   /** Writes the whole batch or nothing. It is durable on return if {@code fsync} is on. */
   void write(WriteBatch batch) {
     using("write", () -> {
-      rocks.write(writeOptions, batch);
+      if (marks.isPresent() && batch.count() > 0) {
+        marks.get().write(writeOptions, batch);
+      } else {
+        rocks.write(writeOptions, batch);
+      }
       return null;
     });
   }
@@ -224,6 +231,7 @@ final class RocksDatabase implements AutoCloseable {
       if (!readOnly) {
         flush();
       }
+      marks.ifPresent(MarkWriter::close);
       records.close();
       content.close();
       rocks.close();

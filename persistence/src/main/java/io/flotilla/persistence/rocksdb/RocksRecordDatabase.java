@@ -1,7 +1,9 @@
 package io.flotilla.persistence.rocksdb;
 
+import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.persistence.RecordDatabase;
 import io.flotilla.persistence.SnapshotFiles;
+import java.io.IOError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,12 +26,15 @@ final class RocksRecordDatabase implements RecordDatabase {
   private final RangeParts parts = new RangeParts();
   /** Since the latest checkpoint. */
   private final List<Cleared> cleared = new ArrayList<>();
+  /** Those of the latest checkpoint, or of the snapshot that was opened. */
+  private SnapshotChecksums checksums;
   private volatile long sizeBytes;
 
-  RocksRecordDatabase(RocksRecords node, RecordOptions options, Path folder, RocksDB rocks) {
+  RocksRecordDatabase(RocksRecords node, RecordOptions options, Path folder, SnapshotChecksums checksums, RocksDB rocks) {
     this.node = node;
     this.options = options;
     this.folder = folder;
+    this.checksums = checksums;
     this.database = new GuardedRocks(rocks, folder);
     this.sizeBytes = database.read(RocksRecordDatabase::sizeOf);
   }
@@ -88,6 +93,12 @@ final class RocksRecordDatabase implements RecordDatabase {
       return sizeOf(rocks);
     });
     parts.forgetFiles();
+    try {
+      checksums = SnapshotChecksums.write(target, checksums);
+    } catch (IOException e) {
+      node.folders().delete(target);
+      throw e;
+    }
     return node.filesIn(target);
   }
 
@@ -121,7 +132,17 @@ final class RocksRecordDatabase implements RecordDatabase {
     });
   }
 
+  int countTables() {
+    return database.read(rocks -> rocks.getLiveFilesMetaData().size());
+  }
+
+  /** Reads all tables. RocksDB's checksums also find damage that is older than ours. */
   void verifyChecksums() throws IOException {
+    try {
+      checksums.verifyTables(folder);
+    } catch (CorruptedDataException damage) {
+      throw new IOError(damage);
+    }
     database.use("verify", rocks -> {
       rocks.verifyChecksum();
       return null;

@@ -60,7 +60,7 @@ final class RocksRecords implements RecordDatabases, AutoCloseable {
 
   @Override
   public RecordDatabase create() throws IOException {
-    return openWorking(Files.createDirectory(folders.newPath("database")), (shared, folder) -> {
+    return openWorking(Files.createDirectory(folders.newPath("database")), SnapshotChecksums.NONE, (shared, folder) -> {
       try (Options creating = new Options(shared).setCreateIfMissing(true)) {
         return RocksDB.open(creating, folder);
       }
@@ -88,14 +88,12 @@ final class RocksRecords implements RecordDatabases, AutoCloseable {
 
   /** Links the table files, which RocksDB never changes, and copies the others. */
   private RecordDatabase openCopy(Path snapshot) throws IOException {
-    if (Files.notExists(snapshot.resolve("CURRENT"))) {
-      throw new IOError(new CorruptedDataException("The file %s is missing".formatted(snapshot.resolve("CURRENT"))));
-    }
+    SnapshotChecksums checksums = check(snapshot);
     Path copy = Files.createDirectory(folders.newPath("database"));
     try {
       for (Path file : RecordFolders.list(snapshot)) {
         Path target = copy.resolve(file.getFileName());
-        if (!(file.toString().endsWith(".sst") && maybeLink(target, file))) {
+        if (!(RecordFolders.isTable(file) && maybeLink(target, file))) {
           Files.copy(file, target);
         }
       }
@@ -103,7 +101,33 @@ final class RocksRecords implements RecordDatabases, AutoCloseable {
       folders.delete(copy);
       throw e;
     }
-    return openWorking(copy, RocksDB::open);
+    return openWorking(copy, checksums, RocksDB::open);
+  }
+
+  /** Verifies a snapshot, except for the content of its tables. Damage is an {@link IOError}. */
+  private SnapshotChecksums check(Path snapshot) throws IOException {
+    try {
+      Optional<SnapshotChecksums> checksums = SnapshotChecksums.read(snapshot);
+      if (checksums.isPresent()) {
+        checksums.get().verifyQuickly(snapshot);
+      } else {
+        checkListOfFiles(snapshot);
+      }
+      return checksums.orElse(SnapshotChecksums.NONE);
+    } catch (CorruptedDataException damage) {
+      throw new IOError(damage);
+    }
+  }
+
+  /** For a snapshot of release 1.0.0. A checkpoint has only tables that are in use, so a list that lacks one has lost its end. */
+  private void checkListOfFiles(Path snapshot) throws IOException {
+    Path manifest = LogFileCheck.currentManifest(snapshot);
+    LogFileCheck.verifyWhole(manifest);
+    try (RocksRecordDatabase database = open(snapshot, SnapshotChecksums.NONE, RocksDB::openReadOnly, readOnly)) {
+      if (database.countTables() < RecordFolders.list(snapshot).stream().filter(RecordFolders::isTable).count()) {
+        throw new CorruptedDataException("The file %s is damaged: it does not list all tables of its folder".formatted(manifest));
+      }
+    }
   }
 
   /** Returns false if the file system has no hard links. There, RocksDB's checkpoints copy their files too. */
@@ -118,12 +142,12 @@ final class RocksRecords implements RecordDatabases, AutoCloseable {
 
   /** Changes no file. */
   RocksRecordDatabase openReadOnly(Path folder) throws IOException {
-    return open(folder, RocksDB::openReadOnly, readOnly);
+    return open(folder, check(folder), RocksDB::openReadOnly, readOnly);
   }
 
-  private RecordDatabase openWorking(Path folder, Opening how) throws IOException {
+  private RecordDatabase openWorking(Path folder, SnapshotChecksums checksums, Opening how) throws IOException {
     try {
-      RecordDatabase database = open(folder, how, working);
+      RecordDatabase database = open(folder, checksums, how, working);
       shareOpenFiles();
       return database;
     } catch (IOException | IOError e) {
@@ -132,14 +156,16 @@ final class RocksRecords implements RecordDatabases, AutoCloseable {
     }
   }
 
-  private RocksRecordDatabase open(Path folder, Opening how, List<RocksRecordDatabase> list) throws IOException {
+  private RocksRecordDatabase open(Path folder, SnapshotChecksums checksums, Opening how, List<RocksRecordDatabase> list)
+      throws IOException {
     opening.readLock().lock();
     try {
       if (isClosed) {
         throw new IOException("Cannot open the records in %s: the node is stopping".formatted(folder));
       }
       RecordOptions shared = options();
-      RocksRecordDatabase database = new RocksRecordDatabase(this, shared, folder, how.open(shared.database(), folder.toString()));
+      RocksRecordDatabase database =
+          new RocksRecordDatabase(this, shared, folder, checksums, how.open(shared.database(), folder.toString()));
       list.add(database);
       return database;
     } catch (RocksDBException e) {

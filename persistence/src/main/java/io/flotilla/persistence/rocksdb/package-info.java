@@ -6,11 +6,13 @@
  *
  * <p>{@link RocksDatabase} owns the native resources. {@link KeyLayout} defines the keys. Pekko Serialization
  * encodes events and snapshots, and {@link Checksum} protects every record. {@link DatabaseCheck} finds damage before the database is opened, and
- * {@link LogFileCheck} distinguishes it from a torn tail. {@link Format1Conversion} converts an application's database
+ * {@link LogFileCheck} and the {@link WrittenMark} distinguish it from a torn tail.
+ * {@link Format1Conversion} converts an application's database
  * of the first release, and {@link Format1Database} reads that of a node. {@link StoppedDatabase} reads a node's database for a salvage.
  *
  * <p>A replica with more records than memory has a RocksDB of its own: {@link RocksRecordDatabase}. {@link RocksRecords} opens these, and
- * {@link RecordFolders} says where they are. A snapshot of such a replica is its content and a {@link SnapshotFolder} of hard links.
+ * {@link RecordFolders} says where they are. A snapshot of such a replica is its content and a {@link SnapshotFolder} of hard links,
+ * with its {@link SnapshotChecksums}.
  *
  * <p>Rules:
  * <ul>

@@ -133,7 +133,7 @@ class CorruptionTest {
     assertRefusedAndUnchanged(directory);
   }
 
-  /** Flips a random bit of a random file. The damage must be found or have no effect. Only damage to the log's last write may look like a crash. */
+  /** Flips a random bit of a random file. The damage must be found or have no effect. */
   @Test
   void aFlippedBitIsNeverReadAsData() throws IOException {
     crashAfterSeveralRuns();
@@ -154,9 +154,7 @@ class CorruptionTest {
         assertThat(Folders.contents(copy)).as("%s, corruption.seed=%d", file, seed).isEqualTo(before);
         continue;
       }
-      assertThat(intact).as("%s, corruption.seed=%d", file, seed).containsAllEntriesOf(found);
-      assertThat(found).as("%s, corruption.seed=%d", file, seed)
-          .hasSizeGreaterThanOrEqualTo(file.toString().endsWith(".log") ? intact.size() - 1 : intact.size());
+      assertThat(found).as("%s, corruption.seed=%d", file, seed).isEqualTo(intact);
     }
   }
 
@@ -189,16 +187,18 @@ class CorruptionTest {
 
   private void writeAndClose() {
     try (TestSystem system = TestSystem.start(directory)) {
-      write(system);
+      write(system, 1, EVENTS);
     }
   }
 
-  /** Leaves the folder as if the process had been killed. */
+  /** Leaves the folder as if the process had been killed during its last write, which the mark therefore does not have. */
   private void crash() throws IOException {
     Path live = folder.resolve("live");
     try (TestSystem system = TestSystem.start(live)) {
-      write(system);
-      Folders.crashImage(live, directory);
+      write(system, 1, EVENTS - 1);
+      byte[] mark = Files.readAllBytes(live.resolve("rocksdb").resolve(WrittenMark.FILE));
+      write(system, EVENTS, EVENTS);
+      Files.write(Folders.crashImage(live, directory).resolve("rocksdb").resolve(WrittenMark.FILE), mark);
     }
   }
 
@@ -206,7 +206,7 @@ class CorruptionTest {
   private void crashAfterSeveralRuns() throws IOException {
     Path live = folder.resolve("live");
     try (TestSystem system = TestSystem.start(live)) {
-      write(system);
+      write(system, 1, EVENTS);
       new SnapshotClient(system).save("p", 7, Contents.random(3 * ContentWriter.CHUNK_BYTES, 1));
     }
     try (TestSystem system = TestSystem.start(live)) {
@@ -236,9 +236,9 @@ class CorruptionTest {
     return records;
   }
 
-  private static void write(TestSystem system) {
+  private static void write(TestSystem system, int first, int last) {
     JournalClient journal = new JournalClient(system);
-    for (int i = 1; i <= EVENTS; i++) {
+    for (int i = first; i <= last; i++) {
       journal.write(JournalClient.atomically(JournalClient.event("p", i, "payload of some length ".repeat(10) + i)));
     }
   }

@@ -15,12 +15,15 @@ import java.io.IOError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -173,5 +176,65 @@ class RecordsOnDiskTest {
       assertThat(RecordFolders.list(snapshots)).isEqualTo(List.of(files.path()));
       assertThat(files.open().get(key(7))).isEqualTo(value(7));
     }
+  }
+
+  @Test
+  void eachBitOfASnapshotsListOfFilesCounts() throws IOException {
+    SnapshotFiles files = checkpointOfTwoTables();
+    Path manifest = manifestOf(files);
+    byte[] intact = Files.readAllBytes(manifest);
+    for (int position = 0; position < intact.length; position++) {
+      Files.write(manifest, Folders.flip(intact, position));
+      assertThatThrownBy(files::open).isInstanceOf(IOError.class).hasMessageContaining(manifest.toString());
+    }
+  }
+
+  @Test
+  void aFollowerRefusesDamageInAnyFile() throws IOException {
+    SnapshotFiles files = checkpointOfTwoTables();
+    Random random = new Random(1);
+    for (Path file : Folders.files(((SnapshotFolder) files).path())) {
+      byte[] intact = Files.readAllBytes(file);
+      for (int i = 0; i < Math.min(3, intact.length); i++) {
+        int position = random.nextInt(intact.length);
+        Files.write(file, i == 0 ? Arrays.copyOf(intact, position) : Folders.flip(intact, position));
+        assertThatThrownBy(() -> send(files)).isInstanceOf(IOException.class).hasMessageContaining(file.getFileName().toString());
+      }
+      Files.write(file, intact);
+    }
+  }
+
+  /** Release 1.0.0 wrote such snapshots. */
+  @Test
+  @Tag("slow")
+  @Tag("store")
+  void aSnapshotWithoutOurChecksumsGivesAllItsRecordsOrIsRefused() throws IOException {
+    SnapshotFiles files = checkpointOfTwoTables();
+    Files.delete(((SnapshotFolder) files).path().resolve(SnapshotChecksums.FILE));
+    assertThat(send(send(files).open().checkpoint()).open().get(key(KEYS))).isEqualTo(value(KEYS));
+    Path manifest = manifestOf(files);
+    byte[] intact = Files.readAllBytes(manifest);
+    for (int position = 0; position < intact.length; position++) {
+      for (byte[] damaged : List.of(Folders.flip(intact, position), Arrays.copyOf(intact, position))) {
+        Files.write(manifest, damaged);
+        try (RecordDatabase opened = files.open()) { // The last record of the list may name no table.
+          assertThat(List.of(opened.get(key(7)), opened.get(key(KEYS)))).containsExactly(value(7), value(KEYS));
+        } catch (IOError refused) {
+          assertThat(refused).hasMessageContaining(manifest.getFileName().toString());
+        }
+      }
+    }
+  }
+
+  private SnapshotFiles checkpointOfTwoTables() throws IOException {
+    RecordDatabase database = filled(records);
+    SnapshotFiles _ = database.checkpoint();
+    database.write(List.of(new RecordDatabase.Change(key(KEYS), Optional.of(value(KEYS)))));
+    return database.checkpoint();
+  }
+
+  private static Path manifestOf(SnapshotFiles files) throws IOException {
+    Path folder = ((SnapshotFolder) files).path();
+    return folder.resolve(Files.readString(folder.resolve("CURRENT")).strip());
   }
 }
