@@ -126,7 +126,7 @@ public final class Disk {
 
       @Override
       public void write(byte[] content) {
-        nodeRecord = Optional.of(content);
+        nodeRecord = Optional.of(content.clone());
       }
     };
   }

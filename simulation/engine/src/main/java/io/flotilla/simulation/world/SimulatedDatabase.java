@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 
 /** The working database of one replica: a sorted map. {@link SimulatedRecords} decides how long its calls take, and which fail. */
@@ -61,14 +63,31 @@ final class SimulatedDatabase implements RecordDatabase {
       Part part = parts.isEmpty() || parts.getLast().keys() == KEYS_PER_PART ? new Part(key, 0, 0) : parts.removeLast();
       parts.add(new Part(part.first(), part.keys() + 1, part.sizeBytes() + key.length + value.length));
     });
-    return parts;
+    return parts.stream().flatMap(part -> distort(part).stream()).toList();
+  }
+
+  /**
+   * RocksDB leaves out small parts, counts deleted keys, and may know no number of keys. The error depends on the key, so that a
+   * range gets the same estimate each time. On average, the estimates are right.
+   */
+  private static Optional<Part> distort(Part exact) {
+    return switch (new SplittableRandom(Arrays.hashCode(exact.first())).nextInt(4)) {
+      case 0 -> Optional.empty();
+      case 1 -> Optional.of(new Part(exact.first(), 0, exact.sizeBytes()));
+      case 2 -> Optional.of(new Part(exact.first(), 3 * exact.keys(), 2 * exact.sizeBytes()));
+      default -> Optional.of(exact);
+    };
   }
 
   private void onRead() {
+    requireOpen();
+    disk.onRead();
+  }
+
+  private void requireOpen() {
     if (isClosed) {
       throw new IOError(closed());
     }
-    disk.onRead();
   }
 
   @Override
@@ -153,11 +172,13 @@ final class SimulatedDatabase implements RecordDatabase {
 
     @Override
     public void next() {
+      requireOpen();
       cursor.next();
     }
 
     @Override
     public void previous() {
+      requireOpen();
       cursor.previous();
     }
 
@@ -169,6 +190,7 @@ final class SimulatedDatabase implements RecordDatabase {
 
     @Override
     public byte[] value() {
+      requireOpen();
       return cursor.value();
     }
 

@@ -32,7 +32,11 @@ final class SimulatedFolder implements SnapshotFiles {
 
   @Override
   public byte[] read(String name, long offset, int length) throws IOException {
-    return Arrays.copyOfRange(files().get(name), (int) offset, (int) offset + length);
+    byte[] file = files().get(name);
+    if (file == null || offset + length > file.length) {
+      throw SimulatedRecords.misuse("a snapshot of %s has no %d bytes at %d of %s".formatted(persistenceId, length, offset, name));
+    }
+    return Arrays.copyOfRange(file, (int) offset, (int) offset + length);
   }
 
   private SortedMap<String, byte[]> files() throws IOException {

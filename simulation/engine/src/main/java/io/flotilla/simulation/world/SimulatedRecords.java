@@ -260,6 +260,9 @@ public final class SimulatedRecords {
 
     @Override
     public void append(String file, byte[] bytes) throws IOException {
+      if (file.contains("/")) {
+        throw misuse("no database has a file " + file);
+      }
       store(Step.APPEND);
       files.computeIfAbsent(file, _ -> new ByteArrayOutputStream()).writeBytes(bytes);
     }

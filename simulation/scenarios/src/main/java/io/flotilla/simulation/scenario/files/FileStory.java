@@ -143,7 +143,7 @@ final class FileStory {
 
   void resetLinks(Node node) {
     world.event("reset the chunk connections of %s", node);
-    started.get(node.id()).port.close();
+    started.get(node.id()).port.breakLinks();
   }
 
   boolean isMember(Node node) {

@@ -4,6 +4,7 @@ import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.platform.ChunkDisk;
 import io.flotilla.simulation.world.Node;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
@@ -182,6 +183,7 @@ final class SimulatedDisk implements ChunkDisk {
   private final class OpenFile implements Replacement {
     private final long chunk;
     private final SimulatedFile content = new SimulatedFile();
+    private boolean isClosed;
 
     OpenFile(long chunk) {
       this.chunk = chunk;
@@ -189,12 +191,14 @@ final class SimulatedDisk implements ChunkDisk {
 
     @Override
     public void write(int position, byte[] bytes, int length) throws IOException {
+      checkOpen();
       checkWritable();
       content.write(position, bytes, length);
     }
 
     @Override
     public void sync() throws IOException {
+      checkOpen();
       takeTime();
       checkWritable();
       node.world().line("%s has synced chunk %d up to %d", node, chunk, content.length());
@@ -202,7 +206,8 @@ final class SimulatedDisk implements ChunkDisk {
     }
 
     @Override
-    public void publish() {
+    public void publish() throws IOException {
+      checkOpen();
       node.world().line("%s has rebuilt chunk %d", node, chunk);
       files.put(chunk, content);
       harmed.remove(chunk);
@@ -210,7 +215,15 @@ final class SimulatedDisk implements ChunkDisk {
       takeTime();
     }
 
+    private void checkOpen() throws ClosedChannelException {
+      if (isClosed) {
+        throw new ClosedChannelException();
+      }
+    }
+
     @Override
-    public void close() {}
+    public void close() {
+      isClosed = true;
+    }
   }
 }

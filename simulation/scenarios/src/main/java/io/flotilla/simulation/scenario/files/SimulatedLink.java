@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-/** One end of a TCP connection. Bytes arrive late but in order, and wait while the network is cut. The sender's window has no limit. */
+/** One end of a TCP connection. Bytes arrive late but in order, and wait while the network is cut. A sender waits while its window is full. */
 final class SimulatedLink implements Link {
   static final Duration RETRANSMISSION = Duration.ofMillis(80);
   private static final int BUFFER_BYTES = 32 * 1024;
+  /** What the buffers of two sockets hold. */
+  private static final int WINDOW_BYTES = 4 << 20;
 
   private final SimulatedThreads owner;
   private final World world;
@@ -29,6 +31,8 @@ final class SimulatedLink implements Link {
   private SimulatedLink peer;
   private CompletableFuture<Void> news = new CompletableFuture<>();
   private Duration timeout = Duration.ofDays(1);
+  /** Sent, and not yet read by the peer. */
+  private long unreadBytes;
   private boolean isClosed;
   private boolean hasPeerClosed;
 
@@ -61,8 +65,12 @@ final class SimulatedLink implements Link {
   @Override
   public void flush() throws IOException {
     if (!unflushed.isEmpty()) {
+      while (unreadBytes >= WINDOW_BYTES) {
+        awaitNews("Write");
+      }
       checkOpen();
       List<ByteBuffer> sent = List.copyOf(unflushed);
+      unreadBytes += sent.stream().mapToLong(ByteBuffer::remaining).sum();
       unflushed.clear();
       transmit(() -> peer.received.addAll(sent));
     }
@@ -75,21 +83,34 @@ final class SimulatedLink implements Link {
       int count = Math.min(next.remaining(), length - done);
       next.get(into, offset + done, count);
       done += count;
+      peer.onReadByPeer(count);
       if (!next.hasRemaining()) {
         received.remove();
       }
     }
   }
 
+  private void onReadByPeer(int count) {
+    boolean wasFull = unreadBytes >= WINDOW_BYTES;
+    unreadBytes -= count;
+    if (wasFull) {
+      news.complete(null);
+    }
+  }
+
   private ByteBuffer awaitBytes() throws IOException {
     while (received.isEmpty()) {
-      checkOpen();
-      news = new CompletableFuture<>();
-      if (!owner.await(news, timeout)) {
-        throw new SocketTimeoutException("Read timed out");
-      }
+      awaitNews("Read");
     }
     return received.element();
+  }
+
+  private void awaitNews(String call) throws IOException {
+    checkOpen();
+    news = new CompletableFuture<>();
+    if (!owner.await(news, timeout)) {
+      throw new SocketTimeoutException(call + " timed out");
+    }
   }
 
   private void checkOpen() throws SocketException {

@@ -25,6 +25,7 @@ final class SimulatedPort implements ChunkNetwork {
   private final CompletableFuture<Consumer<Link>> handler = new CompletableFuture<>();
   private final List<SimulatedLink> links = new ArrayList<>();
   private boolean isSilent;
+  private boolean isClosed;
 
   SimulatedPort(SimulatedThreads threads, Function<String, SimulatedPort> portsByHost) {
     this.threads = threads;
@@ -60,7 +61,7 @@ final class SimulatedPort implements ChunkNetwork {
       threads.sleep(Collections.min(List.of(left, SimulatedLink.RETRANSMISSION)));
     }
     SimulatedPort other = portsByHost.apply(port.host());
-    if (other.number != port.port() || !other.threads.isAlive()) {
+    if (other.number != port.port() || other.isClosed || !other.threads.isAlive()) {
       throw new ConnectException("Connection refused");
     }
     SimulatedLink link = new SimulatedLink(threads, random);
@@ -76,12 +77,20 @@ final class SimulatedPort implements ChunkNetwork {
 
   private void accept(SimulatedLink link) {
     links.add(link);
-    var _ = handler.thenAccept(server -> threads.start("connection", () -> server.accept(link)));
+    var _ = handler.thenAccept(server -> threads.start("connection", () -> {
+      server.accept(link);
+      link.close();
+    }));
   }
 
-  /** Breaks all connections. While the node runs, the port takes new ones. */
   @Override
   public void close() {
+    isClosed = true;
+    breakLinks();
+  }
+
+  /** Breaks all connections. The port takes new ones. */
+  void breakLinks() {
     links.forEach(SimulatedLink::close);
     links.clear();
   }
