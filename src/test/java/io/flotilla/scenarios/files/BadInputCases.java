@@ -103,8 +103,4 @@ abstract class BadInputCases extends BucketFixture {
   private RawRequest delete(String xml) {
     return request("POST", "?delete").body(xml);
   }
-
-  private RawRequest request(String method, String afterBucket) {
-    return new RawRequest(cluster, method, "/" + bucket + afterBucket);
-  }
 }

@@ -71,6 +71,10 @@ abstract class BucketFixture {
         .overrideConfiguration(more -> more.putRawQueryParameter("snapshot", "").putHeader("x-amz-client-token", bucket + "/" + target)));
   }
 
+  RawRequest request(String method, String afterBucket) {
+    return new RawRequest(cluster, method, "/" + bucket + afterBucket);
+  }
+
   ResponseBytes<GetObjectResponse> get(String key) {
     return other.getObjectAsBytes(request -> request.bucket(bucket).key(key));
   }

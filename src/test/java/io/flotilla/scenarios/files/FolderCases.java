@@ -37,6 +37,12 @@ abstract class FolderCases extends BucketFixture {
     assertRefused("400 InvalidArgument", () -> rename(s3, bucket + "/a", "new"));
     rename(s3, "/" + bucket + "/" + bucket + "/a", "new");
     assertThat(List.of(text("a"), text("new"))).containsExactly("outer", "inner");
+
+    put("a b", "space");
+    put("a+b", "plus");
+    assertRefused("400 InvalidArgument", () -> rename(s3, "a+b", "new"));
+    rename(s3, "a%2Bb", "new");
+    assertThat(List.of(text("a b"), text("new"))).containsExactly("space", "plus");
   }
 
   @Test

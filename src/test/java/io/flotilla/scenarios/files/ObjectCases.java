@@ -2,6 +2,7 @@ package io.flotilla.scenarios.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -55,6 +56,18 @@ abstract class ObjectCases extends BucketFixture {
     assertThat(s3.deleteObjects(request -> request.bucket(bucket).delete(delete -> delete.objects(all))).deleted())
         .map(deleted -> deleted.key()).isEqualTo(keys);
     assertThat(keys()).containsExactly("copy");
+  }
+
+  @Test
+  void aPlusInTheSourceOfACopyIsASpace() throws IOException {
+    put("Q1 a/b", "space");
+    put("Q1+a/b", "plus");
+
+    request("PUT", "/1").body("").header("x-amz-copy-source", bucket + "/Q1+a/b").send();
+    request("PUT", "/2").body("").header("x-amz-copy-source", bucket + "/Q1%2Ba/b?versionId=null").send();
+    request("PUT", "/3/?snapshot").body("").header("x-amz-copy-source", bucket + "/Q1+a/").send();
+
+    assertThat(List.of(text("1"), text("2"), text("3/b"))).containsExactly("space", "plus", "space");
   }
 
   @Test

@@ -17,7 +17,7 @@ record CopySource(ObjectName name, TableReply.Found found) {
   /** Checks the permission and the conditions for the source. */
   static CopySource find(S3Request request, ObjectStore store) {
     String path = request.headers().get(HEADER).orElseThrow();
-    S3Target source = S3Target.parse(path.startsWith("/") ? path : "/" + path);
+    S3Target source = parse(path);
     // Otherwise the source "a?b", with its question mark not encoded, would copy the object "a".
     if (source.key().isEmpty() || (path.contains("?") && !source.query().keySet().equals(Set.of("versionId")))) {
       throw S3Error.INVALID_ARGUMENT.forValue(HEADER, path, "bucket/key, percent-encoded");
@@ -26,6 +26,11 @@ record CopySource(ObjectName name, TableReply.Found found) {
     CopySource found = new CopySource(name, store.find(name));
     found.check(ReadConditions.from(condition -> request.headers().get(HEADER + "-" + condition)));
     return found;
+  }
+
+  /** As at AWS, a plus is a space here. Clients such as s5cmd encode the source like a query. */
+  static S3Target parse(String header) {
+    return S3Target.parse((header.startsWith("/") ? header : "/" + header).replace("+", "%20"));
   }
 
   ObjectInfo info() {

@@ -26,6 +26,6 @@ record SnapshotCall(ObjectStore store) {
     if (path.contains("?")) {
       throw S3Error.INVALID_ARGUMENT.forValue(CopySource.HEADER, path, "bucket or bucket/folder/, percent-encoded");
     }
-    return S3Target.parse(path.startsWith("/") ? path : "/" + path);
+    return CopySource.parse(path);
   }
 }
