@@ -75,6 +75,10 @@ abstract class BucketFixture {
     return new RawRequest(cluster, method, "/" + bucket + afterBucket);
   }
 
+  String beginUpload(String key) {
+    return s3.createMultipartUpload(request -> request.bucket(bucket).key(key)).uploadId();
+  }
+
   ResponseBytes<GetObjectResponse> get(String key) {
     return other.getObjectAsBytes(request -> request.bucket(bucket).key(key));
   }

@@ -71,6 +71,16 @@ abstract class ObjectCases extends BucketFixture {
   }
 
   @Test
+  void aCopyHasTheChecksumThatItAsksForOrIsRefused() {
+    s3.putObject(request -> request.bucket(bucket).key("a").checksumAlgorithm("SHA256"), RequestBody.fromString("1"));
+
+    assertRefused("501 NotImplemented", () -> s3.copyObject(copy("a", "b").checksumAlgorithm("CRC32").build()));
+    assertThat(keys()).containsExactly("a");
+    assertThat(s3.copyObject(copy("a", "b").checksumAlgorithm("SHA256").storageClass("STANDARD").expectedBucketOwner("flotilla").build())
+        .copyObjectResult().checksumSHA256()).isNotEmpty();
+  }
+
+  @Test
   void oneRequestDeletesAThousandOfTheLongestKeys() {
     List<ObjectIdentifier> all =
         IntStream.range(1000, 2000).mapToObj(number -> ObjectIdentifier.builder().key("k".repeat(1020) + number).build()).toList();

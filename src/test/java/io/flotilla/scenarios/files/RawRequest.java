@@ -69,13 +69,22 @@ final class RawRequest {
 
   /** Returns the status and the error's code, or else the whole response. */
   String send() throws IOException {
+    return outcomeOf(response());
+  }
+
+  static String outcomeOf(String response) {
+    return OUTCOME.matcher(response).replaceFirst("$1 $2");
+  }
+
+  /** Returns the head and the body. */
+  String response() throws IOException {
     try (Socket socket = new Socket(endpoint.getHost(), endpoint.getPort())) {
       socket.setSoTimeout((int) Await.LIMIT.toMillis());
       socket.getOutputStream().write(damage.apply(signedText()).getBytes(UTF_8));
       if (!staysOpen) {
         socket.shutdownOutput();
       }
-      return OUTCOME.matcher(new String(socket.getInputStream().readAllBytes(), UTF_8)).replaceFirst("$1 $2");
+      return new String(socket.getInputStream().readAllBytes(), UTF_8);
     }
   }
 

@@ -81,6 +81,13 @@ class S3Test {
   }
 
   @Nested
+  class Reference extends ReferenceCases {
+    Reference() {
+      super(shared);
+    }
+  }
+
+  @Nested
   class Tours extends TourCases {
     Tours() {
       super(shared);

@@ -1,5 +1,6 @@
 package io.flotilla.s3;
 
+import io.flotilla.s3.wire.XmlElement;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.TableReply;
 import io.flotilla.s3.wire.S3Error;
@@ -11,11 +12,15 @@ import java.util.List;
 /** The calls for buckets themselves. */
 record BucketCalls(ObjectStore store) {
   XmlWriter list(S3Request request) {
-    int most = Math.max(1, request.reservePage("max-buckets", ObjectStore.MAX_BUCKETS));
+    int most = request.reservePage("max-buckets", ObjectStore.MAX_BUCKETS);
+    if (most == 0) {
+      throw S3Error.INVALID_ARGUMENT.forValue("max-buckets", most, "at least 1");
+    }
+    boolean isInRegion = request.target().parameter("bucket-region").map(Elements.REGION::equals).orElse(true);
     String prefix = request.parameter("prefix");
     String after = request.parameter("continuation-token");
     List<TableReply.Bucket> visible = store.buckets().stream()
-        .filter(bucket -> bucket.name().startsWith(prefix) && bucket.name().compareTo(after) > 0)
+        .filter(bucket -> isInRegion && bucket.name().startsWith(prefix) && bucket.name().compareTo(after) > 0)
         .filter(bucket -> request.access().permissions().maySee(bucket.name())).toList();
     XmlWriter xml = Elements.addOwner(XmlWriter.of("ListAllMyBucketsResult")).begin("Buckets");
     visible.stream().limit(most).forEach(bucket ->
@@ -26,14 +31,18 @@ record BucketCalls(ObjectStore store) {
   void create(S3Request request, S3Reply reply) throws IOException {
     String bucket = request.access().writableBucket();
     if (request.body().isPresent()) {
-      var _ = request.body().xml("CreateBucketConfiguration"); // Any region is accepted.
+      for (XmlElement setting : request.body().xml("CreateBucketConfiguration").children()) {
+        if (!setting.name().equals("LocationConstraint")) { // Any region is accepted.
+          throw S3Error.NOT_IMPLEMENTED.because("The element %s asks for a feature that Flotilla does not have".formatted(setting.name()));
+        }
+      }
     }
     store.createBucket(bucket);
     reply.send(reply.head(S3Reply.OK).with("Location", "/" + bucket));
   }
 
   void head(S3Request request, S3Reply reply) throws IOException {
-    reply.send(ifExists(request, reply.head(S3Reply.OK).with("x-amz-bucket-region", "us-east-1")));
+    reply.send(ifExists(request, reply.head(S3Reply.OK).with("x-amz-bucket-region", Elements.REGION)));
   }
 
   void delete(S3Request request, S3Reply reply) throws IOException {

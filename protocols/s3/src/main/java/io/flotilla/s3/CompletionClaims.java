@@ -16,8 +16,20 @@ import java.util.Optional;
 
 /** The size and the checksums that a CompleteMultipartUpload states, in its headers and in its elements {@code Part}. */
 record CompletionClaims(S3Headers headers, List<XmlElement> elements) {
-  private static final String SIZE = "x-amz-mp-object-size";
+  static final String SIZE = "x-amz-mp-object-size";
+
   private static final String TYPE = "x-amz-checksum-type";
+
+  CompletionClaims {
+    elements.stream().flatMap(part -> part.children().stream()).filter(CompletionClaims::isUnknownChecksum).findFirst().ifPresent(unknown -> {
+      throw S3Error.NOT_IMPLEMENTED.because("Flotilla cannot check the element " + unknown.name());
+    });
+  }
+
+  private static boolean isUnknownChecksum(XmlElement element) {
+    return element.name().startsWith("Checksum") && !element.text().isBlank()
+        && Arrays.stream(ChecksumKind.values()).noneMatch(kind -> element.name().equals("Checksum" + kind));
+  }
 
   boolean arePresent() {
     return headers.get(SIZE).isPresent() || Arrays.stream(ChecksumKind.values()).anyMatch(kind ->

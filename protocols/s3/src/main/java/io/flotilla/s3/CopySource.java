@@ -37,6 +37,10 @@ record CopySource(ObjectName name, TableReply.Found found) {
     return found.object().info();
   }
 
+  boolean hasChecksum(String algorithm) {
+    return info().checksum().filter(checksum -> checksum.algorithm().equalsIgnoreCase(algorithm)).isPresent();
+  }
+
   private void check(ReadConditions conditions) {
     Instant modified = Instant.ofEpochMilli(info().modifiedMillis());
     if (conditions.fails(info().etag(), modified) || conditions.isNotModified(info().etag(), modified)) {

@@ -10,9 +10,10 @@ import java.util.Optional;
 /** The parts that several XML responses have in common. */
 final class Elements {
   static final String STORAGE_CLASS = "STANDARD";
+  static final String REGION = "us-east-1";
 
   /** Nothing has an owner, but clients expect one. */
-  private static final String OWNER = "flotilla";
+  static final String OWNER = "flotilla";
 
   private Elements() {}
 

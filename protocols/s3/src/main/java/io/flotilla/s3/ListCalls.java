@@ -27,6 +27,7 @@ record ListCalls(ObjectStore store) {
   }
 
   XmlWriter withToken(S3Request request) {
+    var _ = request.choice("list-type", "2");
     String token = request.parameter("continuation-token");
     Question question = Question.of(request, "max-keys", token.isEmpty() ? request.parameter("start-after") : keyOf(token));
     TableReply.ObjectPage page = store.list(question.listing);
@@ -34,7 +35,7 @@ record ListCalls(ObjectStore store) {
     request.target().parameter("continuation-token").ifPresent(given -> xml.add("ContinuationToken", given));
     request.target().parameter("start-after").ifPresent(key -> xml.add("StartAfter", question.encode(key)));
     page.next().ifPresent(next -> xml.add("NextContinuationToken", tokenOf(next)));
-    boolean wantsOwner = request.parameter("fetch-owner").equalsIgnoreCase("true");
+    boolean wantsOwner = request.choice("fetch-owner", "true", "false").equalsIgnoreCase("true");
     for (TableReply.ListedObject object : page.objects()) {
       question.describe(xml.begin("Contents"), object);
       (wantsOwner ? Elements.addOwner(xml) : xml).end();
@@ -58,7 +59,7 @@ record ListCalls(ObjectStore store) {
     Question question = Question.of(request, "max-keys", request.parameter("key-marker"));
     TableReply.ObjectPage page = store.list(question.listing);
     XmlWriter xml = question.begin("ListVersionsResult", page).add("KeyMarker", question.encode(question.listing.after()))
-        .add("VersionIdMarker", request.parameter("version-id-marker"));
+        .add("VersionIdMarker", request.choice("version-id-marker", S3Names.NULL_VERSION));
     page.next().ifPresent(next -> xml.add("NextKeyMarker", question.encode(next)).add("NextVersionIdMarker", S3Names.NULL_VERSION));
     page.objects().forEach(object -> Elements.addOwner(question.describe(xml.begin("Version"), object))
         .add("VersionId", S3Names.NULL_VERSION).add("IsLatest", true).end());
@@ -88,10 +89,7 @@ record ListCalls(ObjectStore store) {
     static Question of(S3Request request, String sizeParameter, String after) {
       String prefix = request.parameter("prefix");
       String bucket = request.access().listableBucket(prefix);
-      String encoding = request.parameter("encoding-type");
-      if (!encoding.isEmpty() && !encoding.equals("url")) {
-        throw S3Error.INVALID_ARGUMENT.forValue("encoding-type", encoding, "url");
-      }
+      String encoding = request.choice("encoding-type", "url");
       int size = request.reservePage(sizeParameter, Listing.MAX_ITEMS);
       return new Question(new Listing(bucket, prefix, request.parameter("delimiter"), after, size), !encoding.isEmpty());
     }

@@ -98,7 +98,7 @@ record ReadCalls(ObjectStore store) {
     Map<String, String> headers = new TreeMap<>(info.headers());
     headers.putIfAbsent("content-type", "binary/octet-stream");
     request.target().query().forEach((name, value) -> {
-      if (name.startsWith(OVERRIDE) && S3Headers.STANDARD.contains(name.substring(OVERRIDE.length()))) {
+      if (name.startsWith(OVERRIDE)) {
         headers.put(name.substring(OVERRIDE.length()), S3Headers.valueOf(name, value));
       }
     });

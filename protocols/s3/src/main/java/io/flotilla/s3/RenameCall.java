@@ -16,16 +16,14 @@ import java.util.Optional;
 /** AWS's RenameObject, which here also moves folders. The permission for a folder's name covers all keys in the folder. */
 record RenameCall(ObjectStore store) {
   static final String SOURCE = "x-amz-rename-source";
-
-  private static final String IF_MATCH = SOURCE + "-if-match";
-  private static final String IF_NONE_MATCH = SOURCE + "-if-none-match";
+  static final String IF_MATCH = SOURCE + "-if-match";
+  static final String IF_NONE_MATCH = SOURCE + "-if-none-match";
 
   void rename(S3Request request, S3Reply reply) throws IOException {
     S3Headers headers = request.headers();
     ObjectName target = request.access().writableObject();
     ObjectName source = request.access().writableObject(keyOf(headers.get(SOURCE).orElse(""), target.bucket()), Optional.empty());
     MisplacedHeaders.refuseContent(request, "a rename");
-    MisplacedHeaders.refuse(headers, "a rename", SOURCE + "-if-modified-since", SOURCE + "-if-unmodified-since");
     if (source.isFolder()) {
       MisplacedHeaders.refuse(headers, "a folder, which has no ETag", IF_MATCH, IF_NONE_MATCH, "if-match");
     }

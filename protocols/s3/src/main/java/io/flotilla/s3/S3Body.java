@@ -33,6 +33,7 @@ record S3Body(Exchange exchange, S3Headers stated, String payloadHash, Signature
    * @param checkTarget runs before a large body, so that the client does not send it in vain
    */
   <R> R store(ObjectStore store, Runnable checkTarget, BiFunction<Draft, Optional<Checksum>, R> naming) throws IOException {
+    stated.requireAnnouncedChecksum();
     Payload payload = new Payload(exchange.body(), stated.withChecksumOfQuery(), payloadHash, signatures);
     checkWriteSize(payload.length());
     if (payload.length() > LARGE_BYTES) {
@@ -50,7 +51,8 @@ record S3Body(Exchange exchange, S3Headers stated, String payloadHash, Signature
   }
 
   XmlElement xml(String rootName) throws IOException {
-    return xml(rootName, exchange.headers());
+    stated.requireAnnouncedChecksum();
+    return xml(rootName, stated.withChecksumOfQuery());
   }
 
   /** In this call, a checksum is that of the object, and not that of the body. */

@@ -33,8 +33,8 @@ enum S3Call {
   LIST_MULTIPART_UPLOADS("GET /bucket?uploads", "prefix delimiter encoding-type max-uploads key-marker upload-id-marker"),
   DELETE_OBJECTS("POST /bucket?delete", ""),
 
-  GET_OBJECT("GET /bucket/key", "versionId partNumber"),
-  HEAD_OBJECT("HEAD /bucket/key", "versionId partNumber"),
+  GET_OBJECT("GET /bucket/key", S3Call.READ_OPTIONS),
+  HEAD_OBJECT("HEAD /bucket/key", S3Call.READ_OPTIONS),
   PUT_OBJECT("PUT /bucket/key", ""),
   COPY_OBJECT("PUT /bucket/key from source", ""),
   DELETE_OBJECT("DELETE /bucket/key", "versionId"),
@@ -53,6 +53,8 @@ enum S3Call {
   COMPLETE_MULTIPART_UPLOAD("POST /bucket/key?uploadId", ""),
   ABORT_MULTIPART_UPLOAD("DELETE /bucket/key?uploadId", "");
 
+  private static final String READ_OPTIONS = "versionId partNumber response-content-type response-content-encoding "
+      + "response-content-language response-content-disposition response-cache-control response-expires";
   private static final Map<String, List<S3Call>> BY_SHAPE = Arrays.stream(values()).collect(Collectors.groupingBy(call -> call.shape));
 
   private final String shape;
@@ -95,9 +97,9 @@ enum S3Call {
     return selector.isEmpty() || parameters.contains(selector);
   }
 
-  /** Such as {@code x-id}, the fields of a presigned URL, and {@code response-content-type}. */
+  /** Such as {@code x-id}, which is only for logs. Those that begin with {@code x-amz-} count as headers. */
   private static boolean selectsNothing(String parameter) {
-    return parameter.startsWith("x-") || parameter.startsWith("X-") || parameter.startsWith("response-");
+    return parameter.startsWith("x-") || parameter.startsWith("X-");
   }
 
   /** The name in AWS's reference, such as {@code PutObject}. */

@@ -96,8 +96,7 @@ final class S3Handler implements BlockingServer.Handler {
       title = call.map(S3Call::title).orElse(title);
       resource = S3Permissions.urlOf(target.bucket(), target.key());
       S3Request request = authenticate(target, headers, memory);
-      headers.amz().forEach(UnsupportedHeaders::refuse);
-      call.ifPresent(known -> MisplacedHeaders.refuse(known, headers));
+      call.ifPresent(known -> AcceptedHeaders.check(known, headers));
       calls.serve(call.orElseThrow(() -> S3Error.NOT_IMPLEMENTED.because("Flotilla has no call %s %s with the parameters %s"
           .formatted(exchange.method(), target.rawPath(), target.query().keySet()))), request, reply);
     }

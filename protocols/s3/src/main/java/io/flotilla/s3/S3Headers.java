@@ -1,5 +1,7 @@
 package io.flotilla.s3;
 
+import java.util.HashSet;
+import java.util.Set;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -21,8 +23,9 @@ import java.util.TreeMap;
 
 /** The headers of a request, by their names in lower case. Each character of a value stands for one byte. */
 final class S3Headers {
+  static final String USER_PREFIX = "x-amz-meta-";
+
   private static final String AMZ = "x-amz-";
-  private static final String USER_PREFIX = "x-amz-meta-";
   private static final String CONTENT_ENCODING = "content-encoding";
   private static final String AWS_CHUNKED = "aws-chunked";
   private static final int MAX_STORED_BYTES = 8 << 10;
@@ -61,8 +64,10 @@ final class S3Headers {
     return new String(text.getBytes(UTF_8), ISO_8859_1);
   }
 
-  Map<String, String> amz() {
-    return amz;
+  Set<String> names() {
+    Set<String> names = new HashSet<>(amz.keySet());
+    headers.forEach(header -> names.add(header.getKey().toLowerCase(Locale.ROOT)));
+    return names;
   }
 
   Optional<String> get(String name) {
@@ -83,6 +88,18 @@ final class S3Headers {
       }
     }
     return all;
+  }
+
+  /** Refuses a request that names an algorithm for its body, but has no such checksum. Nothing would be checked or stored. */
+  void requireAnnouncedChecksum() {
+    for (String name : List.of(AcceptedHeaders.ALGORITHM, AcceptedHeaders.SDK_ALGORITHM)) {
+      get(name).ifPresent(algorithm -> {
+        String checksum = ChecksumKind.HEADER_PREFIX + algorithm.toLowerCase(Locale.ROOT);
+        if (get(checksum).isEmpty() && !checksum.equalsIgnoreCase(headers.get("x-amz-trailer"))) {
+          throw S3Error.INVALID_REQUEST.forValue(name, algorithm, "sent with the header or trailer " + checksum);
+        }
+      });
+    }
   }
 
   /** Those that the new object keeps. */

@@ -2,7 +2,9 @@ package io.flotilla.s3;
 
 import io.flotilla.files.namespace.Listing;
 import io.flotilla.s3.wire.Digits;
+import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Target;
+import java.util.Arrays;
 
 /** A request whose signature is right. {@code origin} is the URL of the port, as the client knows it. */
 record S3Request(String origin, S3Target target, S3Headers headers, RequestAccess access, S3Body body, DocumentBudget.Share memory) {
@@ -12,6 +14,15 @@ record S3Request(String origin, S3Target target, S3Headers headers, RequestAcces
   /** Empty if the parameter is missing. */
   String parameter(String name) {
     return target.query().getOrDefault(name, "");
+  }
+
+  /** Like {@link #parameter}, but refuses any value except these. */
+  String choice(String name, String... values) {
+    String value = parameter(name);
+    if (!value.isEmpty() && Arrays.stream(values).noneMatch(value::equalsIgnoreCase)) {
+      throw S3Error.INVALID_ARGUMENT.forValue(name, value, String.join(" or ", values));
+    }
+    return value;
   }
 
   /** Reads a parameter such as {@code max-keys}, and reserves the memory for such a page. */

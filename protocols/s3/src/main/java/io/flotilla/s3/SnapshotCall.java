@@ -10,15 +10,10 @@ import java.util.List;
 
 /** Copies a folder or a bucket at one moment: {@code PUT /bucket/new/?snapshot}. */
 record SnapshotCall(ObjectStore store) {
-  private static final String CALL = "a snapshot";
-
   XmlWriter snapshot(S3Request request) {
     ObjectName target = request.access().writableObject();
     FolderName source = request.access().readableFolder(sourceOf(request.headers().get(CopySource.HEADER).orElseThrow()));
-    MisplacedHeaders.refuseContent(request, CALL);
-    for (String condition : List.of("if-match", "if-none-match", "if-modified-since", "if-unmodified-since", "range")) {
-      MisplacedHeaders.refuse(request.headers(), CALL, condition, CopySource.HEADER + "-" + condition);
-    }
+    MisplacedHeaders.refuseContent(request, "a snapshot");
     return XmlWriter.of("SnapshotResult").add("Objects", store.snapshot(source, target, Stamps.of(request)));
   }
 

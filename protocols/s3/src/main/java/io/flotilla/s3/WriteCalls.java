@@ -41,9 +41,12 @@ record WriteCalls(ObjectStore store) {
       case "REPLACE" -> request.headers().toStore();
       default -> throw S3Error.INVALID_ARGUMENT.forValue(DIRECTIVE, directive, "COPY or REPLACE");
     };
-    if (directive.equals("COPY") && source.name().equals(name) && request.headers().get("x-amz-storage-class").isEmpty()) {
+    if (directive.equals("COPY") && source.name().equals(name) && request.headers().get(AcceptedHeaders.STORAGE_CLASS).isEmpty()) {
       throw S3Error.INVALID_REQUEST.forValue(DIRECTIVE, directive, "REPLACE for a copy of an object onto itself");
     }
+    request.headers().get(AcceptedHeaders.ALGORITHM).filter(algorithm -> !source.hasChecksum(algorithm)).ifPresent(_ -> {
+      throw MisplacedHeaders.refusalOf(AcceptedHeaders.ALGORITHM, "a copy whose source has no checksum of this algorithm");
+    });
     ObjectInfo info = store.copy(source.name(), source.info(), name, headers, request.headers().condition());
     return Elements.addChecksum(Elements.addVersion(XmlWriter.of("CopyObjectResult"), info.modifiedMillis(), info.etag()), info.checksum());
   }

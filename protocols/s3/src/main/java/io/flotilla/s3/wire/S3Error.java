@@ -15,6 +15,7 @@ public enum S3Error {
   INVALID_PART(400, "InvalidPart"),
   INVALID_PART_ORDER(400, "InvalidPartOrder"),
   INVALID_REQUEST(400, "InvalidRequest"),
+  INVALID_STORAGE_CLASS(400, "InvalidStorageClass"),
   INVALID_URI(400, "InvalidURI"),
   INVALID_WRITE_OFFSET(400, "InvalidWriteOffset"),
   KEY_TOO_LONG_ERROR(400, "KeyTooLongError"),

@@ -1,0 +1,117 @@
+package io.flotilla.s3;
+
+import io.flotilla.s3.checksum.ChecksumKind;
+import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.S3Exception;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The headers that each call obeys. Any other header that asks for something is refused. Otherwise a client would believe that its
+ * object is encrypted, or would rely on a condition that has no effect.
+ */
+final class AcceptedHeaders {
+  static final String STORAGE_CLASS = "x-amz-storage-class";
+  static final String ALGORITHM = "x-amz-checksum-algorithm";
+  static final String SDK_ALGORITHM = "x-amz-sdk-checksum-algorithm";
+
+  private static final String TYPE = "x-amz-checksum-type";
+  private static final String MODE = "x-amz-checksum-mode";
+  private static final String OWNER = "x-amz-expected-bucket-owner";
+  private static final String SOURCE_OWNER = "x-amz-source-expected-bucket-owner";
+
+  /** The standard headers that ask for something. All others are about the transport, or describe the body. */
+  private static final Set<String> STANDARD =
+      Set.of("if-match", "if-none-match", "if-modified-since", "if-unmodified-since", "range", "content-range");
+
+  /** Signature, framing, and what SDKs say about themselves. {@code x-amz-te} offers an encoding that a server need not use. */
+  private static final String TRANSPORT = "x-amz-algorithm x-amz-credential x-amz-date x-amz-expires x-amz-signedheaders x-amz-signature "
+      + "x-amz-content-sha256 x-amz-decoded-content-length x-amz-trailer x-amz-user-agent x-amz-api-version x-amz-te";
+
+  /** With these values, a header asks for what is true anyway. So each call accepts it. */
+  private static final Map<String, List<String>> ALWAYS_TRUE = Map.ofEntries(
+      Map.entry(OWNER, List.of(Elements.OWNER)),
+      Map.entry(SOURCE_OWNER, List.of(Elements.OWNER)),
+      Map.entry(STORAGE_CLASS, List.of(Elements.STORAGE_CLASS, "")),
+      Map.entry("x-amz-acl", List.of("private", "bucket-owner-read", "bucket-owner-full-control", "")),
+      Map.entry("x-amz-object-ownership", List.of("BucketOwnerEnforced", "BucketOwnerPreferred", "ObjectWriter")),
+      Map.entry("x-amz-bucket-namespace", List.of("global")),
+      Map.entry("x-amz-bucket-object-lock-enabled", List.of("false")),
+      Map.entry("x-amz-bypass-governance-retention", List.of("true", "false")),
+      Map.entry("x-amz-request-payer", List.of("requester")),
+      Map.entry("x-amz-optional-object-attributes", List.of("RestoreStatus")),
+      Map.entry("x-amz-tagging", List.of("")),
+      Map.entry("x-amz-tagging-directive", List.of("COPY", "REPLACE")),
+      Map.entry("x-amz-object-annotation-directive", List.of("COPY", "EXCLUDE")),
+      Map.entry("x-amz-security-token", List.of("")));
+
+  private static final List<String> ALGORITHMS = Arrays.stream(ChecksumKind.values()).map(ChecksumKind::name).toList();
+  /** MinIO's client for Go sends the type as the mode. */
+  private static final Map<String, List<String>> CHOICES = Map.of(ALGORITHM, ALGORITHMS, SDK_ALGORITHM, ALGORITHMS,
+      TYPE, List.of("COMPOSITE", "FULL_OBJECT"), MODE, List.of("ENABLED", "COMPOSITE", "FULL_OBJECT"));
+
+  private static final String UPLOAD_CHECKSUM = String.join(" ", ALGORITHM, TYPE, MODE);
+  private static final String CHECKSUM = Arrays.stream(ChecksumKind.values()).map(ChecksumKind::header)
+      .collect(Collectors.joining(" ", UPLOAD_CHECKSUM + " " + SDK_ALGORITHM + " ", ""));
+  private static final String OF_WRITE = "if-match if-none-match";
+  private static final String OF_READ = OF_WRITE + " if-modified-since if-unmodified-since";
+  private static final String SOURCE = CopySource.HEADER + (" " + OF_READ).replace(" ", " " + CopySource.HEADER + "-");
+  private static final String STAMP = String.join(" ", Stamps.SESSION, Stamps.SEQUENCE, Stamps.TOKEN);
+
+  private static final Map<S3Call, Set<String>> BY_CALL = Arrays.stream(S3Call.values()).collect(Collectors.toMap(Function.identity(),
+      call -> Stream.concat(Stream.of(TRANSPORT), groupsOf(call).stream()).flatMap(group -> Stream.of(group.split(" ", -1)))
+          .collect(Collectors.toSet())));
+
+  private AcceptedHeaders() {}
+
+  private static List<String> groupsOf(S3Call call) {
+    return switch (call) {
+      case GET_OBJECT, HEAD_OBJECT -> List.of(OF_READ, "range", MODE);
+      case PUT_OBJECT -> List.of(OF_WRITE, S3Headers.USER_PREFIX, CHECKSUM);
+      case COPY_OBJECT -> List.of(OF_WRITE, S3Headers.USER_PREFIX, SOURCE, WriteCalls.DIRECTIVE, ALGORITHM);
+      case DELETE_OBJECT -> List.of(OF_WRITE);
+      case APPEND_OBJECT -> List.of(OF_WRITE, S3Headers.USER_PREFIX, CHECKSUM, STAMP, AppendCall.OFFSET);
+      case RENAME_OBJECT -> List.of(OF_WRITE, STAMP, RenameCall.SOURCE, RenameCall.IF_MATCH, RenameCall.IF_NONE_MATCH);
+      case SNAPSHOT_FOLDER -> List.of(STAMP, CopySource.HEADER);
+      case CREATE_MULTIPART_UPLOAD -> List.of(S3Headers.USER_PREFIX, UPLOAD_CHECKSUM);
+      case UPLOAD_PART_COPY -> List.of(SOURCE, CopySource.HEADER + "-range");
+      case COMPLETE_MULTIPART_UPLOAD -> List.of(OF_WRITE, CHECKSUM, CompletionClaims.SIZE);
+      case UPLOAD_PART, DELETE_OBJECTS, CREATE_BUCKET -> List.of(CHECKSUM);
+      case LIST_BUCKETS, HEAD_BUCKET, DELETE_BUCKET, GET_BUCKET_LOCATION, GET_BUCKET_ACL, GET_BUCKET_VERSIONING, GET_BUCKET_TAGGING,
+          GET_BUCKET_POLICY, GET_BUCKET_CORS, GET_BUCKET_LIFECYCLE, GET_BUCKET_REQUEST_PAYMENT, LIST_OBJECTS, LIST_OBJECTS_V2,
+          LIST_OBJECT_VERSIONS, LIST_MULTIPART_UPLOADS, GET_OBJECT_ACL, GET_OBJECT_TAGGING, GET_EXTENSIONS, LIST_PARTS,
+          ABORT_MULTIPART_UPLOAD -> List.of();
+    };
+  }
+
+  static void check(S3Call call, S3Headers headers) {
+    for (String name : headers.names()) {
+      boolean asksForSomething = name.startsWith("x-amz-") || name.startsWith("flotilla-") || STANDARD.contains(name);
+      String entry = name.startsWith(S3Headers.USER_PREFIX) ? S3Headers.USER_PREFIX : name;
+      if (asksForSomething && !ALWAYS_TRUE.containsKey(name) && !BY_CALL.get(call).contains(entry)) {
+        throw MisplacedHeaders.refusalOf(name, call.title());
+      }
+      List<String> values = ALWAYS_TRUE.getOrDefault(name, CHOICES.get(name));
+      if (values != null && values.stream().noneMatch(headers.get(name).orElseThrow()::equalsIgnoreCase)) {
+        throw refusalOf(name, headers.get(name).orElseThrow(), values);
+      }
+    }
+  }
+
+  private static S3Exception refusalOf(String name, String value, List<String> values) {
+    String rule = values.stream().map(allowed -> allowed.isEmpty() ? "empty" : allowed).collect(Collectors.joining(" or "));
+    return switch (name) {
+      case OWNER, SOURCE_OWNER -> S3Error.ACCESS_DENIED.forValue(name, value, rule + ", the owner of all buckets");
+      case STORAGE_CLASS -> S3Error.INVALID_STORAGE_CLASS.forValue(name, value, rule).with("StorageClassRequested", value);
+      case ALGORITHM, SDK_ALGORITHM, TYPE, MODE -> S3Error.INVALID_REQUEST.forValue(name, value, rule);
+      // The value is not shown, because it may be a secret.
+      default -> S3Error.NOT_IMPLEMENTED.because("The header %s asks for a feature that Flotilla does not have: it must be %s"
+          .formatted(name, rule)).with("Header", name);
+    };
+  }
+}
