@@ -88,6 +88,13 @@ class S3Test {
   }
 
   @Nested
+  class ErrorElements extends ErrorElementCases {
+    ErrorElements() {
+      super(shared);
+    }
+  }
+
+  @Nested
   class Tours extends TourCases {
     Tours() {
       super(shared);

@@ -107,7 +107,7 @@ final class AcceptedHeaders {
     String rule = values.stream().map(allowed -> allowed.isEmpty() ? "empty" : allowed).collect(Collectors.joining(" or "));
     return switch (name) {
       case OWNER, SOURCE_OWNER -> S3Error.ACCESS_DENIED.forValue(name, value, rule + ", the owner of all buckets");
-      case STORAGE_CLASS -> S3Error.INVALID_STORAGE_CLASS.forValue(name, value, rule).with("StorageClassRequested", value);
+      case STORAGE_CLASS -> S3Error.INVALID_STORAGE_CLASS.forValue(name, value, rule);
       case ALGORITHM, SDK_ALGORITHM, TYPE, MODE -> S3Error.INVALID_REQUEST.forValue(name, value, rule);
       // The value is not shown, because it may be a secret.
       default -> S3Error.NOT_IMPLEMENTED.because("The header %s asks for a feature that Flotilla does not have: it must be %s"

@@ -46,7 +46,8 @@ record CompletionClaims(S3Headers headers, List<XmlElement> elements) {
       for (int i = 0; i < parts.size(); i++) {
         Optional<String> stated = statedIn(elements.get(i), kind);
         if (stated.isPresent() && !stated.equals(storedIn(parts.get(i), kind))) {
-          throw S3Error.INVALID_PART.because("Part %s was not uploaded with this Checksum%s".formatted(parts.get(i).number(), kind));
+          throw S3Error.INVALID_PART.because("Part %s was not uploaded with this Checksum%s".formatted(parts.get(i).number(), kind))
+              .with("PartNumber", parts.get(i).number()).with("ETag", parts.get(i).etag());
         }
       }
       headers.get(kind.header()).ifPresent(stated -> checkWhole(kind, stated, parts));
@@ -63,7 +64,7 @@ record CompletionClaims(S3Headers headers, List<XmlElement> elements) {
       default -> throw S3Error.INVALID_REQUEST.forValue(TYPE, type, "COMPOSITE or FULL_OBJECT");
     };
     if (!isRight) {
-      throw S3Error.BAD_DIGEST.because("The parts do not match " + kind.header());
+      throw S3Error.BAD_DIGEST.because("The parts do not match " + kind.header()).with("ExpectedDigest", stated);
     }
   }
 
@@ -86,7 +87,7 @@ record CompletionClaims(S3Headers headers, List<XmlElement> elements) {
   }
 
   private static S3Exception uncheckable(ChecksumKind kind, String reason) {
-    return S3Error.NOT_IMPLEMENTED.because(kind.header() + " cannot be checked, because " + reason);
+    return S3Error.NOT_IMPLEMENTED.because(kind.header() + " cannot be checked, because " + reason).with("Header", kind.header());
   }
 
   private static Optional<String> statedIn(XmlElement element, ChecksumKind kind) {

@@ -3,6 +3,7 @@ package io.flotilla.s3;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
+import io.flotilla.files.namespace.StoreException;
 import io.flotilla.files.namespace.TableReply;
 import io.flotilla.s3.wire.ReadConditions;
 import io.flotilla.s3.wire.S3Error;
@@ -23,9 +24,17 @@ record CopySource(ObjectName name, TableReply.Found found) {
       throw S3Error.INVALID_ARGUMENT.forValue(HEADER, path, "bucket/key, percent-encoded");
     }
     ObjectName name = request.access().readableObject(source);
-    CopySource found = new CopySource(name, store.find(name));
+    CopySource found = new CopySource(name, versionOf(name, store));
     found.check(ReadConditions.from(condition -> request.headers().get(HEADER + "-" + condition)));
     return found;
+  }
+
+  private static TableReply.Found versionOf(ObjectName name, ObjectStore store) {
+    try {
+      return store.find(name);
+    } catch (StoreException refusal) {
+      throw ErrorElements.about(StoreErrors.of(refusal), name.bucket(), name.key());
+    }
   }
 
   /** As at AWS, a plus is a space here. Clients such as s5cmd encode the source like a query. */
@@ -44,7 +53,8 @@ record CopySource(ObjectName name, TableReply.Found found) {
   private void check(ReadConditions conditions) {
     Instant modified = Instant.ofEpochMilli(info().modifiedMillis());
     if (conditions.fails(info().etag(), modified) || conditions.isNotModified(info().etag(), modified)) {
-      throw S3Error.PRECONDITION_FAILED.because("The source " + name + " does not meet the request's condition");
+      throw S3Error.PRECONDITION_FAILED.because("The source " + name + " does not meet the request's condition")
+          .with("Condition", HEADER + "-" + conditions.nameOfFailed(info().etag(), modified));
     }
   }
 }

@@ -32,7 +32,8 @@ record ReadCalls(ObjectStore store) {
     ObjectInfo info = found.object().info();
     ReadConditions conditions = ReadConditions.from(request.headers()::get);
     if (conditions.fails(info.etag(), modified(info))) {
-      throw S3Error.PRECONDITION_FAILED.because(name + " does not meet the request's condition");
+      throw S3Error.PRECONDITION_FAILED.because(name + " does not meet the request's condition")
+          .with("Condition", conditions.nameOfFailed(info.etag(), modified(info)));
     }
     if (conditions.isNotModified(info.etag(), modified(info))) {
       reply.send(notModified(request, reply, info));
@@ -64,7 +65,8 @@ record ReadCalls(ObjectStore store) {
       throw S3Error.INVALID_REQUEST.because("A request may have either Range or partNumber, but not both");
     }
     if (Digits.require("partNumber", part.get()) != 1) {
-      throw S3Error.INVALID_PART_NUMBER.forValue("partNumber", part.get(), "1, because a complete object is one part");
+      throw S3Error.INVALID_PART_NUMBER.forValue("partNumber", part.get(), "1, because a complete object is one part")
+          .with("ActualPartCount", 1);
     }
     return Optional.of(new ByteRange(0, info.sizeBytes())).filter(whole -> whole.length() > 0);
   }

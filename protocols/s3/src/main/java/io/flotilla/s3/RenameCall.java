@@ -1,5 +1,6 @@
 package io.flotilla.s3;
 
+import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Listing;
@@ -28,8 +29,24 @@ record RenameCall(ObjectStore store) {
       MisplacedHeaders.refuse(headers, "a folder, which has no ETag", IF_MATCH, IF_NONE_MATCH, "if-match");
     }
     refuseIfAmbiguous(headers.get(SOURCE).orElseThrow(), source);
-    store.rename(source, conditionOf(source, headers), target, headers.condition(), Stamps.of(request));
+    Condition ofSource = conditionOf(source, headers);
+    try {
+      store.rename(source, ofSource, target, headers.condition(), Stamps.of(request));
+    } catch (StoreException failure) {
+      throw explained(failure, source, ofSource, headers);
+    }
     reply.send(reply.head(S3Reply.OK));
+  }
+
+  /** A refusal does not say whether it is about the source or the target, so this looks at the source again. */
+  private S3Exception explained(StoreException failure, ObjectName source, Condition ofSource, S3Headers headers) {
+    S3Exception error = StoreErrors.of(failure);
+    if (failure.refusal() == Refusal.NO_SUCH_KEY && !exists(source.bucket(), source.key())) {
+      return error.with("Key", source.key());
+    }
+    boolean hasSourceFailed = failure.refusal() == Refusal.CONDITION_FAILED && ofSource instanceof Condition.IfMatch(var etags)
+        && etagOf(source).filter(etags::contains).isEmpty();
+    return hasSourceFailed ? error.with("Condition", headers.get(IF_MATCH).isPresent() ? IF_MATCH : IF_NONE_MATCH) : error;
   }
 
   /** SDKs send the user's text as it is, with or without the bucket. Its meaning never depends on which objects exist. */

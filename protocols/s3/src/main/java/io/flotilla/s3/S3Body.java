@@ -23,7 +23,7 @@ record S3Body(Exchange exchange, S3Headers stated, String payloadHash, Signature
 
   static void checkWriteSize(long bytes) {
     if (bytes > MAX_WRITE_BYTES) {
-      throw S3Error.ENTITY_TOO_LARGE.forValue("length", bytes, "at most 5 GiB for one PUT or part");
+      throw S3Error.ENTITY_TOO_LARGE.forValue("length", bytes, "at most 5 GiB for one PUT or part").with("MaxSizeAllowed", MAX_WRITE_BYTES);
     }
   }
 

@@ -50,7 +50,8 @@ final class S3Handler implements BlockingServer.Handler {
   private S3Keys.Key keyOf(Authorization authorization) {
     try {
       return keys.find(authorization.accessKeyId())
-          .orElseThrow(() -> S3Error.INVALID_ACCESS_KEY_ID.because("The access key is unknown, revoked or expired"));
+          .orElseThrow(() -> S3Error.INVALID_ACCESS_KEY_ID.because("The access key is unknown, revoked or expired")
+              .with("AWSAccessKeyId", authorization.accessKeyId()));
     } catch (IOException unavailable) {
       throw S3Error.SLOW_DOWN.because("The access key cannot be checked now: " + unavailable.getMessage());
     }
@@ -77,8 +78,6 @@ final class S3Handler implements BlockingServer.Handler {
         serve(targetOf(exchange), memory);
       } catch (S3Exception refusal) {
         refuse(refusal);
-      } catch (StoreException refusal) {
-        refuse(StoreErrors.of(refusal));
       } catch (CancellationException _) {
         refuse(S3Error.SLOW_DOWN.because("The node is stopping"));
       } catch (RuntimeException bug) {
@@ -97,8 +96,14 @@ final class S3Handler implements BlockingServer.Handler {
       resource = S3Permissions.urlOf(target.bucket(), target.key());
       S3Request request = authenticate(target, headers, memory);
       call.ifPresent(known -> AcceptedHeaders.check(known, headers));
-      calls.serve(call.orElseThrow(() -> S3Error.NOT_IMPLEMENTED.because("Flotilla has no call %s %s with the parameters %s"
-          .formatted(exchange.method(), target.rawPath(), target.query().keySet()))), request, reply);
+      try {
+        calls.serve(call.orElseThrow(() -> S3Error.NOT_IMPLEMENTED.because("Flotilla has no call %s %s with the parameters %s"
+            .formatted(exchange.method(), target.rawPath(), target.query().keySet()))), request, reply);
+      } catch (S3Exception refusal) {
+        throw ErrorElements.complete(refusal, target, headers);
+      } catch (StoreException refusal) {
+        throw ErrorElements.complete(StoreErrors.of(refusal), target, headers);
+      }
     }
 
     private S3Request authenticate(S3Target target, S3Headers headers, DocumentBudget.Share memory) {

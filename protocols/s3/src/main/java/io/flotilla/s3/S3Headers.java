@@ -1,7 +1,5 @@
 package io.flotilla.s3;
 
-import java.util.HashSet;
-import java.util.Set;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,10 +12,12 @@ import io.netty.handler.codec.http.HttpHeaders;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -114,7 +114,8 @@ final class S3Headers {
     });
     int bytes = stored.entrySet().stream().mapToInt(header -> header.getKey().length() + header.getValue().length()).sum();
     if (bytes > MAX_STORED_BYTES) {
-      throw S3Error.METADATA_TOO_LARGE.forValue("bytes of stored headers", bytes, "at most " + MAX_STORED_BYTES);
+      throw S3Error.METADATA_TOO_LARGE.forValue("bytes of stored headers", bytes, "at most " + MAX_STORED_BYTES)
+          .with("MaxSizeAllowed", MAX_STORED_BYTES);
     }
     return stored;
   }
@@ -132,7 +133,8 @@ final class S3Headers {
       return match.map(S3Headers::ifMatch).orElse(Condition.NONE);
     }
     if (match.isPresent() || !Etags.unquote(noneMatch.get()).equals("*")) {
-      throw S3Error.NOT_IMPLEMENTED.forValue("If-None-Match", noneMatch.get(), "* for a write, and without If-Match");
+      throw S3Error.NOT_IMPLEMENTED.forValue("If-None-Match", noneMatch.get(), "* for a write, and without If-Match")
+          .with("Header", "If-None-Match");
     }
     return new Condition.IfAbsent();
   }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.UriCoding;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -38,7 +39,7 @@ final class S3Names {
       throw S3Error.KEY_TOO_LONG_ERROR.forValue("bytes of the key", bytes, "at most " + ObjectName.MAX_KEY_BYTES);
     }
     if (key.isEmpty() || key.indexOf('\0') >= 0) {
-      throw S3Error.INVALID_URI.because("A key must not be empty or contain the byte 0");
+      throw S3Error.INVALID_URI.because("A key must not be empty or contain the byte 0").with("URI", UriCoding.encodePath(key));
     }
     if (versionId.isPresent() && !versionId.get().equals(NULL_VERSION)) {
       throw S3Error.INVALID_ARGUMENT.forValue("versionId", versionId.get(), "null, because buckets have no versioning");

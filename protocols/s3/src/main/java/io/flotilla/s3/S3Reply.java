@@ -66,7 +66,7 @@ final class S3Reply {
   }
 
   void error(S3Exception refusal) throws IOException {
-    sendXml(refusal.error().status(), refusal.toXml(requestId));
+    sendXml(refusal.error().status(), refusal.with("RequestId", requestId).with("HostId", exchange.origin()).toXml());
   }
 
   private void sendXml(int status, byte[] document) throws IOException {

@@ -24,7 +24,8 @@ final class Stamps {
     Optional<String> sequence = request.headers().get(SEQUENCE);
     Optional<String> token = request.headers().get(TOKEN);
     if (session.isPresent() != sequence.isPresent() || (session.isPresent() && token.isPresent())) {
-      throw S3Error.INVALID_ARGUMENT.because("Flotilla-Session and Flotilla-Sequence must be sent together, and without " + TOKEN);
+      throw S3Error.INVALID_ARGUMENT.because("Flotilla-Session and Flotilla-Sequence must be sent together, and without " + TOKEN)
+          .with("ArgumentName", SESSION);
     }
     String caller = request.access().caller();
     return session.map(text -> new Stamp(ownedBy(caller, sessionOf(text)), numberOf(sequence.orElseThrow())))

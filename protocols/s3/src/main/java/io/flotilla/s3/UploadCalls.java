@@ -1,5 +1,6 @@
 package io.flotilla.s3;
 
+import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Listing;
@@ -103,9 +104,26 @@ record UploadCalls(ObjectStore store, Quota copies) {
     if (claims.arePresent()) {
       storedParts(name, id, parts).ifPresent(claims::check);
     }
-    ObjectInfo info = store.completeUpload(name, id, parts, condition);
+    ObjectInfo info;
+    try {
+      info = store.completeUpload(name, id, parts, condition);
+    } catch (StoreException failure) {
+      throw explained(failure, name, id, parts);
+    }
     return resultOf("CompleteMultipartUploadResult", name).add("ETag", Etags.quote(info.etag()))
         .add("Location", request.origin() + "/" + name.bucket() + "/" + UriCoding.encodePath(name.key()));
+  }
+
+  /** Finds the part that the store has refused. */
+  private S3Exception explained(StoreException failure, ObjectName name, long id, List<PartTag> tags) {
+    S3Exception error = StoreErrors.of(failure);
+    if (failure.refusal() == Refusal.INVALID_PART || failure.refusal() == Refusal.PART_TOO_SMALL) {
+      List<TableReply.PartInfo> parts = storedParts(name, id, tags).orElse(List.of());
+      long minBytes = ObjectStore.UPLOAD_LIMITS.minPartBytes();
+      parts.stream().filter(part -> part.sizeBytes() < minBytes).findFirst().ifPresent(part -> error.with("ProposedSize", part.sizeBytes())
+          .with("MinSizeAllowed", minBytes).with("PartNumber", part.number()).with("ETag", part.etag()));
+    }
+    return error;
   }
 
   void abort(S3Request request, S3Reply reply) throws IOException {
@@ -123,7 +141,8 @@ record UploadCalls(ObjectStore store, Quota copies) {
               .forEach(part -> stored.put(new PartTag(part.number(), part.etag()), part));
         }
         if (!stored.containsKey(tag)) {
-          throw S3Error.INVALID_PART.because("The upload has no part %s with this ETag".formatted(tag.number()));
+          throw S3Error.INVALID_PART.because("The upload has no part %s with this ETag".formatted(tag.number()))
+              .with("PartNumber", tag.number()).with("ETag", tag.etag());
         }
       }
     } catch (StoreException refused) {
@@ -154,7 +173,7 @@ record UploadCalls(ObjectStore store, Quota copies) {
   private static int partNumber(String text) {
     long number = Digits.parse(text);
     if (number < 1 || number > MAX_PARTS) {
-      throw S3Error.INVALID_ARGUMENT.forValue("part number", text, "from 1 to " + MAX_PARTS);
+      throw S3Error.INVALID_ARGUMENT.forValue("partNumber", text, "from 1 to " + MAX_PARTS);
     }
     return (int) number;
   }

@@ -4,6 +4,7 @@ import io.flotilla.files.namespace.Checksum;
 import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.signature.Authorization;
 import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.S3Exception;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -74,8 +75,14 @@ final class ExpectedHash {
   }
 
   void compareWith(byte[] actual) {
-    if (!MessageDigest.isEqual(expected.get(), actual)) {
-      throw mismatch.because("The received bytes do not match " + header);
+    byte[] stated = expected.get();
+    if (!MessageDigest.isEqual(stated, actual)) {
+      S3Exception refusal = mismatch.because("The received bytes do not match " + header);
+      Base64.Encoder base64 = Base64.getEncoder();
+      HexFormat hex = HexFormat.of();
+      throw mismatch == S3Error.BAD_DIGEST
+          ? refusal.with("ExpectedDigest", base64.encodeToString(stated)).with("CalculatedDigest", base64.encodeToString(actual))
+          : refusal.with("ClientComputedContentSHA256", hex.formatHex(stated)).with("S3ComputedContentSHA256", hex.formatHex(actual));
     }
   }
 

@@ -107,7 +107,8 @@ public final class Payload extends BlockInputStream {
     } catch (SocketTimeoutException _) {
       throw S3Error.REQUEST_TIMEOUT.because("The client went silent after " + progress());
     } catch (IOException broken) {
-      throw S3Error.INCOMPLETE_BODY.because("The body is cut off after " + progress() + ": " + broken.getMessage());
+      throw S3Error.INCOMPLETE_BODY.because("The body is cut off after " + progress() + ": " + broken.getMessage())
+          .with("NumberBytesExpected", length).with("NumberBytesProvided", receivedBytes);
     }
   }
 
@@ -125,7 +126,7 @@ public final class Payload extends BlockInputStream {
 
   private void verify() throws IOException {
     if (source.read() >= 0) {
-      throw S3Error.INCOMPLETE_BODY.because("The body has more than the stated " + length + " bytes");
+      throw S3Error.INCOMPLETE_BODY.because("The body has more than the stated " + length + " bytes").with("NumberBytesExpected", length);
     }
     hashes.forEach(ExpectedHash::verify);
     isVerified = true;

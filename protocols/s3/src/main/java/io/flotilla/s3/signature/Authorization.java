@@ -38,7 +38,8 @@ public record Authorization(String accessKeyId, String scope, String timestamp, 
     String header = headers.get("authorization");
     boolean isPresigned = target.query().containsKey("X-Amz-Algorithm");
     if (header != null && isPresigned) {
-      throw S3Error.INVALID_ARGUMENT.because("A request must be signed either in its header or in its query, but not in both");
+      throw S3Error.INVALID_ARGUMENT.because("A request must be signed either in its header or in its query, but not in both")
+          .with("ArgumentName", "Authorization");
     }
     if (header == null && !isPresigned) {
       throw target.query().containsKey("AWSAccessKeyId") ? otherAlgorithm()
@@ -93,11 +94,12 @@ public record Authorization(String accessKeyId, String scope, String timestamp, 
     Instant last = signed.plus(lifetime.orElse(MAX_SKEW));
     if (now.isAfter(last) && lifetime.isPresent()) {
       throw S3Error.ACCESS_DENIED.because("Request has expired")
-          .with("Expires", S3Dates.forXml(last)).with("ServerTime", S3Dates.forXml(now));
+          .with("X-Amz-Expires", lifetime.get().toSeconds()).with("Expires", S3Dates.forXml(last)).with("ServerTime", S3Dates.forXml(now));
     }
     if (now.isAfter(last) || now.isBefore(signed.minus(MAX_SKEW))) {
       throw S3Error.REQUEST_TIME_TOO_SKEWED.forValue("x-amz-date", timestamp,
-          "within " + MAX_SKEW.toMinutes() + " minutes of the server's time, " + S3Dates.forSignature(now));
+          "within " + MAX_SKEW.toMinutes() + " minutes of the server's time, " + S3Dates.forSignature(now))
+          .with("ServerTime", S3Dates.forXml(now)).with("MaxAllowedSkewMilliseconds", MAX_SKEW.toMillis());
     }
   }
 

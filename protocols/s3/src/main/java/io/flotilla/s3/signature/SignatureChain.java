@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.S3Exception;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 
@@ -26,6 +27,10 @@ public final class SignatureChain {
     return matches("", hashOf(canonicalRequest), authorization.signature());
   }
 
+  S3Exception mismatchOf(String canonicalRequest, String message) {
+    return mismatch(message, "", hashOf(canonicalRequest), authorization.signature()).with("CanonicalRequest", canonicalRequest);
+  }
+
   public void verifyChunk(byte[] sha256, String signature) {
     advance("-PAYLOAD", EMPTY_HASH + "\n" + HEX.formatHex(sha256), signature);
   }
@@ -36,16 +41,25 @@ public final class SignatureChain {
   }
 
   private void advance(String kind, String hashes, String signature) {
-    if (!matches(kind, previous + "\n" + hashes, signature)) {
-      throw S3Error.SIGNATURE_DOES_NOT_MATCH.because("A signature within the body does not match");
+    String content = previous + "\n" + hashes;
+    if (!matches(kind, content, signature)) {
+      throw mismatch("A signature within the body does not match", kind, content, signature);
     }
     previous = signature;
   }
 
   /** Takes the same time wherever the signatures differ. */
   private boolean matches(String kind, String content, String signature) {
-    String text = Authorization.ALGORITHM + kind + "\n" + authorization.timestamp() + "\n" + authorization.scope() + "\n" + content;
-    return MessageDigest.isEqual(HEX.formatHex(key.sign(text)).getBytes(ISO_8859_1), signature.getBytes(ISO_8859_1));
+    return MessageDigest.isEqual(HEX.formatHex(key.sign(textOf(kind, content))).getBytes(ISO_8859_1), signature.getBytes(ISO_8859_1));
+  }
+
+  private S3Exception mismatch(String message, String kind, String content, String signature) {
+    return S3Error.SIGNATURE_DOES_NOT_MATCH.because(message).with("AWSAccessKeyId", authorization.accessKeyId())
+        .with("StringToSign", textOf(kind, content)).with("SignatureProvided", signature);
+  }
+
+  private String textOf(String kind, String content) {
+    return Authorization.ALGORITHM + kind + "\n" + authorization.timestamp() + "\n" + authorization.scope() + "\n" + content;
   }
 
   private static String hashOf(String text) {

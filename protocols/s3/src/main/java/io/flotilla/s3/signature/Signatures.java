@@ -1,6 +1,5 @@
 package io.flotilla.s3.signature;
 
-import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Target;
 import io.flotilla.s3.wire.UriCoding;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -28,9 +27,8 @@ public final class Signatures {
     if (chain.signsRequest(canonical)) {
       return chain;
     }
-    throw S3Error.SIGNATURE_DOES_NOT_MATCH
-        .because("The signature does not match. Check the secret key, and that no proxy changes the path or the header Host")
-        .with("CanonicalRequest", canonical);
+    throw chain.mismatchOf(canonical,
+        "The signature does not match. Check the secret key, and that no proxy changes the path or the header Host");
   }
 
   private SigningKey keyOf(KeyInputs inputs) {

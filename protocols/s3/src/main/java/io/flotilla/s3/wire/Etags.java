@@ -17,7 +17,7 @@ public final class Etags {
   public static List<String> listOf(String text) {
     String[] etags = text.split(",", MAX_LISTED + 1);
     if (etags.length > MAX_LISTED) {
-      throw S3Error.INVALID_ARGUMENT.because("A condition may have at most " + MAX_LISTED + " ETags");
+      throw S3Error.INVALID_ARGUMENT.because("A condition may have at most " + MAX_LISTED + " ETags").with("ArgumentName", "ETag");
     }
     return Arrays.stream(etags).map(Etags::unquote).toList();
   }

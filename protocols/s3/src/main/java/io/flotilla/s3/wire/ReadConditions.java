@@ -27,6 +27,14 @@ public record ReadConditions(Optional<String> ifMatch, Optional<String> ifNoneMa
         : ifModifiedSince.isPresent() && modified.getEpochSecond() <= ifModifiedSince.get().getEpochSecond();
   }
 
+  /** The header that gives 412 or 304. */
+  public String nameOfFailed(String etag, Instant modified) {
+    if (fails(etag, modified)) {
+      return ifMatch.isPresent() ? "If-Match" : "If-Unmodified-Since";
+    }
+    return ifNoneMatch.isPresent() ? "If-None-Match" : "If-Modified-Since";
+  }
+
   private static boolean contains(String list, String etag) {
     return list.equals("*") || Etags.listOf(list).contains(etag);
   }

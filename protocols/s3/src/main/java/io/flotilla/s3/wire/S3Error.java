@@ -74,6 +74,17 @@ public enum S3Error {
 
   /** For a header, a parameter or an element whose value breaks a rule. */
   public S3Exception forValue(String name, Object value, String rule) {
-    return because(name + " = " + value + ": must be " + rule);
+    S3Exception refusal = because(name + " = " + value + ": must be " + rule);
+    return switch (this) {
+      case INVALID_ARGUMENT -> refusal.with("ArgumentName", name).with("ArgumentValue", value);
+      case INVALID_BUCKET_NAME -> refusal.with("BucketName", value);
+      case INVALID_DIGEST -> refusal.with("Content-MD5", value);
+      case INVALID_PART_NUMBER -> refusal.with("PartNumberRequested", value);
+      case INVALID_STORAGE_CLASS -> refusal.with("StorageClassRequested", value);
+      case ENTITY_TOO_LARGE -> refusal.with("ProposedSize", value);
+      case KEY_TOO_LONG_ERROR, METADATA_TOO_LARGE -> refusal.with("Size", value);
+      case REQUEST_TIME_TOO_SKEWED -> refusal.with("RequestTime", value);
+      default -> refusal;
+    };
   }
 }

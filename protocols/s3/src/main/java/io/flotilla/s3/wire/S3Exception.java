@@ -18,20 +18,20 @@ public final class S3Exception extends RuntimeException {
     return error;
   }
 
-  /** Adds an element to the error document. */
-  public S3Exception with(String element, String text) {
-    details.put(element, text);
+  /** Adds an element to the error document, unless it has one of this name. */
+  public S3Exception with(String element, Object value) {
+    details.putIfAbsent(element, value.toString());
     return this;
   }
 
   /** Control characters are escaped, because clients cannot parse them in XML, and print the message in terminals. */
   public XmlWriter addTo(XmlWriter xml) {
-    xml.add("Code", error.code()).add("Message", Printable.line(getMessage()));
-    details.forEach((element, text) -> xml.add(element, Printable.lines(text)));
-    return xml;
+    return xml.add("Code", error.code()).add("Message", Printable.line(getMessage()));
   }
 
-  public byte[] toXml(String requestId) {
-    return addTo(XmlWriter.withoutNamespace("Error")).add("RequestId", requestId).toBytes();
+  public byte[] toXml() {
+    XmlWriter xml = addTo(XmlWriter.withoutNamespace("Error"));
+    details.forEach((element, text) -> xml.add(element, Printable.lines(text)));
+    return xml.toBytes();
   }
 }

@@ -21,7 +21,7 @@ public record S3Target(String rawPath, String bucket, String key, Map<String, St
     String rawPath = mark < 0 ? target : target.substring(0, mark);
     String path = UriCoding.decode(rawPath);
     if (!rawPath.startsWith("/") || path.startsWith("//")) {
-      throw S3Error.INVALID_URI.forValue("path", rawPath, "/, /bucket or /bucket/key");
+      throw S3Error.INVALID_URI.forValue("path", rawPath, "/, /bucket or /bucket/key").with("URI", rawPath);
     }
     Map<String, String> query = mark < 0 ? Map.of() : parseQuery(target.substring(mark + 1));
     int slash = path.indexOf('/', 1);
@@ -33,14 +33,14 @@ public record S3Target(String rawPath, String bucket, String key, Map<String, St
   private static Map<String, String> parseQuery(String text) {
     String[] pairs = text.replace('+', ' ').split("&", MAX_PARAMETERS + 1);
     if (pairs.length > MAX_PARAMETERS) {
-      throw S3Error.INVALID_URI.because("A query may have at most " + MAX_PARAMETERS + " parameters");
+      throw S3Error.INVALID_URI.because("A query may have at most " + MAX_PARAMETERS + " parameters").with("URI", text);
     }
     Map<String, String> query = new HashMap<>();
     for (String pair : pairs) {
       String[] sides = pair.split("=", 2);
       String name = UriCoding.decode(sides[0]);
       if (!pair.isEmpty() && query.put(name, sides.length == 1 ? "" : UriCoding.decode(sides[1])) != null) {
-        throw S3Error.INVALID_ARGUMENT.because("The parameter " + name + " may occur only once");
+        throw S3Error.INVALID_ARGUMENT.forValue(name, query.get(name), "given only once");
       }
     }
     return Collections.unmodifiableMap(query);

@@ -44,14 +44,14 @@ public final class UriCoding {
       at += isEscape ? 3 : 1;
     }
     if (Utf8.firstMalformed(bytes, 0, length) < length) {
-      throw S3Error.INVALID_URI.because(encoded + ": the bytes must be UTF-8");
+      throw S3Error.INVALID_URI.because(encoded + ": the bytes must be UTF-8").with("URI", encoded);
     }
     return new String(bytes, 0, length, UTF_8);
   }
 
   private static int escapeAt(String text, int at) {
     if (at + 2 >= text.length() || !HexFormat.isHexDigit(text.charAt(at + 1)) || !HexFormat.isHexDigit(text.charAt(at + 2))) {
-      throw S3Error.INVALID_URI.because(text + ": each % must be followed by two hexadecimal digits");
+      throw S3Error.INVALID_URI.because(text + ": each % must be followed by two hexadecimal digits").with("URI", text);
     }
     return HexFormat.fromHexDigits(text, at + 1, at + 3);
   }
