@@ -1,5 +1,6 @@
 package io.flotilla.files;
 
+import io.flotilla.files.namespace.Attempt;
 import io.flotilla.files.namespace.Checksum;
 import io.flotilla.files.namespace.Chunk;
 import io.flotilla.files.namespace.Condition;
@@ -49,14 +50,29 @@ public final class ObjectStore {
 
   private static final TableCommand.AppendLimits APPEND_LIMITS =
       new TableCommand.AppendLimits(10_000, UPLOAD_LIMITS.maxObjectBytes(), UPLOAD_LIMITS.maxPieces());
+  private static final TableCommand.Retention OUTCOMES = new TableCommand.Retention(Duration.ofHours(1), 20_000);
   private static final Pattern MD5 = Pattern.compile("[0-9a-f]{32}");
 
   private final FileNode node;
   private final Streams streams;
+  private final Optional<Attempt> attempt;
 
   ObjectStore(FileNode node, Streams streams) {
+    this(node, streams, Optional.empty());
+  }
+
+  private ObjectStore(FileNode node, Streams streams, Optional<Attempt> attempt) {
     this.node = node;
     this.streams = streams;
+    this.attempt = attempt;
+  }
+
+  /**
+   * The store for one attempt at a call that deletes or replaces something. From level 3 on, an attempt changes nothing once a later one
+   * has ended. For buckets and aborts, a retry also gets the success of the first attempt.
+   */
+  public ObjectStore during(Optional<Attempt> current) {
+    return new ObjectStore(node, streams, current);
   }
 
   /** The memory that all reads and drafts of this node share. */
@@ -67,11 +83,11 @@ public final class ObjectStore {
   // Buckets
 
   public void createBucket(String bucket) {
-    namespace().execute(new TableCommand.CreateBucket(bucket, MAX_BUCKETS), TableReply.Done.class);
+    changeOnce(new TableCommand.CreateBucket(bucket, MAX_BUCKETS), "create " + bucket);
   }
 
   public void deleteBucket(String bucket) {
-    namespace().execute(new TableCommand.DeleteBucket(bucket), TableReply.Done.class);
+    changeOnce(new TableCommand.DeleteBucket(bucket), "remove " + bucket);
   }
 
   public TableReply.Bucket bucket(String bucket) {
@@ -96,7 +112,8 @@ public final class ObjectStore {
 
   public ObjectInfo put(ObjectName name, Draft draft, Optional<Checksum> checksum, SortedMap<String, String> headers,
       Condition condition) {
-    return draft.name(checksum, content -> write(new TableCommand.Put(name, withinLimit(name, content), headers, condition)));
+    return draft.name(checksum, content ->
+        write(new TableCommand.Put(name, withinLimit(name, content), headers, condition), "put " + name + content.etag()));
   }
 
   private static Content withinLimit(ObjectName name, Content content) {
@@ -118,12 +135,12 @@ public final class ObjectStore {
 
   /** Moves no bytes. If the source is no longer as it was {@code found}, the refusal is {@link Refusal#SOURCE_CHANGED}. */
   public ObjectInfo copy(ObjectName source, ObjectInfo found, ObjectName target, SortedMap<String, String> headers, Condition condition) {
-    return write(new TableCommand.Copy(source, found.version(), found.etag(), target, headers, condition));
+    return write(new TableCommand.Copy(source, found.version(), found.etag(), target, headers, condition), "copy " + source + target);
   }
 
   /** Deletes up to 1,000 objects in one step. Returns for each why its condition does not hold. Without one, a missing key is no error. */
   public List<Optional<Refusal>> delete(List<Deletion> deletions) {
-    return namespace().execute(new TableCommand.Delete(deletions), TableReply.Deleted.class).refusals();
+    return change(new TableCommand.Delete(deletions), "delete " + deletions, TableReply.Deleted.class).refusals();
   }
 
   /** The members of the object's chunks, by id. */
@@ -147,7 +164,7 @@ public final class ObjectStore {
 
   /** An object replaces the target. A folder's target must not exist. See {@link TableCommand.Rename}. */
   public void rename(ObjectName source, Condition ofSource, ObjectName target, Condition ofTarget, Optional<Stamp> stamp) {
-    namespace().execute(new TableCommand.Rename(source, ofSource, target, ofTarget, stamp), TableReply.Done.class);
+    change(new TableCommand.Rename(source, ofSource, target, ofTarget, stamp), "rename " + source + target, TableReply.Done.class);
   }
 
   /** Copies a folder or bucket at one moment into a new folder, without moving bytes. Returns the number of objects. */
@@ -169,7 +186,7 @@ public final class ObjectStore {
 
   /** The ETags of the parts are without quotation marks. */
   public ObjectInfo completeUpload(ObjectName name, long uploadId, List<PartTag> parts, Condition condition) {
-    return write(new TableCommand.CompleteUpload(name, uploadId, parts, etagOf(parts), condition, UPLOAD_LIMITS));
+    return write(new TableCommand.CompleteUpload(name, uploadId, parts, etagOf(parts), condition, UPLOAD_LIMITS), "complete " + uploadId);
   }
 
   /** As at AWS: the MD5 of the parts' MD5s, and their number. */
@@ -185,7 +202,7 @@ public final class ObjectStore {
   }
 
   public void abortUpload(ObjectName name, long uploadId) {
-    namespace().execute(new TableCommand.AbortUpload(name, uploadId), TableReply.Done.class);
+    changeOnce(new TableCommand.AbortUpload(name, uploadId), "abort " + uploadId);
   }
 
   public TableReply.PartPage listParts(ObjectName name, long uploadId, int afterNumber, int maxItems) {
@@ -197,8 +214,23 @@ public final class ObjectStore {
     return namespace().ask(new TableQuery.ListUploads(listing, afterId), TableReply.UploadPage.class);
   }
 
-  private ObjectInfo write(TableCommand command) {
-    return namespace().execute(command, TableReply.Written.class).info();
+  private ObjectInfo write(TableCommand command, String request) {
+    return change(command, request, TableReply.Written.class).info();
+  }
+
+  /** Only a retry leaves its outcome, because one for each call would fill the namespace. {@code request} is equal in all attempts. */
+  private <R extends TableReply> R change(TableCommand command, String request, Class<R> replyType) {
+    return execute(command, request, attempt.filter(Attempt::isRetry).map(_ -> OUTCOMES), replyType);
+  }
+
+  /** For a rare call. Each attempt leaves its outcome. */
+  private void changeOnce(TableCommand command, String request) {
+    execute(command, request, Optional.of(OUTCOMES), TableReply.Done.class);
+  }
+
+  private <R extends TableReply> R execute(TableCommand command, String request, Optional<TableCommand.Retention> retention, Class<R> replyType) {
+    return attempt.isEmpty() ? namespace().execute(command, replyType)
+        : namespace().executeAttempt(new TableCommand.Attempted(attempt.get().about(request), retention, command), replyType);
   }
 
   /** A node that is not ready serves nothing. Its files may belong to another namespace. */

@@ -95,6 +95,13 @@ class S3Test {
   }
 
   @Nested
+  class Retries extends RetryCases {
+    Retries() {
+      super(shared);
+    }
+  }
+
+  @Nested
   class Tours extends TourCases {
     Tours() {
       super(shared);

@@ -42,7 +42,7 @@ final class RmCommand implements Callable<Integer> {
     try (ProgressDisplay progress = new ProgressDisplay(err, "deleting", ProgressDisplay.Unit.KEYS, objects.size());
         ParallelTasks tasks = new ParallelTasks(AT_ONCE)) {
       for (ListedObject object : objects) {
-        tasks.start(() -> store.delete(object.url()));
+        tasks.start(() -> store.delete(object));
         progress.advance(1);
       }
       tasks.awaitAll();

@@ -119,8 +119,18 @@ final class StoreCalls {
     transport.send(StoreRequest.of("PUT", target).withHeader("x-amz-copy-source", source.path())).xml("CopyObjectResult");
   }
 
-  void delete(S3Url url) throws IOException, InterruptedException {
-    transport.send(StoreRequest.of("DELETE", url));
+  /** Deletes only the listed version. Otherwise a retry could delete what another client has written since the first attempt. */
+  void delete(ListedObject object) throws IOException, InterruptedException {
+    try {
+      transport.send(StoreRequest.of("DELETE", object.url()).withHeader("if-match", '"' + object.etag() + '"'));
+    } catch (StoreRefusal refusal) {
+      if (refusal.hasCode("PreconditionFailed")) {
+        throw new IOException(object.url() + " was written while this command ran, so it stays", refusal);
+      }
+      if (!refusal.hasCode("NoSuchKey")) {
+        throw refusal;
+      }
+    }
   }
 
   /** Returns the id of a new multipart upload. */

@@ -4,6 +4,7 @@ import io.flotilla.signer.RequestSigner;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * An S3 request, without its node and its signature. It can be sent more than once.
@@ -25,6 +26,11 @@ record StoreRequest(String method, S3Url url, Map<String, String> query, Map<Str
 
   StoreRequest withBody(byte[] bytes) {
     return new StoreRequest(method, url, query, headers, bytes);
+  }
+
+  /** Marks the request as AWS's SDKs do. So the store can tell a late attempt from a new call. */
+  StoreRequest asAttempt(UUID call, int number) {
+    return withHeader("amz-sdk-invocation-id", call.toString()).withHeader("amz-sdk-request", "attempt=" + number);
   }
 
   boolean isChange() {

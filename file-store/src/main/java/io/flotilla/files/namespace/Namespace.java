@@ -14,10 +14,11 @@ final class Namespace {
   final Uploads uploads = new Uploads(buckets, chunks);
   final Snapshots snapshots = new Snapshots(names, chunks, buckets, this::sizeBytes);
   final Receipts receipts = new Receipts();
+  final Attempts attempts = new Attempts();
   TableReply.Nodes nodes = new TableReply.Nodes(Optional.empty(), new TreeMap<>());
 
   private final List<Rows<?>> allRows = List.of(names.entries, chunks.chunks, chunks.pieces, buckets.rows,
-      uploads.open, uploads.parts, uploads.completed, snapshots.running, snapshots.outcomes, receipts.rows);
+      uploads.open, uploads.parts, uploads.completed, snapshots.running, snapshots.outcomes, receipts.rows, attempts.rows);
 
   TableReply apply(TableCommand command, Moment now) {
     return switch (command) {
@@ -37,6 +38,7 @@ final class Namespace {
       case TableCommand.CompleteUpload complete -> uploads.complete(complete, now);
       case TableCommand.AbortUpload abort       -> uploads.abort(abort, now);
       case TableCommand.Repeatable repeatable   -> receipts.once(repeatable, now, () -> applyFirst(repeatable, now));
+      case TableCommand.Attempted attempted     -> attempts.once(attempted, now, () -> apply(attempted.command(), now));
     };
   }
 
@@ -76,6 +78,7 @@ final class Namespace {
   private TableReply expire(Moment now) {
     snapshots.onAlarm(now);
     receipts.expire(now);
+    attempts.removeUpTo(now.timeMillis());
     uploads.expire(now);
     chunks.expire(now);
     return new TableReply.Done();

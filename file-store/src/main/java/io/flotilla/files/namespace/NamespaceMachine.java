@@ -14,6 +14,9 @@ import java.util.function.Supplier;
 
 /** The state machine of the group {@code files_1}, without its sessions. */
 public final class NamespaceMachine implements StateMachine {
+  /** Begins the refusal of a command above the group's level. Nodes of other versions depend on this text. */
+  public static final String CANNOT_READ = "the namespace cannot read the request: ";
+
   /** The parts of an aborted upload have no readers, so they need no pin. */
   private static final byte[] EXPIRE = Proposal.CODEC.encode(new Proposal(0, 0, new TableCommand.Expire()));
 
@@ -51,7 +54,7 @@ public final class NamespaceMachine implements StateMachine {
 
   private static byte[] refusalOf(MalformedException malformed) {
     return TableReply.CODEC.encode(
-        new TableReply.Refused(Refusal.UNAVAILABLE, "the namespace cannot read the request: " + malformed.getMessage()));
+        new TableReply.Refused(Refusal.UNAVAILABLE, CANNOT_READ + malformed.getMessage()));
   }
 
   @Override

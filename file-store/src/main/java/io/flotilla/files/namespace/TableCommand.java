@@ -1,5 +1,6 @@
 package io.flotilla.files.namespace;
 
+import io.flotilla.codec.Since;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +64,24 @@ public sealed interface TableCommand {
   record UploadLimits(long minPartBytes, long maxObjectBytes, int maxPieces, Duration repeatableFor) {}
 
   record AbortUpload(ObjectName name, long uploadId) implements Reclaiming {}
+
+  /**
+   * Applies the command, unless the namespace knows the outcome of its call.
+   *
+   * @param retention empty if this attempt leaves no outcome
+   */
+  @Since(3)
+  record Attempted(Attempt attempt, Optional<Retention> retention, TableCommand command) implements TableCommand {
+    public Attempted {
+      if (command instanceof Attempted) {
+        throw new IllegalArgumentException("a command has at most one attempt");
+      }
+    }
+  }
+
+  /** Beyond {@code maxOutcomes}, the oldest outcomes end early. */
+  @Since(3)
+  record Retention(Duration lifetime, int maxOutcomes) {}
 
   /** With a stamp, the command succeeds at most once, even if its client repeats it through another node. */
   sealed interface Repeatable extends TableCommand {

@@ -1,6 +1,7 @@
 package io.flotilla.files.namespace;
 
 import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.machine.SnapshotParts;
 import java.io.IOException;
@@ -33,6 +34,9 @@ final class TableSnapshot {
 
   record ReceiptRow(byte[] key, Receipts.Receipt receipt) implements Item {}
 
+  @Since(3)
+  record AttemptRow(byte[] key, Attempts.Outcome outcome) implements Item {}
+
   record End(TableReply.Nodes nodes, long lastChunkId, long lastFolderId, long objects, long objectBytes) implements Item {}
 
   private TableSnapshot() {}
@@ -49,6 +53,7 @@ final class TableSnapshot {
         .addAll(namespace.snapshots.running.view(), (_, snapshot) -> new SnapshotRow(snapshot))
         .addAll(namespace.snapshots.outcomes.view(), OutcomeRow::new)
         .addAll(namespace.receipts.rows.view(), ReceiptRow::new)
+        .addAll(namespace.attempts.rows.view(), AttemptRow::new)
         .endWith(new End(namespace.nodes, namespace.chunks.lastId, namespace.names.lastFolderId, namespace.names.objects, namespace.names.objectBytes));
   }
 
@@ -67,6 +72,7 @@ final class TableSnapshot {
         case SnapshotRow(var snapshot)              -> namespace.snapshots.keep(snapshot);
         case OutcomeRow(var key, var outcome)       -> namespace.snapshots.outcomes.put(key, outcome);
         case ReceiptRow(var key, var receipt)       -> namespace.receipts.rows.put(key, receipt);
+        case AttemptRow(var key, var outcome)       -> namespace.attempts.rows.put(key, outcome);
         case End end -> {
           items.verify("the file store's namespace");
           namespace.nodes = end.nodes;

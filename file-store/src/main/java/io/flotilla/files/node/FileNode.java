@@ -39,7 +39,8 @@ public record FileNode(FileSettings settings, Chains chains, NamespaceClient nam
     Supplier<UUID> ids = () -> new UUID(random.nextLong(), random.nextLong());
     LocalChunks local = new LocalChunks(platform.disk(), settings.reserveBytes());
     Chains chains = new Chains(node.self().id(), platform, local, settings.memberTimeout());
-    NamespaceClient namespace = new NamespaceClient(new MachineClient(NamespaceClient.KIND, groups, node.directory(), ids.get()), platform, settings);
+    NamespaceClient namespace = new NamespaceClient(new MachineClient(NamespaceClient.KIND, groups, node.directory(), ids.get()), platform, settings,
+        node::folderLevel);
     int maxReads = Math.clamp(platform.network().maxConnections() / 8, 1, MAX_REMOTE_READS);
     return new FileNode(settings, chains, namespace, new Presence(chains, namespace, new RegistryClient(groups), settings, ids.get()),
         new Avoided(platform.threads()), new ChunkClient(platform, settings.memberTimeout()),

@@ -4,6 +4,7 @@ import io.flotilla.cluster.machines.MachineClient;
 import io.flotilla.cluster.machines.MachineClient.Result;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.files.namespace.Chunk;
+import io.flotilla.files.namespace.NamespaceMachine;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.Proposal;
 import io.flotilla.files.namespace.Refusal;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntSupplier;
 
 /** Blocking calls of the namespace. Each is linearizable, and throws a {@link StoreException} unless it succeeds. Thread-safe. */
 public final class NamespaceClient {
@@ -26,15 +28,32 @@ public final class NamespaceClient {
   public static final String GROUP = GroupKinds.firstGroupOf(KIND);
 
   private static final Duration SNAPSHOT_PAUSE = Duration.ofMillis(100);
+  private static final int ATTEMPTS_LEVEL = 3;
 
   private final MachineClient machine;
   private final FilePlatform platform;
   private final FileSettings settings;
+  private final IntSupplier folderLevel;
 
-  NamespaceClient(MachineClient machine, FilePlatform platform, FileSettings settings) {
+  NamespaceClient(MachineClient machine, FilePlatform platform, FileSettings settings, IntSupplier folderLevel) {
     this.machine = machine;
     this.platform = platform;
     this.settings = settings;
+    this.folderLevel = folderLevel;
+  }
+
+  /** Sends the bare command while the namespace is below level 3. An upgrade raises the group later than the folder. */
+  public <R extends TableReply> R executeAttempt(TableCommand.Attempted attempted, Class<R> replyType) {
+    if (folderLevel.getAsInt() >= ATTEMPTS_LEVEL) {
+      try {
+        return execute(attempted, replyType);
+      } catch (StoreException failure) {
+        if (!failure.getMessage().startsWith(NamespaceMachine.CANNOT_READ)) {
+          throw failure;
+        }
+      }
+    }
+    return execute(attempted.command(), replyType);
   }
 
   /** Repeats the command while a snapshot keeps its bucket from changing. */
@@ -71,7 +90,8 @@ public final class NamespaceClient {
 
   private <R extends TableReply> R executeOnce(TableCommand command, Class<R> replyType) {
     byte[] bytes = Proposal.CODEC.encode(new Proposal(settings.holdTime().toMillis(), platform.wallClock().millis(), command));
-    CompletionStage<Result> result = command instanceof TableCommand.Reclaiming
+    TableCommand bare = command instanceof TableCommand.Attempted attempted ? attempted.command() : command;
+    CompletionStage<Result> result = bare instanceof TableCommand.Reclaiming
         ? machine.proposeReclaiming(bytes, settings.requestTimeout()) : machine.propose(bytes, settings.requestTimeout());
     return replyType.cast(await(result, Refusal.OUTCOME_UNKNOWN));
   }

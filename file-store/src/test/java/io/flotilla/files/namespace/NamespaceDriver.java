@@ -3,6 +3,7 @@ package io.flotilla.files.namespace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.flotilla.codec.Level;
 import io.flotilla.raft.machine.StateMachine;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -19,12 +20,18 @@ final class NamespaceDriver {
   static final List<String> CHAIN = List.of("n1", "n2", "n3");
   static final Duration AFTER_HOLD = Duration.ofSeconds(61);
 
-  private NamespaceMachine machine = new NamespaceMachine();
+  private NamespaceMachine machine = newMachine();
   private long index;
   private long timeMillis;
 
   NamespaceDriver() {
     execute(new TableCommand.CreateBucket("b", 10));
+  }
+
+  private static NamespaceMachine newMachine() {
+    NamespaceMachine machine = new NamespaceMachine();
+    machine.useLevel(Level.HIGHEST);
+    return machine;
   }
 
   static ObjectName name(String key) {
@@ -113,7 +120,7 @@ final class NamespaceDriver {
   void restart() {
     byte[] saved = snapshot();
     List<Object> before = List.of(sizeBytes(), ask(new TableQuery.Summarize()));
-    machine = new NamespaceMachine();
+    machine = newMachine();
     assertThatCode(() -> machine.restore(new ByteArrayInputStream(saved))).doesNotThrowAnyException();
     assertThat(snapshot()).isEqualTo(saved);
     assertThat(List.of(sizeBytes(), ask(new TableQuery.Summarize()))).isEqualTo(before);

@@ -1,10 +1,10 @@
 package io.flotilla.s3;
 
-import io.flotilla.s3.wire.XmlElement;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.TableReply;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;
+import io.flotilla.s3.wire.XmlElement;
 import io.flotilla.s3.wire.XmlWriter;
 import java.io.IOException;
 import java.util.List;
@@ -37,7 +37,7 @@ record BucketCalls(ObjectStore store) {
         }
       }
     }
-    store.createBucket(bucket);
+    store.during(Stamps.attemptOf(request)).createBucket(bucket);
     reply.send(reply.head(S3Reply.OK).with("Location", "/" + bucket));
   }
 
@@ -46,7 +46,7 @@ record BucketCalls(ObjectStore store) {
   }
 
   void delete(S3Request request, S3Reply reply) throws IOException {
-    store.deleteBucket(request.access().writableBucket());
+    store.during(Stamps.attemptOf(request)).deleteBucket(request.access().writableBucket());
     reply.noContent();
   }
 

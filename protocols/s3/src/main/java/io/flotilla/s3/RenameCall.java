@@ -1,6 +1,5 @@
 package io.flotilla.s3;
 
-import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Listing;
@@ -9,6 +8,7 @@ import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
 import io.flotilla.s3.wire.Etags;
 import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.s3.wire.UriCoding;
 import java.io.IOException;
 import java.util.List;
@@ -31,7 +31,7 @@ record RenameCall(ObjectStore store) {
     refuseIfAmbiguous(headers.get(SOURCE).orElseThrow(), source);
     Condition ofSource = conditionOf(source, headers);
     try {
-      store.rename(source, ofSource, target, headers.condition(), Stamps.of(request));
+      store.during(Stamps.attemptOf(request)).rename(source, ofSource, target, headers.condition(), Stamps.of(request));
     } catch (StoreException failure) {
       throw explained(failure, source, ofSource, headers);
     }

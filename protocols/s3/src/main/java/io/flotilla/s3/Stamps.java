@@ -1,10 +1,12 @@
 package io.flotilla.s3;
 
+import io.flotilla.files.namespace.Attempt;
 import io.flotilla.files.namespace.Stamp;
 import io.flotilla.s3.wire.S3Error;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the headers that make a retry safe: a session with a number, or AWS's token, which is a session of one call. */
@@ -16,6 +18,7 @@ final class Stamps {
   private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
   private static final Pattern TOKEN_TEXT = Pattern.compile("[!-~]{1,64}");
   private static final Pattern NUMBER_TEXT = Pattern.compile("[0-9]{1,19}");
+  private static final Pattern ATTEMPT_TEXT = Pattern.compile("\\battempt=([1-9][0-9]{0,8})");
 
   private Stamps() {}
 
@@ -30,6 +33,18 @@ final class Stamps {
     String caller = request.access().caller();
     return session.map(text -> new Stamp(ownedBy(caller, sessionOf(text)), numberOf(sequence.orElseThrow())))
         .or(() -> token.map(text -> new Stamp(ownedBy(caller, tokenOf(text)), 0)));
+  }
+
+  /** AWS's SDKs give all attempts at a call one id, and count them. */
+  static Optional<Attempt> attemptOf(S3Request request) {
+    return request.headers().get("amz-sdk-invocation-id").map(id ->
+        new Attempt(ownedBy(request.access().caller(), "call " + id), attemptIn(request.headers().get("amz-sdk-request").orElse(""))));
+  }
+
+  /** The text is such as {@code attempt=2; max=3}. Without a number, it is the first attempt. */
+  static int attemptIn(String text) {
+    Matcher number = ATTEMPT_TEXT.matcher(text);
+    return number.find() ? Integer.parseInt(number.group(1)) : 1;
   }
 
   /** Each name has its own sessions. Otherwise a client could fetch the stored replies of another, or block its calls. */

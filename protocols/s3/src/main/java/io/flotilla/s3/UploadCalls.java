@@ -1,6 +1,5 @@
 package io.flotilla.s3;
 
-import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Listing;
@@ -16,6 +15,7 @@ import io.flotilla.s3.wire.ByteRange;
 import io.flotilla.s3.wire.Digits;
 import io.flotilla.s3.wire.Etags;
 import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.s3.wire.UriCoding;
 import io.flotilla.s3.wire.XmlElement;
 import io.flotilla.s3.wire.XmlWriter;
@@ -106,7 +106,7 @@ record UploadCalls(ObjectStore store, Quota copies) {
     }
     ObjectInfo info;
     try {
-      info = store.completeUpload(name, id, parts, condition);
+      info = store.during(Stamps.attemptOf(request)).completeUpload(name, id, parts, condition);
     } catch (StoreException failure) {
       throw explained(failure, name, id, parts);
     }
@@ -127,7 +127,7 @@ record UploadCalls(ObjectStore store, Quota copies) {
   }
 
   void abort(S3Request request, S3Reply reply) throws IOException {
-    store.abortUpload(request.access().writableObject(), idOf(request));
+    store.during(Stamps.attemptOf(request)).abortUpload(request.access().writableObject(), idOf(request));
     reply.noContent();
   }
 

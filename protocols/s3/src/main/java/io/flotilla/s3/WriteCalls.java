@@ -28,7 +28,7 @@ record WriteCalls(ObjectStore store) {
     SortedMap<String, String> headers = request.headers().toStore();
     Condition condition = request.headers().condition();
     ObjectInfo info = request.body().store(store, () -> store.bucket(name.bucket()),
-        (draft, checksum) -> store.put(name, draft, checksum, headers, condition));
+        (draft, checksum) -> store.during(Stamps.attemptOf(request)).put(name, draft, checksum, headers, condition));
     reply.stored(info.etag(), info.checksum());
   }
 
@@ -47,13 +47,13 @@ record WriteCalls(ObjectStore store) {
     request.headers().get(AcceptedHeaders.ALGORITHM).filter(algorithm -> !source.hasChecksum(algorithm)).ifPresent(_ -> {
       throw MisplacedHeaders.refusalOf(AcceptedHeaders.ALGORITHM, "a copy whose source has no checksum of this algorithm");
     });
-    ObjectInfo info = store.copy(source.name(), source.info(), name, headers, request.headers().condition());
+    ObjectInfo info = store.during(Stamps.attemptOf(request)).copy(source.name(), source.info(), name, headers, request.headers().condition());
     return Elements.addChecksum(Elements.addVersion(XmlWriter.of("CopyObjectResult"), info.modifiedMillis(), info.etag()), info.checksum());
   }
 
   void delete(S3Request request, S3Reply reply) throws IOException {
     Deletion deletion = new Deletion(request.access().writableObject(), request.headers().condition());
-    Optional<Refusal> refusal = store.delete(List.of(deletion)).getFirst();
+    Optional<Refusal> refusal = store.during(Stamps.attemptOf(request)).delete(List.of(deletion)).getFirst();
     if (refusal.isPresent()) {
       throw errorOf(deletion, refusal.get());
     }
@@ -73,7 +73,7 @@ record WriteCalls(ObjectStore store) {
     if (deletions.isEmpty()) {
       return result;
     }
-    Iterator<Optional<Refusal>> refusals = store.delete(deletions).iterator();
+    Iterator<Optional<Refusal>> refusals = store.during(Stamps.attemptOf(request)).delete(deletions).iterator();
     for (Deletion deletion : deletions) {
       Optional<Refusal> refusal = refusals.next();
       if (refusal.isPresent()) {

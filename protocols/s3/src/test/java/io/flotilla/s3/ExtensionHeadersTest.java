@@ -23,6 +23,14 @@ class ExtensionHeadersTest {
   }
 
   @Test
+  void theNumberOfAnAttempt() {
+    assertThat(Damage.countRefusals("ttl=20270101T000000Z; attempt=123456789; max=3", ROUNDS, text -> {
+      int number = Stamps.attemptIn(text);
+      assertThat(number == 1 || text.contains("attempt=" + number)).as(text).isTrue();
+    })).isZero();
+  }
+
+  @Test
   void theSourceOfARename() {
     assertThat(Damage.countRefusals("/logs/in/%C3%A4%20+", ROUNDS, text -> {
       String key = RenameCall.keyOf(text, "logs");

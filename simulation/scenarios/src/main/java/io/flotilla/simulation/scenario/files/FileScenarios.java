@@ -22,7 +22,8 @@ public final class FileScenarios {
         new Scenario("FS11", "BytesAfterSeal", WriteScenarios::bytesAfterSeal),
         new Scenario("FS12", "RepeatedRecords", AppendScenarios::repeatedRecords),
         new Scenario("FS13", "RenameAndSnapshot", FolderScenarios::renameAndSnapshot),
-        new Scenario("FS14", "ChangesDuringSnapshot", FolderScenarios::changesDuringSnapshot));
+        new Scenario("FS14", "ChangesDuringSnapshot", FolderScenarios::changesDuringSnapshot),
+        new Scenario("FS15", "LateDestruction", LateDestruction::play));
   }
 
   public static Scenario swarm() {

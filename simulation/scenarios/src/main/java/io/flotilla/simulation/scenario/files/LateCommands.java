@@ -53,6 +53,11 @@ final class LateCommands {
     heldTypes.add(type);
   }
 
+  /** Later commands pass. The held ones stay held. */
+  void stopHolding(Class<? extends TableCommand> type) {
+    heldTypes.remove(type);
+  }
+
   long countHeld(Class<? extends TableCommand> type) {
     return held.stream().map(Held::command).filter(type::isInstance).count();
   }

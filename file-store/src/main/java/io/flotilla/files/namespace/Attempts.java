@@ -1,0 +1,55 @@
+package io.flotilla.files.namespace;
+
+import io.flotilla.codec.Since;
+import io.flotilla.files.namespace.TableCommand.Attempted;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The outcomes of calls of which an attempt may still be on its way. Otherwise the attempt at a stalled node could destroy what was
+ * created after the call had ended at another node. Unlike {@link Receipts}, it costs nothing for a call that needs only one attempt.
+ */
+final class Attempts {
+  private static final int OUTCOME_BYTES = 60;
+
+  @Since(3)
+  record Outcome(int attempt, byte[] reply, long endMillis) {}
+
+  final Rows<Outcome> rows = new Rows<>(outcome -> OUTCOME_BYTES + outcome.reply.length, Outcome::endMillis);
+
+  TableReply once(Attempted attempted, Moment now, Supplier<TableReply> apply) {
+    Attempt attempt = attempted.attempt();
+    byte[] key = KeyBytes.of(attempt.call().toString());
+    Optional<TableReply> known = rows.get(key).flatMap(outcome -> replyTo(attempt, outcome));
+    if (known.isPresent()) {
+      return known.get();
+    }
+    TableReply reply = replyOf(apply);
+    attempted.retention().ifPresent(retention -> {
+      if (rows.count() >= retention.maxOutcomes()) {
+        removeUpTo(rows.nextDeadlineMillis());
+      }
+      rows.put(key, new Outcome(attempt.number(), TableReply.CODEC.encode(reply), now.timeMillis() + retention.lifetime().toMillis()));
+    });
+    return reply;
+  }
+
+  /** A success holds for all attempts. A refusal holds only for earlier ones, because its reason may pass. */
+  private static Optional<TableReply> replyTo(Attempt attempt, Outcome outcome) {
+    TableReply reply = TableReply.CODEC.decodeTrusted(outcome.reply);
+    boolean holds = !(reply instanceof TableReply.Refused) || attempt.number() < outcome.attempt;
+    return holds ? Optional.of(reply) : Optional.empty();
+  }
+
+  private static TableReply replyOf(Supplier<TableReply> apply) {
+    try {
+      return apply.get();
+    } catch (StoreException refused) {
+      return new TableReply.Refused(refused.refusal(), refused.getMessage());
+    }
+  }
+
+  void removeUpTo(long timeMillis) {
+    rows.due(timeMillis).forEach(row -> rows.remove(row.key()));
+  }
+}

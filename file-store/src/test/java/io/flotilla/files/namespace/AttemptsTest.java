@@ -1,0 +1,64 @@
+package io.flotilla.files.namespace;
+
+import static io.flotilla.files.namespace.NamespaceDriver.refusalIn;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class AttemptsTest {
+  private static final Duration HOUR = Duration.ofHours(1);
+
+  private final NamespaceDriver namespace = new NamespaceDriver();
+
+  private static TableCommand deletion(int call, int number) {
+    return new TableCommand.Attempted(new Attempt(new UUID(0, call), number), Optional.of(new TableCommand.Retention(HOUR, 2)),
+        new TableCommand.DeleteBucket("b"));
+  }
+
+  @Test
+  void aRefusalHoldsOnlyForEarlierAttempts() {
+    namespace.put("a");
+    assertThat(refusalIn(namespace.execute(deletion(1, 2)))).contains(Refusal.BUCKET_NOT_EMPTY);
+    namespace.delete("a");
+    namespace.restart();
+
+    namespace.expectRefusal(Refusal.BUCKET_NOT_EMPTY, deletion(1, 1));
+    assertThat(refusalIn(namespace.execute(deletion(1, 2)))).as("a node repeats an attempt after a freeze").isEmpty();
+  }
+
+  @Test
+  void anOutcomeEndsWithItsTime() {
+    namespace.execute(deletion(1, 1));
+    namespace.pass(HOUR.minusSeconds(1));
+    assertThat(refusalIn(namespace.execute(deletion(1, 2)))).isEmpty();
+
+    namespace.pass(Duration.ofSeconds(1));
+    assertThat(refusalIn(namespace.execute(deletion(1, 2)))).contains(Refusal.NO_SUCH_BUCKET);
+  }
+
+  @Test
+  void theOldestOutcomeMakesRoom() {
+    for (int call = 1; call <= 3; call++) {
+      namespace.execute(deletion(call, 2));
+      namespace.pass(Duration.ofSeconds(1));
+    }
+    namespace.execute(new TableCommand.CreateBucket("b", 10));
+
+    namespace.expectRefusal(Refusal.NO_SUCH_BUCKET, deletion(2, 1));
+    namespace.execute(deletion(1, 1));
+    assertThat(refusalIn(namespace.ask(new TableQuery.GetBucket("b")))).contains(Refusal.NO_SUCH_BUCKET);
+  }
+
+  @Test
+  void level2RefusesAnAttemptWithTheTextThatNodesLookFor() {
+    NamespaceMachine machine = new NamespaceMachine();
+    machine.useLevel(2);
+
+    byte[] reply = machine.commandCheck().refusalOf(Proposal.CODEC.encode(new Proposal(0, 0, deletion(1, 1)))).orElseThrow();
+
+    assertThat(((TableReply.Refused) TableReply.CODEC.decodeTrusted(reply)).message()).startsWith("the namespace cannot read the request: ");
+  }
+}
