@@ -13,7 +13,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -96,6 +98,8 @@ final class S3Transport implements AutoCloseable {
     private final StoreRequest request;
     private final String bodyHash;
     private final Duration maxSilence;
+    private final UUID call = UUID.randomUUID();
+    private int count;
     private String problem = "";
     private boolean mayBeApplied;
 
@@ -123,7 +127,8 @@ final class S3Transport implements AutoCloseable {
 
     /** Empty after a failure that is worth a retry. */
     private Optional<StoreResponse> tryAt(URI node) throws InterruptedException {
-      HttpRequest.Builder signed = signer.newRequest(request.method(), node, request.resource(), request.headers(), bodyHash);
+      Map<String, String> headers = request.asAttempt(call, ++count).headers();
+      HttpRequest.Builder signed = signer.newRequest(request.method(), node, request.resource(), headers, bodyHash);
       HttpClient used = http;
       try {
         StoreResponse response = new WatchedExchange().run(used, signed, request, maxSilence);
