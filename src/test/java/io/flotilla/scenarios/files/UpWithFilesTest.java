@@ -15,6 +15,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +37,8 @@ class UpWithFilesTest {
 
   @Test
   void laterStartsKeepPortsAndKeyUntilTheKeyIsRevoked() throws IOException, InterruptedException {
-    try (FilesCluster cluster = FilesCluster.start(home.resolve(".flotilla"), 1); S3Client first = cluster.client("n1")) {
+    try (FilesCluster cluster = FilesCluster.start(home.resolve(".flotilla"), 1, "--zookeeper-port=" + LocalCluster.freePorts(2));
+        S3Client first = cluster.client("n1")) {
       AwsCredentials key = cluster.key();
       int port = cluster.endpoint("n1").getPort();
       assertThat(Files.getPosixFilePermissions(home.resolve(".flotilla/s3-credentials")))
@@ -57,6 +59,11 @@ class UpWithFilesTest {
       assertThat(cluster.key()).isEqualTo(key);
       assertThat(run("up", "--detach", "--files").out()).contains(cluster.key().secretAccessKey()).doesNotContain(key.accessKeyId());
       assertThat(home.resolve(".flotilla/s3-credentials.1")).content().contains(key.accessKeyId());
+
+      run("down");
+      for (String log : List.of("n1.log", "n1.out", "n2.log", "n2.out")) {
+        assertThat(home.resolve(".flotilla/logs").resolve(log)).content().doesNotContain("ERROR");
+      }
     }
   }
 
