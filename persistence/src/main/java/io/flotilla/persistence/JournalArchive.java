@@ -13,13 +13,13 @@ public interface JournalArchive {
   List<Object> read(String persistenceId, long fromSequenceNr, long toSequenceNr);
 
   /**
-   * Passes each event up to this one to the visitor, with its sequence number, in order. Deleted events are left out. Blocks. The
+   * Passes each event of this range to the visitor, with its sequence number, in order. Deleted events are left out. Blocks. The
    * default reads all of them at once, and expects consecutive numbers.
    *
    * @param toSequenceNr that of an event that has been written
    */
-  default void forEachUpTo(String persistenceId, long toSequenceNr, ObjLongConsumer<Object> visitor) {
-    List<Object> events = read(persistenceId, 1, toSequenceNr);
+  default void forEach(String persistenceId, long fromSequenceNr, long toSequenceNr, ObjLongConsumer<Object> visitor) {
+    List<Object> events = read(persistenceId, fromSequenceNr, toSequenceNr);
     for (int i = 0; i < events.size(); i++) {
       visitor.accept(events.get(i), toSequenceNr - events.size() + 1 + i);
     }

@@ -6,6 +6,9 @@ import java.util.Optional;
 
 /** Indexes the events that a journal has kept although its latest snapshot covers them. Followers that were away need their entries. */
 final class RetainedLog {
+  /** The start of the replica waits for the reading. Under a light load, a journal retains a million events with one entry each. */
+  private static final int MAX_EVENTS = 50_000;
+
   private final SavedSnapshot snapshot;
   private final JournalIndex index;
   private long lastIndex;
@@ -22,7 +25,7 @@ final class RetainedLog {
    */
   static Optional<JournalIndex> read(ReplicaSpec replica, SavedSnapshot snapshot) {
     RetainedLog log = new RetainedLog(snapshot, new JournalIndex(replica.settings().retainLogBytes()));
-    replica.journalArchive().forEachUpTo(replica.persistenceId(), snapshot.sequenceNr(),
+    replica.journalArchive().forEach(replica.persistenceId(), Math.max(1, snapshot.sequenceNr() - MAX_EVENTS), snapshot.sequenceNr(),
         (event, sequenceNr) -> log.onEvent((RaftLogEvent) event, sequenceNr));
     return log.leadsToSnapshot ? Optional.of(log.index) : Optional.empty();
   }

@@ -119,8 +119,9 @@ public final class RocksPersistence implements Extension {
 
     /** Holds only one event at a time. */
     @Override
-    public void forEachUpTo(String persistenceId, long toSequenceNr, ObjLongConsumer<Object> visitor) {
-      replay(persistenceId, 1, toSequenceNr, Long.MAX_VALUE, event -> visitor.accept(event.payload(), event.sequenceNr()));
+    public void forEach(String persistenceId, long fromSequenceNr, long toSequenceNr, ObjLongConsumer<Object> visitor) {
+      replay(persistenceId, fromSequenceNr, toSequenceNr, Long.MAX_VALUE,
+          event -> visitor.accept(event.payload(), event.sequenceNr()));
     }
   }
 

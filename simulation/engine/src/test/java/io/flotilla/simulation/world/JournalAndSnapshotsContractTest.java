@@ -60,7 +60,7 @@ class JournalAndSnapshotsContractTest {
         assertThat(storage.journalArchive.read(ID, 2, 4)).containsExactly("e3", "e4");
         assertThat(storage.journalArchive.read(ID, 6, 9)).isEmpty();
         List<String> numbered = new ArrayList<>();
-        storage.journalArchive.forEachUpTo(ID, 4, (event, sequenceNr) -> numbered.add(sequenceNr + " " + event));
+        storage.journalArchive.forEach(ID, 1, 4, (event, sequenceNr) -> numbered.add(sequenceNr + " " + event));
         assertThat(numbered).containsExactly("3 e3", "4 e4");
         storage.reopen();
       }
