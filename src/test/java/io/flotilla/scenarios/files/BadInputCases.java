@@ -97,7 +97,7 @@ abstract class BadInputCases extends BucketFixture {
     expect("501 NotImplemented", replace().header("Content-Range", "bytes 0-2/9"));
     expect("501 NotImplemented", request("DELETE", "/a").header("If-Unmodified-Since", "Thu, 01 Jan 1970 00:00:00 GMT"));
     expect("501 NotImplemented", delete(DELETE.formatted("")).header("If-Match", "other"));
-    expect("400 InvalidStorageClass", replace().header("x-amz-storage-class", "GLACIER"));
+    expect("400 InvalidStorageClass", replace().header("x-amz-storage-class", "COLD"));
     expect("400 InvalidRequest", replace().header("x-amz-sdk-checksum-algorithm", "SHA256"));
     expect("400 BadDigest", request("POST", "?delete&x-amz-checksum-crc32=AAAAAQ%3D%3D").body(DELETE.formatted("")));
     expect("403 AccessDenied", request("DELETE", "/a").header("x-amz-expected-bucket-owner", "111122223333"));

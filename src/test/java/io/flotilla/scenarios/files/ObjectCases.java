@@ -59,6 +59,14 @@ abstract class ObjectCases extends BucketFixture {
   }
 
   @Test
+  void headersThatOtherClientsSendByDefaultAreAccepted() throws IOException {
+    assertThat(request("PUT", "/a").header("x-amz-storage-class", "STANDARD_IA").header("x-amz-security-token", "other")
+        .header("x-amz-checksum-algorithm", "CRC32C").response()).startsWith("HTTP/1.1 200");
+    assertThat(request("POST", "/b?uploads").body("").header("x-amz-metadata-directive", "COPY")
+        .header("x-amz-sdk-checksum-algorithm", "CRC32").response()).startsWith("HTTP/1.1 200");
+  }
+
+  @Test
   void aPlusInTheSourceOfACopyIsASpace() throws IOException {
     put("Q1 a/b", "space");
     put("Q1+a/b", "plus");

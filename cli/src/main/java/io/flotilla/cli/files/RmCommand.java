@@ -6,7 +6,9 @@ import io.flotilla.cli.files.StoreCalls.ListedObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,14 +41,23 @@ final class RmCommand implements Callable<Integer> {
 
   /** Sends a request for each object, because the XML of DeleteObjects cannot carry every key. */
   static void deleteAll(StoreCalls store, List<ListedObject> objects, PrintWriter err) throws IOException, InterruptedException {
+    Queue<S3Url> changed = new ConcurrentLinkedQueue<>();
     try (ProgressDisplay progress = new ProgressDisplay(err, "deleting", ProgressDisplay.Unit.KEYS, objects.size());
         ParallelTasks tasks = new ParallelTasks(AT_ONCE)) {
       for (ListedObject object : objects) {
-        tasks.start(() -> store.delete(object));
+        tasks.start(() -> {
+          if (!store.maybeDelete(object)) {
+            changed.add(object.url());
+          }
+        });
         progress.advance(1);
       }
       tasks.awaitAll();
     }
-    err.println("deleted " + Quantities.count(objects.size(), "object"));
+    err.println("deleted " + Quantities.count(objects.size() - changed.size(), "object"));
+    if (!changed.isEmpty()) {
+      throw new IOException("%s was written while this command ran, so it stays (%s in all)"
+          .formatted(changed.peek(), Quantities.count(changed.size(), "object")));
+    }
   }
 }

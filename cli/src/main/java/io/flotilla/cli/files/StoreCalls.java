@@ -119,18 +119,23 @@ final class StoreCalls {
     transport.send(StoreRequest.of("PUT", target).withHeader("x-amz-copy-source", source.path())).xml("CopyObjectResult");
   }
 
-  /** Deletes only the listed version. Otherwise a retry could delete what another client has written since the first attempt. */
-  void delete(ListedObject object) throws IOException, InterruptedException {
+  /**
+   * Deletes only the listed version. Otherwise a retry could delete what another client has written since the first attempt.
+   *
+   * @return false if the object has changed, and stays
+   */
+  boolean maybeDelete(ListedObject object) throws IOException, InterruptedException {
     try {
       transport.send(StoreRequest.of("DELETE", object.url()).withHeader("if-match", '"' + object.etag() + '"'));
     } catch (StoreRefusal refusal) {
       if (refusal.hasCode("PreconditionFailed")) {
-        throw new IOException(object.url() + " was written while this command ran, so it stays", refusal);
+        return false;
       }
       if (!refusal.hasCode("NoSuchKey")) {
         throw refusal;
       }
     }
+    return true;
   }
 
   /** Returns the id of a new multipart upload. */

@@ -47,7 +47,8 @@ class DeletionTest {
     URI node = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     try (S3Transport transport = new S3Transport(new S3Target(List.of(node, node), new ClientKey("a", "b"), "c"), Optional.empty(),
         Duration.ofSeconds(30), Duration.ZERO, new PrintWriter(Writer.nullWriter()))) {
-      new StoreCalls(transport).delete(new StoreCalls.ListedObject(new S3Url("docs", key), 1, Instant.EPOCH, "listed"));
+      var object = new StoreCalls.ListedObject(new S3Url("docs", key), 1, Instant.EPOCH, "listed");
+      RmCommand.deleteAll(new StoreCalls(transport), List.of(object), new PrintWriter(Writer.nullWriter()));
     } finally {
       server.stop(0);
     }

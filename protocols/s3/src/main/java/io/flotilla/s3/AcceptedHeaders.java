@@ -29,15 +29,23 @@ final class AcceptedHeaders {
   private static final Set<String> STANDARD =
       Set.of("if-match", "if-none-match", "if-modified-since", "if-unmodified-since", "range", "content-range");
 
-  /** Signature, framing, and what SDKs say about themselves. {@code x-amz-te} offers an encoding that a server need not use. */
+  /**
+   * Signature, framing, and what SDKs say about themselves. {@code x-amz-te} offers an encoding that a server need not use. Some
+   * clients send the session token of their environment beside any key.
+   */
   private static final String TRANSPORT = "x-amz-algorithm x-amz-credential x-amz-date x-amz-expires x-amz-signedheaders x-amz-signature "
-      + "x-amz-content-sha256 x-amz-decoded-content-length x-amz-trailer x-amz-user-agent x-amz-api-version x-amz-te";
+      + "x-amz-content-sha256 x-amz-decoded-content-length x-amz-trailer x-amz-user-agent x-amz-api-version x-amz-te "
+      + "x-amz-security-token";
+
+  /** An object of the standard class has all that the cheaper ones promise. */
+  private static final List<String> STORAGE_CLASSES = List.of(Elements.STORAGE_CLASS, "REDUCED_REDUNDANCY", "STANDARD_IA", "ONEZONE_IA",
+      "INTELLIGENT_TIERING", "GLACIER", "GLACIER_IR", "DEEP_ARCHIVE", "OUTPOSTS", "SNOW", "EXPRESS_ONEZONE", "");
 
   /** With these values, a header asks for what is true anyway. So each call accepts it. */
   private static final Map<String, List<String>> ALWAYS_TRUE = Map.ofEntries(
       Map.entry(OWNER, List.of(Elements.OWNER)),
       Map.entry(SOURCE_OWNER, List.of(Elements.OWNER)),
-      Map.entry(STORAGE_CLASS, List.of(Elements.STORAGE_CLASS, "")),
+      Map.entry(STORAGE_CLASS, STORAGE_CLASSES),
       Map.entry("x-amz-acl", List.of("private", "bucket-owner-read", "bucket-owner-full-control", "")),
       Map.entry("x-amz-object-ownership", List.of("BucketOwnerEnforced", "BucketOwnerPreferred", "ObjectWriter")),
       Map.entry("x-amz-bucket-namespace", List.of("global")),
@@ -47,8 +55,7 @@ final class AcceptedHeaders {
       Map.entry("x-amz-optional-object-attributes", List.of("RestoreStatus")),
       Map.entry("x-amz-tagging", List.of("")),
       Map.entry("x-amz-tagging-directive", List.of("COPY", "REPLACE")),
-      Map.entry("x-amz-object-annotation-directive", List.of("COPY", "EXCLUDE")),
-      Map.entry("x-amz-security-token", List.of("")));
+      Map.entry("x-amz-object-annotation-directive", List.of("COPY", "EXCLUDE")));
 
   private static final List<String> ALGORITHMS = Arrays.stream(ChecksumKind.values()).map(ChecksumKind::name).toList();
   /** MinIO's client for Go sends the type as the mode. */
@@ -69,23 +76,25 @@ final class AcceptedHeaders {
 
   private AcceptedHeaders() {}
 
+  /** s3cmd and the clients of MinIO and of AWS's CRT repeat the headers of a large upload or copy in its other calls. */
   private static List<String> groupsOf(S3Call call) {
     return switch (call) {
-      case GET_OBJECT, HEAD_OBJECT -> List.of(OF_READ, "range", MODE);
+      case GET_OBJECT, HEAD_OBJECT -> List.of(OF_READ, "range", CHECKSUM); // AWS's SDK for Java may send that of the empty body.
       case PUT_OBJECT -> List.of(OF_WRITE, S3Headers.USER_PREFIX, CHECKSUM);
       case COPY_OBJECT -> List.of(OF_WRITE, S3Headers.USER_PREFIX, SOURCE, WriteCalls.DIRECTIVE, ALGORITHM);
       case DELETE_OBJECT -> List.of(OF_WRITE);
       case APPEND_OBJECT -> List.of(OF_WRITE, S3Headers.USER_PREFIX, CHECKSUM, STAMP, AppendCall.OFFSET);
       case RENAME_OBJECT -> List.of(OF_WRITE, STAMP, RenameCall.SOURCE, RenameCall.IF_MATCH, RenameCall.IF_NONE_MATCH);
       case SNAPSHOT_FOLDER -> List.of(STAMP, CopySource.HEADER);
-      case CREATE_MULTIPART_UPLOAD -> List.of(S3Headers.USER_PREFIX, UPLOAD_CHECKSUM);
+      case CREATE_MULTIPART_UPLOAD -> List.of(S3Headers.USER_PREFIX, UPLOAD_CHECKSUM, SDK_ALGORITHM, WriteCalls.DIRECTIVE);
       case UPLOAD_PART_COPY -> List.of(SOURCE, CopySource.HEADER + "-range");
-      case COMPLETE_MULTIPART_UPLOAD -> List.of(OF_WRITE, CHECKSUM, CompletionClaims.SIZE);
-      case UPLOAD_PART, DELETE_OBJECTS, CREATE_BUCKET -> List.of(CHECKSUM);
+      case COMPLETE_MULTIPART_UPLOAD -> List.of(OF_WRITE, CHECKSUM, CompletionClaims.SIZE, S3Headers.USER_PREFIX);
+      case ABORT_MULTIPART_UPLOAD -> List.of(UPLOAD_CHECKSUM, SDK_ALGORITHM);
+      case UPLOAD_PART -> List.of(CHECKSUM, S3Headers.USER_PREFIX);
+      case DELETE_OBJECTS, CREATE_BUCKET -> List.of(CHECKSUM);
       case LIST_BUCKETS, HEAD_BUCKET, DELETE_BUCKET, GET_BUCKET_LOCATION, GET_BUCKET_ACL, GET_BUCKET_VERSIONING, GET_BUCKET_TAGGING,
           GET_BUCKET_POLICY, GET_BUCKET_CORS, GET_BUCKET_LIFECYCLE, GET_BUCKET_REQUEST_PAYMENT, LIST_OBJECTS, LIST_OBJECTS_V2,
-          LIST_OBJECT_VERSIONS, LIST_MULTIPART_UPLOADS, GET_OBJECT_ACL, GET_OBJECT_TAGGING, GET_EXTENSIONS, LIST_PARTS,
-          ABORT_MULTIPART_UPLOAD -> List.of();
+          LIST_OBJECT_VERSIONS, LIST_MULTIPART_UPLOADS, GET_OBJECT_ACL, GET_OBJECT_TAGGING, GET_EXTENSIONS, LIST_PARTS -> List.of();
     };
   }
 

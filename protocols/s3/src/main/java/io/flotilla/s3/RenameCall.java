@@ -65,8 +65,9 @@ record RenameCall(ObjectStore store) {
       throw S3Error.INVALID_ARGUMENT.forValue(SOURCE, header, "/%s/key, because it is also a key by itself".formatted(source.bucket()));
     }
     // The user encodes this header, and many encoders write a space as a plus.
-    if (header.contains("+") && exists(source.bucket(), keyOf(header.replace("+", "%20"), source.bucket()))) {
-      throw S3Error.INVALID_ARGUMENT.forValue(SOURCE, header, "written with %20 or %2B, because the key with a space exists");
+    if (header.contains("+") && exists(source.bucket(), source.key())
+        && exists(source.bucket(), keyOf(header.replace("+", "%20"), source.bucket()))) {
+      throw S3Error.INVALID_ARGUMENT.forValue(SOURCE, header, "written with %20 or %2B, because the key with a space exists too");
     }
   }
 

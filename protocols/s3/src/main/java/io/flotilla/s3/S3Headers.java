@@ -92,14 +92,12 @@ final class S3Headers {
 
   /** Refuses a request that names an algorithm for its body, but has no such checksum. Nothing would be checked or stored. */
   void requireAnnouncedChecksum() {
-    for (String name : List.of(AcceptedHeaders.ALGORITHM, AcceptedHeaders.SDK_ALGORITHM)) {
-      get(name).ifPresent(algorithm -> {
-        String checksum = ChecksumKind.HEADER_PREFIX + algorithm.toLowerCase(Locale.ROOT);
-        if (get(checksum).isEmpty() && !checksum.equalsIgnoreCase(headers.get("x-amz-trailer"))) {
-          throw S3Error.INVALID_REQUEST.forValue(name, algorithm, "sent with the header or trailer " + checksum);
-        }
-      });
-    }
+    get(AcceptedHeaders.SDK_ALGORITHM).ifPresent(algorithm -> {
+      String checksum = ChecksumKind.HEADER_PREFIX + algorithm.toLowerCase(Locale.ROOT);
+      if (get(checksum).isEmpty() && !checksum.equalsIgnoreCase(headers.get("x-amz-trailer"))) {
+        throw S3Error.INVALID_REQUEST.forValue(AcceptedHeaders.SDK_ALGORITHM, algorithm, "sent with the header or trailer " + checksum);
+      }
+    });
   }
 
   /** Those that the new object keeps. */
