@@ -36,18 +36,19 @@ public final class AsyncTable {
 
   /** See {@link Table#create}. */
   public CompletableFuture<Boolean> create(Family... families) {
-    JsonText rules = new JsonText();
-    List.of(families).forEach(family -> family.addTo(rules));
     CompletableFuture<Boolean> result = new CompletableFuture<>();
-    define(table("PUT").withBody(new JsonText().with("families", rules)), result);
+    define(List.of(families), result);
     return result;
   }
 
   /** Names the revision that it has read. Otherwise a copy at a stalled node could undo a later change. */
-  private void define(Message put, CompletableFuture<Boolean> result) {
+  private void define(List<Family> families, CompletableFuture<Boolean> result) {
     String subject = "create the table " + name;
-    Futures.continueWith(fence(subject, put, REVISION, "revision"), result, found -> {
-      Message fenced = found.orElseGet(() -> put.withHeader(REVISION, "0"));
+    Futures.continueWith(readDefinition(subject), result, found -> {
+      JsonText rules = new JsonText();
+      families.forEach(family -> family.addTo(rules, found.map(definition -> definition.object("families"))));
+      Message put = table("PUT").withBody(new JsonText().with("families", rules));
+      Message fenced = found.map(definition -> fenced(put, REVISION, definition, "revision")).orElseGet(() -> put.withHeader(REVISION, "0"));
       Request<Integer> request = Request.write(subject, fenced, answer -> {
         if (answer.status() != PRECONDITION_FAILED) {
           answer.body().string("name"); // Otherwise any success, even a proxy's, would count.
@@ -56,7 +57,7 @@ public final class AsyncTable {
       });
       Futures.continueWith(transport.send(request.expecting(PRECONDITION_FAILED)), result, status -> {
         if (status == PRECONDITION_FAILED) {
-          define(put, result);
+          define(families, result);
         } else {
           result.complete(status == CREATED);
         }
@@ -68,22 +69,26 @@ public final class AsyncTable {
   public CompletableFuture<Void> drop() {
     CompletableFuture<Void> result = new CompletableFuture<>();
     // Without the incarnation, a copy at a stalled node could drop a later table with this name.
-    Futures.continueWith(fence("drop the table " + name, table("DELETE"), "Flotilla-Incarnation", "incarnation"), result,
-        found -> found.ifPresentOrElse(delete -> continueDrop(delete, sendDrop(delete), result), () -> result.complete(null)));
+    Futures.continueWith(readDefinition("drop the table " + name), result, found -> found
+        .map(definition -> fenced(table("DELETE"), "Flotilla-Incarnation", definition, "incarnation"))
+        .ifPresentOrElse(delete -> continueDrop(delete, sendDrop(delete), result), () -> result.complete(null)));
     return result;
   }
 
-  /** Reads the definition, and adds its field to the message as a header. Empty if there is no table. */
-  private CompletableFuture<Optional<Message>> fence(String subject, Message message, String header, String field) {
-    return transport.send(Request.<Optional<Message>>read(subject, table("GET"), answer -> {
+  /** Empty if the table does not exist. */
+  private CompletableFuture<Optional<JsonObject>> readDefinition(String subject) {
+    return transport.send(Request.<Optional<JsonObject>>read(subject, table("GET"), answer -> {
       if (answer.status() == NOT_FOUND) {
         return Optional.empty();
       }
-      JsonObject definition = answer.body();
-      definition.string("name");
-      // Older nodes lack the field.
-      return Optional.of(definition.has(field) ? message.withHeader(header, "" + definition.number(field)) : message);
+      answer.body().object("families"); // Otherwise any success, even a proxy's, would count.
+      return Optional.of(answer.body());
     }).expectingNoTable());
+  }
+
+  /** Adds a number of the definition as a header. Older nodes lack the field. */
+  private static Message fenced(Message message, String header, JsonObject definition, String field) {
+    return definition.has(field) ? message.withHeader(header, Long.toString(definition.number(field))) : message;
   }
 
   private CompletableFuture<Integer> sendDrop(Message delete) {

@@ -1,5 +1,6 @@
 package io.flotilla.client;
 
+import io.flotilla.client.internal.JsonObject;
 import io.flotilla.client.internal.JsonText;
 import io.flotilla.client.internal.Text;
 import java.time.Duration;
@@ -11,6 +12,8 @@ import java.util.OptionalInt;
  * stays as it is. Immutable: each option returns a new family.
  */
 public final class Family {
+  private static final String NO_AGE = "none";
+
   private final String name;
   private final OptionalInt versions;
   /** As in the REST API. */
@@ -39,13 +42,16 @@ public final class Family {
 
   /** Removes the maximum age of an existing family. */
   public Family withoutMaxAge() {
-    return new Family(name, versions, Optional.of("none"));
+    return new Family(name, versions, Optional.of(NO_AGE));
   }
 
-  void addTo(JsonText families) {
-    JsonText rules = new JsonText();
-    versions.ifPresent(count -> rules.with("versions", count));
-    maxAge.ifPresent(age -> rules.with("maxAge", age));
+  /** Names all rules of the family, because older nodes reset those that a request leaves out. */
+  void addTo(JsonText families, Optional<JsonObject> existingFamilies) {
+    Optional<JsonObject> existing = existingFamilies.filter(all -> all.has(name)).map(all -> all.object(name));
+    long count = versions.isPresent() ? versions.getAsInt() : existing.map(old -> old.number("versions")).orElse(1L);
+    JsonText rules = new JsonText().with("versions", count);
+    maxAge.or(() -> existing.flatMap(old -> old.optionalString("maxAge"))).filter(age -> !age.equals(NO_AGE))
+        .ifPresent(age -> rules.with("maxAge", age));
     families.with(name, rules);
   }
 }

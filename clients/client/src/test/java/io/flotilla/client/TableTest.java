@@ -18,7 +18,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** What the calls of a table do with answers that a healthy node seldom gives. */
 class TableTest {
   private static final Script LACKS_TABLE = answers(404, "{" + problem("not-applied", "no table") + ",'missing':'table'}");
-  private static final Script HAS_TABLE = answers(200, "{'name':'web','incarnation':5,'revision':7}");
+  private static final Script HAS_TABLE = answers(200,
+      "{'name':'web','families':{'page':{'versions':3},'stats':{'versions':1,'maxAge':'30d'}},'incarnation':5,'revision':7}");
   private static final Script STILL_DROPS = answers(202, "{}");
 
   @RegisterExtension
@@ -79,13 +80,14 @@ class TableTest {
   }
 
   @Test
-  void aChangeHasOnlyTheNamedRulesAndTheRevisionThatItHasRead() {
+  void aChangeHasTheOtherRulesAndTheRevisionThatItHasRead() {
     FakeNode node = cluster.node(inTurn(LACKS_TABLE, refuses(412), HAS_TABLE, HAS_TABLE));
 
     assertThat(resultOf(table(node).create(Family.named("page"), Family.named("stats").withVersions(2)))).isFalse();
 
     assertThat(node.requests.stream().map(request -> request.headers().get("flotilla-revision")))
         .containsExactly(null, "0", null, "7");
-    assertThat(node.requests.get(3).body().replace('"', '\'')).isEqualTo("{'families':{'page':{},'stats':{'versions':2}}}");
+    assertThat(node.requests.get(3).body().replace('"', '\''))
+        .isEqualTo("{'families':{'page':{'versions':3},'stats':{'versions':2,'maxAge':'30d'}}}");
   }
 }

@@ -53,7 +53,10 @@ final class TableParser {
     return changes;
   }
 
-  /** A rule that is not named stays. Otherwise the next write could drop versions that the user wants to keep. */
+  /**
+   * A rule that is not named stays. Otherwise the next write could drop versions that the user wants to keep. For the same reason,
+   * {@code versions} alone removes the maximum age: programs for release 1.0.0 ask for that in this way.
+   */
   private static UnaryOperator<Family> change(JsonFields rules) {
     rules.checkNames(List.of("versions", "maxAge"));
     OptionalInt versions = rules.has("versions")
@@ -61,7 +64,8 @@ final class TableParser {
     Optional<String> ageText = rules.optionalString("maxAge");
     Optional<Duration> maxAge = ageText.filter(text -> !text.equals("none"))
         .map(text -> Durations.parse(rules.pointer("maxAge"), text, TableLimits.MIN_AGE, TableLimits.MAX_AGE));
-    return before -> new Family(versions.orElse(before.versions()), ageText.isPresent() ? maxAge : before.maxAge());
+    boolean setsAge = ageText.isPresent() || versions.isPresent();
+    return before -> new Family(versions.orElse(before.versions()), setsAge ? maxAge : before.maxAge());
   }
 
   // Mutations
