@@ -40,9 +40,8 @@ class KvTransferCommandsTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       {'key':'a','value':''}              | --prefix b              | the input has 1 key, but none with the prefix 'b'
-      {'key':'a','value':'','lease':'x'}  | --overwrite             | all selected keys have a lease
-      {'header':{}}                       | --from etcd             | the input has no keys
-      []                                  | --from consul           | the input has no keys
+      {'key':'a','value':'','lease':'x'}  | --prefix a              | all selected keys have a lease
+      {'header':{}}                       | --from etcd --prefix a  | the input has no keys
       {'key':'a','value':'','first':true} | --overwrite             | the export is cut off
       {'key':'a','value':''}              | --prefix a --to-prefix= | line 1: with --to-prefix, the key has 0 bytes
       """)

@@ -92,7 +92,7 @@ public final class ImportCommand implements Callable<Integer> {
     try (ProgressDisplay progress = ProgressDisplay.ofFile(err(), "reading", file)) {
       Formats.read(progress.counting(InputFile.open(file)), origin, selection);
     }
-    if (spool.count() == 0) {
+    if (spool.count() == 0 && !prefix.isEmpty()) {
       throw new BadFileException(whyNone(selection));
     }
     duplicates.requireNone(spool);
