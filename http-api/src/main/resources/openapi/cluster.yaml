@@ -448,11 +448,15 @@ components:
   schemas:
     Registry:
       type: object
-      required: [number, groups]
+      required: [number, groups, removing]
       properties:
         number: {type: integer, format: int64, description: 'Grows with each change of nodes, groups and shards.'}
         groups:
           type: array
+          items: {type: string}
+        removing:
+          type: array
+          description: The removed groups whose data some node has not deleted yet.
           items: {type: string}
     Cluster:
       type: object

@@ -43,7 +43,8 @@ public final class GroupsCommand {
     Request removal = Request.of("DELETE", path("groups", group) + (deleteData ? "?deleteData=true" : ""));
     DatedChange change = cluster.ofRegistry();
     List<String> groups = change.state().path("groups").valueStream().map(JsonNode::asText).toList();
-    if (!groups.isEmpty() && !groups.contains(group)) { // The node could take the request for a repeated one.
+    boolean isBeingRemoved = change.state().path("removing").valueStream().map(JsonNode::asText).anyMatch(group::equals);
+    if (!groups.isEmpty() && !groups.contains(group) && !isBeingRemoved) { // The node could take the request for a repeated one.
       throw new CommandFailedException("group %s does not exist; existing groups: %s".formatted(group, groups));
     }
     cluster.print(cluster.complete(change, removal), group + " is removed.");

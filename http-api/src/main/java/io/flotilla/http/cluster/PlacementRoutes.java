@@ -48,7 +48,7 @@ public final class PlacementRoutes {
 
   private record StepJson(String subject, String change, String reason, Optional<String> waitingFor) {}
 
-  private record RegistryJson(long number, Set<String> groups) {}
+  private record RegistryJson(long number, Set<String> groups, Set<String> removing) {}
 
   private record Removed(String id, boolean removed) {}
 
@@ -84,7 +84,8 @@ public final class PlacementRoutes {
   private CompletionStage<HttpResponse> registry(Call call) {
     call.query();
     return AdminAnswers.show(admin.registry(), registry ->
-        CompletableFuture.completedFuture(Answers.json(new RegistryJson(registry.number(), registry.groups().keySet()))));
+        CompletableFuture.completedFuture(
+            Answers.json(new RegistryJson(registry.number(), registry.groups().keySet(), registry.removedGroups().keySet()))));
   }
 
   private CompletionStage<HttpResponse> nodes(Call call) {
