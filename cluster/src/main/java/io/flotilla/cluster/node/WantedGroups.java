@@ -4,6 +4,7 @@ import io.flotilla.cluster.Background;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.admin.RegistryChanges;
 import io.flotilla.cluster.client.LevelClient;
+import io.flotilla.cluster.host.StoredNode;
 import io.flotilla.cluster.placement.Plan;
 import io.flotilla.cluster.placement.Survey;
 import io.flotilla.cluster.registry.GroupKinds;
@@ -76,10 +77,16 @@ final class WantedGroups implements Service {
   }
 
   private CompletionStage<AdminReply> create(String groupId) {
-    return RegistryChanges.with(levels.read(Registry.META), level -> level < GroupKinds.SERVICE_LEVEL
-        ? new AdminReply.Conflict("the cluster is at level %d; unless it is just being founded, run: flotilla upgrade finish"
-            .formatted(level)).now()
-        : RegistryChanges.with(node.planner().overview(), overview -> place(groupId, overview.survey())));
+    return RegistryChanges.with(levels.read(Registry.META), level -> {
+      if (level < GroupKinds.SERVICE_LEVEL) {
+        return new AdminReply.Conflict("the cluster is at level %d; unless it is just being founded, run: flotilla upgrade finish"
+            .formatted(level)).now();
+      }
+      if (node.stored().flatMap(StoredNode::cluster).isEmpty()) { // The planner's node would refuse the question, and log that.
+        return new AdminReply.Conflict("this node does not know the cluster's id yet").now();
+      }
+      return RegistryChanges.with(node.planner().overview(), overview -> place(groupId, overview.survey()));
+    });
   }
 
   /** Waits until all founders have registered. Otherwise the first one could create the group with a single replica. */
