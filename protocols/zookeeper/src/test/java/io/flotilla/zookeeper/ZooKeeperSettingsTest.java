@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ZooKeeperSettingsTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
-      "''|65536|10358",
-      "tls { certificate = a, key = b }|65536|2589",
+      "''|65536|10426",
+      "tls { certificate = a, key = b }|65536|2606",
       "''|1024|215",
       "max-connections = 50000|1000000|50000"})
   void theConnectionsFitTheHeapAndTheOpenFiles(String block, long files, int connections) {
