@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Starts the clusters that benchmarks/run compares, and finds their leaders. A form is a store together with one of its clients.
 
-# Like a Flotilla node, the peers' JVMs have 512 MiB from the start, half of it for the young generation, the serial collector and huge pages.
+# Like a Flotilla node, the peers' JVMs have 512 MiB from the start and huge pages. They get the serial collector, which is the cheapest.
 SERVER_OPTIONS=(-Xms512m -Xmx512m -XX:NewRatio=1 -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:+UseTransparentHugePages)
 JRAFT_SERVERS=127.0.0.1:27541,127.0.0.1:27542,127.0.0.1:27543
 # The process ids of each cluster's servers.
