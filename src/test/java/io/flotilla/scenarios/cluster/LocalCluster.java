@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A cluster in a folder. It is started by {@code up}, disturbed by signals, and queried over HTTP. */
 public final class LocalCluster implements AutoCloseable {
@@ -35,6 +36,10 @@ public final class LocalCluster implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final int FIRST_PORT = 10_000;
   private static final int LAST_PORT = 22_000;
+  /** For nodes that a test adds later. */
+  private static final int SPARE_PORTS = 8;
+  /** Tests that run at the same time get different ports, also before their nodes listen. */
+  private static final AtomicInteger PORTS_GIVEN_OUT = new AtomicInteger(ThreadLocalRandom.current().nextInt(LAST_PORT - FIRST_PORT));
 
   private final Path folder;
   private final HttpClient http = HttpClient.newBuilder().connectTimeout(PATIENCE).version(HttpClient.Version.HTTP_1_1).build();
@@ -355,7 +360,7 @@ public final class LocalCluster implements AutoCloseable {
    */
   public static int freePorts(int count) {
     return Await.value(count + " free ports", () -> {
-      int first = ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT - count);
+      int first = FIRST_PORT + PORTS_GIVEN_OUT.getAndAdd(count + SPARE_PORTS) % (LAST_PORT - FIRST_PORT - count);
       for (int port = first; port < first + count; port++) {
         new ServerSocket(port).close();
       }
