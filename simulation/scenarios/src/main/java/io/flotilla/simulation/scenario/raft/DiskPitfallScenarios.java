@@ -44,7 +44,34 @@ public final class DiskPitfallScenarios {
             DiskPitfallScenarios::heldButNotDurable),
         RaftStory.of("PF35", "OutlivedPromises", 3, LinkConditions.RELIABLE, DiskPitfallScenarios::outlivedPromises),
         RaftStory.of("PF50", "CutOffWhileWaiting", 5, LinkConditions.RELIABLE, (simulation, raft) -> cutOff(simulation, raft, 1)),
-        RaftStory.of("PF51", "CutOffWhileBeingWritten", 5, LinkConditions.RELIABLE, (simulation, raft) -> cutOff(simulation, raft, 0)));
+        RaftStory.of("PF51", "CutOffWhileBeingWritten", 5, LinkConditions.RELIABLE, (simulation, raft) -> cutOff(simulation, raft, 0)),
+        RaftStory.of("PF69", "VoteInABatch", 3, LinkConditions.RELIABLE, DiskPitfallScenarios::voteInABatch));
+  }
+
+  /**
+   * A follower's disk is busy. An entry of the old term waits for it, and then a vote in a new term. Both are written as one batch, which must
+   * have the new term. The follower crashes before any later write could hide the error.
+   */
+  private static void voteInABatch(Simulation simulation, RaftProbes raft) {
+    PeerId leader = raft.findLeader();
+    PeerId voter = raft.after(leader, 1);
+    simulation.runUntil(Simulation::converged, LIMIT);
+    long term = simulation.term(leader);
+    simulation.node(voter).disk().become(VERY_SLOW);
+    for (int pending = 1; pending <= 2; pending++) {
+      long last = lastIndex(simulation, leader);
+      submit(simulation, raft, leader, 1);
+      RaftProbes.await(simulation, voter, "receive an entry", state -> state.log().lastIndex() > last);
+    }
+    CompletionStage<?> _ = simulation.client().transferLeadership(leader, raft.after(leader, 2));
+    RaftProbes.await(simulation, voter, "enter a new term", state -> state.currentTerm() > term);
+    simulation.disconnect(voter);
+    simulation.advance(UNTIL_WRITTEN);
+    simulation.crash(voter);
+    simulation.restart(voter);
+    simulation.advance(LIMIT);
+    simulation.heal();
+    simulation.runUntil(Simulation::converged, LIMIT);
   }
 
   /**
