@@ -37,8 +37,8 @@
     <!-- The version that Micrometer uses. -->
     <prometheus.version>1.10.0</prometheus.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
-    <!-- The port has the protocol of 3.9, and the tests compare it with this server. -->
-    <zookeeper.version>3.9.7</zookeeper.version>
+    <!-- The tests compare the port with this server. 3.9.7 answers SASL, missed events and internal opcodes in other ways. -->
+    <zookeeper.version>3.9.5</zookeeper.version>
     <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
     <snappy.version>1.1.10.12</snappy.version>
     <curator.version>5.9.0</curator.version>
