@@ -38,7 +38,7 @@ public final class RegistryChanges {
     this.asOf = asOf;
   }
 
-  /** Makes changes for an operator who has seen this number of the registry. See {@link RegistryCommand.AsOf}. */
+  /** Each change is refused if its subject has changed since this number of the registry. See {@link RegistryCommand.AsOf}. */
   public RegistryChanges asOf(OptionalLong number) {
     return new RegistryChanges(meta, levels, clock, number);
   }
