@@ -29,6 +29,7 @@
     <module>kv-service</module>
     <module>file-store</module>
     <module>mapreduce</module>
+    <module>protocols/port</module>
     <module>protocols/zookeeper</module>
     <module>protocols/s3</module>
     <module>simulation/engine</module>

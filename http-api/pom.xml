@@ -20,8 +20,7 @@
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-mapreduce</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-zookeeper</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-s3</artifactId></dependency>
-    <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-http_${scala.binary}</artifactId></dependency>
-    <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-stream_${scala.binary}</artifactId></dependency>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-port</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>

@@ -19,7 +19,6 @@
     <scala.binary>2.13</scala.binary>
     <scala.version>2.13.18</scala.version>
     <pekko.version>1.7.0</pekko.version>
-    <pekko-http.version>1.4.2</pekko-http.version>
     <kryo.version>5.7.1</kryo.version>
     <!-- Released versions must still read the files that this one writes before an upgrade is finished. So it is their version. -->
     <rocksdb.version>10.10.1.1</rocksdb.version>
@@ -93,6 +92,7 @@
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-mapreduce</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-zookeeper</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-file-store</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-port</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-s3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-simulation-engine</artifactId><version>${project.version}</version></dependency>
@@ -110,9 +110,8 @@
         <groupId>org.apache.pekko</groupId><artifactId>pekko-bom_${scala.binary}</artifactId>
         <version>${pekko.version}</version><type>pom</type><scope>import</scope>
       </dependency>
-      <!-- The version of Pekko. Pekko HTTP names an older one, and the two programs must not get different ones. -->
+      <!-- The version of Pekko. Other libraries name older ones, and the two programs must not get different ones. -->
       <dependency><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>${scala.version}</version></dependency>
-      <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-http_${scala.binary}</artifactId><version>${pekko-http.version}</version></dependency>
       <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId><version>${kryo.version}</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
       <dependency>

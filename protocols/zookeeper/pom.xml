@@ -17,9 +17,8 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-cluster</artifactId></dependency>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-port</artifactId></dependency>
     <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_${scala.binary}</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>

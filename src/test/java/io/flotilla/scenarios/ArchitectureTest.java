@@ -36,6 +36,7 @@ class ArchitectureTest {
       .layer("mapreduce").definedBy("io.flotilla.mapreduce..")
       .layer("zookeeper").definedBy("io.flotilla.zookeeper..")
       .layer("s3").definedBy("io.flotilla.s3..")
+      .layer("port").definedBy("io.flotilla.port..")
       .layer("file-store").definedBy("io.flotilla.files..")
       .layer("kv-service").definedBy("io.flotilla.kv..")
       .layer("cluster").definedBy("io.flotilla.cluster..")
@@ -54,6 +55,7 @@ class ArchitectureTest {
       .whereLayer("mapreduce").mayOnlyBeAccessedByLayers("node", "http-api", "simulation")
       .whereLayer("zookeeper").mayOnlyBeAccessedByLayers("cli", "convert", "node", "http-api", "backup", "simulation")
       .whereLayer("s3").mayOnlyBeAccessedByLayers("cli", "node", "http-api")
+      .whereLayer("port").mayOnlyBeAccessedByLayers("http-api", "s3", "zookeeper")
       .whereLayer("file-store").mayOnlyBeAccessedByLayers("cli", "node", "http-api", "s3", "simulation", "mapreduce")
       .whereLayer("kv-service").mayOnlyBeAccessedByLayers("cli", "convert", "http-api", "backup", "benchmarks", "simulation", "mapreduce",
           "embedded", "node")

@@ -1,6 +1,6 @@
 package io.flotilla.net;
 
-import java.util.HashMap;
+import java.time.Duration;
 import java.util.Map;
 import org.apache.pekko.actor.AbstractActorWithTimers;
 import org.apache.pekko.actor.ActorRef;
@@ -18,34 +18,36 @@ final class Acceptor extends AbstractActorWithTimers {
   private static final int LOOKS_PER_TIMEOUT = 5;
 
   private final ActorRef handler;
-  private final PortRules rules;
+  private final ConnectionLimit limit;
+  private final Duration timeout;
   private final Map<ActorRef, ConnectionLimit.Place> places;
 
-  /** {@code tapped} gets the connections whose bytes count. */
-  Acceptor(ActorRef handler, PortRules rules, Map<ActorRef, ConnectionLimit.Place> tapped) {
+  /** A connection that sends no byte for the timeout is closed. {@code places} gets the open connections. */
+  Acceptor(ActorRef handler, ConnectionLimit limit, Duration timeout, Map<ActorRef, ConnectionLimit.Place> places) {
     this.handler = handler;
-    this.rules = rules;
-    this.places = rules.countsBytes() ? tapped : new HashMap<>();
+    this.limit = limit;
+    this.timeout = timeout;
+    this.places = places;
   }
 
   @Override
   public void preStart() {
     getContext().watch(handler);
-    getTimers().startTimerWithFixedDelay(Look.INSTANCE, Look.INSTANCE, rules.timeout().dividedBy(LOOKS_PER_TIMEOUT));
+    getTimers().startTimerWithFixedDelay(Look.INSTANCE, Look.INSTANCE, timeout.dividedBy(LOOKS_PER_TIMEOUT));
   }
 
   @Override
   public Receive createReceive() {
     return receiveBuilder()
         .match(Tcp.Connected.class, this::onConnected)
-        .match(Look.class, _ -> rules.limit().closeSilent(rules.timeout()))
+        .match(Look.class, _ -> limit.closeSilent(timeout))
         .match(Terminated.class, ended -> onTerminated(ended.actor()))
         .build();
   }
 
   private void onConnected(Tcp.Connected connected) {
     ActorRef connection = getSender();
-    places.put(connection, rules.limit().admit(connected.remoteAddress(), () -> connection.tell(TcpMessage.close(), ActorRef.noSender())));
+    places.put(connection, limit.admit(connected.remoteAddress(), () -> connection.tell(TcpMessage.close(), ActorRef.noSender())));
     getContext().watch(connection);
     handler.tell(connected, connection);
   }

@@ -3,10 +3,7 @@ package io.flotilla.net;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -27,7 +24,6 @@ public final class ConnectionLimit {
     private final Runnable close;
     private volatile long heardNanos = nanos.getAsLong();
     private volatile boolean isInUse;
-    private boolean isHandedOver;
 
     private Place(InetSocketAddress peer, Runnable close) {
       this.peer = peer;
@@ -54,7 +50,6 @@ public final class ConnectionLimit {
   private final SequencedSet<Place> all = new LinkedHashSet<>();
   /** Oldest first. Those that have come into use meanwhile are removed only when they reach the front. */
   private final SequencedSet<Place> maybeUnused = new LinkedHashSet<>();
-  private final Map<InetSocketAddress, Place> byPeer = new HashMap<>();
 
   /** {@code setting} names the limit in the log. */
   public ConnectionLimit(String setting, IntSupplier max, LongSupplier nanos) {
@@ -74,7 +69,6 @@ public final class ConnectionLimit {
     Place place = new Place(peer, close);
     all.add(place);
     maybeUnused.add(place);
-    byPeer.put(peer, place);
     int limit = max.getAsInt();
     if (all.size() > limit) {
       LOG.warn("The limit of {} connections is reached ({}), so idle or new ones are closed", limit, setting);
@@ -93,24 +87,10 @@ public final class ConnectionLimit {
     return all.reversed().stream().filter(place -> !isFavoured.test(place.peer.getAddress())).findFirst().orElse(newest);
   }
 
-  /** The connection from this peer is in use, and the port's own protocol closes it if it goes silent. */
-  public synchronized void handOver(InetSocketAddress peer) {
-    Place place = byPeer.get(peer);
-    if (place != null) {
-      place.isInUse = true;
-      place.isHandedOver = true;
-    }
-  }
-
-  /** Closes the connection from this peer, if it is still open. */
-  public synchronized void close(InetSocketAddress peer) {
-    Optional.ofNullable(byPeer.get(peer)).ifPresent(this::evict);
-  }
-
   /** Closes the connections that were not heard for this long. */
   public synchronized void closeSilent(Duration limit) {
     long nowNanos = nanos.getAsLong();
-    all.stream().filter(place -> !place.isHandedOver && nowNanos - place.heardNanos >= limit.toNanos()).toList().forEach(this::evict);
+    all.stream().filter(place -> nowNanos - place.heardNanos >= limit.toNanos()).toList().forEach(this::evict);
   }
 
   private void evict(Place place) {
@@ -121,6 +101,5 @@ public final class ConnectionLimit {
   private synchronized void remove(Place place) {
     all.remove(place);
     maybeUnused.remove(place);
-    byPeer.remove(place.peer, place);
   }
 }

@@ -47,19 +47,13 @@ final class Sockets implements Extension {
     return ID.get(system);
   }
 
-  /** Puts an {@link Acceptor} between the port and its handler. A port without rules of its own is that of remoting. */
+  /** Puts an {@link Acceptor} between the port of remoting and its handler. */
   Tcp.Bind guarded(Tcp.Bind bind) {
-    PortRules rules = CollectionConverters.asJavaCollection(bind.options()).stream().filter(PortRules.class::isInstance)
-        .map(PortRules.class::cast).findFirst().orElseGet(this::remotingRules);
-    ActorRef acceptor = system.systemActorOf(Props.create(Acceptor.class, () -> new Acceptor(bind.handler(), rules, incoming)),
-        "acceptor-" + ports.incrementAndGet());
-    return new Tcp.Bind(acceptor, bind.localAddress(), bind.backlog(), bind.options(), bind.pullMode());
-  }
-
-  private PortRules remotingRules() {
     RemotingLimits limits = RemotingLimits.from(system.settings().config());
-    return PortRules.byBytes(new ConnectionLimit(RemotingLimits.MAX_CONNECTIONS, limits::maxConnections, System::nanoTime, nodes::contains),
-        limits.silenceTimeout());
+    ConnectionLimit limit = new ConnectionLimit(RemotingLimits.MAX_CONNECTIONS, limits::maxConnections, System::nanoTime, nodes::contains);
+    Props props = Props.create(Acceptor.class, () -> new Acceptor(bind.handler(), limit, limits.silenceTimeout(), incoming));
+    ActorRef acceptor = system.systemActorOf(props, "acceptor-" + ports.incrementAndGet());
+    return new Tcp.Bind(acceptor, bind.localAddress(), bind.backlog(), bind.options(), bind.pullMode());
   }
 
   /** Remembers the machines of these {@code host:port}. Otherwise clients could take the places of a node while it restarts. */

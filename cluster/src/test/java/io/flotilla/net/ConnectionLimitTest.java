@@ -61,15 +61,4 @@ class ConnectionLimitTest {
 
     assertThat(closed).containsExactly("client 2");
   }
-
-  @Test
-  void aConnectionThatIsHandedOverIsNeitherDisplacedNorTimedOut() {
-    admit("client");
-    limit.handOver(peerOf("client"));
-    List.of("idle 1", "idle 2", "idle 3").forEach(this::admit);
-    nowNanos = 10;
-    limit.closeSilent(Duration.ofNanos(10));
-
-    assertThat(closed).containsExactly("idle 1", "idle 2", "idle 3");
-  }
 }

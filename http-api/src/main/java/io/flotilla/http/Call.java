@@ -4,13 +4,16 @@ import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.registry.Registry;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
+import java.util.regex.Pattern;
 
 /** A parsed request, for the handler of its route. */
-public record Call(Route route, Target target, HttpRequest request, Caller caller) {
+public record Call(Route route, Target target, Request request, Caller caller) {
   private static final String MEDIA_TYPE = "application/json";
+  private static final Pattern CHARSET = Pattern.compile(";\\s*charset=[^;]*");
 
   public Call from(Caller known) {
     return new Call(route, target, request, known);
@@ -23,6 +26,15 @@ public record Call(Route route, Target target, HttpRequest request, Caller calle
 
   public QueryParameters query(String... allowed) {
     return QueryParameters.parse(target.query(), List.of(allowed));
+  }
+
+  /** Refuses the request if it has this header more than once. */
+  Optional<String> singleHeader(String name) {
+    List<String> given = request.headers(name);
+    if (given.size() > 1) {
+      throw Problem.badRequest("header %s: given more than once".formatted(name)).refused();
+    }
+    return given.isEmpty() ? Optional.empty() : Optional.of(given.getFirst());
   }
 
   /** A parameter of the path, decoded. It is valid UTF-8. */
@@ -69,13 +81,18 @@ public record Call(Route route, Target target, HttpRequest request, Caller calle
 
   /** Refuses the request unless its body has one of these types, and is not compressed. */
   public void checkMediaType(List<String> allowed) {
-    String mediaType = request.entity().getContentType().mediaType().toString();
+    String mediaType = request.header("Content-Type").map(Call::withoutCharset).orElse(Answers.OCTET_STREAM);
     if (!allowed.contains(mediaType)) {
       throw Problem.of(Problem.Kind.UNSUPPORTED_MEDIA_TYPE,
           "Content-Type: must be %s, not '%s'".formatted(String.join(" or ", allowed), mediaType)).refused();
     }
-    request.getHeader("Content-Encoding").filter(coding -> !coding.value().equalsIgnoreCase("identity")).ifPresent(coding -> {
-      throw Problem.of(Problem.Kind.UNSUPPORTED_MEDIA_TYPE, "Content-Encoding: '%s' is not supported".formatted(coding.value())).refused();
+    request.header("Content-Encoding").filter(coding -> !coding.equalsIgnoreCase("identity")).ifPresent(coding -> {
+      throw Problem.of(Problem.Kind.UNSUPPORTED_MEDIA_TYPE, "Content-Encoding: '%s' is not supported".formatted(coding)).refused();
     });
+  }
+
+  private static String withoutCharset(String contentType) {
+    String type = contentType.toLowerCase(Locale.ROOT);
+    return type.indexOf(';') < 0 ? type : CHARSET.matcher(type).replaceFirst("").strip();
   }
 }

@@ -19,7 +19,7 @@ public record ConsoleFile(String contentType, byte[] content) {
 
   private static final Pattern PATH = Pattern.compile("/console/[a-z-]+\\.(html|css|js|svg)");
   private static final Map<String, String> TYPES =
-      Map.of("html", "text/html; charset=utf-8", "css", "text/css; charset=utf-8", "js", "text/javascript; charset=utf-8", "svg", "image/svg+xml");
+      Map.of("html", "text/html; charset=UTF-8", "css", "text/css; charset=UTF-8", "js", "text/javascript; charset=UTF-8", "svg", "image/svg+xml");
   private static final Map<String, String> LIBRARIES = uplotFiles();
 
   /** The file at this path of a URL. */

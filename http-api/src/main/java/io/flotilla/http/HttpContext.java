@@ -2,7 +2,6 @@ package io.flotilla.http;
 
 import io.flotilla.metrics.LoadMeter;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.stream.Materializer;
 
 /**
  * What the routes of one server share, above all its limits of memory and of waiting requests.
@@ -13,8 +12,7 @@ public record HttpContext(HttpSettings settings, ByteBudget budget, Bodies bodie
     LoadMeter load, ActorSystem<?> system) {
   public static HttpContext of(ActorSystem<?> system, HttpSettings settings, LoadMeter load) {
     ByteBudget budget = new ByteBudget(settings.maxRequestBytesInFlight());
-    return new HttpContext(settings, budget, new Bodies(settings, budget, Materializer.matFromSystem(system)),
-        new ReadAnswers(budget), new Watchers(settings.maxWatchers()), load, system);
+    return new HttpContext(settings, budget, new Bodies(settings, budget), new ReadAnswers(budget), new Watchers(settings.maxWatchers()), load, system);
   }
 
   public LineAnswer lineAnswer(int lines) {

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  */
 public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, int maxConnections, int maxWatchers,
     int spareConnections, long maxRequestBytesInFlight, long maxValueBytes, long maxBatchBytes, Duration bodyTimeout,
-    Optional<TlsSettings> tls, List<String> cachedPrefixes, boolean controlsAccess) {
+    Optional<TlsSettings> tls, List<String> cachedPrefixes, boolean controlsAccess, ProtocolSettings protocol) {
   /** If set, remoting listens here, and not at {@code flotilla.remoting.host}. */
   public static final String BIND_HOST = "pekko.remote.artery.bind.hostname";
 
@@ -82,7 +82,8 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, i
         reader.duration("flotilla.http.body-timeout", Duration.ofMillis(1), Duration.ofHours(1)),
         tls,
         reader.prefixes("flotilla.http.cached-prefixes"),
-        controlsAccess(root));
+        controlsAccess(root),
+        ProtocolSettings.from(reader));
   }
 
   /** What {@code flotilla.access} comes to. It holds for ZooKeeper's port too. */

@@ -5,25 +5,14 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.http.javadsl.model.ContentType;
-import org.apache.pekko.http.javadsl.model.ContentTypes;
-import org.apache.pekko.http.javadsl.model.HttpEntities;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.MediaTypes;
-import org.apache.pekko.japi.Pair;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.util.ByteString;
 
 /**
  * A response with a known number of lines, which become ready in any order. If they are ready at about the same time,
@@ -35,15 +24,14 @@ public final class LineAnswer {
   private static final Duration GATHERING = Duration.ofMillis(10);
   /** So that one client that does not read cannot take the whole budget. A single line may be larger. */
   private static final long MAX_UNSENT_BYTES = 4 << 20;
-  private static final ContentType JSON_LINES =
-      ContentTypes.create(MediaTypes.customBinary("application", "jsonl", true, Map.of(), false));
-  private static final HttpResponse OK = HttpResponse.create();
+  private static final int CHUNK_BYTES = 64 * 1024;
+  private static final String JSON_LINES = "application/jsonl";
 
   private record Line(byte[] text, long countedBytes) {}
 
   private final ActorSystem<?> system;
   private final ByteBudget.Share share;
-  private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
+  private final CompletableFuture<Response> response = new CompletableFuture<>();
   private final Queue<Line> ready = new ArrayDeque<>();
   private final Queue<Runnable> postponed = new ArrayDeque<>();
   private Optional<Cancellable> timer = Optional.empty();
@@ -62,8 +50,8 @@ public final class LineAnswer {
     this.missingLines = lines;
   }
 
-  /** The caller must send the response, or discard its entity. Otherwise the memory stays reserved. */
-  public CompletionStage<HttpResponse> response() {
+  /** The caller must send the response, or close its content. Otherwise the memory stays reserved. */
+  public CompletionStage<Response> response() {
     return response;
   }
 
@@ -129,7 +117,7 @@ public final class LineAnswer {
       CompletableFuture<Void> awaited = arrival;
       return () -> awaited.complete(null);
     }
-    if (missingLines == 0 || unsentBytes > ReadAnswers.PIECE_BYTES) {
+    if (missingLines == 0 || unsentBytes > CHUNK_BYTES) {
       return this::begin;
     }
     if (timer.isEmpty()) {
@@ -139,48 +127,48 @@ public final class LineAnswer {
   }
 
   private void begin() {
-    HttpResponse begun;
+    Response begun;
     synchronized (this) {
       if (hasBegun) {
         return;
       }
       hasBegun = true;
       timer.ifPresent(Cancellable::cancel);
-      begun = missingLines == 0 && unsentBytes <= ReadAnswers.PIECE_BYTES ? whole() : streamed();
+      begun = missingLines == 0 && unsentBytes <= CHUNK_BYTES ? whole() : streamed();
     }
     response.complete(begun);
   }
 
-  private HttpResponse whole() {
+  private Response whole() {
     share.giveBack();
-    return OK.withEntity(HttpEntities.create(JSON_LINES, takeChunk()));
+    return Response.of(JSON_LINES, takeChunk());
   }
 
-  /** The stream takes the lines only when it runs again. So all lines that arrive until then share one chunk. */
-  private HttpResponse streamed() {
-    CompletableFuture<Void> sent = new CompletableFuture<>();
-    Source<ByteString, NotUsed> chunks = Source.unfoldAsync(NotUsed.notUsed(), this::awaitLines)
-        .mapConcat(_ -> piecesOf(takeChunk()))
-        .watchTermination((notUsed, end) -> {
-          end.whenComplete((_, _) -> {
-            close();
-            sent.complete(null);
-          });
-          return notUsed;
-        });
-    return ResponseMarks.endingAt(sent, OK.withEntity(HttpEntities.createChunked(JSON_LINES, chunks)));
-  }
-
-  /** The stream calls this when it has passed on the previous chunk. The result is empty after the last line. */
-  private CompletionStage<Optional<Pair<NotUsed, NotUsed>>> awaitLines(NotUsed none) {
-    releaseChunk().forEach(Runnable::run);
-    synchronized (this) {
-      if (ready.isEmpty() && missingLines == 0) {
-        return CompletableFuture.completedFuture(Optional.empty());
+  private Response streamed() {
+    return Response.of(new Content.Streamed(JSON_LINES, new Pieces() {
+      @Override
+      public CompletionStage<Optional<byte[]>> next() {
+        releaseChunk().forEach(Runnable::run);
+        return nextChunk();
       }
-      arrival = ready.isEmpty() ? new CompletableFuture<>() : CompletableFuture.completedFuture(null);
-      return arrival.thenApply(_ -> Optional.of(Pair.create(none, none)));
+
+      @Override
+      public void close() {
+        dropLines();
+      }
+    }, true));
+  }
+
+  /** An arrival only makes the connection's thread ask again. So all lines that arrive until then share one chunk. */
+  private synchronized CompletionStage<Optional<byte[]>> nextChunk() {
+    if (!ready.isEmpty()) {
+      return CompletableFuture.completedFuture(Optional.of(takeChunk()));
     }
+    if (missingLines == 0) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    arrival = new CompletableFuture<>();
+    return arrival.thenApply(_ -> Optional.of(new byte[0]));
   }
 
   /** Each line that was sent lets one postponed read run. That read gives a line, or waits for one. So none is left. */
@@ -193,30 +181,24 @@ public final class LineAnswer {
     return retries;
   }
 
-  private synchronized ByteString takeChunk() {
+  private synchronized byte[] takeChunk() {
     chunk = new ArrayList<>();
     long counted = 0;
     int length = 0;
-    while (!ready.isEmpty() && (chunk.isEmpty() || counted + ready.peek().countedBytes <= ReadAnswers.PIECE_BYTES)) {
+    while (!ready.isEmpty() && (chunk.isEmpty() || counted + ready.peek().countedBytes <= CHUNK_BYTES)) {
       chunk.add(ready.remove());
       counted += chunk.getLast().countedBytes;
       length += chunk.getLast().text.length;
     }
     if (chunk.size() == 1) {
-      return ByteString.fromArrayUnsafe(chunk.getFirst().text);
+      return chunk.getFirst().text;
     }
     ByteBuffer joined = ByteBuffer.allocate(length);
     chunk.forEach(line -> joined.put(line.text));
-    return ByteString.fromArrayUnsafe(joined.array());
+    return joined.array();
   }
 
-  private static List<ByteString> piecesOf(ByteString bytes) {
-    int size = ReadAnswers.PIECE_BYTES;
-    return IntStream.range(0, Math.ceilDiv(bytes.size(), size))
-        .mapToObj(piece -> bytes.slice(piece * size, (piece + 1) * size)).toList();
-  }
-
-  private void close() {
+  private void dropLines() {
     List<Runnable> retries;
     synchronized (this) {
       isClosed = true;

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The path and query of a request, exactly as received. The library's parsed URI is not used, because its path is already decoded:
- * {@code a%2Fb} would look like {@code a/b}, and invalid UTF-8 would be replaced.
+ * The path and query of a request, exactly as received. The path is split before it is decoded. Otherwise
+ * {@code a%2Fb} would look like {@code a/b}.
  *
  * @param segments of the path, still percent-encoded; {@code /v1/kv/} has an empty third segment
  * @param query still percent-encoded, without the question mark

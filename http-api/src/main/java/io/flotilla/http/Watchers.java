@@ -1,26 +1,17 @@
 package io.flotilla.http;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.apache.pekko.NotUsed;
-import org.apache.pekko.stream.KillSwitches;
-import org.apache.pekko.stream.SharedKillSwitch;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.util.ByteString;
 
 /** Limits the requests that wait for changes: streams, long polls and waits for locks. Ends them when the node stops. Thread-safe. */
 public final class Watchers {
-  /** A stream never starts if its connection is closed first. After this time, it no longer counts. */
-  private static final int START_LIMIT_SECONDS = 10;
-
   private final int max;
   private final Semaphore free;
-  private final SharedKillSwitch streams = KillSwitches.shared("watchers");
   private final Set<Runnable> enders = ConcurrentHashMap.newKeySet();
   private volatile boolean isStopping;
 
@@ -58,26 +49,44 @@ public final class Watchers {
     });
   }
 
-  /** Counts a stream from now until it ends. Refuses the request (503) if the limit is reached. */
-  public Source<ByteString, ?> stream(Source<ByteString, NotUsed> events) {
+  /** Counts a stream from now until it is closed. Refuses the request (503) if the limit is reached. */
+  public Pieces stream(Pieces events) {
     if (!free.tryAcquire()) {
       throw overloaded();
     }
-    CompletableFuture<Void> started = new CompletableFuture<>();
-    started.orTimeout(START_LIMIT_SECONDS, TimeUnit.SECONDS).exceptionally(_ -> {
-      free.release();
-      return null;
-    });
-    return Source.fromMaterializer((_, _) -> !started.complete(null) ? Source.<ByteString>empty() : events.via(streams.<ByteString>flow())
-        .watchTermination((notUsed, end) -> {
-          end.whenComplete((_, _) -> free.release());
-          return notUsed;
-        }));
+    CountedStream stream = new CountedStream(events);
+    enders.add(stream.ender);
+    return stream;
   }
 
   public void stop() {
     isStopping = true;
-    streams.shutdown();
     enders.forEach(Runnable::run);
+  }
+
+  private final class CountedStream implements Pieces {
+    private final Pieces events;
+    private volatile CompletableFuture<Optional<byte[]>> awaited = new CompletableFuture<>();
+    private final Runnable ender = () -> awaited.complete(Optional.empty());
+
+    CountedStream(Pieces events) {
+      this.events = events;
+    }
+
+    @Override
+    public CompletionStage<Optional<byte[]>> next() {
+      awaited = (isStopping ? NONE : events).next().toCompletableFuture().copy();
+      if (isStopping) { // The stop may have ended only the previous wait.
+        ender.run();
+      }
+      return awaited;
+    }
+
+    @Override
+    public void close() {
+      enders.remove(ender);
+      free.release();
+      events.close();
+    }
   }
 }

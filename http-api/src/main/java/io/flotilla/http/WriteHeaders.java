@@ -9,7 +9,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
 
 /** The headers of a write, above all its session. A field is {@code null} if its header is missing. */
 public final class WriteHeaders {
@@ -27,25 +26,18 @@ public final class WriteHeaders {
 
   public static WriteHeaders of(Call call) {
     WriteHeaders headers = new WriteHeaders(call.caller());
-    for (HttpHeader header : call.request().getHeaders()) {
-      switch (header.lowercaseName()) {
-        case "if-match" -> headers.condition = "If-Match";
-        case "if-none-match" -> headers.condition = "If-None-Match";
-        // RFC 9110 §14.5. Otherwise the part would replace the whole value.
-        case "content-range" -> throw Problem.badRequest("header Content-Range: a part of a value cannot be written").refused();
-        case "flotilla-session" -> headers.session = once(headers.session, header);
-        case "flotilla-sequence" -> headers.sequence = once(headers.sequence, header);
-        default -> { }
-      }
+    Request request = call.request();
+    if (request.header("Content-Range").isPresent()) { // RFC 9110 §14.5. Otherwise the part would replace the whole value.
+      throw Problem.badRequest("header Content-Range: a part of a value cannot be written").refused();
     }
+    if (request.header("If-Match").isPresent()) {
+      headers.condition = "If-Match";
+    } else if (request.header("If-None-Match").isPresent()) {
+      headers.condition = "If-None-Match";
+    }
+    headers.session = call.singleHeader("Flotilla-Session").orElse(null);
+    headers.sequence = call.singleHeader("Flotilla-Sequence").orElse(null);
     return headers;
-  }
-
-  private static String once(String before, HttpHeader header) {
-    if (before != null) {
-      throw Problem.badRequest("header %s: given more than once".formatted(header.name())).refused();
-    }
-    return header.value().strip();
   }
 
   /** The client's session and sequence number, if it uses a session. */

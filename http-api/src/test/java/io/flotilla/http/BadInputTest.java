@@ -14,14 +14,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** An invalid request must get an error message with the wrong value and the rule, and must not be applied. */
 class BadInputTest {
   private static final String UUID = "123e4567-e89b-12d3-a456-426614174000";
-  /** By default the library resets a connection with an invalid body after 100 ms, even if a slow machine has not answered yet. */
-  private static final String LONG_CANCELLATION_DELAY = "flotilla.http.pekko.http.server.stream-cancellation-delay = 20 s";
 
   private static TestServer server;
 
   @BeforeAll
   static void start() {
-    server = new TestServer(LONG_CANCELLATION_DELAY);
+    server = new TestServer("");
   }
 
   @AfterAll
@@ -253,6 +251,19 @@ class BadInputTest {
         Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\nx", 400),
         Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: gzip\r\n\r\nx", 400),
         Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n", 400),
+        // Netty's decoder alone would accept these, or wait for more.
+        Arguments.of("x".repeat(100), 400),
+        Arguments.of("\026\003\001", 400),
+        Arguments.of("GET\t/livez\tHTTP/1.1\r\nHost: localhost\r\n\r\n", 400),
+        Arguments.of("GET /livez http/1.1\r\nHost: localhost\r\n\r\n", 505),
+        Arguments.of("GET /livez#top HTTP/1.1\r\nHost: localhost\r\n\r\n", 400),
+        Arguments.of("GET http://other/livez HTTP/1.1\r\nHost: localhost\r\n\r\n", 400),
+        Arguments.of("GET /livez HTTP/1.1\r\nHost: localhost:x\r\n\r\n", 400),
+        Arguments.of("GET /livez HTTP/1.1\r\nHost: localhost\r\n" + "X: y\r\n".repeat(64) + "\r\n", 400),
+        Arguments.of("GET /livez HTTP/1.1\r\nHost: localhost\r\nContent-Type: a/b\r\nContent-Type: c/d\r\n\r\n", 400),
+        Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1, 1\r\n\r\nx", 400),
+        Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: gzip, chunked\r\n\r\n0\r\n\r\n", 400),
+        Arguments.of("GET /livez HTTP/1.1\r\nHost: localhost\r\n" + "X".repeat(65) + ": y\r\n\r\n", 431),
         Arguments.of("GET /livez HTTP/1.1\r\nHost: localhost\r\nX: " + "x".repeat(10_000) + "\r\n\r\n", 431),
         Arguments.of("GET /" + "x".repeat(60_000) + " HTTP/1.1\r\nHost: localhost\r\n\r\n", 414));
   }

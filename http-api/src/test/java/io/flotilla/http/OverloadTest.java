@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
-import io.flotilla.net.TcpTap;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -168,7 +167,7 @@ class OverloadTest {
   @Tag("slow")
   @Tag("clients")
   void refusedBodiesBeyondThePaceLoseTheirConnectionsAndAreNotRead() {
-    try (TestServer server = new TestServer(TcpTap.CONFIG.root().render())) {
+    try (TestServer server = new TestServer("")) {
       List<RawConnection> flood = IntStream.range(0, 100).mapToObj(_ -> server.connect()).toList();
       flood.forEach(connection -> connection.send(PUT + (8 << 20) + "\r\n\r\nx"));
 

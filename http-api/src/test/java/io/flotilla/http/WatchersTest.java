@@ -3,33 +3,37 @@ package io.flotilla.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.typesafe.config.ConfigFactory;
-import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.Done;
-import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Test;
 
 class WatchersTest {
+  private static final Pieces SILENT = new Pieces() {
+    @Override
+    public CompletionStage<Optional<byte[]>> next() {
+      return new CompletableFuture<>();
+    }
+
+    @Override
+    public void close() {}
+  };
+
+  private final Watchers watchers = new Watchers(1);
+
   @Test
-  void aStreamCountsBeforeItStarts() {
-    Watchers watchers = new Watchers(1);
-    var _ = watchers.stream(Source.never());
-    assertThatThrownBy(() -> watchers.stream(Source.never())).isInstanceOf(RefusedException.class);
+  void aStreamCountsBeforeItStartsAndUntilItIsClosed() {
+    Pieces stream = watchers.stream(SILENT);
+    assertThatThrownBy(() -> watchers.stream(SILENT)).isInstanceOf(RefusedException.class);
+
+    stream.close();
+    assertThat(watchers.count()).isZero();
   }
 
   @Test
   void aStopEndsTheStreams() {
-    ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString("pekko.actor.provider = local"));
-    try {
-      Watchers watchers = new Watchers(1);
-      CompletionStage<Done> ended = watchers.stream(Source.never()).runWith(Sink.ignore(), kit.system());
-      watchers.stop();
-      assertThat(ended).succeedsWithin(Duration.ofSeconds(30));
-    } finally {
-      kit.shutdownTestKit();
-    }
+    CompletionStage<Optional<byte[]>> next = watchers.stream(SILENT).next();
+    watchers.stop();
+    assertThat(next).isCompletedWithValue(Optional.empty());
   }
 }

@@ -66,9 +66,9 @@ final class UnknownKeys {
     }
   }
 
-  /** Whether the key is in a block that accepts any key: settings of libraries, serialization modules and dispatchers. */
+  /** Whether the key is in a block that accepts any key: serialization modules and dispatchers. */
   private static boolean isOpen(String path) {
-    return path.startsWith("flotilla.http.pekko.") || path.startsWith("flotilla.serialization.modules.") || path.contains("dispatcher");
+    return path.startsWith("flotilla.serialization.modules.") || path.contains("dispatcher");
   }
 
   private void checkStray(String path) {

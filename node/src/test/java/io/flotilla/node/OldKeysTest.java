@@ -26,7 +26,7 @@ class OldKeysTest {
     List<String> removed =
         OLD_FILE.entrySet().stream().map(entry -> entry.getKey()).filter(key -> !translated.hasPath(key)).toList();
 
-    assertThat(removed).hasSize(32).noneMatch(key -> key.contains("tls") || key.contains("insecure"));
+    assertThat(removed).hasSize(47).noneMatch(key -> key.contains("tls") || key.contains("insecure"));
     assertThat(warnings).singleElement().asString().contains(removed);
     assertThat(NodeSettings.from(NODE.withFallback(OLD_FILE)).self().id()).isEqualTo("n1");
   }
@@ -46,6 +46,12 @@ class OldKeysTest {
       raft { snapshot-chunk-size = 64 KiB, catch-up-message-size = 1 MiB } | raft.catch-up-message-size  | 1 MiB
       raft.snapshot-chunk-size = ${flotilla.raft.max-append-size}        | raft.catch-up-message-size    | 196608
       mapreduce.backup { enabled = off, after = 5 s }                    | mapreduce.backup.after        | 1 d
+      http.pekko.http.server.idle-timeout = 5 m                          | http.idle-timeout             | 5 m
+      http.pekko.http.server.idle-timeout = infinite                     | http.idle-timeout             | 0
+      http { pekko.http.server.idle-timeout = 60 s, idle-timeout = 2 m } | http.idle-timeout             | 2 m
+      http.pekko.http.server.socket-options.so-send-buffer-size = 1 MiB  | http.send-buffer-size         | 1 MiB
+      http.pekko.http.parsing.max-header-value-length = 32k              | http.max-header-value-size    | 32k
+      http.pekko.http { server.parsing.max-header-count = 99, parsing.max-header-count = 64 } | http.max-headers | 99
       mapreduce.backup.enabled = on                                      | mapreduce.backup.after        | 5 s
       mapreduce.max-bad-records = 0                                      | mapreduce.bad-record-attempts | 0
       mapreduce.max-bad-records = 7                                      | mapreduce.bad-record-attempts | 2""")

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /** The configuration keys of earlier releases. Each is translated to a current key, or ignored with a warning. */
@@ -54,6 +55,22 @@ public final class OldKeys {
       "flotilla.raft.thrifty-delay",
       "flotilla.raft.thrifty-entries");
 
+  /** All keys in this block are old. */
+  private static final String HTTP_LIBRARY = "flotilla.http.pekko";
+  /** The successors in {@code flotilla.http} of the keys in the library's block {@code http}, or in its {@code http.server}. */
+  private static final Map<String, String> HTTP_KEYS = Map.of(
+      "idle-timeout", "idle-timeout",
+      "backlog", "backlog",
+      "server-header", "server-header",
+      "socket-options.so-send-buffer-size", "send-buffer-size",
+      "socket-options.so-receive-buffer-size", "receive-buffer-size",
+      "parsing.max-uri-length", "max-target-size",
+      "parsing.max-header-count", "max-headers",
+      "parsing.max-header-name-length", "max-header-name-size",
+      "parsing.max-header-value-length", "max-header-value-size");
+  /** The library's words for no limit, and for the kernel's choice. */
+  private static final Set<String> HTTP_ZEROS = Set.of("infinite", "undefined");
+
   /** One process may read the same keys for several nodes or clients. */
   private static final Set<String> LOGGED = ConcurrentHashMap.newKeySet();
 
@@ -76,7 +93,7 @@ public final class OldKeys {
   public static Config translate(Config given, Consumer<String> warn) {
     Config defaults = ConfigFactory.defaultReference();
     Config resolved = given.withFallback(defaults).resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
-    List<String> oldKeys = KEYS.stream().filter(resolved::hasPath).sorted().toList();
+    List<String> oldKeys = Stream.concat(KEYS.stream().filter(resolved::hasPath), keysOfHttpLibrary(resolved)).sorted().toList();
     if (oldKeys.isEmpty()) {
       return given;
     }
@@ -86,7 +103,7 @@ public final class OldKeys {
     List<String> replaced = new ArrayList<>();
     for (String key : oldKeys) {
       translated = translated.withoutPath(key);
-      Map<String, Object> replacement = replacement(key, values, defaults);
+      Map<String, Object> replacement = KEYS.contains(key) ? replacement(key, values, defaults) : httpReplacement(key, resolved, defaults);
       if (replacement.isEmpty()) {
         ignored.add(key);
       }
@@ -98,6 +115,21 @@ public final class OldKeys {
     warn.accept("The configuration has keys of an earlier release (see docs/compatibility.md)."
         + sentence("Replaced", replaced) + sentence("Ignored", ignored));
     return translated;
+  }
+
+  private static Stream<String> keysOfHttpLibrary(Config config) {
+    return config.withOnlyPath(HTTP_LIBRARY).entrySet().stream().map(Map.Entry::getKey);
+  }
+
+  /** A successor that the operator has changed keeps its value. */
+  private static Map<String, Object> httpReplacement(String key, Config resolved, Config defaults) {
+    String name = HTTP_KEYS.get(key.replaceFirst(HTTP_LIBRARY + "\\.http\\.(server\\.)?", ""));
+    String successor = "flotilla.http." + name;
+    if (name == null || !defaults.hasPath(successor) || !resolved.getValue(successor).equals(defaults.getValue(successor))) {
+      return Map.of();
+    }
+    String value = SettingsReader.of(resolved).anyText(key);
+    return Map.of(successor, HTTP_ZEROS.contains(value) ? "0" : value);
   }
 
   /** The current setting with the effect of an old one. Empty if there is none, or none is needed. */

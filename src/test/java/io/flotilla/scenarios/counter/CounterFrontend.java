@@ -7,6 +7,7 @@ import io.flotilla.http.Call;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.node.NodeMain;
 import io.flotilla.node.Port;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** The frontend of the counter: its settings, its port, its routes and its metric. */
 public final class CounterFrontend implements ServiceFrontend {
@@ -53,21 +53,21 @@ public final class CounterFrontend implements ServiceFrontend {
     }
     return new Started(List.of(counter, new CounterPort(port, counter)), List.of(
         Route.get("/v1/counter", RequiredPermission.NAME, call -> read(call, counter)),
-        Route.postWithoutBody("/v1/counter", RequiredPermission.OPERATE, call -> increment(call, counter))));
+        Route.post("/v1/counter", RequiredPermission.OPERATE, call -> increment(call, counter))));
   }
 
-  private static CompletionStage<HttpResponse> read(Call call, CounterService counter) {
+  private static CompletionStage<Response> read(Call call, CounterService counter) {
     call.query();
     return counter.read().thenApply(value -> answer(value, Problem.unavailable("the counter's group does not answer", 1)));
   }
 
-  private static CompletionStage<HttpResponse> increment(Call call, CounterService counter) {
+  private static CompletionStage<Response> increment(Call call, CounterService counter) {
     call.query();
     return counter.increment(UUID.randomUUID())
         .thenApply(value -> answer(value, Problem.outcomeUnknown("the counter's group did not answer in time")));
   }
 
-  private static HttpResponse answer(Optional<Long> value, Problem otherwise) {
+  private static Response answer(Optional<Long> value, Problem otherwise) {
     return value.map(known -> Answers.json(Map.of("value", known))).orElseGet(() -> Answers.problem(otherwise));
   }
 }

@@ -64,7 +64,7 @@ class StalledClientsTest {
   void theNodeSurvivesAndServes(@TempDir Path folder) throws Exception {
     int zooKeeperPort = LocalCluster.freePorts(3);
     try (FilesCluster cluster = FilesCluster.start(folder, 1, "--heap=512m", "--zookeeper-port=" + zooKeeperPort, LocalCluster.PATIENT,
-        "flotilla.files.s3.silence-timeout=1 h", "flotilla.http.pekko.http.server.idle-timeout=1 h",
+        "flotilla.files.s3.silence-timeout=1 h", "flotilla.http.idle-timeout=1 h",
         "flotilla.zookeeper.min-session-timeout=1 h", "flotilla.zookeeper.max-session-timeout=1 h")) {
       LocalCluster node = cluster.nodes();
       URL object = storeObject(cluster);
@@ -112,7 +112,7 @@ class StalledClientsTest {
   private void stallHttp(LocalCluster node) throws IOException {
     HttpSettings http = HttpSettings.from(config, limits);
     int port = node.url(ID).getPort();
-    // So many requests in one read need a deep stack.
+    // So many requests in one read must not overflow the stack.
     assertThat(firstBytesOf(connect(port, "GET /livez HTTP/1.1\nHost:a\n\n".repeat(1000).getBytes(US_ASCII)))).isEqualTo(OK);
     for (int number = 0; number < http.maxWatchers(); number++) {
       String request = "GET /v1/watch?prefix=watched" + HEADERS + "Accept: text/event-stream\r\n\r\n";

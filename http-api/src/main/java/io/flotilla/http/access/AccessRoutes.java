@@ -17,6 +17,7 @@ import io.flotilla.http.HttpSettings;
 import io.flotilla.http.JsonFields;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -30,7 +31,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** {@code /v1/access}: names, their permissions and their tokens. */
 public final class AccessRoutes {
@@ -70,13 +70,13 @@ public final class AccessRoutes {
         Route.delete("/v1/access/{name}/tokens/{token}", RequiredPermission.ADMIN, this::revoke));
   }
 
-  private CompletionStage<HttpResponse> list(Call call) {
+  private CompletionStage<Response> list(Call call) {
     call.query();
     return AdminAnswers.show(access.read(), list -> CompletableFuture.completedFuture(Answers.json(
         new Names(settings.controlsAccess(), list.names().keySet().stream().map(name -> json(list, name)).toList(), list.number()))));
   }
 
-  private CompletionStage<HttpResponse> put(Call call) {
+  private CompletionStage<Response> put(Call call) {
     String name = name(call);
     return bodies.readObject(call, List.of("read", "write", "operate", "jobs", "admin"), body -> {
       Predicate<String> isSet = flag -> body.has(flag) && body.bool(flag);
@@ -87,7 +87,7 @@ public final class AccessRoutes {
     });
   }
 
-  private CompletionStage<HttpResponse> remove(Call call) {
+  private CompletionStage<Response> remove(Call call) {
     String name = name(call);
     return AdminAnswers.show(access.read(), list -> {
       if (!mayBeRepeated(call, list)) {
@@ -97,7 +97,7 @@ public final class AccessRoutes {
     });
   }
 
-  private CompletionStage<HttpResponse> addToken(Call call) {
+  private CompletionStage<Response> addToken(Call call) {
     AsOfHeader.checkAbsent(call);
     String name = name(call);
     return bodies.readOptional(call, "expires", expires -> {
@@ -108,13 +108,13 @@ public final class AccessRoutes {
     });
   }
 
-  private CompletionStage<HttpResponse> addS3Key(Call call) {
+  private CompletionStage<Response> addS3Key(Call call) {
     AsOfHeader.checkAbsent(call);
     String name = name(call);
     return bodies.readOptional(call, "expires", expires -> {
       AccessList.Token key = new AccessList.Token(S3KeyClient.newId(), name, expires.map(AccessRoutes::endMillis));
       String secret = S3KeyClient.newSecret();
-      HttpResponse created = Answers.json(new NewS3Key(key.id(), secret, expiry(key))).withStatus(201);
+      Response created = Answers.json(new NewS3Key(key.id(), secret, expiry(key))).withStatus(201);
       return ofExisting(name, list -> s3Keys.create(list, key, secret).thenApply(reply -> AdminAnswers.of(reply, created)));
     });
   }
@@ -123,7 +123,7 @@ public final class AccessRoutes {
     return System.currentTimeMillis() + Durations.parse("body at /expires", lifetime, Duration.ofSeconds(1), MAX_LIFETIME).toMillis();
   }
 
-  private CompletionStage<HttpResponse> revoke(Call call) {
+  private CompletionStage<Response> revoke(Call call) {
     String name = name(call);
     String id = call.text("token");
     return AdminAnswers.show(access.read(), list -> {
@@ -135,7 +135,7 @@ public final class AccessRoutes {
     });
   }
 
-  private CompletionStage<HttpResponse> ofExisting(String name, Function<AccessList, CompletionStage<HttpResponse>> use) {
+  private CompletionStage<Response> ofExisting(String name, Function<AccessList, CompletionStage<Response>> use) {
     return AdminAnswers.show(access.read(), list -> {
       checkExists(list, name);
       return use.apply(list);
@@ -153,7 +153,7 @@ public final class AccessRoutes {
     return AsOfHeader.of(call).orElse(list.number()) < list.number();
   }
 
-  private CompletionStage<HttpResponse> change(Call call, AccessList read, UnaryOperator<AccessList> change, HttpResponse done) {
+  private CompletionStage<Response> change(Call call, AccessList read, UnaryOperator<AccessList> change, Response done) {
     OptionalLong asOf = AsOfHeader.of(call);
     return (asOf.isPresent() ? access.changeAsOf(asOf.getAsLong(), read, change) : access.change(read, change))
         .thenCompose(reply -> s3Keys.dropEndedSince(read).thenApply(_ -> AdminAnswers.of(reply, done)));

@@ -3,16 +3,13 @@ package io.flotilla.http.access;
 import io.flotilla.http.Call;
 import io.flotilla.http.Json;
 import io.flotilla.http.Problem;
+import io.flotilla.http.Request;
 import io.flotilla.http.RequiredPermission;
 import io.flotilla.s3.S3Keys;
-import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.apache.pekko.http.javadsl.model.AttributeKeys;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
-import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,8 +26,8 @@ public final class AuditLog {
 
   private final MinuteCounts repeats = new MinuteCounts();
 
-  static String addressOf(HttpRequest request) {
-    return request.getAttribute(AttributeKeys.remoteAddress).flatMap(RemoteAddress::getAddress).map(InetAddress::getHostAddress).orElse("");
+  static String addressOf(Request request) {
+    return request.clientAddress().getHostAddress();
   }
 
   public void onAnswered(Call call, int status) {

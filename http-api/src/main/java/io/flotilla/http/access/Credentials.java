@@ -7,14 +7,12 @@ import io.flotilla.cluster.access.Secrets;
 import io.flotilla.http.Caller;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.http.Problem;
+import io.flotilla.http.Request;
 import java.util.List;
 import java.util.Optional;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.net.ssl.SSLPeerUnverifiedException;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
-import org.apache.pekko.http.javadsl.model.headers.TlsSessionInfo;
 
 /** Finds the {@link Caller} of a request: by its token, or else by its cookie or its certificate. Thread-safe. */
 public final class Credentials {
@@ -38,11 +36,11 @@ public final class Credentials {
   }
 
   /** Refuses the request if it has no valid credential. The refusal does not tell what is wrong with it. */
-  public Caller callerOf(HttpRequest request) {
+  public Caller callerOf(Request request) {
     if (!settings.controlsAccess()) {
       return Caller.UNCHECKED;
     }
-    Optional<String> header = request.getHeader("Authorization").map(HttpHeader::value);
+    Optional<String> header = request.header("Authorization");
     Optional<Caller> caller = header.isPresent()
         ? header.filter(value -> value.regionMatches(true, 0, BEARER, 0, BEARER.length()))
             .flatMap(value -> ofToken(Secrets.hash(value.substring(BEARER.length()).strip())))
@@ -50,7 +48,7 @@ public final class Credentials {
     return caller.orElseThrow(() -> refusalOf(request, header.isPresent()).refused());
   }
 
-  private Problem refusalOf(HttpRequest request, boolean hasToken) {
+  private Problem refusalOf(Request request, boolean hasToken) {
     if (access.copy().isEmpty()) {
       return Problem.unavailable(AccessService.NO_NAMES, 1);
     }
@@ -72,11 +70,10 @@ public final class Credentials {
     return access.copy().map(list -> list.names().get(name)).map(permissions -> new Caller(name, "", permissions, () -> ofCertificate(name)));
   }
 
-  /** The library adds this header after the handshake has checked the certificate. A client cannot send a header of this class. */
-  private static Optional<String> commonNameOf(HttpRequest request) {
-    return request.getHeader(TlsSessionInfo.class).flatMap(tls -> {
+  private static Optional<String> commonNameOf(Request request) {
+    return request.tlsSession().flatMap(tls -> {
       try {
-        List<String> names = new LdapName(tls.getSession().getPeerPrincipal().getName()).getRdns().stream()
+        List<String> names = new LdapName(tls.getPeerPrincipal().getName()).getRdns().stream()
             .filter(part -> part.getType().equals("CN")).map(part -> part.getValue().toString()).toList();
         return names.size() == 1 ? Optional.of(names.getFirst()) : Optional.empty();
       } catch (SSLPeerUnverifiedException | InvalidNameException _) {

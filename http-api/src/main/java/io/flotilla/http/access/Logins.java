@@ -8,7 +8,9 @@ import io.flotilla.http.Call;
 import io.flotilla.http.Caller;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.http.Problem;
+import io.flotilla.http.Request;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -18,10 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /** {@code /v1/session}: the console's logins. They are only in this node's memory, so they work without {@code meta}. Thread-safe. */
 public final class Logins {
@@ -46,16 +44,16 @@ public final class Logins {
   public List<Route> routes() {
     return List.of(
         Route.get("/v1/session", RequiredPermission.NAME, this::show),
-        Route.postWithoutBody("/v1/session", RequiredPermission.NAME, this::logIn),
+        Route.post("/v1/session", RequiredPermission.NAME, this::logIn),
         Route.delete("/v1/session", RequiredPermission.NAME, this::logOut));
   }
 
-  Optional<Caller> callerOf(HttpRequest request) {
+  Optional<Caller> callerOf(Request request) {
     return hashOf(request).flatMap(this::find);
   }
 
-  private Optional<String> hashOf(HttpRequest request) {
-    return request.getHeader("Cookie").stream().flatMap(header -> Stream.of(header.value().split(";"))).map(String::strip)
+  private Optional<String> hashOf(Request request) {
+    return request.header("Cookie").stream().flatMap(header -> Stream.of(header.split(";"))).map(String::strip)
         .filter(cookie -> cookie.startsWith(cookieStart)).findFirst().map(Secrets::hash);
   }
 
@@ -64,27 +62,27 @@ public final class Logins {
         .flatMap(login -> login.caller.latest().get()).map(now -> new Caller(now.name(), now.tokenId(), now.permissions(), () -> find(hash)));
   }
 
-  private CompletionStage<HttpResponse> show(Call call) {
+  private CompletionStage<Response> show(Call call) {
     call.query();
     return CompletableFuture.completedFuture(
         Answers.json(new SessionJson(settings.controlsAccess(), call.caller().name(), call.caller().permissions())));
   }
 
-  private CompletionStage<HttpResponse> logIn(Call call) {
-    return show(call).thenApply(shown -> shown.addHeader(newLogin(call)));
+  private CompletionStage<Response> logIn(Call call) {
+    return show(call).thenApply(shown -> shown.withHeader("Set-Cookie", newLogin(call)));
   }
 
-  private CompletionStage<HttpResponse> logOut(Call call) {
-    return show(call).thenApply(shown -> shown.addHeader(endLogin(call)));
+  private CompletionStage<Response> logOut(Call call) {
+    return show(call).thenApply(shown -> shown.withHeader("Set-Cookie", endLogin(call)));
   }
 
-  private synchronized HttpHeader endLogin(Call call) {
+  private synchronized String endLogin(Call call) {
     hashOf(call.request()).ifPresent(logins::remove);
     return setCookie(cookieStart, Duration.ZERO);
   }
 
-  private synchronized HttpHeader newLogin(Call call) {
-    if (call.request().getHeader("Authorization").isEmpty()) {
+  private synchronized String newLogin(Call call) {
+    if (call.request().header("Authorization").isEmpty()) {
       throw Problem.badRequest("header Authorization: missing; a login needs a token").refused();
     }
     List<String> earlier = logins.keySet().stream().filter(hash -> logins.get(hash).caller.name().equals(call.caller().name())).toList();
@@ -96,8 +94,7 @@ public final class Logins {
     return setCookie(cookie, LIFETIME);
   }
 
-  private HttpHeader setCookie(String cookie, Duration lifetime) {
-    return RawHeader.create("Set-Cookie",
-        "%s; Path=/; Max-Age=%d; HttpOnly; SameSite=Strict%s".formatted(cookie, lifetime.toSeconds(), settings.tls().isPresent() ? "; Secure" : ""));
+  private String setCookie(String cookie, Duration lifetime) {
+    return "%s; Path=/; Max-Age=%d; HttpOnly; SameSite=Strict%s".formatted(cookie, lifetime.toSeconds(), settings.tls().isPresent() ? "; Secure" : "");
   }
 }

@@ -2,9 +2,9 @@ package io.flotilla.http.access;
 
 import io.flotilla.http.HttpSettings;
 import io.flotilla.http.Problem;
+import io.flotilla.http.Request;
+import io.netty.util.NetUtil;
 import java.net.InetAddress;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
 
 /** Refuses what other websites send through a user's browser. Otherwise any page could write to a developer's local cluster. */
 public final class Origins {
@@ -15,25 +15,17 @@ public final class Origins {
     checksHost = !settings.controlsAccess() && settings.tls().isEmpty() && HttpSettings.hasAddress(settings.host(), InetAddress::isLoopbackAddress);
   }
 
-  public void check(HttpRequest request) {
-    String site = null;
-    String origin = null;
-    for (HttpHeader header : request.getHeaders()) {
-      switch (header.lowercaseName()) {
-        case "sec-fetch-site" -> site = header.value();
-        case "origin" -> origin = header.value();
-        default -> { }
-      }
-    }
-    boolean isOwn = site != null ? site.equals("same-origin") || site.equals("none")
-        : origin == null || origin.endsWith("://" + request.getHeader("Host").map(HttpHeader::value).orElse(""));
+  public void check(Request request) {
+    boolean isOwn = request.header("Sec-Fetch-Site").map(site -> site.equals("same-origin") || site.equals("none"))
+        .or(() -> request.header("Origin").map(origin -> origin.endsWith("://" + request.header("Host").orElse(""))))
+        .orElse(true);
     if (!isOwn) {
       throw Problem.of(Problem.Kind.FORBIDDEN, "origin: a browser may use the API only from the node's own pages").refused();
     }
-    var host = request.getUri().getHost();
-    if (checksHost && host.isNamedHost() && !host.address().equals("localhost")) {
+    String host = request.host();
+    if (checksHost && !host.equals("localhost") && !host.startsWith("[") && !NetUtil.isValidIpV4Address(host)) {
       throw Problem.of(Problem.Kind.FORBIDDEN,
-          "header Host: must be localhost or an IP address unless flotilla.access = on, not '%s'".formatted(host.address())).refused();
+          "header Host: must be localhost or an IP address unless flotilla.access = on, not '%s'".formatted(host)).refused();
     }
   }
 }

@@ -2,16 +2,16 @@ package io.flotilla.http.backup;
 
 import io.flotilla.http.Answers;
 import io.flotilla.http.Problem;
+import io.flotilla.http.Response;
 import io.flotilla.kv.backup.Answer;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Maps the results of backups and restores to status codes. */
 final class BackupAnswers {
   private BackupAnswers() {}
 
-  static <T> CompletionStage<HttpResponse> of(CompletionStage<Answer<T>> step, Function<T, HttpResponse> done) {
+  static <T> CompletionStage<Response> of(CompletionStage<Answer<T>> step, Function<T, Response> done) {
     return step.thenApply(answer -> switch (answer) {
       case Answer.Done<T>(var value) -> done.apply(value);
       case Answer.Conflict<T>(var detail) -> Answers.problem(Problem.of(Problem.Kind.CONFLICT, detail));
@@ -20,7 +20,7 @@ final class BackupAnswers {
     });
   }
 
-  static <T> CompletionStage<HttpResponse> json(CompletionStage<Answer<T>> step, Function<T, Object> document) {
+  static <T> CompletionStage<Response> json(CompletionStage<Answer<T>> step, Function<T, Object> document) {
     return of(step, value -> Answers.json(document.apply(value)));
   }
 }

@@ -11,9 +11,12 @@ import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.http.AdminAnswers;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.http.Call;
+import io.flotilla.http.Content;
+import io.flotilla.http.Pieces;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.kv.backup.Answer;
 import io.flotilla.kv.backup.Backup;
@@ -32,20 +35,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import org.apache.pekko.http.javadsl.model.ContentType;
-import org.apache.pekko.http.javadsl.model.ContentTypes;
-import org.apache.pekko.http.javadsl.model.HttpEntities;
-import org.apache.pekko.http.javadsl.model.HttpMethods;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.MediaTypes;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.util.ByteString;
 
 /** {@code GET /v1/backup}: all keys of one moment, the names and ZooKeeper's tree, as a file. */
 public final class BackupRoutes {
-  private static final ContentType.Binary GZIP =
-      ContentTypes.create(MediaTypes.applicationBinary("gzip", false));
+  private static final String GZIP = "application/gzip";
   private static final String WITHOUT_TREE = "; to save the rest, add --without-tree, or without-tree=true in a URL";
 
   private final Backups backups;
@@ -70,7 +63,7 @@ public final class BackupRoutes {
     return List.of(Route.get("/v1/backup", RequiredPermission.ADMIN, this::backup));
   }
 
-  private CompletionStage<HttpResponse> backup(Call call) {
+  private CompletionStage<Response> backup(Call call) {
     QueryParameters query = call.query("id", "keys-only", "without-tree");
     boolean wantsTree = !isTrue(query, "without-tree");
     List<String> lacking = groupIds.get().stream()
@@ -103,14 +96,14 @@ public final class BackupRoutes {
         : !reply.equals(new RegisterReply.NotApplied(RegisterReply.Reason.LEVEL_TOO_LOW));
   }
 
-  private CompletionStage<HttpResponse> begin(Call call, UUID owner, boolean wantsTree, List<String> leftOut) {
-    if (call.request().method().equals(HttpMethods.HEAD)) {
+  private CompletionStage<Response> begin(Call call, UUID owner, boolean wantsTree, List<String> leftOut) {
+    if (call.request().method().equals("HEAD")) {
       // The body would never be read, so the backup would block others for a minute.
-      return CompletableFuture.completedFuture(fileOf(Source.empty(), leftOut));
+      return CompletableFuture.completedFuture(fileOf(Pieces.NONE, leftOut));
     }
     return AdminAnswers.show(access.read(), names -> BackupAnswers.of(Answer.after(backups.begin(owner), keys ->
         wantsTree && groupIds.get().stream().anyMatch(this::isTree) ? withTree(keys, names)
-            : new Answer.Done<>(streamOf(keys, Optional.empty(), names)).now()), stream -> fileOf(stream.source(), leftOut)));
+            : new Answer.Done<>(streamOf(keys, Optional.empty(), names)).now()), stream -> fileOf(stream, leftOut)));
   }
 
   private boolean isTree(String groupId) {
@@ -147,8 +140,8 @@ public final class BackupRoutes {
     return value.equals("true");
   }
 
-  private static HttpResponse fileOf(Source<ByteString, ?> bytes, List<String> leftOut) {
-    HttpResponse file = HttpResponse.create().withEntity(HttpEntities.createChunked(GZIP, bytes));
-    return leftOut.isEmpty() ? file : file.addHeader(RawHeader.create("Flotilla-Left-Out", String.join(", ", leftOut)));
+  private static Response fileOf(Pieces bytes, List<String> leftOut) {
+    Response file = Response.of(new Content.Streamed(GZIP, bytes, false));
+    return leftOut.isEmpty() ? file : file.withHeader("Flotilla-Left-Out", String.join(", ", leftOut));
   }
 }

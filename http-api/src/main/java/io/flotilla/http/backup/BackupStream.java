@@ -4,6 +4,7 @@ import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupWriter;
 import io.flotilla.cluster.Background;
 import io.flotilla.cluster.access.AccessList;
+import io.flotilla.http.Pieces;
 import io.flotilla.kv.SavedKey;
 import io.flotilla.kv.backup.Answer;
 import io.flotilla.kv.backup.Backup;
@@ -17,15 +18,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import org.apache.pekko.NotUsed;
-import org.apache.pekko.japi.Pair;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.util.ByteString;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The file of one backup. It reads a page only when the client has taken the previous one. */
-final class BackupStream {
+final class BackupStream implements Pieces {
   private static final Logger LOG = LoggerFactory.getLogger(BackupStream.class);
 
   private final Backup backup;
@@ -33,6 +30,7 @@ final class BackupStream {
   private final ByteArrayOutputStream unsent = new ByteArrayOutputStream();
   private final BackupWriter writer;
   private final Optional<Tree> tree;
+  private volatile Part next;
   private long keys;
   private boolean isEnded;
 
@@ -46,6 +44,7 @@ final class BackupStream {
     this.backup = backup;
     this.tree = tree;
     this.blocking = blocking;
+    this.next = tree.isPresent() ? Part.FIRST_ZNODES : Part.KEYS;
     try {
       writer = new BackupWriter(unsent, header, names);
     } catch (IOException e) {
@@ -54,16 +53,8 @@ final class BackupStream {
   }
 
   /** After a failure the stream fails, so that the client sees a broken connection, and not the end of a file. */
-  Source<ByteString, NotUsed> source() {
-    return Source.unfoldAsync(tree.isPresent() ? Part.FIRST_ZNODES : Part.KEYS, this::read)
-        .filter(ByteString::nonEmpty)
-        .watchTermination((notUsed, end) -> {
-          end.whenCompleteAsync((_, _) -> close(), blocking);
-          return notUsed;
-        });
-  }
-
-  private CompletionStage<Optional<Pair<Part, ByteString>>> read(Part next) {
+  @Override
+  public CompletionStage<Optional<byte[]>> next() {
     return switch (next) {
       case FIRST_ZNODES -> CompletableFuture.supplyAsync(() -> onZnodes(tree.orElseThrow().first()), blocking);
       case ZNODES       -> tree.orElseThrow().backup().nextPage().thenApplyAsync(this::onZnodes, blocking);
@@ -72,7 +63,7 @@ final class BackupStream {
     };
   }
 
-  private synchronized Optional<Pair<Part, ByteString>> onZnodes(TreeBackup.Step step) {
+  private synchronized Optional<byte[]> onZnodes(TreeBackup.Step step) {
     try {
       return isEnded ? Optional.empty() : Optional.of(switch (step) {
         case TreeBackup.Page page -> writeZnodes(page.znodes());
@@ -84,7 +75,7 @@ final class BackupStream {
     }
   }
 
-  private Pair<Part, ByteString> writeZnodes(List<SavedZnode> page) throws IOException {
+  private byte[] writeZnodes(List<SavedZnode> page) throws IOException {
     backup.maybeRenew();
     for (SavedZnode znode : page) {
       writer.write(znode);
@@ -92,7 +83,8 @@ final class BackupStream {
     if (page.isEmpty()) {
       releaseTree();
     }
-    return Pair.create(page.isEmpty() ? Part.KEYS : Part.ZNODES, takeUnsent());
+    next = page.isEmpty() ? Part.KEYS : Part.ZNODES;
+    return takeUnsent();
   }
 
   private void releaseTree() {
@@ -100,11 +92,11 @@ final class BackupStream {
   }
 
   /** The response ends only when the groups are free. Otherwise a backup that follows at once would be refused. */
-  private CompletionStage<Optional<Pair<Part, ByteString>>> afterLastPage() {
+  private CompletionStage<Optional<byte[]>> afterLastPage() {
     return backup.end().thenApply(_ -> Optional.empty());
   }
 
-  private synchronized Optional<Pair<Part, ByteString>> onPage(Answer<List<SavedKey>> page) {
+  private synchronized Optional<byte[]> onPage(Answer<List<SavedKey>> page) {
     try {
       return isEnded ? Optional.empty() : Optional.of(switch (page) {
         case Answer.Done<List<SavedKey>>(var saved) -> write(saved);
@@ -116,7 +108,7 @@ final class BackupStream {
     }
   }
 
-  private Pair<Part, ByteString> write(List<SavedKey> page) throws IOException {
+  private byte[] write(List<SavedKey> page) throws IOException {
     for (SavedKey saved : page) {
       writer.write(saved);
     }
@@ -125,16 +117,23 @@ final class BackupStream {
       writer.finish();
       LOG.info("A backup of {} keys is complete", keys);
     }
-    return Pair.create(page.isEmpty() ? Part.NOTHING : Part.KEYS, takeUnsent());
+    next = page.isEmpty() ? Part.NOTHING : Part.KEYS;
+    return takeUnsent();
   }
 
-  private ByteString takeUnsent() {
-    ByteString bytes = ByteString.fromArrayUnsafe(unsent.toByteArray());
+  private byte[] takeUnsent() {
+    byte[] bytes = unsent.toByteArray();
     unsent.reset();
     return bytes;
   }
 
-  private synchronized void close() {
+  /** On another thread, because a page may be being compressed. */
+  @Override
+  public void close() {
+    Background.watch("The end of a backup", CompletableFuture.runAsync(this::end, blocking));
+  }
+
+  private synchronized void end() {
     isEnded = true;
     writer.close();
     releaseTree();

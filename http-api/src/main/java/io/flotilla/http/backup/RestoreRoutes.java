@@ -14,6 +14,7 @@ import io.flotilla.http.Json;
 import io.flotilla.http.JsonFields;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.kv.backup.Outline;
 import io.flotilla.kv.backup.Restores;
@@ -26,7 +27,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** {@code /v1/restore}: the steps of {@code flotilla backup restore}. Each may be repeated, on any node. */
 public final class RestoreRoutes {
@@ -61,7 +61,7 @@ public final class RestoreRoutes {
         Route.post("/v1/restore/{restore}/finish", RequiredPermission.ADMIN, this::finish));
   }
 
-  private CompletionStage<HttpResponse> begin(Call call) {
+  private CompletionStage<Response> begin(Call call) {
     boolean onlyContinues = BackupRoutes.isTrue(call.query("continue-only"), "continue-only");
     call.checkJson();
     return bodies.read(call.request(), "body", MAX_BODY_BYTES, body -> {
@@ -103,18 +103,18 @@ public final class RestoreRoutes {
     return parts;
   }
 
-  private CompletionStage<HttpResponse> keys(Call call) {
+  private CompletionStage<Response> keys(Call call) {
     long id = idOf(call);
     return readLines(call, KeyLines::read, keys -> BackupAnswers.json(restores.load(id, keys), count -> Map.of("keys", count)));
   }
 
-  private CompletionStage<HttpResponse> names(Call call) {
+  private CompletionStage<Response> names(Call call) {
     return readLines(call, AccessLines::read, saved -> AdminAnswers.show(access.read(), current ->
         access.change(current, list -> list.withMissing(saved))
             .thenApply(reply -> AdminAnswers.of(reply, Answers.json(Map.of("differing", current.differingFrom(saved)))))));
   }
 
-  private CompletionStage<HttpResponse> finish(Call call) {
+  private CompletionStage<Response> finish(Call call) {
     long id = idOf(call);
     return bodies.readObject(call, List.of("keys"),
         body -> BackupAnswers.json(restores.finish(id, body.number("keys")), revision -> Map.of("revision", revision)));
@@ -128,8 +128,8 @@ public final class RestoreRoutes {
     return Long.parseLong(id);
   }
 
-  private <T> CompletionStage<HttpResponse> readLines(Call call, Parser<T> parser,
-      Function<T, CompletionStage<HttpResponse>> use) {
+  private <T> CompletionStage<Response> readLines(Call call, Parser<T> parser,
+      Function<T, CompletionStage<Response>> use) {
     call.query();
     return bodies.read(call.request(), "body", maxLinesBytes,
         body -> CompletableFuture.supplyAsync(() -> parse(parser, body), blocking).thenCompose(use));

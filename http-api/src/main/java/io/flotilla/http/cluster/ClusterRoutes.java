@@ -14,6 +14,7 @@ import io.flotilla.http.Call;
 import io.flotilla.http.JsonFields;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import java.util.List;
 import java.util.NavigableSet;
@@ -21,8 +22,6 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.headers.Location;
 
 /** {@code /v1/cluster} and {@code /v1/groups}: shows and changes the groups, and repairs nodes that have lost their data. */
 public final class ClusterRoutes {
@@ -59,26 +58,26 @@ public final class ClusterRoutes {
         Route.delete("/v1/groups/{group}", RequiredPermission.OPERATE, this::remove),
         Route.post("/v1/groups/{group}/leader", RequiredPermission.OPERATE, this::transferLeadership),
         Route.put("/v1/groups/{group}/members", RequiredPermission.OPERATE, this::changeMembers),
-        Route.postWithoutBody("/v1/nodes/{node}/repair", RequiredPermission.OPERATE, this::repair));
+        Route.post("/v1/nodes/{node}/repair", RequiredPermission.OPERATE, this::repair));
   }
 
-  private CompletionStage<HttpResponse> cluster(Call call) {
+  private CompletionStage<Response> cluster(Call call) {
     call.query();
     return admin.nodes().thenCombine(admin.groups(),
         (nodes, groups) -> Answers.json(new Cluster(nodes, groups, identity.get().clusterId().map(ClusterId::toString))));
   }
 
-  private CompletionStage<HttpResponse> groups(Call call) {
+  private CompletionStage<Response> groups(Call call) {
     call.query();
     return admin.groups().thenApply(groups -> Answers.json(new Groups(groups)));
   }
 
-  private CompletionStage<HttpResponse> group(Call call) {
+  private CompletionStage<Response> group(Call call) {
     call.query();
     return group(call.groupId());
   }
 
-  private CompletionStage<HttpResponse> group(String groupId) {
+  private CompletionStage<Response> group(String groupId) {
     return admin.groups().thenApply(groups -> groups.stream()
         .filter(group -> group.id().equals(groupId))
         .findFirst()
@@ -94,17 +93,17 @@ public final class ClusterRoutes {
             "group '%s' does not exist; existing groups: %s".formatted(groupId, groups.stream().map(GroupView::id).toList()));
   }
 
-  private CompletionStage<HttpResponse> add(Call call) {
+  private CompletionStage<Response> add(Call call) {
     AsOfHeader.checkAbsent(call);
     return bodies.readObject(call, List.of("id", "replicas"), body -> {
       String groupId = id(body, "id", body.string("id"));
       NavigableSet<String> replicas = nodes(body, "replicas", body.has("replicas"));
-      return AdminAnswers.after(admin.addGroup(groupId, replicas), () -> group(groupId)).thenApply(response -> response.status().intValue() == 200
-          ? response.withStatus(201).addHeader(Location.create("/v1/groups/" + groupId)) : response);
+      return AdminAnswers.after(admin.addGroup(groupId, replicas), () -> group(groupId)).thenApply(response -> response.status() == 200
+          ? response.withStatus(201).withHeader("Location", "/v1/groups/" + groupId) : response);
     });
   }
 
-  private CompletionStage<HttpResponse> remove(Call call) {
+  private CompletionStage<Response> remove(Call call) {
     boolean deletesData = deletesData(call);
     String groupId = call.groupId();
     return (deletesData ? adminFor(call).deleteGroup(groupId) : adminFor(call).removeGroup(groupId))
@@ -122,7 +121,7 @@ public final class ClusterRoutes {
     return text.equals("true");
   }
 
-  private CompletionStage<HttpResponse> transferLeadership(Call call) {
+  private CompletionStage<Response> transferLeadership(Call call) {
     AsOfHeader.checkAbsent(call);
     String groupId = call.groupId();
     return bodies.readObject(call, List.of("node"), body -> {
@@ -131,7 +130,7 @@ public final class ClusterRoutes {
     });
   }
 
-  private CompletionStage<HttpResponse> changeMembers(Call call) {
+  private CompletionStage<Response> changeMembers(Call call) {
     String groupId = call.groupId();
     return bodies.readObject(call, List.of("voters", "learners"), body -> {
       NavigableSet<String> voters = nodes(body, "voters", true);
@@ -144,7 +143,7 @@ public final class ClusterRoutes {
     });
   }
 
-  private CompletionStage<HttpResponse> repair(Call call) {
+  private CompletionStage<Response> repair(Call call) {
     call.query();
     String node = call.nodeId();
     return adminFor(call).repairNode(node).thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Repaired(node, true))));

@@ -5,6 +5,7 @@ import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.metrics.GaugeRefresh;
 import io.flotilla.metrics.ReplicaGauges;
@@ -19,14 +20,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.apache.pekko.http.javadsl.model.ContentType;
-import org.apache.pekko.http.javadsl.model.ContentTypes;
-import org.apache.pekko.http.javadsl.model.HttpEntities;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** {@code /livez}, {@code /readyz}, {@code /metrics}: for orchestrators and monitoring. */
 public final class OperationsRoutes {
-  private static final ContentType PROMETHEUS_TEXT = ContentTypes.parse("text/plain; version=0.0.4; charset=utf-8");
+  private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=UTF-8";
 
   private final ClusterAdmin admin;
   private final Supplier<List<String>> whyNotReady;
@@ -51,12 +48,12 @@ public final class OperationsRoutes {
         Route.get("/metrics", RequiredPermission.NAME, this::metrics));
   }
 
-  private CompletionStage<HttpResponse> livez(Call call) {
+  private CompletionStage<Response> livez(Call call) {
     call.query();
     return CompletableFuture.completedFuture(status("alive"));
   }
 
-  private CompletionStage<HttpResponse> readyz(Call call, UnaryOperator<ClusterAdmin.Readiness> purpose) {
+  private CompletionStage<Response> readyz(Call call, UnaryOperator<ClusterAdmin.Readiness> purpose) {
     call.query();
     return admin.readiness().thenApply(purpose).thenApply(readiness -> {
       List<String> reasons = readiness.withServices(whyNotReady.get()).reasons();
@@ -65,16 +62,16 @@ public final class OperationsRoutes {
     });
   }
 
-  private CompletionStage<HttpResponse> metrics(Call call) {
+  private CompletionStage<Response> metrics(Call call) {
     call.query();
     return admin.localReplicas().exceptionally(_ -> Collections.emptySortedMap()).thenCompose(replicas -> {
       gauges.show(replicas);
       boolean isWitness = replicas.values().stream().map(ClusterAdmin.ReplicaView::node).anyMatch(PeerId::isWitness);
       return refresh.refresh(isWitness ? Set.of() : replicas.keySet()); // A witness has no state to measure.
-    }).thenApplyAsync(_ -> HttpResponse.create().withEntity(HttpEntities.create(PROMETHEUS_TEXT, registry.scrape().getBytes(StandardCharsets.UTF_8))));
+    }).thenApplyAsync(_ -> Response.of(PROMETHEUS_TEXT, registry.scrape().getBytes(StandardCharsets.UTF_8)));
   }
 
-  private static HttpResponse status(String word) {
+  private static Response status(String word) {
     return Answers.json(Map.of("status", word));
   }
 }

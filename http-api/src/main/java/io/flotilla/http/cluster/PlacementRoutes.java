@@ -19,6 +19,7 @@ import io.flotilla.http.Call;
 import io.flotilla.http.Durations;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.raft.PeerId;
 import java.time.Duration;
@@ -30,7 +31,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** {@code /v1/nodes} and {@code /v1/balance}: tells the planner what operators want, and shows its plan. */
 public final class PlacementRoutes {
@@ -73,77 +73,77 @@ public final class PlacementRoutes {
         Route.get("/v1/nodes/samples", RequiredPermission.NAME, this::samples),
         Route.get("/v1/nodes/{node}", RequiredPermission.NAME, this::node),
         Route.delete("/v1/nodes/{node}", RequiredPermission.OPERATE, this::remove),
-        Route.postWithoutBody("/v1/nodes/{node}/drain", RequiredPermission.OPERATE, this::drain),
+        Route.post("/v1/nodes/{node}/drain", RequiredPermission.OPERATE, this::drain),
         Route.post("/v1/nodes/{node}/pause", RequiredPermission.OPERATE, this::pause),
-        Route.postWithoutBody("/v1/nodes/{node}/resume", RequiredPermission.OPERATE, this::resume),
+        Route.post("/v1/nodes/{node}/resume", RequiredPermission.OPERATE, this::resume),
         Route.delete("/v1/groups/{group}/pin", RequiredPermission.OPERATE, this::unpinGroup),
         Route.get("/v1/balance", RequiredPermission.OPERATE, this::balance),
         Route.put("/v1/balance", RequiredPermission.OPERATE, this::setBalance));
   }
 
-  private CompletionStage<HttpResponse> registry(Call call) {
+  private CompletionStage<Response> registry(Call call) {
     call.query();
     return AdminAnswers.show(admin.registry(), registry ->
         CompletableFuture.completedFuture(
             Answers.json(new RegistryJson(registry.number(), registry.groups().keySet(), registry.removedGroups().keySet()))));
   }
 
-  private CompletionStage<HttpResponse> nodes(Call call) {
+  private CompletionStage<Response> nodes(Call call) {
     call.query();
     return showNodes(nodes -> Answers.json(new Nodes(nodes)));
   }
 
-  private CompletionStage<HttpResponse> samples(Call call) {
+  private CompletionStage<Response> samples(Call call) {
     return samples.after(call.query("after").number("after", 0, Long.MAX_VALUE).orElse(0)).thenApply(nodes -> Answers.json(Map.of("nodes", nodes)));
   }
 
-  private CompletionStage<HttpResponse> node(Call call) {
+  private CompletionStage<Response> node(Call call) {
     call.query();
     return node(call.nodeId());
   }
 
-  private CompletionStage<HttpResponse> node(String id) {
+  private CompletionStage<Response> node(String id) {
     return showNodes(nodes -> nodes.stream().filter(node -> node.id().equals(id)).findFirst().map(Answers::json)
         .orElseGet(() -> Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, "node %s does not exist".formatted(id)))));
   }
 
-  private CompletionStage<HttpResponse> drain(Call call) {
+  private CompletionStage<Response> drain(Call call) {
     String id = call.nodeId();
     Duration wait = call.query("wait").string("wait").map(text -> Durations.parse("query parameter wait", text, Duration.ZERO, RegistryChanges.WAIT))
         .orElse(RegistryChanges.WAIT);
     return AdminAnswers.after(adminFor(call).drain(id, wait), () -> node(id));
   }
 
-  private CompletionStage<HttpResponse> resume(Call call) {
+  private CompletionStage<Response> resume(Call call) {
     call.query();
     String id = call.nodeId();
     return AdminAnswers.after(adminFor(call).resume(id), () -> node(id));
   }
 
-  private CompletionStage<HttpResponse> pause(Call call) {
+  private CompletionStage<Response> pause(Call call) {
     String id = call.nodeId();
     return bodies.readObject(call, List.of("for"), body -> AdminAnswers.after(
         adminFor(call).pause(id, Durations.parse(body.pointer("for"), body.string("for"), Duration.ofSeconds(1), MAX_PAUSE)), () -> node(id)));
   }
 
-  private CompletionStage<HttpResponse> remove(Call call) {
+  private CompletionStage<Response> remove(Call call) {
     call.query();
     String id = call.nodeId();
     return adminFor(call).remove(id).thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Removed(id, true))));
   }
 
-  private CompletionStage<HttpResponse> unpinGroup(Call call) {
+  private CompletionStage<Response> unpinGroup(Call call) {
     call.query();
     String id = call.groupId();
     return adminFor(call).unpin(id).thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Unpinned(id, false))));
   }
 
-  private CompletionStage<HttpResponse> balance(Call call) {
+  private CompletionStage<Response> balance(Call call) {
     call.query();
     return show(overview -> Answers.json(new BalanceJson(overview.survey().isBalancing(), stepsOf(overview, false), stepsOf(overview, true))));
   }
 
-  private CompletionStage<HttpResponse> setBalance(Call call) {
+  private CompletionStage<Response> setBalance(Call call) {
     AsOfHeader.checkAbsent(call);
     return bodies.readObject(call, List.of("enabled"), body -> AdminAnswers.after(admin.setBalancing(body.bool("enabled")), () -> balance(call)));
   }
@@ -152,11 +152,11 @@ public final class PlacementRoutes {
     return admin.asOf(AsOfHeader.of(call));
   }
 
-  private CompletionStage<HttpResponse> show(Function<Overview, HttpResponse> show) {
+  private CompletionStage<Response> show(Function<Overview, Response> show) {
     return AdminAnswers.show(admin.overview(), show.andThen(CompletableFuture::completedFuture));
   }
 
-  private CompletionStage<HttpResponse> showNodes(Function<List<NodeJson>, HttpResponse> show) {
+  private CompletionStage<Response> showNodes(Function<List<NodeJson>, Response> show) {
     return AdminAnswers.show(admin.overview(), overview -> {
       Registry registry = overview.survey().registry();
       return admin.chunks(registry).thenCompose(chunks -> cluster.nodes().thenCombine(samples.after(0), (views, sampled) ->

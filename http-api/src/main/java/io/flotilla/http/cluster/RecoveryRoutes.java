@@ -6,13 +6,12 @@ import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** {@code /v1/cluster/recover}: brings back the groups that have lost half of their voters. */
 public final class RecoveryRoutes {
@@ -29,15 +28,15 @@ public final class RecoveryRoutes {
     return List.of(Route.post("/v1/cluster/recover", RequiredPermission.ADMIN, this::recover));
   }
 
-  private CompletionStage<HttpResponse> recover(Call call) {
+  private CompletionStage<Response> recover(Call call) {
     return bodies.readObject(call, List.of("lost"),
         body -> recovery.apply(ClusterRoutes.nodes(body, "lost", true)).thenApply(RecoveryRoutes::answer));
   }
 
-  private static HttpResponse answer(RecoveryReply reply) {
+  private static Response answer(RecoveryReply reply) {
     return switch (reply) {
       case RecoveryReply.Finished finished -> Answers.json(finished);
-      case RecoveryReply.InProgress progress -> Answers.json(progress).withStatus(StatusCodes.ACCEPTED);
+      case RecoveryReply.InProgress progress -> Answers.json(progress).withStatus(202);
       case RecoveryReply.Conflict(var detail) -> Answers.problem(Problem.of(Problem.Kind.CONFLICT, detail));
       case RecoveryReply.Invalid(var detail) -> Answers.problem(Problem.badRequest(detail));
     };

@@ -8,12 +8,12 @@ import io.flotilla.http.AdminAnswers;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** {@code /v1/cluster/upgrade}: shows the versions of the nodes, and raises the cluster's level. */
 public final class UpgradeRoutes {
@@ -37,15 +37,15 @@ public final class UpgradeRoutes {
   public List<Route> routes() {
     return List.of(
         Route.get("/v1/cluster/upgrade", RequiredPermission.NAME, this::status),
-        Route.postWithoutBody("/v1/cluster/upgrade", RequiredPermission.ADMIN, this::finish));
+        Route.post("/v1/cluster/upgrade", RequiredPermission.ADMIN, this::finish));
   }
 
-  private CompletionStage<HttpResponse> status(Call call) {
+  private CompletionStage<Response> status(Call call) {
     call.query();
     return AdminAnswers.show(upgrades.status(), status -> CompletableFuture.completedFuture(Answers.json(json(status))));
   }
 
-  private CompletionStage<HttpResponse> finish(Call call) {
+  private CompletionStage<Response> finish(Call call) {
     call.query();
     return upgrades.finish().thenApply(reply -> AdminAnswers.of(reply, Answers.json(new Finished(Level.HIGHEST, true))));
   }

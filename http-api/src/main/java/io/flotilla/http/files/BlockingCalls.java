@@ -6,6 +6,7 @@ import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Problem;
 import io.flotilla.http.ReadAnswers;
+import io.flotilla.http.Response;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -15,7 +16,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Runs a limited number of calls of one part of the file store, each on a virtual thread. Thread-safe. */
 final class BlockingCalls<T> {
@@ -35,12 +35,12 @@ final class BlockingCalls<T> {
   }
 
   /** Answers with the call's result as JSON. */
-  CompletionStage<HttpResponse> answer(Function<T, Object> call) {
+  CompletionStage<Response> answer(Function<T, Object> call) {
     return answer(USUAL_LIMIT, call);
   }
 
   /** A call that is late gets 503, but counts until it ends. */
-  CompletionStage<HttpResponse> answer(Duration limit, Function<T, Object> call) {
+  CompletionStage<Response> answer(Duration limit, Function<T, Object> call) {
     T target = part.orElseThrow(() -> Problem.of(Problem.Kind.NOT_FOUND, "the file store is off on this node; set "
         + "flotilla.files.enabled = on, or start a local cluster with 'flotilla up --files'. A witness never has it").refused());
     if (!permits.tryAcquire()) {
@@ -52,7 +52,7 @@ final class BlockingCalls<T> {
         .completeOnTimeout(Answers.problem(late), limit.toMillis(), TimeUnit.MILLISECONDS).thenApply(reads::counted);
   }
 
-  private HttpResponse run(Function<T, Object> call, T target) {
+  private Response run(Function<T, Object> call, T target) {
     try {
       return Answers.json(call.apply(target));
     } catch (StoreException refused) {

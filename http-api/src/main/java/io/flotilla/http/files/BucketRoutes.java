@@ -11,6 +11,7 @@ import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
 import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.s3.S3Permissions;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Shows buckets, folders and the details of objects, by the same permissions as the S3 port. */
 public final class BucketRoutes {
@@ -49,14 +49,14 @@ public final class BucketRoutes {
         Route.get("/v1/files/buckets/{bucket}/object", RequiredPermission.READ, this::object));
   }
 
-  private CompletionStage<HttpResponse> buckets(Call call) {
+  private CompletionStage<Response> buckets(Call call) {
     call.query();
     S3Permissions permissions = new S3Permissions(call.caller().permissions());
     return calls.answer(store -> new BucketsJson(store.buckets().stream().filter(bucket -> permissions.maySee(bucket.name()))
         .map(bucket -> new BucketJson(bucket.name(), bucket.createdMillis())).toList()));
   }
 
-  private CompletionStage<HttpResponse> folder(Call call) {
+  private CompletionStage<Response> folder(Call call) {
     QueryParameters query = call.query("prefix", "after", "limit");
     String prefix = keyIn(query, "prefix");
     Listing listing = new Listing(readableBucket(call, prefix), prefix, "/", keyIn(query, "after"),
@@ -69,7 +69,7 @@ public final class BucketRoutes {
     });
   }
 
-  private CompletionStage<HttpResponse> object(Call call) {
+  private CompletionStage<Response> object(Call call) {
     String key = keyIn(call.query("key"), "key");
     if (key.isEmpty()) {
       throw Problem.badRequest("query parameter key: must be given, and not be empty").refused();

@@ -5,12 +5,12 @@ import io.flotilla.files.chunk.NodeStatus;
 import io.flotilla.http.Call;
 import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Shows the state of the file store on all nodes, and starts a check of all copies. */
 public final class FileStatusRoutes {
@@ -32,21 +32,21 @@ public final class FileStatusRoutes {
   public List<Route> routes() {
     return List.of(
         Route.get("/v1/files", RequiredPermission.OPERATE, this::status),
-        Route.postWithoutBody("/v1/files/check", RequiredPermission.OPERATE, this::beginCheck),
+        Route.post("/v1/files/check", RequiredPermission.OPERATE, this::beginCheck),
         Route.get("/v1/files/damaged", RequiredPermission.OPERATE, this::damaged));
   }
 
-  private CompletionStage<HttpResponse> status(Call call) {
+  private CompletionStage<Response> status(Call call) {
     call.query();
     return calls.answer(admin -> StatusJson.of(admin.status()));
   }
 
-  private CompletionStage<HttpResponse> beginCheck(Call call) {
+  private CompletionStage<Response> beginCheck(Call call) {
     call.query();
     return calls.answer(admin -> StatusJson.of(admin.beginCheck()));
   }
 
-  private CompletionStage<HttpResponse> damaged(Call call) {
+  private CompletionStage<Response> damaged(Call call) {
     call.query();
     return calls.answer(SEARCH_LIMIT, admin -> {
       FileAdmin.Status status = admin.status();

@@ -6,10 +6,9 @@ import static io.flotilla.http.Answers.problem;
 import io.flotilla.http.PercentEncoding;
 import io.flotilla.http.Problem;
 import io.flotilla.http.Problem.Kind;
+import io.flotilla.http.Response;
 import io.flotilla.mapreduce.job.JobClient.JobReply;
 import java.util.List;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.headers.Location;
 
 /** Maps the replies about jobs to status codes and JSON. */
 final class JobAnswers {
@@ -18,10 +17,10 @@ final class JobAnswers {
   private JobAnswers() {}
 
   /** The response to an operation on MapReduce jobs. */
-  static HttpResponse of(JobReply reply) {
+  static Response of(JobReply reply) {
     return switch (reply) {
       case JobReply.Submitted(var job) -> json(JobJson.of(job)).withStatus(202)
-          .addHeader(Location.create("/v1/mapreduce/jobs/" + PercentEncoding.encode(job.id())));
+          .withHeader("Location", "/v1/mapreduce/jobs/" + PercentEncoding.encode(job.id()));
       case JobReply.Found(var job) -> json(JobJson.of(job));
       case JobReply.Listed(var jobs) -> json(new Jobs(jobs.stream().map(JobJson::of).toList()));
       case JobReply.NotFound(var detail) -> problem(Problem.of(Kind.NOT_FOUND, detail));

@@ -4,6 +4,7 @@ import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.http.WriteHeaders;
 import io.flotilla.mapreduce.job.JobClient;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** {@code /v1/mapreduce/jobs}: submits, lists, shows and cancels jobs. */
 public final class JobRoutes {
@@ -38,7 +38,7 @@ public final class JobRoutes {
         Route.delete("/v1/mapreduce/jobs/{job}", RequiredPermission.JOBS, this::cancel));
   }
 
-  private CompletionStage<HttpResponse> submit(Call call) {
+  private CompletionStage<Response> submit(Call call) {
     call.query();
     call.checkJson();
     String requestId = requestId(WriteHeaders.of(call));
@@ -49,18 +49,18 @@ public final class JobRoutes {
     });
   }
 
-  private CompletionStage<HttpResponse> list(Call call) {
+  private CompletionStage<Response> list(Call call) {
     call.query();
     return jobs.list().thenApply(reply -> JobAnswers.of(reply instanceof JobClient.JobReply.Listed(var all) && !call.caller().permissions().admin()
         ? new JobClient.JobReply.Listed(all.stream().filter(job -> job.spec().jar().isEmpty()).toList()) : reply));
   }
 
-  private CompletionStage<HttpResponse> status(Call call) {
+  private CompletionStage<Response> status(Call call) {
     call.query();
     return find(call).thenApply(JobAnswers::of);
   }
 
-  private CompletionStage<HttpResponse> cancel(Call call) {
+  private CompletionStage<Response> cancel(Call call) {
     call.query();
     return (call.caller().permissions().admin() ? jobs.cancel(jobId(call))
         : find(call).thenCompose(found -> cancelIfPermitted(call, found))).thenApply(JobAnswers::of);

@@ -8,11 +8,8 @@ import io.flotilla.cluster.register.RegisterRequest;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Problem;
 import io.flotilla.http.Problem.Kind;
-import java.util.List;
+import io.flotilla.http.Response;
 import java.util.Map;
-import org.apache.pekko.http.javadsl.model.ContentTypes;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /** Maps the replies of registers to status codes and JSON. */
 final class RegisterAnswers {
@@ -20,7 +17,7 @@ final class RegisterAnswers {
 
   private RegisterAnswers() {}
 
-  static HttpResponse of(RegisterReply reply) {
+  static Response of(RegisterReply reply) {
     return switch (reply) {
       case RegisterReply.Found found -> found(found);
       case RegisterReply.Written written -> json(written);
@@ -37,10 +34,8 @@ final class RegisterAnswers {
     };
   }
 
-  private static HttpResponse found(RegisterReply.Found found) {
-    return HttpResponse.create()
-        .withHeaders(List.of(RawHeader.create("Flotilla-Version", Long.toString(found.version())), Answers.NO_SNIFF))
-        .withEntity(ContentTypes.APPLICATION_OCTET_STREAM, found.value());
+  private static Response found(RegisterReply.Found found) {
+    return Answers.value(found.value()).withHeader("Flotilla-Version", Long.toString(found.version()));
   }
 
   private static Problem mismatch(long version) {

@@ -7,12 +7,12 @@ import io.flotilla.http.Call;
 import io.flotilla.http.Caller;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.http.WriteHeaders;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** {@code /v1/registers}. A register needs the permissions of the key with the same name. */
 public final class RegisterRoutes {
@@ -32,14 +32,14 @@ public final class RegisterRoutes {
         Route.get("/v1/registers", RequiredPermission.READ, this::list));
   }
 
-  private CompletionStage<HttpResponse> get(Call call) {
+  private CompletionStage<Response> get(Call call) {
     String name = permittedName(call);
     checkHeaders(call);
     call.query();
     return execute(new RegisterRequest.Get(name));
   }
 
-  private CompletionStage<HttpResponse> put(Call call) {
+  private CompletionStage<Response> put(Call call) {
     String name = permittedName(call);
     checkHeaders(call);
     OptionalLong version = versionOf(call);
@@ -47,13 +47,13 @@ public final class RegisterRoutes {
         value -> execute(new RegisterRequest.Put(name, value, version)));
   }
 
-  private CompletionStage<HttpResponse> delete(Call call) {
+  private CompletionStage<Response> delete(Call call) {
     String name = permittedName(call);
     checkHeaders(call);
     return execute(new RegisterRequest.Delete(name, versionOf(call)));
   }
 
-  private CompletionStage<HttpResponse> list(Call call) {
+  private CompletionStage<Response> list(Call call) {
     checkHeaders(call);
     call.query();
     return client.list()
@@ -62,7 +62,7 @@ public final class RegisterRoutes {
         .thenApply(http.reads()::counted);
   }
 
-  private CompletionStage<HttpResponse> execute(RegisterRequest request) {
+  private CompletionStage<Response> execute(RegisterRequest request) {
     return client.execute(request).thenApply(RegisterAnswers::of);
   }
 

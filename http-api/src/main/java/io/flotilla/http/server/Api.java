@@ -2,13 +2,13 @@ package io.flotilla.http.server;
 
 import io.flotilla.cluster.host.ClusterIdentity;
 import io.flotilla.http.Answers;
-import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
 import io.flotilla.http.Caller;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RefusedException;
+import io.flotilla.http.Request;
 import io.flotilla.http.RequiredPermission;
-import io.flotilla.http.ResponseMarks;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.http.Target;
 import io.flotilla.http.access.AuditLog;
@@ -18,28 +18,23 @@ import io.flotilla.http.server.RouteTable.Resource;
 import io.flotilla.metrics.LoadMeter;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.headers.Connection;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
-import org.apache.pekko.http.javadsl.model.headers.RawRequestURI;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Checks each request, passes it to the handler of its route, and turns every failure into a response. */
 final class Api {
   private static final Logger LOG = LoggerFactory.getLogger(Api.class);
-  private static final HttpHeader NO_STORE = RawHeader.create("Cache-Control", "no-store");
+  private static final String CACHE_CONTROL = "Cache-Control";
 
   private final RouteTable routes;
   private final Origins origins;
   private final Credentials credentials;
   private final AuditLog audit = new AuditLog();
-  private final Bodies bodies;
+  private final Problem tooManyConnections;
   private final HttpMetrics metrics;
   private final LoadMeter load;
   private final Supplier<ClusterIdentity> identity;
@@ -48,39 +43,39 @@ final class Api {
     this.routes = new RouteTable(setup.routes());
     this.origins = new Origins(setup.http().settings());
     this.credentials = setup.credentials();
-    this.bodies = setup.http().bodies();
+    this.tooManyConnections =
+        Problem.unavailable("overloaded: the limit of %d connections is reached".formatted(setup.http().settings().maxConnections()), 1);
     this.metrics = metrics;
     this.load = setup.http().load();
     this.identity = setup.identity();
   }
 
   /** Answers a request. The result never completes exceptionally. */
-  CompletionStage<HttpResponse> handle(HttpRequest request) {
+  CompletionStage<Response> handle(Request request) {
     long startedNanos = System.nanoTime();
-    Target target = Target.parse(rawTarget(request));
+    Target target = Target.parse(request.target());
     String method = method(request);
     Optional<Resource> resource = routes.find(target.segments(), method);
     Optional<Route> route = resource.map(found -> found.routes().get(method));
-    CompletionStage<HttpResponse> answer = route.map(found -> answer(new Call(found, target, request, Caller.STRANGER)))
-        .orElseGet(() -> refuse(request, noRoute(resource, method)));
+    CompletionStage<Response> answer = route.map(found -> answer(new Call(found, target, request, Caller.STRANGER)))
+        .orElseGet(() -> CompletableFuture.completedFuture(Answers.problem(noRoute(resource, method))));
     return answer.thenApply(response -> {
       if (route.filter(Route::isLoad).isPresent()) {
         load.onRequest(System.nanoTime() - startedNanos);
       }
-      metrics.answered(resource.map(Resource::template), method, response.status().intValue(), startedNanos);
+      metrics.answered(resource.map(Resource::template), method, response.status(), startedNanos);
       return uncached(method, response);
     });
   }
 
   /** Answers a request on a connection beyond the limit. */
-  CompletionStage<HttpResponse> turnAway(HttpRequest request, Problem problem) {
-    Target target = Target.parse(rawTarget(request));
+  CompletionStage<Response> turnAway(Request request) {
+    Target target = Target.parse(request.target());
     String method = method(request);
     Optional<Call> call = routes.find(target.segments(), method).map(found -> found.routes().get(method))
         .map(route -> new Call(route, target, request, Caller.STRANGER));
-    return refuse(request, problem)
-        .thenApply(response -> call.map(known -> known.route().epilogue().apply(known, response)).orElse(response))
-        .thenApply(response -> uncached(method, response).addHeader(Connection.create("close")));
+    Response refusal = Answers.problem(tooManyConnections);
+    return CompletableFuture.completedFuture(uncached(method, call.map(known -> known.route().epilogue().apply(known, refusal)).orElse(refusal)));
   }
 
   private static Problem noRoute(Optional<Resource> resource, String method) {
@@ -89,32 +84,26 @@ final class Api {
         .orElseGet(() -> Problem.of(Problem.Kind.NOT_FOUND, "path: not found; the path of a key is /v1/kv/KEY"));
   }
 
-  private CompletionStage<HttpResponse> answer(Call anonymous) {
+  private CompletionStage<Response> answer(Call anonymous) {
     Call call = anonymous;
-    CompletionStage<HttpResponse> answer;
+    CompletionStage<Response> answer;
     try {
       call = identify(anonymous);
-      answer = dispatch(call).exceptionallyCompose(failure -> failed(anonymous.request(), failure));
+      answer = dispatch(call).exceptionally(failure -> failed(anonymous.request(), failure));
     } catch (RuntimeException failure) {
-      answer = failed(anonymous.request(), failure);
+      answer = CompletableFuture.completedFuture(failed(anonymous.request(), failure));
     }
     Call answered = call;
     return answer.thenApply(response -> {
-      audit.onAnswered(answered, ResponseMarks.auditedStatus(response));
+      audit.onAnswered(answered, response.isPartlyForbidden() ? Problem.Kind.FORBIDDEN.status : response.status());
       return answered.route().epilogue().apply(answered, response);
     });
   }
 
   /** Without {@code no-store}, a proxy may keep a value, or a 404, and serve it after a later write. */
-  private static HttpResponse uncached(String method, HttpResponse response) {
-    boolean mayBeKept = method.equals("GET") && response.getHeader(NO_STORE.name()).isEmpty();
-    return mayBeKept ? response.addHeader(NO_STORE) : response;
-  }
-
-  /** Answers with a problem. First drops the body, because most clients read the response only after sending it: see {@link Bodies#discard}. */
-  private CompletionStage<HttpResponse> refuse(HttpRequest request, Problem problem) {
-    HttpResponse response = Answers.problem(problem);
-    return bodies.discard(request).thenApply(_ -> response);
+  private static Response uncached(String method, Response response) {
+    boolean mayBeKept = method.equals("GET") && response.header(CACHE_CONTROL).isEmpty();
+    return mayBeKept ? response.withHeader(CACHE_CONTROL, "no-store") : response;
   }
 
   /** Checks the origin and the credential. The body comes last. Otherwise strangers could fill the memory for bodies. */
@@ -126,16 +115,13 @@ final class Api {
     return call.from(credentials.callerOf(call.request()));
   }
 
-  private CompletionStage<HttpResponse> dispatch(Call call) {
+  private CompletionStage<Response> dispatch(Call call) {
     Route route = call.route();
     call.caller().check(route.template().toString(), route.required());
     if (route.required() != RequiredPermission.NOTHING && route.required() != RequiredPermission.NAME) {
       checkIdentity();
     }
-    if (route.takesBody() || call.request().entity().isStrict()) {
-      return route.handler().handle(call);
-    }
-    return bodies.discard(call.request()).thenCompose(_ -> route.handler().handle(call));
+    return route.handler().handle(call);
   }
 
   /** A node that is refused by its cluster only shows its state. Its replicas may hold the data of another cluster. */
@@ -146,21 +132,17 @@ final class Api {
     }
   }
 
-  private CompletionStage<HttpResponse> failed(HttpRequest request, Throwable failure) {
+  private static Response failed(Request request, Throwable failure) {
     Throwable cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     if (cause instanceof RefusedException refused) {
-      return refuse(request, refused.problem());
+      return Answers.problem(refused.problem());
     }
-    LOG.error("a {} request failed inside the node", request.method().value(), cause);
-    return refuse(request, Problem.internalError());
+    LOG.error("a {} request failed inside the node", request.method(), cause);
+    return Answers.problem(Problem.internalError());
   }
 
-  private static String method(HttpRequest request) {
-    String method = request.method().value();
+  private static String method(Request request) {
+    String method = request.method();
     return method.equals("HEAD") ? "GET" : method;
-  }
-
-  private static String rawTarget(HttpRequest request) {
-    return request.getHeader(RawRequestURI.class).map(RawRequestURI::uri).orElse("/");
   }
 }

@@ -1,15 +1,16 @@
 package io.flotilla.http.server;
 
 import io.flotilla.http.Watchers;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Counts the open connections, up to a limit, and those that wait for a response. */
+/** Counts the open connections, up to a limit, and the requests in progress. Thread-safe. */
 final class Connections {
-  /** The library does not report when it has written the end of a stream. A server that stops gives it this long. */
-  private static final long FLUSH_MILLIS = 1000;
+  /** A server that stops waits only this long for its streams, because a watcher that does not read never takes the end of its stream. */
+  private static final Duration STREAM_END_LIMIT = Duration.ofSeconds(1);
 
   private final int max;
   private final Watchers watchers;
@@ -61,32 +62,16 @@ final class Connections {
     }
   }
 
-  /** A connection carries a stream that ends by itself. It stays open afterwards. */
-  void busyUntil(CompletionStage<Void> sent) {
-    busy();
-    var _ = sent.thenRun(() -> {
-      if (stopping) {
-        CompletableFuture.delayedExecutor(FLUSH_MILLIS, TimeUnit.MILLISECONDS).execute(this::idle);
-      } else {
-        idle();
-      }
-    });
-  }
-
-  /** A connection carries a stream of events. The caller must later call {@link #streamClosed}. */
+  /** The response to a request is a stream that may last for hours. The caller must later call {@link #streamClosed} instead of {@link #idle}. */
   void streamOpened() {
     streams.incrementAndGet();
+    idle();
   }
 
   void streamClosed() {
-    if (streams.decrementAndGet() == 0 && stopping) {
+    if (streams.decrementAndGet() == 0 && quiet.isDone()) {
       noStreams.complete(null);
     }
-  }
-
-  /** Call this after {@link #stop}. Completes once the connections of all streams have closed. */
-  CompletableFuture<Void> streamsClosed() {
-    return streams.get() == 0 ? CompletableFuture.completedFuture(null) : noStreams.copy();
   }
 
   /** Whether each connection must close after its next response. */
@@ -94,13 +79,13 @@ final class Connections {
     return stopping;
   }
 
-  /** From now on, connections close after their next response. Completes once no connection waits for a response. */
+  /** From now on, connections close after their next response. Completes once all responses are sent, and the streams have had their time. */
   CompletionStage<Void> stop() {
     stopping = true;
     watchers.stop();
     if (busy.get() == 0) {
       quiet.complete(null);
     }
-    return quiet;
+    return quiet.thenCompose(_ -> streams.get() == 0 ? quiet : noStreams.completeOnTimeout(null, STREAM_END_LIMIT.toNanos(), TimeUnit.NANOSECONDS));
   }
 }

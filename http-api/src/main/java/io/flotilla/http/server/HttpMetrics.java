@@ -8,15 +8,21 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** Counts and latencies by route, method and status. */
 final class HttpMetrics {
   private static final Set<String> METHODS = Set.of("GET", "PUT", "POST", "DELETE");
 
+  private record Labels(String route, String method, int status) {}
+
   private final Meter.MeterProvider<Timer> requests;
+  /** Finding a timer in the registry would cost more than the rest of a read. */
+  private final Map<Labels, Timer> timers = new ConcurrentHashMap<>();
 
   HttpMetrics(MeterRegistry registry, ByteBudget budget, Connections connections, Watchers watchers) {
     requests = Timer.builder("flotilla.http.requests").description("count and latency of answered requests")
@@ -30,8 +36,11 @@ final class HttpMetrics {
 
   /** Records one response. {@code template} is empty if the path matches no route. */
   void answered(Optional<PathTemplate> template, String method, int status, long startedNanos) {
-    requests.withTags("route", template.map(PathTemplate::toString).orElse("other"),
-        "method", METHODS.contains(method) ? method : "other", "status", Integer.toString(status))
-        .record(System.nanoTime() - startedNanos, TimeUnit.NANOSECONDS);
+    Labels labels = new Labels(template.map(PathTemplate::toString).orElse("other"), METHODS.contains(method) ? method : "other", status);
+    timers.computeIfAbsent(labels, this::newTimer).record(System.nanoTime() - startedNanos, TimeUnit.NANOSECONDS);
+  }
+
+  private Timer newTimer(Labels labels) {
+    return requests.withTags("route", labels.route, "method", labels.method, "status", Integer.toString(labels.status));
   }
 }

@@ -1,49 +1,32 @@
 package io.flotilla.http.server;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import io.flotilla.cluster.host.ClusterIdentity;
 import io.flotilla.http.ConnectionBudget;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.HttpSettings;
-import io.flotilla.http.Problem;
 import io.flotilla.http.Route;
 import io.flotilla.http.Watchers;
 import io.flotilla.http.access.Credentials;
 import io.flotilla.net.ConnectionLimit;
-import io.flotilla.net.PortRules;
+import io.flotilla.port.ServerTls;
+import io.flotilla.port.TcpServer;
 import io.flotilla.tls.TlsFiles;
-import io.flotilla.tls.TlsSettings;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLEngine;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.http.javadsl.ConnectionContext;
-import org.apache.pekko.http.javadsl.Http;
-import org.apache.pekko.http.javadsl.HttpsConnectionContext;
-import org.apache.pekko.http.javadsl.ServerBinding;
-import org.apache.pekko.http.javadsl.ServerBuilder;
-import org.apache.pekko.http.javadsl.settings.ServerSettings;
-import org.apache.pekko.io.Inet;
-import org.apache.pekko.stream.Materializer;
-import org.apache.pekko.stream.javadsl.Flow;
 
 /** The REST API of one node. */
 public final class HttpServer {
-  private static final int CLOSING_CONNECTIONS = 16;
-  /** For the handshake and the head of the first request. The library's idle-timeout would begin again with each byte. */
-  private static final Duration FIRST_REQUEST_LIMIT = Duration.ofSeconds(20);
+  private static final int THREADS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 8);
   private static final long STOP_SECONDS = 10;
-  private static final Duration TERMINATION = Duration.ofSeconds(1);
 
   /**
    * What a server needs.
@@ -65,29 +48,17 @@ public final class HttpServer {
     CompletionStage<Done> stop();
   }
 
-  private record Bound(ServerBinding binding, Connections connections) implements Binding {
-    @Override
-    public InetSocketAddress address() {
-      return binding.localAddress();
-    }
-
-    /** The library's own termination comes last, because it would cut connections whose response is still being written. */
+  private record Bound(TcpServer server, InetSocketAddress address, Connections connections) implements Binding {
     @Override
     public CompletionStage<Done> stop() {
-      CompletableFuture<Void> quiet = connections.stop().toCompletableFuture();
-      return binding.unbind()
-          .thenCompose(_ -> quiet.copy().completeOnTimeout(null, STOP_SECONDS, TimeUnit.SECONDS))
-          // This wait is short, because a watcher that does not read never takes the end of its stream.
-          .thenCompose(_ -> connections.streamsClosed().completeOnTimeout(null, TERMINATION.toSeconds(), TimeUnit.SECONDS))
-          .thenCompose(_ -> binding.terminate(TERMINATION))
-          .thenApply(_ -> Done.getInstance());
+      return server.stop(connections::stop, Duration.ofSeconds(STOP_SECONDS)).thenApply(_ -> Done.getInstance());
     }
   }
 
   private HttpServer() {}
 
   /**
-   * Binds the address and starts serving.
+   * Binds the address, and serves until the binding is stopped or the actor system ends.
    *
    * @return fails if the address cannot be bound
    * @throws IllegalArgumentException if two routes overlap
@@ -97,41 +68,18 @@ public final class HttpServer {
     Watchers watchers = setup.http().watchers();
     Connections connections = new Connections(settings.maxConnections(), watchers);
     Api api = new Api(setup, new HttpMetrics(setup.metrics(), setup.http().budget(), connections, watchers));
-    Problem tooMany = Problem.unavailable("overloaded: the limit of %d connections is reached"
-        .formatted(settings.maxConnections()), 1);
     ConnectionLimit limit = new ConnectionLimit(ConnectionBudget.MAX_CONNECTIONS,
         () -> settings.maxConnections() + settings.spareConnections() + watchers.count(), System::nanoTime);
-    ConnectionStage stage = new ConnectionStage(connections, limit, api::handle, request -> api.turnAway(request, tooMany));
-    ServerBuilder server = Http.get(system).newServerAt(settings.host(), settings.port())
-        .withSettings(serverSettings(system.settings().config(), settings, limit))
-        .withMaterializer(Materializer.matFromSystem(system));
-    return settings.tls().map(HttpServer::https).map(server::enableHttps).orElse(server)
-        .bindFlow(Flow.fromGraph(stage))
-        .thenApply(binding -> new Bound(binding, connections));
-  }
-
-  private static HttpsConnectionContext https(TlsSettings tls) {
-    TlsFiles files = new TlsFiles(tls);
-    return ConnectionContext.httpsServer(() -> {
-      SSLEngine engine = files.context().createSSLEngine();
-      engine.setUseClientMode(false);
-      engine.setWantClientAuth(!tls.authorities().isEmpty());
-      return engine;
-    });
-  }
-
-  /** The library's settings, overridden by {@code flotilla.http.pekko} for this server only. */
-  private static ServerSettings serverSettings(Config root, HttpSettings settings, ConnectionLimit limit) {
-    Config overlay = root.getConfig("flotilla.http").withOnlyPath("pekko").withFallback(ConfigFactory.parseMap(Map.of(
-        "pekko.http.server.parsing.max-chunk-size", Math.max(settings.maxValueBytes(), settings.maxBatchBytes()),
-        "pekko.http.server.remote-address-attribute", true,
-        "pekko.http.server.parsing.tls-session-info-header", settings.tls().filter(tls -> !tls.authorities().isEmpty()).isPresent())));
-    ServerSettings server = ServerSettings.create(overlay.withFallback(root));
-    List<Inet.SocketOption> options = new ArrayList<>();
-    server.getSocketOptions().forEach(options::add);
-    options.add(PortRules.untilHandedOver(limit, FIRST_REQUEST_LIMIT));
-    // The library accepts nothing at its own limit. So that one is higher, and a new connection can still replace an idle one.
-    return server.withSocketOptions(options)
-        .withMaxConnections(settings.maxConnections() + settings.maxWatchers() + settings.spareConnections() + CLOSING_CONNECTIONS);
+    Optional<ServerTls> tls = settings.tls().map(files -> new ServerTls(new TlsFiles(files), !files.authorities().isEmpty()));
+    TcpServer.Setup port = new TcpServer.Setup("flotilla-http-port", THREADS, new InetSocketAddress(settings.host(), settings.port()),
+        settings.protocol().backlog(), tls, Optional.of(limit));
+    try {
+      TcpServer server = new TcpServer(port, new RestProtocol(new RestConnection.Shared(settings, api, connections, new DiscardPace()), THREADS));
+      // The system waits for this. So a node that starts again in the same JVM finds the port free.
+      system.classicSystem().registerOnTermination(() -> server.close().toCompletableFuture().join());
+      return CompletableFuture.completedFuture(new Bound(server, server.address(), connections));
+    } catch (IOException unusable) {
+      return CompletableFuture.failedFuture(unusable);
+    }
   }
 }

@@ -8,6 +8,7 @@ import io.flotilla.http.HttpContext;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.kv.CacheHold;
 import io.flotilla.kv.cache.NearCaches;
@@ -21,8 +22,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /** {@code /v1/cache}: the holds of near-caches, and the reads that fill them. */
 public final class CacheRoutes {
@@ -52,20 +51,20 @@ public final class CacheRoutes {
 
   public List<Route> routes() {
     return List.of(
-        Route.postWithoutBody("/v1/cache/holds/{hold}", RequiredPermission.READ, this::take),
+        Route.post("/v1/cache/holds/{hold}", RequiredPermission.READ, this::take),
         Route.get("/v1/cache/holds/{hold}", RequiredPermission.READ, this::awaitWanted),
         Route.delete("/v1/cache/holds/{hold}", RequiredPermission.READ, this::release),
         Route.get("/v1/cache/keys/{key...}", RequiredPermission.READ, this::read).asLoad());
   }
 
-  private CompletionStage<HttpResponse> take(Call call) {
+  private CompletionStage<Response> take(Call call) {
     return caches.take(holdOf(call, call.query("prefix"))).thenApply(outcome -> {
       takes.get(outcome).increment();
       return answerTo(outcome);
     });
   }
 
-  private static HttpResponse answerTo(Outcome outcome) {
+  private static Response answerTo(Outcome outcome) {
     return switch (outcome) {
       case HELD -> Answers.json(new TakeJson(true, CacheHold.TTL.toMillis(), null));
       case MOVING -> notHeld("keys of the prefix are moving to another group");
@@ -77,12 +76,12 @@ public final class CacheRoutes {
     };
   }
 
-  private static HttpResponse notHeld(String detail) {
+  private static Response notHeld(String detail) {
     return Answers.json(new TakeJson(false, null, detail));
   }
 
   /** If the node stops, the cache learns nothing more from it. So it is told to release the hold. */
-  private CompletionStage<HttpResponse> awaitWanted(Call call) {
+  private CompletionStage<Response> awaitWanted(Call call) {
     QueryParameters query = call.query("prefix", "wait");
     CacheHold hold = holdOf(call, query);
     Duration wait = query.waitLimit().filter(limit -> limit.compareTo(MIN_WAIT) > 0).orElse(MIN_WAIT);
@@ -90,14 +89,14 @@ public final class CacheRoutes {
     return http.watchers().await(() -> caches.awaitWanted(hold, wait), true).thenApply(WantedJson::new).thenApply(Answers::json);
   }
 
-  private CompletionStage<HttpResponse> release(Call call) {
+  private CompletionStage<Response> release(Call call) {
     return caches.release(holdOf(call, call.query("prefix"))).thenApply(ReleaseJson::new).thenApply(Answers::json);
   }
 
-  private CompletionStage<HttpResponse> read(Call call) {
+  private CompletionStage<Response> read(Call call) {
     call.query();
     return caches.read(StoreAccess.keyOf(call, "key")).thenApply(fill -> StoreAnswers.ofRead(fill.reply(), http.reads())
-        .addHeader(RawHeader.create("Flotilla-Cacheable", Boolean.toString(fill.isCacheable()))));
+        .withHeader("Flotilla-Cacheable", Boolean.toString(fill.isCacheable())));
   }
 
   /** Each name has its own holds. Otherwise a client could release the hold of another, whose cache would then be stale. */

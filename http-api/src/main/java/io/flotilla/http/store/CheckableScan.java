@@ -6,13 +6,13 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Problem;
+import io.flotilla.http.Response;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.ScanCursor;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** One page of a scan that stays in one shard, with the check by which a batch asserts that the page is unchanged. */
 final class CheckableScan {
@@ -43,7 +43,7 @@ final class CheckableScan {
     return new KvRequest.Scan(scan.prefix(), scan.start(), end, scan.limit(), scan.cursor(), scan.consistency());
   }
 
-  HttpResponse answer(KvReply.Scanned page) {
+  Response answer(KvReply.Scanned page) {
     List<KvReply.Item> items = page.items();
     Optional<byte[]> next = page.cursor().flatMap(ScanCursor::nextKey).or(() -> border().map(key -> key.getBytes(UTF_8)));
     // A check's end is text. A Java client may have stored a key that is not, so the page must end at an earlier key.

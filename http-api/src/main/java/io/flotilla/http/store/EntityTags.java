@@ -1,13 +1,12 @@
 package io.flotilla.http.store;
 
 import io.flotilla.http.Problem;
+import io.flotilla.http.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
 
 /**
  * The value of {@code If-Match} or {@code If-None-Match} (RFC 9110 §13.1). The entity tag of a key is its revision.
@@ -20,32 +19,27 @@ public record EntityTags(boolean isAny, List<Long> revisions) {
   private static final Pattern REVISION = Pattern.compile("\\d{1,18}");
 
   /** A weak tag never matches for {@code If-Match}. */
-  static Optional<EntityTags> ifMatch(HttpRequest request) {
+  static Optional<EntityTags> ifMatch(Request request) {
     return header(request, "If-Match").map(text -> parse("If-Match", text, false));
   }
 
-  static Optional<EntityTags> ifNoneMatch(HttpRequest request) {
+  static Optional<EntityTags> ifNoneMatch(Request request) {
     return header(request, "If-None-Match").map(text -> parse("If-None-Match", text, true));
   }
 
   /** A read ignores a malformed header, because the whole value does no harm. */
-  static Optional<EntityTags> ifMatchOfRead(HttpRequest request) {
+  static Optional<EntityTags> ifMatchOfRead(Request request) {
     return header(request, "If-Match").flatMap(text -> tryParse(text, false));
   }
 
-  static Optional<EntityTags> ifNoneMatchOfRead(HttpRequest request) {
+  static Optional<EntityTags> ifNoneMatchOfRead(Request request) {
     return header(request, "If-None-Match").flatMap(text -> tryParse(text, true));
   }
 
   /** Several lines of the header are one list. */
-  private static Optional<String> header(HttpRequest request, String name) {
-    String value = null;
-    for (HttpHeader header : request.getHeaders()) {
-      if (header.name().equalsIgnoreCase(name)) {
-        value = value == null ? header.value().strip() : value + "," + header.value().strip();
-      }
-    }
-    return Optional.ofNullable(value);
+  private static Optional<String> header(Request request, String name) {
+    List<String> lines = request.headers(name);
+    return lines.isEmpty() ? Optional.empty() : Optional.of(String.join(",", lines));
   }
 
   public static EntityTags parse(String name, String text, boolean acceptsWeak) {

@@ -7,24 +7,24 @@ import io.flotilla.kv.watch.WatchReply;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.pekko.util.ByteString;
 
 /**
  * Encodes pages of events once for all their streams, and keeps them while they are being sent. If the pages need too much memory, the oldest are
  * dropped. Their streams are slow, and read them again from the history. Thread-safe.
  */
 final class EventPages {
-  /** The HTTP library holds a few pieces for each client that does not read, so they must be small. */
+  /** The server holds a few pieces for each client that does not read, so they must be small. */
   private static final int PIECE_BYTES = 8 * 1024;
   private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
   /** A part of a stream. {@code id} is where the stream continues after it; empty if it ends inside an event. */
-  record Piece(ByteString bytes, Optional<WatchId> id) {}
+  record Piece(byte[] bytes, Optional<WatchId> id) {}
 
   /** An encoded page. */
   static final class Encoded {
@@ -32,7 +32,7 @@ final class EventPages {
     private int readers;
 
     private long sizeBytes() {
-      return pieces.stream().mapToLong(piece -> piece.bytes.size()).sum();
+      return pieces.stream().mapToLong(piece -> piece.bytes.length).sum();
     }
   }
 
@@ -97,7 +97,7 @@ final class EventPages {
   private static void addPieces(Encoded encoded, byte[] text, WatchId id) {
     for (int from = 0; from < text.length; from += PIECE_BYTES) {
       int length = Math.min(PIECE_BYTES, text.length - from);
-      encoded.pieces.add(new Piece(ByteString.fromArray(text, from, length), from + length == text.length ? Optional.of(id) : Optional.empty()));
+      encoded.pieces.add(new Piece(Arrays.copyOfRange(text, from, from + length), from + length == text.length ? Optional.of(id) : Optional.empty()));
     }
   }
 }

@@ -1,54 +1,54 @@
 package io.flotilla.http.store;
 
+import io.flotilla.http.Pieces;
 import io.flotilla.kv.Topic;
 import io.flotilla.kv.WatchId;
 import io.flotilla.kv.watch.WatchReply;
 import io.flotilla.kv.watch.Watches;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.NotUsed;
-import org.apache.pekko.japi.Pair;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.util.ByteString;
+import java.util.function.BooleanSupplier;
 
 /** The server-sent events of one watcher. It asks for more only when the client has read the earlier ones. */
-final class EventStream {
+final class EventStream implements Pieces {
   /** Less than the time after which an idle connection is closed. */
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(15);
-  private static final CompletionStage<Optional<ByteString>> END = CompletableFuture.completedFuture(Optional.empty());
+  private static final CompletionStage<Optional<byte[]>> END = CompletableFuture.completedFuture(Optional.empty());
 
   private final Watches watches;
   private final EventPages pages;
   private final WatchMetrics metrics;
   private final Topic topic;
+  private final BooleanSupplier mayRead;
   /** Empty while only a part of an event is sent. */
   private Optional<WatchId> position;
   private Optional<EventPages.Encoded> page = Optional.empty();
-  private int nextPiece;
+  private int pieceIndex;
+  private boolean hasBegun;
   private boolean isClosed;
 
-  EventStream(Watches watches, EventPages pages, WatchMetrics metrics, Topic topic, WatchId after) {
+  EventStream(Watches watches, EventPages pages, WatchMetrics metrics, Topic topic, WatchId after, BooleanSupplier mayRead) {
     this.watches = watches;
     this.pages = pages;
     this.metrics = metrics;
     this.topic = topic;
+    this.mayRead = mayRead;
     this.position = Optional.of(after);
   }
 
-  /** Begins with the id, so that a client can resume even if it has received no change. */
-  Source<ByteString, NotUsed> source() {
-    ByteString first = progress(position.orElseThrow());
-    return Source.unfoldAsync(true, isFirst -> (isFirst ? CompletableFuture.completedFuture(Optional.of(first)) : next())
-        .thenApply(next -> next.map(bytes -> Pair.create(false, bytes)))).watchTermination((notUsed, end) -> {
-          end.whenComplete((_, _) -> close());
-          return notUsed;
-        });
+  /** Begins with the id, so that a client can resume even if it has received no change. Ends when the caller loses its permission. */
+  @Override
+  public CompletionStage<Optional<byte[]>> next() {
+    CompletionStage<Optional<byte[]>> next = hasBegun ? nextPiece() : CompletableFuture.completedFuture(position.map(EventStream::progress));
+    hasBegun = true;
+    return next.thenApply(piece -> piece.filter(_ -> mayRead.getAsBoolean()));
   }
 
-  private synchronized CompletionStage<Optional<ByteString>> next() {
-    Optional<EventPages.Piece> piece = page.flatMap(encoded -> pages.piece(encoded, nextPiece++));
+  private synchronized CompletionStage<Optional<byte[]>> nextPiece() {
+    Optional<EventPages.Piece> piece = page.flatMap(encoded -> pages.piece(encoded, pieceIndex++));
     if (piece.isPresent()) {
       position = piece.get().id();
       return CompletableFuture.completedFuture(Optional.of(piece.get().bytes()));
@@ -59,7 +59,7 @@ final class EventStream {
   }
 
   /** If the history is lost, the stream ends, and the client's next request is answered 410. */
-  private synchronized CompletionStage<Optional<ByteString>> onReply(WatchReply reply) {
+  private synchronized CompletionStage<Optional<byte[]>> onReply(WatchReply reply) {
     if (isClosed || !(reply instanceof WatchReply.Page events)) {
       return END;
     }
@@ -70,11 +70,12 @@ final class EventStream {
     }
     metrics.sent(events);
     page = Optional.of(pages.take(events));
-    nextPiece = 0;
-    return next();
+    pieceIndex = 0;
+    return nextPiece();
   }
 
-  private synchronized void close() {
+  @Override
+  public synchronized void close() {
     isClosed = true;
     releasePage();
   }
@@ -84,7 +85,7 @@ final class EventStream {
     page = Optional.empty();
   }
 
-  private static ByteString progress(WatchId id) {
-    return ByteString.fromString("id: " + id.text() + "\nevent: progress\ndata: {}\n\n");
+  private static byte[] progress(WatchId id) {
+    return ("id: " + id.text() + "\nevent: progress\ndata: {}\n\n").getBytes(StandardCharsets.US_ASCII);
   }
 }

@@ -10,6 +10,7 @@ import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
 import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.http.WriteHeaders;
 import io.flotilla.kv.Key;
@@ -20,7 +21,6 @@ import io.flotilla.kv.coordination.CoordinationClient;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** {@code /v1/kv}, {@code /v1/batch} and {@code /v1/transactions}. Invalid requests throw a {@link RefusedException}. */
 final class KvRoutes {
@@ -51,7 +51,7 @@ final class KvRoutes {
         Route.get("/v1/transactions", RequiredPermission.OPERATE, this::transactions));
   }
 
-  private CompletionStage<HttpResponse> get(Call call) {
+  private CompletionStage<Response> get(Call call) {
     KvRequest.Get get = new KvRequest.Get(StoreAccess.keyOf(call, "key"), call.query("consistency").consistency());
     Optional<EntityTags> ifMatch = EntityTags.ifMatchOfRead(call.request());
     Optional<EntityTags> ifNoneMatch = EntityTags.ifNoneMatchOfRead(call.request());
@@ -63,7 +63,7 @@ final class KvRoutes {
     });
   }
 
-  private CompletionStage<HttpResponse> put(Call call) {
+  private CompletionStage<Response> put(Call call) {
     Key key = StoreAccess.keyOf(call, "key");
     QueryParameters query = call.query("version", "ttl", "lease");
     WriteHeaders headers = WriteHeaders.of(call);
@@ -75,14 +75,14 @@ final class KvRoutes {
         precondition.execute(key, client, writer, condition -> new KvRequest.Put(key, value, condition, lifetime)).thenApply(StoreAnswers::of));
   }
 
-  private CompletionStage<HttpResponse> delete(Call call) {
+  private CompletionStage<Response> delete(Call call) {
     WriteHeaders headers = WriteHeaders.of(call);
     Key key = StoreAccess.keyOf(call, "key");
     return precondition(call, call.query("version"))
         .execute(key, client, headers.writer(client), condition -> new KvRequest.Delete(key, condition)).thenApply(StoreAnswers::of);
   }
 
-  private CompletionStage<HttpResponse> append(Call call) {
+  private CompletionStage<Response> append(Call call) {
     Key key = StoreAccess.keyOf(call, "key");
     WriteHeaders headers = WriteHeaders.of(call);
     Precondition precondition = precondition(call, call.query("version"));
@@ -92,14 +92,14 @@ final class KvRoutes {
   }
 
   /** The answer shows the value. That needs no further check, because the permission to write includes reading. */
-  private CompletionStage<HttpResponse> add(Call call) {
+  private CompletionStage<Response> add(Call call) {
     KvRequest.Add add = Adds.of(StoreAccess.keyOf(call, "key"), call.query("by", "min", "max"));
     WriteHeaders headers = WriteHeaders.of(call);
     headers.checkUnconditional("not allowed for an add; use min and max, or a batch with a check");
     return headers.writer(client).apply(add).thenApply(reply -> StoreAnswers.ofAdd(add, reply));
   }
 
-  private CompletionStage<HttpResponse> scan(Call call) {
+  private CompletionStage<Response> scan(Call call) {
     QueryParameters query = call.query("prefix", "start", "end", "limit", "cursor", "consistency", "delimiter", "values",
         "checkable", "reverse");
     KvRequest.Scan scan = query.scan();
@@ -127,7 +127,7 @@ final class KvRoutes {
         : client.execute(new KvRequest.ListKeys(scan, delimiter, values.equals("all"))).thenApply(StoreAnswers::of).thenApply(reads::counted);
   }
 
-  private CompletionStage<HttpResponse> reverseScan(KvRequest.ReverseScan scan) {
+  private CompletionStage<Response> reverseScan(KvRequest.ReverseScan scan) {
     return client.execute(scan)
         .thenApply(reply -> scan.withValues() ? StoreAnswers.ofRead(reply, reads) : reads.counted(StoreAnswers.of(reply)));
   }
@@ -140,7 +140,7 @@ final class KvRoutes {
     return text.equals("true");
   }
 
-  private CompletionStage<HttpResponse> deleteRange(Call call) {
+  private CompletionStage<Response> deleteRange(Call call) {
     KvRequest.DeleteRange page = RangeDeletions.of(call.caller(), call.query("prefix", "start", "end", "limit", "cursor"));
     WriteHeaders headers = WriteHeaders.of(call);
     headers.checkUnconditional("not allowed for a range; use a batch with a check");
@@ -148,7 +148,7 @@ final class KvRoutes {
         .thenApply(RangeDeletions::responseTo);
   }
 
-  private CompletionStage<HttpResponse> batch(Call call) {
+  private CompletionStage<Response> batch(Call call) {
     call.query();
     call.checkJson();
     WriteHeaders headers = WriteHeaders.of(call);
@@ -161,7 +161,7 @@ final class KvRoutes {
     });
   }
 
-  private CompletionStage<HttpResponse> transactions(Call call) {
+  private CompletionStage<Response> transactions(Call call) {
     call.query();
     return client.resolver().undecided().thenApply(Answers::json);
   }

@@ -4,6 +4,7 @@ import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
 import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.http.WriteHeaders;
 import io.flotilla.kv.KvRequest;
@@ -11,7 +12,6 @@ import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.coordination.CoordinationClient;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** {@code /v1/leases}. HTTP clients renew their leases themselves. */
 final class LeaseRoutes {
@@ -30,10 +30,10 @@ final class LeaseRoutes {
         Route.post("/v1/leases", RequiredPermission.WRITE, this::grant),
         Route.get("/v1/leases/{lease}", RequiredPermission.READ, this::show),
         Route.delete("/v1/leases/{lease}", RequiredPermission.WRITE, this::revoke),
-        Route.postWithoutBody("/v1/leases/{lease}/keepalive", RequiredPermission.WRITE, this::keepAlive));
+        Route.post("/v1/leases/{lease}/keepalive", RequiredPermission.WRITE, this::keepAlive));
   }
 
-  private CompletionStage<HttpResponse> grant(Call call) {
+  private CompletionStage<Response> grant(Call call) {
     var writer = WriteHeaders.of(call).writer(client);
     return bodies.readObject(call, List.of("key", "ttl"), body -> {
       KvRequest.Grant grant = new KvRequest.Grant(body.key("key"), Lifetimes.ttl(call.caller(), body.pointer("ttl"), body.string("ttl")));
@@ -42,15 +42,15 @@ final class LeaseRoutes {
     });
   }
 
-  private CompletionStage<HttpResponse> keepAlive(Call call) {
+  private CompletionStage<Response> keepAlive(Call call) {
     return client.keepAlive(lease(call)).thenApply(StoreAnswers::of);
   }
 
-  private CompletionStage<HttpResponse> show(Call call) {
+  private CompletionStage<Response> show(Call call) {
     return client.execute(new KvRequest.InspectLease(lease(call))).thenApply(StoreAnswers::of).thenApply(reads::counted);
   }
 
-  private CompletionStage<HttpResponse> revoke(Call call) {
+  private CompletionStage<Response> revoke(Call call) {
     return WriteHeaders.of(call).writer(client).apply(new KvRequest.Revoke(lease(call))).thenApply(StoreAnswers::of);
   }
 

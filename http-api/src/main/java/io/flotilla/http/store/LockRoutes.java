@@ -6,6 +6,7 @@ import io.flotilla.http.Caller;
 import io.flotilla.http.JsonFields;
 import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.http.Watchers;
 import io.flotilla.http.WriteHeaders;
@@ -20,7 +21,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** {@code /v1/locks}: locks, semaphores and elections. */
 final class LockRoutes {
@@ -46,7 +46,7 @@ final class LockRoutes {
         Route.delete("/v1/locks/{name...}", RequiredPermission.WRITE, this::leave));
   }
 
-  private CompletionStage<HttpResponse> join(Call call) {
+  private CompletionStage<Response> join(Call call) {
     Key lock = StoreAccess.keyOf(call, "name");
     StoreAccess.permitted(call, "lease", lock.unit());
     Duration wait = call.query("wait").waitLimit().orElse(Duration.ZERO);
@@ -69,25 +69,25 @@ final class LockRoutes {
         body.has("value") ? body.base64("value", KvLimits.MAX_LOCK_VALUE_BYTES) : new byte[0], !body.has("queue") || body.bool("queue"));
   }
 
-  private CompletionStage<HttpResponse> leave(Call call) {
+  private CompletionStage<Response> leave(Call call) {
     Key lock = StoreAccess.keyOf(call, "name");
     LeaseId lease = Lifetimes.leased("query parameter lease", call.query("lease").string("lease").orElse(""), lock).lease();
     StoreAccess.checkOwner(call.caller(), "query parameter lease", lease);
     return WriteHeaders.of(call).writer(client).apply(new KvRequest.Leave(lock, lease)).thenApply(StoreAnswers::of);
   }
 
-  private CompletionStage<HttpResponse> show(Call call) {
+  private CompletionStage<Response> show(Call call) {
     call.query();
     return read(new KvRequest.GetLock(StoreAccess.keyOf(call, "name")));
   }
 
-  private CompletionStage<HttpResponse> list(Call call) {
+  private CompletionStage<Response> list(Call call) {
     KvRequest.Scan scan = call.query("prefix", "limit", "cursor").scan();
     StoreAccess.checkScan(call.caller(), scan);
     return read(new KvRequest.ScanLocks(scan));
   }
 
-  private CompletionStage<HttpResponse> read(KvRequest.Read read) {
+  private CompletionStage<Response> read(KvRequest.Read read) {
     return client.execute(read).thenApply(StoreAnswers::of).thenApply(reads::counted);
   }
 }

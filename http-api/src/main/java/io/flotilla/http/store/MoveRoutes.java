@@ -8,6 +8,7 @@ import io.flotilla.http.Call;
 import io.flotilla.http.Numbers;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.kv.CopyProgress;
 import io.flotilla.kv.MoveState;
@@ -20,7 +21,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** {@code /v1/moves}: shows and cancels the moves of shards. */
 final class MoveRoutes {
@@ -44,18 +44,18 @@ final class MoveRoutes {
         Route.delete("/v1/moves/{move}", RequiredPermission.OPERATE, this::cancel));
   }
 
-  private CompletionStage<HttpResponse> moves(Call call) {
+  private CompletionStage<Response> moves(Call call) {
     call.query();
     return show(moves -> Answers.json(new Moves(moves.toList())));
   }
 
-  private CompletionStage<HttpResponse> move(Call call) {
+  private CompletionStage<Response> move(Call call) {
     long number = number(call);
     return show(moves -> moves.filter(move -> move.number() == number).findFirst().map(Answers::json)
         .orElseGet(() -> Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, "move %d does not exist, or ended long ago".formatted(number)))));
   }
 
-  private CompletionStage<HttpResponse> cancel(Call call) {
+  private CompletionStage<Response> cancel(Call call) {
     return AdminAnswers.after(admin.cancel(number(call)), () -> move(call));
   }
 
@@ -64,7 +64,7 @@ final class MoveRoutes {
     return Numbers.parse("move", call.text("move"), 1, Long.MAX_VALUE);
   }
 
-  private CompletionStage<HttpResponse> show(Function<Stream<MoveJson>, HttpResponse> show) {
+  private CompletionStage<Response> show(Function<Stream<MoveJson>, Response> show) {
     return AdminAnswers.show(admin.registry(), registry -> admin.moves(registry.shards()).thenApply(running -> show.apply(Stream.concat(
         running.stream().map(MoveRoutes::json),
         registry.history().endedMoves().reversed().entrySet().stream().map(ended -> json(ended.getKey(), ended.getValue()))))));

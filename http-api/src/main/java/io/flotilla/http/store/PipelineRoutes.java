@@ -5,7 +5,7 @@ import io.flotilla.http.HttpContext;
 import io.flotilla.http.LineAnswer;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RequiredPermission;
-import io.flotilla.http.ResponseMarks;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.http.WriteHeaders;
 import io.flotilla.kv.KvClient;
@@ -13,7 +13,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** {@code POST /v1/pipeline}: many independent operations in one request. */
 final class PipelineRoutes {
@@ -34,20 +33,20 @@ final class PipelineRoutes {
   }
 
   /** The body counts against the budget until the last operation has ended. The response may begin before that. */
-  private CompletionStage<HttpResponse> pipeline(Call call) {
+  private CompletionStage<Response> pipeline(Call call) {
     long startedNanos = System.nanoTime();
     call.query();
     call.checkMediaType(MEDIA_TYPES);
     WriteHeaders headers = WriteHeaders.of(call);
     headers.checkUnconditional("not allowed for a pipeline; put a condition into each line instead");
     headers.checkUnstamped("not allowed for a pipeline; put session and sequence into each line instead");
-    CompletableFuture<HttpResponse> response = new CompletableFuture<>();
+    CompletableFuture<Response> response = new CompletableFuture<>();
     var _ = http.bodies().read(call.request(), "body", http.settings().maxBatchBytes(), body -> {
       List<PipelineParser.Line> lines = PipelineParser.parse(body, http.settings().maxValueBytes(), call.caller());
       boolean hasForbidden = lines.stream().anyMatch(PipelineRoutes::isForbidden);
       LineAnswer answer = http.lineAnswer(lines.size());
       var _ = answer.response()
-          .thenAccept(begun -> response.complete(hasForbidden ? ResponseMarks.partlyForbidden(begun) : begun));
+          .thenAccept(begun -> response.complete(hasForbidden ? begun.asPartlyForbidden() : begun));
       return new PipelineRun(client, call.caller(), answer, metrics, startedNanos).start(lines);
     }).exceptionally(failure -> {
       response.completeExceptionally(failure);

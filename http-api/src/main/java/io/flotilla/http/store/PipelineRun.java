@@ -6,6 +6,7 @@ import io.flotilla.http.Caller;
 import io.flotilla.http.LineAnswer;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RefusedException;
+import io.flotilla.http.Response;
 import io.flotilla.http.store.PipelineParser.Accepted;
 import io.flotilla.http.store.PipelineParser.Line;
 import io.flotilla.http.store.PipelineParser.Refused;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -103,9 +103,9 @@ final class PipelineRun {
     }
   }
 
-  private void answerWith(int index, Line line, HttpResponse single) {
+  private void answerWith(int index, Line line, Response single) {
     answer.add(PipelineLines.of(index, single));
-    onAnswered(line, single.status().intValue());
+    onAnswered(line, single.status());
   }
 
   private void onAnswered(Line line, int status) {

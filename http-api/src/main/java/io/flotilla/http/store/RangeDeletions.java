@@ -5,6 +5,7 @@ import io.flotilla.http.Answers;
 import io.flotilla.http.Caller;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
+import io.flotilla.http.Response;
 import io.flotilla.kv.DeletionCursor;
 import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvLimits;
@@ -12,7 +13,6 @@ import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.RangeDeleted;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Reads the request {@code DELETE /v1/kv}, and makes its response. */
 final class RangeDeletions {
@@ -53,7 +53,7 @@ final class RangeDeletions {
         Problem.badRequest("query parameter cursor: must come from an earlier page of the same deletion").refused());
   }
 
-  static HttpResponse responseTo(KvAnswer answer) {
+  static Response responseTo(KvAnswer answer) {
     return answer instanceof RangeDeleted(var deleted, var rest, var revision)
         ? Answers.json(new Page(deleted, rest.map(DeletionCursor::of), revision))
         : StoreAnswers.of(KvAnswer.toReply(answer));

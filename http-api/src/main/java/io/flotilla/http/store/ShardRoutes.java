@@ -13,6 +13,7 @@ import io.flotilla.http.Keys;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.kv.RangeSize;
 import io.flotilla.kv.move.ShardAdmin;
@@ -26,7 +27,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** {@code /v1/shards}: shows, moves, splits and merges the shards of the key-value store. Also raises their revisions after a restore. */
 final class ShardRoutes {
@@ -52,10 +52,10 @@ final class ShardRoutes {
         Route.post("/v1/shards/{shard}/split", RequiredPermission.OPERATE, this::split),
         Route.post("/v1/shards/{shard}/merge", RequiredPermission.OPERATE, this::merge),
         Route.delete("/v1/shards/{shard}/pin", RequiredPermission.OPERATE, this::unpin),
-        Route.postWithoutBody("/v1/cluster/restored", RequiredPermission.ADMIN, this::restored));
+        Route.post("/v1/cluster/restored", RequiredPermission.ADMIN, this::restored));
   }
 
-  private CompletionStage<HttpResponse> shards(Call call) {
+  private CompletionStage<Response> shards(Call call) {
     QueryParameters query = call.query("key", "number");
     Optional<byte[]> key = query.keyBytes("key");
     OptionalLong number = query.number("number", 0, Long.MAX_VALUE);
@@ -65,25 +65,25 @@ final class ShardRoutes {
         : CompletableFuture.completedFuture(earlier(registry, number.getAsLong(), wanted)));
   }
 
-  private static HttpResponse earlier(Registry registry, long number, Function<ShardMap, Stream<Shard>> wanted) {
+  private static Response earlier(Registry registry, long number, Function<ShardMap, Stream<Shard>> wanted) {
     return registry.shardsAt(number)
         .map(map -> Answers.json(new Shards(number, wanted.apply(map).map(shard -> json(map, shard, Optional.empty())).toList())))
         .orElseGet(() -> Answers.problem(Problem.of(Problem.Kind.GONE,
             "query parameter number: map %d is no longer known; the oldest is %d".formatted(number, registry.history().oldestNumber()))));
   }
 
-  private CompletionStage<HttpResponse> move(Call call) {
+  private CompletionStage<Response> move(Call call) {
     String id = call.id("shard");
     return bodies.readObject(call, List.of("group"), body -> AdminAnswers.after(adminFor(call).move(id, body.string("group")), () -> shard(id)));
   }
 
-  private CompletionStage<HttpResponse> unpin(Call call) {
+  private CompletionStage<Response> unpin(Call call) {
     call.query();
     String id = call.id("shard");
     return AdminAnswers.after(adminFor(call).unpin(id), () -> shard(id));
   }
 
-  private CompletionStage<HttpResponse> split(Call call) {
+  private CompletionStage<Response> split(Call call) {
     String id = call.id("shard");
     return bodies.readOptional(call, "at", at -> {
       Optional<String> key = at.map(text -> Keys.of("body at /at", text.getBytes(StandardCharsets.UTF_8)).toString());
@@ -92,12 +92,12 @@ final class ShardRoutes {
     });
   }
 
-  private CompletionStage<HttpResponse> merge(Call call) {
+  private CompletionStage<Response> merge(Call call) {
     String id = call.id("shard");
     return bodies.readOptional(call, "with", next -> AdminAnswers.after(adminFor(call).merge(id, next), () -> shard(id)));
   }
 
-  private CompletionStage<HttpResponse> restored(Call call) {
+  private CompletionStage<Response> restored(Call call) {
     call.query();
     long revision = ShardAdmin.unusedRevision(Instant.now());
     return admin.raiseRevisions(revision).thenApply(reply -> AdminAnswers.of(reply, Answers.json(Map.of("revision", revision))));
@@ -107,7 +107,7 @@ final class ShardRoutes {
     return admin.asOf(AsOfHeader.of(call));
   }
 
-  private CompletionStage<HttpResponse> shard(String id) {
+  private CompletionStage<Response> shard(String id) {
     return AdminAnswers.show(admin.registry(), registry -> measured(registry, registry.shards().find(id).stream())
         .thenApply(found -> found.shards().stream().findFirst().map(Answers::json)
             .orElseGet(() -> Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, "shard %s was merged in the meantime".formatted(id))))));

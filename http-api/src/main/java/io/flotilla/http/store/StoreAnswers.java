@@ -6,11 +6,13 @@ import static io.flotilla.http.Answers.problem;
 import io.flotilla.cluster.sharding.Shard;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.http.Answers;
+import io.flotilla.http.Content;
 import io.flotilla.http.Durations;
 import io.flotilla.http.Json;
 import io.flotilla.http.Problem;
 import io.flotilla.http.Problem.Kind;
 import io.flotilla.http.ReadAnswers;
+import io.flotilla.http.Response;
 import io.flotilla.kv.Decimal;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
@@ -21,20 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apache.pekko.http.javadsl.model.ContentTypes;
-import org.apache.pekko.http.javadsl.model.HttpEntities;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.headers.Location;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
-import org.apache.pekko.util.ByteString;
 
 /** Maps the store's replies to status codes and JSON. */
 final class StoreAnswers {
   private StoreAnswers() {}
 
   /** The response to one key-value operation. */
-  static HttpResponse of(KvReply reply) {
+  static Response of(KvReply reply) {
     return switch (reply) {
       case KvReply.Written written -> tagged(written.revision(), written(written, ""));
       case KvReply.Deleted deleted -> json(deleted);
@@ -60,7 +55,7 @@ final class StoreAnswers {
     };
   }
 
-  private static HttpResponse ofCoordination(KvReply.OfCoordination reply) {
+  private static Response ofCoordination(KvReply.OfCoordination reply) {
     return switch (reply) {
       case KvReply.Granted(var lease, var ttl) -> json(new CoordinationJson.Granted(lease, Durations.format(ttl)));
       case KvReply.Ended ended -> json(ended);
@@ -82,18 +77,18 @@ final class StoreAnswers {
     };
   }
 
-  static HttpResponse ofGrant(KvReply reply) {
-    return reply instanceof KvReply.Granted granted ? of(reply).withStatus(201).addHeader(Location.create("/v1/leases/" + granted.lease())) : of(reply);
+  static Response ofGrant(KvReply reply) {
+    return reply instanceof KvReply.Granted granted ? of(reply).withStatus(201).withHeader("Location", "/v1/leases/" + granted.lease()) : of(reply);
   }
 
   /** The response to an append, which also contains the new length. */
-  static HttpResponse ofAppend(KvReply reply) {
+  static Response ofAppend(KvReply reply) {
     return reply instanceof KvReply.Written written
         ? tagged(written.revision(), written(written, ",\"length\":" + written.lengthBytes()))
         : of(reply);
   }
 
-  static HttpResponse ofAdd(KvRequest.Add add, KvReply reply) {
+  static Response ofAdd(KvRequest.Add add, KvReply reply) {
     return switch (reply) {
       case KvReply.Found found -> tagged(found.revision(), added(found));
       case KvReply.ConditionFailed failed ->
@@ -103,7 +98,7 @@ final class StoreAnswers {
   }
 
   /** The response to a batch. If a condition failed, it also names the operation. */
-  static HttpResponse ofBatch(KvRequest.Batch batch, KvReply reply, ShardMap shards) {
+  static Response ofBatch(KvRequest.Batch batch, KvReply reply, ShardMap shards) {
     if (reply instanceof KvReply.Invalid(var detail)) {
       Optional<String> border = batch.checkedRanges().stream().flatMap(range -> shards.shardsOf(range).stream().skip(1))
           .map(Shard::start).findFirst();
@@ -122,7 +117,7 @@ final class StoreAnswers {
   }
 
   /** The response to a read. Throws a {@link RefusedException} (503) if the budget has no room for it. */
-  static HttpResponse ofRead(KvReply reply, ReadAnswers reads) {
+  static Response ofRead(KvReply reply, ReadAnswers reads) {
     return reads.within(bytes(reply), () -> of(reply));
   }
 
@@ -143,7 +138,7 @@ final class StoreAnswers {
 
   // Replies to writes are frequent and need no escaping, so they are built as strings, which is faster than a JSON generator.
 
-  private static HttpResponse numbers(String json) {
+  private static Response numbers(String json) {
     return Answers.ofBytes(json.getBytes(StandardCharsets.US_ASCII));
   }
 
@@ -183,22 +178,20 @@ final class StoreAnswers {
     return json.append("]}").toString();
   }
 
-  private static HttpResponse tagged(long revision, String body) {
-    return numbers(body).withHeaders(List.of(entityTag(revision)));
+  private static Response tagged(long revision, String body) {
+    return withTag(numbers(body), revision);
   }
 
-  private static HttpResponse found(KvReply.Found found) {
-    HttpHeader version = RawHeader.create("Flotilla-Version", Long.toString(found.version()));
-    return HttpResponse.create().withHeaders(List.of(entityTag(found.revision()), version, Answers.NO_SNIFF))
-        .withEntity(HttpEntities.create(ContentTypes.APPLICATION_OCTET_STREAM, ByteString.fromArrayUnsafe(found.value())));
+  private static Response found(KvReply.Found found) {
+    return withTag(Answers.value(found.value()), found.revision()).withHeader("Flotilla-Version", Long.toString(found.version()));
   }
 
-  static HttpResponse notModified(KvReply.Found found) {
-    return found(found).withEntity(HttpEntities.EMPTY).withStatus(304);
+  static Response notModified(KvReply.Found found) {
+    return found(found).withContent(Content.NONE).withStatus(304);
   }
 
-  private static HttpHeader entityTag(long revision) {
-    return RawHeader.create("ETag", "\"" + revision + '"');
+  private static Response withTag(Response response, long revision) {
+    return response.withHeader("ETag", "\"" + revision + '"');
   }
 
   private static Problem conditionFailed(KvReply.ConditionFailed failed) {

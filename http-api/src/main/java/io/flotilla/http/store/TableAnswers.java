@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Durations;
 import io.flotilla.http.Problem;
+import io.flotilla.http.Response;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.row.Family;
 import io.flotilla.kv.table.Cell;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Maps the results and failures of tables to status codes and JSON. */
 final class TableAnswers {
@@ -35,11 +35,11 @@ final class TableAnswers {
 
   private TableAnswers() {}
 
-  static HttpResponse of(Definition table) {
+  static Response of(Definition table) {
     return Answers.json(jsonOf(table));
   }
 
-  static HttpResponse of(List<Definition> tables) {
+  static Response of(List<Definition> tables) {
     return Answers.json(Map.of("tables", tables.stream().map(TableAnswers::jsonOf).toList()));
   }
 
@@ -54,7 +54,7 @@ final class TableAnswers {
     return new FamilyJson(family.versions(), family.maxAge().map(Durations::format).orElse(null));
   }
 
-  static HttpResponse ofMutation(Mutated mutated) {
+  static Response ofMutation(Mutated mutated) {
     if (mutated.failedCheck().isPresent()) {
       return StoreAnswers.of(new KvReply.CheckFailed(mutated.failedCheck().getAsInt(), 0, 0));
     }
@@ -70,13 +70,13 @@ final class TableAnswers {
     return fields;
   }
 
-  static HttpResponse ofRows(RowPage page) {
+  static Response ofRows(RowPage page) {
     return Answers.json(
         new RowsJson(page.rows().stream().map(row -> new RowJson(row.name(), row.cells())).toList(), page.cursor()));
   }
 
   /** An empty page means that the row is absent only if it is both the first and the last one. */
-  static HttpResponse ofRow(String row, RowPage page, boolean isFirstPage) {
+  static Response ofRow(String row, RowPage page, boolean isFirstPage) {
     if (page.rows().isEmpty() && page.cursor().isEmpty() && isFirstPage) {
       return Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, "the row has no cells, or none that the filter selects"));
     }
@@ -84,19 +84,19 @@ final class TableAnswers {
   }
 
   /** The member lets a client tell this 404 from that of a row. */
-  static HttpResponse noTable(String detail) {
+  static Response noTable(String detail) {
     return Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, detail).with(Map.of("missing", "table")));
   }
 
   /** Unlike other writes, a drop needs no session to be repeated. */
-  static HttpResponse ofFailedDrop(Throwable failure) {
+  static Response ofFailedDrop(Throwable failure) {
     return failure.getCause() instanceof TableException refusal && refusal.reply() instanceof KvReply.OutcomeUnknown
         ? Answers.problem(Problem.outcomeUnknown("the table may be partly dropped; repeat the request"))
         : ofFailure(failure);
   }
 
   /** Any failure other than a {@link TableException} is thrown again. */
-  static HttpResponse ofFailure(Throwable failure) {
+  static Response ofFailure(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (!(cause instanceof TableException refusal)) {
       throw new CompletionException(cause);

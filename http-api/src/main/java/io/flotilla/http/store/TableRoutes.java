@@ -8,6 +8,7 @@ import io.flotilla.http.Numbers;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.http.WriteHeaders;
 import io.flotilla.kv.SessionStamp;
@@ -27,9 +28,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.StreamSupport;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.headers.Location;
 
 /** {@code /v1/tables}. A caller needs the permission for the prefix of the table's keys. */
 public final class TableRoutes {
@@ -56,7 +54,7 @@ public final class TableRoutes {
         Route.get("/v1/tables/{table}", RequiredPermission.READ, answering(this::describe)),
         Route.put("/v1/tables/{table}", RequiredPermission.WRITE, answering(this::create)),
         Route.delete("/v1/tables/{table}", RequiredPermission.WRITE, answering(this::drop)),
-        Route.postWithoutBody("/v1/tables/{table}/sweep", RequiredPermission.WRITE, answering(this::sweep)),
+        Route.post("/v1/tables/{table}/sweep", RequiredPermission.WRITE, answering(this::sweep)),
         Route.get("/v1/tables/{table}/rows", RequiredPermission.READ, answering(this::scan)).asLoad(),
         Route.get("/v1/tables/{table}/rows/{row...}", RequiredPermission.READ, answering(this::read)).asLoad(),
         Route.post("/v1/tables/{table}/rows/{row...}", RequiredPermission.WRITE, answering(this::mutate)).asLoad(),
@@ -69,20 +67,20 @@ public final class TableRoutes {
 
   // Tables
 
-  private CompletionStage<HttpResponse> list(Call call) {
+  private CompletionStage<Response> list(Call call) {
     call.query();
     call.caller().checkRange("the list of tables", KeyRange.prefix(TableKeys.ROOT));
     return catalog.list().thenApply(TableAnswers::of).thenApply(http.reads()::counted);
   }
 
-  private CompletionStage<HttpResponse> describe(Call call) {
+  private CompletionStage<Response> describe(Call call) {
     String name = nameOf(call);
     call.query();
     return catalog.describe(name).thenApply(found ->
         found.map(TableAnswers::of).orElseGet(() -> TableAnswers.noTable("there is no table '%s'".formatted(name))));
   }
 
-  private CompletionStage<HttpResponse> create(Call call) {
+  private CompletionStage<Response> create(Call call) {
     String name = nameOf(call);
     checkPlain(call);
     checkLacks(call, INCARNATION);
@@ -90,19 +88,19 @@ public final class TableRoutes {
     call.checkJson();
     return http.bodies().read(call.request(), "body", MAX_DEFINITION_BYTES, body ->
         catalog.define(name, TableParser.families(body), revision).thenApply(defined -> {
-          HttpResponse table = TableAnswers.of(defined.definition());
-          return defined.isNew() ? table.withStatus(201).addHeader(locationOf(name)) : table;
+          Response table = TableAnswers.of(defined.definition());
+          return defined.isNew() ? table.withStatus(201).withHeader("Location", locationOf(name)) : table;
         }));
   }
 
-  private CompletionStage<HttpResponse> drop(Call call) {
+  private CompletionStage<Response> drop(Call call) {
     String name = nameOf(call);
     checkPlain(call);
     checkLacks(call, REVISION);
     return await(catalog.drop(name, numberIn(call, INCARNATION)), name, "dropped").exceptionally(TableAnswers::ofFailedDrop);
   }
 
-  private CompletionStage<HttpResponse> sweep(Call call) {
+  private CompletionStage<Response> sweep(Call call) {
     String name = nameOf(call);
     checkPlain(call);
     checkLacks(call, INCARNATION, REVISION);
@@ -110,17 +108,16 @@ public final class TableRoutes {
   }
 
   /** The task continues after the answer 202. */
-  private static CompletionStage<HttpResponse> await(CompletableFuture<Boolean> task, String name, String done) {
+  private static CompletionStage<Response> await(CompletableFuture<Boolean> task, String name, String done) {
     String note = "the table '%s' is still being %s; repeat the request to wait for the end".formatted(name, done);
-    HttpResponse inProgress = Answers.json(Map.of("detail", note)).withStatus(202).addHeader(locationOf(name));
+    Response inProgress = Answers.json(Map.of("detail", note)).withStatus(202).withHeader("Location", locationOf(name));
     return task.thenApply(result -> Answers.json(Map.of(done, result)))
         .completeOnTimeout(inProgress, MAX_WAIT_SECONDS, TimeUnit.SECONDS);
   }
 
   private static OptionalLong numberIn(Call call, String header) {
     // Repeated headers are one list (RFC 9110 §5.3), which is no number.
-    List<String> values = StreamSupport.stream(call.request().getHeaders().spliterator(), false)
-        .filter(given -> given.name().equalsIgnoreCase(header)).map(given -> given.value().strip()).toList();
+    List<String> values = call.request().headers(header);
     return values.isEmpty() ? OptionalLong.empty()
         : OptionalLong.of(Numbers.parse("header " + header, String.join(", ", values), 0, Long.MAX_VALUE));
   }
@@ -128,7 +125,7 @@ public final class TableRoutes {
   /** Otherwise a client would rely on a protection that it lacks. */
   private static void checkLacks(Call call, String... headers) {
     for (String header : headers) {
-      if (call.request().getHeader(header).isPresent()) {
+      if (call.request().header(header).isPresent()) {
         throw Problem.badRequest("header %s: not allowed for this request".formatted(header)).refused();
       }
     }
@@ -140,13 +137,13 @@ public final class TableRoutes {
     WriteHeaders.of(call).checkUnconditional("not allowed for a table");
   }
 
-  private static Location locationOf(String name) {
-    return Location.create("/v1/tables/" + name);
+  private static String locationOf(String name) {
+    return "/v1/tables/" + name;
   }
 
   // Rows
 
-  private CompletionStage<HttpResponse> scan(Call call) {
+  private CompletionStage<Response> scan(Call call) {
     Table table = tables.table(nameOf(call));
     QueryParameters query = call.query("prefix", "start", "end", "limit", "cursor", "consistency", "columns", "versions",
         "from", "to", "where", "equals");
@@ -154,7 +151,7 @@ public final class TableRoutes {
         .thenApply(http.reads()::counted);
   }
 
-  private CompletionStage<HttpResponse> read(Call call) {
+  private CompletionStage<Response> read(Call call) {
     Table table = tables.table(nameOf(call));
     String row = rowOf(call);
     QueryParameters query = call.query("cursor", "consistency", "columns", "versions", "from", "to", "where", "equals");
@@ -163,14 +160,14 @@ public final class TableRoutes {
         .thenApply(http.reads()::counted);
   }
 
-  private CompletionStage<HttpResponse> mutate(Call call) {
+  private CompletionStage<Response> mutate(Call call) {
     Function<Mutation, CompletionStage<Mutated>> writer = writerOf(call);
     call.checkJson();
     return http.bodies().read(call.request(), "body", http.settings().maxBatchBytes(), body ->
         writer.apply(TableParser.mutation(body, http.settings().maxValueBytes())).thenApply(TableAnswers::ofMutation));
   }
 
-  private CompletionStage<HttpResponse> deleteRow(Call call) {
+  private CompletionStage<Response> deleteRow(Call call) {
     return writerOf(call).apply(Mutation.of(Mutation.deleteRow())).thenApply(mutated ->
         Answers.json(Map.of("deleted", mutated.results().stream().anyMatch(Mutated.Result::deleted))));
   }

@@ -3,11 +3,14 @@ package io.flotilla.http.store;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.Caller;
+import io.flotilla.http.Content;
 import io.flotilla.http.Keys;
+import io.flotilla.http.Pieces;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
 import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.http.Watchers;
 import io.flotilla.kv.Topic;
@@ -22,17 +25,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import org.apache.pekko.http.javadsl.model.ContentType;
-import org.apache.pekko.http.javadsl.model.HttpEntities;
-import org.apache.pekko.http.javadsl.model.HttpEntity;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.MediaTypes;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.util.ByteString;
 
 /** {@code /v1/watch}: server-sent events, or a long poll if the request has {@code wait}. */
 final class WatchRoutes {
-  private static final ContentType EVENT_STREAM = MediaTypes.TEXT_EVENT_STREAM.toContentType();
+  private static final String EVENT_STREAM = "text/event-stream";
   /** Even with {@code wait=0s}, a watcher that is behind gets this time to fetch the events that exist already. */
   private static final Duration FETCH_TIME = Duration.ofMillis(250);
 
@@ -53,14 +49,14 @@ final class WatchRoutes {
     return List.of(Route.get("/v1/watch", RequiredPermission.READ, this::watch).withEpilogue(WatchRoutes::keepReconnecting));
   }
 
-  private CompletionStage<HttpResponse> watch(Call call) {
+  private CompletionStage<Response> watch(Call call) {
     QueryParameters query = call.query("prefix", "key", "lock", "after", "wait");
     Topic topic = topic(query);
     Caller caller = call.caller();
     caller.checkRange("query", topic.range());
     Optional<Duration> wait = query.waitLimit();
     // The header comes first, because a browser adds it to its original URL when it connects again.
-    Optional<WatchId> after = call.request().getHeader("Last-Event-ID").map(header -> id("header Last-Event-ID", topic, header.value()))
+    Optional<WatchId> after = call.request().header("Last-Event-ID").map(header -> id("header Last-Event-ID", topic, header))
         .or(() -> query.string("after").map(text -> id("query parameter after", topic, text)));
     return watches.current(topic, after).thenCompose(reply -> {
       if (!(reply instanceof WatchReply.Page now)) {
@@ -68,10 +64,10 @@ final class WatchRoutes {
       }
       watchers.checkRoom();
       WatchId start = after.orElse(now.next());
-      boolean isHead = call.request().method().value().equals("HEAD");
+      boolean isHead = call.request().method().equals("HEAD");
       if (wait.isEmpty()) {
-        return CompletableFuture.completedFuture(stream(isHead ? Source.empty()
-            : watchers.stream(new EventStream(watches, pages, metrics, topic, start).source().takeWhile(_ -> caller.mayStillRead(topic.range())))));
+        return CompletableFuture.completedFuture(stream(isHead ? Pieces.NONE
+            : watchers.stream(new EventStream(watches, pages, metrics, topic, start, () -> caller.mayStillRead(topic.range())))));
       }
       Duration limit = start.equals(now.next()) ? wait.get() : Collections.max(List.of(wait.get(), FETCH_TIME));
       WatchReply nothing = WatchReply.Page.empty(start);
@@ -81,27 +77,27 @@ final class WatchRoutes {
     });
   }
 
-  private static HttpResponse stream(Source<ByteString, ?> events) {
-    return HttpResponse.create().withEntity(HttpEntities.createChunked(EVENT_STREAM, events));
+  private static Response stream(Pieces events) {
+    return Response.of(new Content.Streamed(EVENT_STREAM, events, false));
   }
 
   /**
    * Turns a passing refusal of a stream into a stream that ends at once. A browser's {@code EventSource} connects again after that, but gives up
    * for good after any status other than 200.
    */
-  private static HttpResponse keepReconnecting(Call call, HttpResponse response) {
-    boolean isEventSource = call.request().getHeader("Last-Event-ID").isPresent()
-        || call.request().getHeader("Accept").filter(accept -> accept.value().contains("text/event-stream")).isPresent();
+  private static Response keepReconnecting(Call call, Response response) {
+    boolean isEventSource = call.request().header("Last-Event-ID").isPresent()
+        || call.request().header("Accept").filter(accept -> accept.contains(EVENT_STREAM)).isPresent();
     boolean isLongPoll = ("&" + call.target().query()).contains("&wait=");
-    if (response.status().intValue() != Problem.Kind.UNAVAILABLE.status || !isEventSource || isLongPoll) {
+    if (response.status() != Problem.Kind.UNAVAILABLE.status || !isEventSource || isLongPoll) {
       return response;
     }
-    long seconds = response.getHeader("Retry-After").map(header -> Long.parseLong(header.value())).orElse(1L);
-    String problem = ((HttpEntity.Strict) response.entity()).getData().utf8String(); // JSON has no line ends.
-    return HttpResponse.create().withEntity(EVENT_STREAM, ByteString.fromString(": %s\nretry: %d\n\n".formatted(problem, seconds * 1000)));
+    long seconds = response.header("Retry-After").map(Long::parseLong).orElse(1L);
+    String problem = new String(response.bytes(), StandardCharsets.UTF_8); // JSON has no line ends.
+    return Response.of(EVENT_STREAM, ": %s\nretry: %d\n\n".formatted(problem, seconds * 1000).getBytes(StandardCharsets.UTF_8));
   }
 
-  private HttpResponse answer(WatchReply reply) {
+  private Response answer(WatchReply reply) {
     metrics.sent(reply);
     return switch (reply) {
       case WatchReply.Page page -> reads.counted(Answers.json(CoordinationJson.of(page)));

@@ -7,6 +7,7 @@ import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
 import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.zookeeper.PortDirectory;
 import io.flotilla.zookeeper.gateway.TreeClient;
@@ -20,9 +21,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.apache.pekko.http.javadsl.model.ContentTypes;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /** Shows the nodes' ports, the tree and the sessions. Every node answers, even if its own port is off. */
 public final class BrowseRoutes {
@@ -55,47 +53,45 @@ public final class BrowseRoutes {
         Route.get("/v1/zookeeper/sessions/{session}", RequiredPermission.ADMIN, this::session));
   }
 
-  private CompletionStage<HttpResponse> ports(Call call) {
+  private CompletionStage<Response> ports(Call call) {
     call.query();
     TreeGroup.requireView(directory);
     return ports.get().thenApply(nodes -> Answers.json(BrowseJson.ports(nodes)));
   }
 
-  private CompletionStage<HttpResponse> summary(Call call) {
+  private CompletionStage<Response> summary(Call call) {
     call.query();
     return ask(new TreeQuery.Summarize(), "the tree", TreeReply.Summary.class,
         found -> Answers.json(BrowseJson.summary(found)));
   }
 
-  private CompletionStage<HttpResponse> znode(Call call) {
+  private CompletionStage<Response> znode(Call call) {
     String path = pathIn(call.query("path"));
     return ask(new TreeQuery.Describe(path), znodeAt(path), TreeReply.Described.class,
         found -> Answers.json(BrowseJson.znode(path, found)));
   }
 
   /** Without the header, a browser could run a stored page or script with the administrator's rights. */
-  private CompletionStage<HttpResponse> data(Call call) {
+  private CompletionStage<Response> data(Call call) {
     String path = pathIn(call.query("path"));
-    return ask(new TreeQuery.GetData(path), znodeAt(path), TreeReply.Data.class, found -> HttpResponse.create()
-        .addHeader(RawHeader.create("X-Content-Type-Options", "nosniff"))
-        .withEntity(ContentTypes.APPLICATION_OCTET_STREAM, found.bytes()));
+    return ask(new TreeQuery.GetData(path), znodeAt(path), TreeReply.Data.class, found -> Answers.value(found.bytes()));
   }
 
-  private CompletionStage<HttpResponse> children(Call call) {
+  private CompletionStage<Response> children(Call call) {
     QueryParameters query = call.query("path", "start", "limit");
     String path = pathIn(query);
     return ask(new TreeQuery.ListChildren(path, query.string("start").orElse(""), limitIn(query)), znodeAt(path),
         TreeReply.ChildPage.class, page -> Answers.json(BrowseJson.children(page)));
   }
 
-  private CompletionStage<HttpResponse> sessions(Call call) {
+  private CompletionStage<Response> sessions(Call call) {
     QueryParameters query = call.query("start", "limit");
     long start = query.string("start").map(text -> sessionId("query parameter start", text)).orElse(0L);
     return ask(new TreeQuery.ListSessions(start, limitIn(query)), "the tree", TreeReply.SessionPage.class,
         page -> Answers.json(BrowseJson.sessions(page)));
   }
 
-  private CompletionStage<HttpResponse> session(Call call) {
+  private CompletionStage<Response> session(Call call) {
     QueryParameters query = call.query("start", "limit");
     long id = sessionId("session", call.text("session"));
     return ask(new TreeQuery.ListEphemerals(id, query.string("start").orElse(""), limitIn(query)),
@@ -103,8 +99,8 @@ public final class BrowseRoutes {
   }
 
   /** {@code subject} names what may not exist. */
-  private <R extends TreeReply> CompletionStage<HttpResponse> ask(TreeQuery query, String subject, Class<R> expected,
-      Function<R, HttpResponse> answer) {
+  private <R extends TreeReply> CompletionStage<Response> ask(TreeQuery query, String subject, Class<R> expected,
+      Function<R, Response> answer) {
     TreeGroup.require(directory);
     return tree.ask(query, LIMIT).thenApply(outcome -> switch (outcome) {
       case TreeOutcome.Replied(TreeReply.NotFound _) ->

@@ -9,6 +9,7 @@ import io.flotilla.http.Call;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
 import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.zookeeper.gateway.TreeClient;
 import io.flotilla.zookeeper.gateway.TreeOutcome;
@@ -29,7 +30,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** {@code /v1/zookeeper/import}: the steps that load a tree. Each may be repeated, on any node. */
 public final class ImportRoutes {
@@ -59,18 +59,18 @@ public final class ImportRoutes {
   public List<Route> routes() {
     return List.of(
         Route.get(PATH, RequiredPermission.ADMIN, this::state),
-        Route.postWithoutBody(PATH, RequiredPermission.ADMIN, this::begin),
+        Route.post(PATH, RequiredPermission.ADMIN, this::begin),
         Route.post(PATH + "/{attempt}/znodes", RequiredPermission.ADMIN, this::load),
         Route.post(PATH + "/{attempt}/finish", RequiredPermission.ADMIN, this::finish),
         Route.delete(PATH + "/{attempt}", RequiredPermission.ADMIN, this::giveUp));
   }
 
-  private CompletionStage<HttpResponse> state(Call call) {
+  private CompletionStage<Response> state(Call call) {
     call.query();
     return answer(call, imports::state);
   }
 
-  private CompletionStage<HttpResponse> begin(Call call) {
+  private CompletionStage<Response> begin(Call call) {
     QueryParameters query = call.query("attempt", "zxid", "nonce");
     OptionalLong attempt = query.number("attempt", 1, Long.MAX_VALUE);
     OptionalLong zxid = query.number("zxid", 0, Long.MAX_VALUE);
@@ -83,7 +83,7 @@ public final class ImportRoutes {
         : imports.begin(ThreadLocalRandom.current().nextLong()));
   }
 
-  private CompletionStage<HttpResponse> load(Call call) {
+  private CompletionStage<Response> load(Call call) {
     long attempt = attemptOf(call);
     long after = call.query("after").number("after", 0, Long.MAX_VALUE)
         .orElseThrow(() -> Problem.badRequest("query parameter after: must be given").refused());
@@ -111,7 +111,7 @@ public final class ImportRoutes {
     throw Problem.of(Problem.Kind.TOO_LARGE, detail).refused();
   }
 
-  private CompletionStage<HttpResponse> finish(Call call) {
+  private CompletionStage<Response> finish(Call call) {
     long attempt = attemptOf(call);
     return bodies.readObject(call, List.of("znodes", "checksum", "zxid"), body -> {
       Tally sent = new Tally(body.number("znodes"), body.string("checksum"));
@@ -123,7 +123,7 @@ public final class ImportRoutes {
     });
   }
 
-  private CompletionStage<HttpResponse> giveUp(Call call) {
+  private CompletionStage<Response> giveUp(Call call) {
     call.query();
     long attempt = attemptOf(call);
     return answer(call, () -> imports.giveUp(attempt));
@@ -138,7 +138,7 @@ public final class ImportRoutes {
     return Long.parseLong(attempt);
   }
 
-  private CompletionStage<HttpResponse> answer(Call call, Supplier<CompletionStage<TreeOutcome>> step) {
+  private CompletionStage<Response> answer(Call call, Supplier<CompletionStage<TreeOutcome>> step) {
     TreeGroup.require(directory);
     String silence = "the group %s has not answered in time".formatted(TreeClient.GROUP);
     return step.get().thenApply(outcome -> switch (outcome) {
@@ -153,7 +153,7 @@ public final class ImportRoutes {
     });
   }
 
-  private static HttpResponse conflict(String detail) {
+  private static Response conflict(String detail) {
     return Answers.problem(Problem.of(Problem.Kind.CONFLICT, detail));
   }
 

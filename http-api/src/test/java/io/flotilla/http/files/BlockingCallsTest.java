@@ -6,14 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.http.ByteBudget;
 import io.flotilla.http.ReadAnswers;
+import io.flotilla.http.Response;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import org.apache.pekko.http.javadsl.model.HttpEntity;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.junit.jupiter.api.Test;
 
 class BlockingCallsTest {
@@ -22,7 +21,7 @@ class BlockingCallsTest {
 
   @Test
   void callsBeyondTheLimitAreRefusedAndFailedCallsMakeRoom() {
-    List<CompletionStage<HttpResponse>> waiting = Stream.generate(() -> calls.answer(_ -> {
+    List<CompletionStage<Response>> waiting = Stream.generate(() -> calls.answer(_ -> {
       throw reply.join().because("no leader");
     })).limit(BlockingCalls.MAX_CALLS).toList();
 
@@ -34,12 +33,11 @@ class BlockingCallsTest {
 
   @Test
   void aLateCallNamesTheGroup() {
-    assertThat(calls.answer(Duration.ZERO, _ -> reply.join()).toCompletableFuture().join().entity())
-        .isInstanceOfSatisfying(HttpEntity.Strict.class, body -> assertThat(body.getData().utf8String()).contains("files_1"));
+    assertThat(calls.answer(Duration.ZERO, _ -> reply.join()).toCompletableFuture().join().bytes()).asString().contains("files_1");
     reply.complete(Refusal.UNAVAILABLE);
   }
 
-  private static int statusOf(CompletionStage<HttpResponse> answer) {
-    return answer.toCompletableFuture().join().status().intValue();
+  private static int statusOf(CompletionStage<Response> answer) {
+    return answer.toCompletableFuture().join().status();
   }
 }

@@ -10,6 +10,7 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.http.Caller;
 import io.flotilla.http.Json;
+import io.flotilla.http.Response;
 import io.flotilla.kv.Check;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvLimits;
@@ -19,8 +20,6 @@ import io.flotilla.kv.ScanCursor;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.pekko.http.javadsl.model.HttpEntity;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.junit.jupiter.api.Test;
 
 /** The pages of a checkable scan, with a border at {@code o/m}. In these keys, ÿ is a byte that is not UTF-8. */
@@ -92,7 +91,7 @@ class CheckableScanTest {
     return new Check.RangeIs(new KeyRange(start, end), count, 7);
   }
 
-  private static JsonNode jsonOf(HttpResponse response) {
-    return Json.parse(((HttpEntity.Strict) response.entity()).getData().toArray());
+  private static JsonNode jsonOf(Response response) {
+    return Json.parse(response.bytes());
   }
 }

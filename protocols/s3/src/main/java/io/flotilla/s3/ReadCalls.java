@@ -5,7 +5,7 @@ import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.stream.ObjectStream;
-import io.flotilla.s3.transport.ResponseHead;
+import io.flotilla.port.ResponseHead;
 import io.flotilla.s3.wire.ByteRange;
 import io.flotilla.s3.wire.Digits;
 import io.flotilla.s3.wire.Etags;

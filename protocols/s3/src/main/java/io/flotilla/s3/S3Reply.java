@@ -1,9 +1,9 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.namespace.Checksum;
+import io.flotilla.port.ResponseHead;
 import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.transport.Exchange;
-import io.flotilla.s3.transport.ResponseHead;
 import io.flotilla.s3.wire.Etags;
 import io.flotilla.s3.wire.S3Dates;
 import io.flotilla.s3.wire.S3Exception;

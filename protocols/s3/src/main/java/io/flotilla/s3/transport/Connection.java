@@ -1,12 +1,9 @@
 package io.flotilla.s3.transport;
 
-import io.flotilla.net.ConnectionLimit;
-import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.ssl.SslHandler;
+import io.flotilla.port.Link;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,28 +12,22 @@ import org.slf4j.LoggerFactory;
 final class Connection {
   private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
-  private final SocketChannel channel;
-  private final InetSocketAddress peer;
+  private final Link link;
   private final BlockingServer.Handler handler;
   private final long silenceNanos;
-  private final Optional<SslHandler> tls;
   private final Inbox inbox;
   private final Outbox outbox;
-  private final ConnectionLimit.Place place;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile boolean isBusy;
   private volatile boolean isStopping;
 
-  Connection(SocketChannel channel, ConnectionLimit limit, Duration silenceTimeout, BlockingServer.Handler handler) {
-    this.channel = channel;
+  Connection(Link link, Duration silenceTimeout, BlockingServer.Handler handler) {
+    this.link = link;
     this.handler = handler;
-    peer = channel.remoteAddress();
     silenceNanos = silenceTimeout.toNanos();
-    tls = Optional.ofNullable(channel.pipeline().get(SslHandler.class));
-    inbox = new Inbox(channel);
-    outbox = new Outbox(channel, silenceNanos);
-    channel.pipeline().addLast(inbox);
-    place = limit.admit(peer, this::close);
+    inbox = new Inbox(link.channel());
+    outbox = new Outbox(link.channel(), silenceNanos);
+    link.channel().pipeline().addLast(inbox);
   }
 
   /** The result completes when the connection has ended. */
@@ -59,29 +50,28 @@ final class Connection {
   }
 
   boolean hasTls() {
-    return tls.isPresent();
+    return link.tlsSession().isPresent();
   }
 
   InetSocketAddress peer() {
-    return peer;
+    return link.peer();
   }
 
   void keepPlace() {
-    place.onHeard();
+    link.keepPlace();
   }
 
   private void run() {
     try (RequestReader reader = new RequestReader(inbox, silenceNanos)) {
       serve(reader);
     } catch (IOException broken) {
-      LOG.debug("The connection from {} has ended: {}", peer, broken.toString());
+      LOG.debug("The connection from {} has ended: {}", peer(), broken.toString());
     } catch (RuntimeException bug) {
-      LOG.error("The connection from {} has failed", peer, bug);
+      LOG.error("The connection from {} has failed", peer(), bug);
     } finally {
       outbox.finish();
       close();
       inbox.release();
-      place.release();
       ended.complete(null);
     }
   }
@@ -108,7 +98,7 @@ final class Connection {
    */
   private void linger() throws IOException {
     outbox.awaitSent();
-    var _ = tls.isPresent() ? tls.get().closeOutbound() : channel.shutdownOutput();
+    link.shutDownOutput();
     long deadlineNanos = System.nanoTime() + silenceNanos;
     while (!isStopping && deadlineNanos - System.nanoTime() > 0) {
       inbox.take(deadlineNanos).release();
@@ -117,8 +107,8 @@ final class Connection {
 
   private void close() {
     inbox.end();
-    if (channel.isOpen()) {
-      var _ = channel.close();
+    if (link.channel().isOpen()) {
+      var _ = link.channel().close();
     }
   }
 }

@@ -2,6 +2,7 @@ package io.flotilla.s3.transport;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.flotilla.port.ResponseHead;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
@@ -103,7 +104,7 @@ public final class Exchange {
     status = head.status();
     boolean wantsMore = request.protocolVersion().isKeepAliveDefault() && HttpUtil.isKeepAlive(request);
     keepsAlive = wantsMore && reader.isBodyRead() && !owesContinue && !connection.isStopping();
-    outbox.begin(head.encode(bodyBytes, keepsAlive), isHead() ? 0 : bodyBytes);
+    outbox.begin(head.withLength(bodyBytes).encode(keepsAlive), isHead() ? 0 : bodyBytes);
     return outbox;
   }
 

@@ -1,24 +1,18 @@
 package io.flotilla.s3.transport;
 
+import io.flotilla.port.RequestDecoder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.util.AsciiString;
-import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
 
-/**
- * Parses requests with Netty's decoder, but on the connection's thread and only on demand. In Netty's pipeline, the decoder
- * would turn one read of tiny requests or chunks into megabytes of objects.
- */
+/** Reads the requests of one connection from its inbox, and waits for their bytes. */
 final class RequestReader implements AutoCloseable {
   private static final int MAX_LINE_BYTES = 16 << 10;
   private static final int MAX_HEADER_BYTES = 32 << 10;
@@ -26,9 +20,8 @@ final class RequestReader implements AutoCloseable {
 
   private final Inbox inbox;
   private final long silenceNanos;
-  private final Decoder decoder = new Decoder();
-  private final List<Object> decoded = new ArrayList<>();
-  private ByteBuf input = Unpooled.EMPTY_BUFFER;
+  private final RequestDecoder decoder =
+      new RequestDecoder(new HttpDecoderConfig().setMaxInitialLineLength(MAX_LINE_BYTES).setMaxHeaderSize(MAX_HEADER_BYTES), MAX_HEADERS);
   private ByteBuf content = Unpooled.EMPTY_BUFFER;
   private boolean isLastContent;
 
@@ -41,7 +34,7 @@ final class RequestReader implements AutoCloseable {
   HttpRequest nextRequest() throws IOException {
     dropContent();
     HttpRequest request = (HttpRequest) next();
-    isLastContent = decoded.remove(LastHttpContent.EMPTY_LAST_CONTENT);
+    isLastContent = decoder.pollEmptyBody();
     return request;
   }
 
@@ -76,31 +69,20 @@ final class RequestReader implements AutoCloseable {
     return content.isReadable();
   }
 
-  private Object next() throws IOException {
+  private HttpObject next() throws IOException {
     long deadlineNanos = System.nanoTime() + silenceNanos;
-    while (decoded.isEmpty()) {
+    Optional<HttpObject> next = decoder.poll();
+    while (next.isEmpty()) {
       if (deadlineNanos - System.nanoTime() < 0) {
         throw new SocketTimeoutException("the client sends too slowly");
       }
-      if (!input.isReadable() || !decoder.advance(input, decoded)) {
-        receive(deadlineNanos);
+      if (!decoder.advance()) {
+        decoder.shrink();
+        decoder.add(inbox.take(deadlineNanos));
       }
+      next = decoder.poll();
     }
-    return decoded.removeFirst();
-  }
-
-  /** Keeps the beginning of a line, and nothing else, while it waits. */
-  private void receive(long deadlineNanos) throws IOException {
-    ByteBuf rest = Unpooled.copiedBuffer(input);
-    input.release();
-    input = Unpooled.EMPTY_BUFFER;
-    ByteBuf received = inbox.take(deadlineNanos);
-    if (rest.isReadable()) {
-      input = rest.writeBytes(received);
-      received.release();
-    } else {
-      input = received;
-    }
+    return next.get();
   }
 
   private void dropContent() {
@@ -111,40 +93,6 @@ final class RequestReader implements AutoCloseable {
   @Override
   public void close() {
     dropContent();
-    input.release();
-    decoded.forEach(ReferenceCountUtil::release);
-  }
-
-  private static final class Decoder extends HttpRequestDecoder {
-    private int headers;
-
-    Decoder() {
-      super(new HttpDecoderConfig().setMaxInitialLineLength(MAX_LINE_BYTES).setMaxHeaderSize(MAX_HEADER_BYTES)
-          .setMaxChunkSize(Integer.MAX_VALUE));
-    }
-
-    /** Returns false if it needs more bytes. */
-    boolean advance(ByteBuf input, List<Object> decoded) throws IOException {
-      int before = input.readerIndex();
-      try {
-        decode(null, input, decoded); // The decoder does not use its context.
-      } catch (Exception malformed) {
-        throw new IOException("the request is malformed", malformed);
-      }
-      if (decoded.isEmpty()) {
-        return input.readerIndex() > before;
-      }
-      headers = 0;
-      return true;
-    }
-
-    /** A short header takes thirty times its length in the heap, so their number is limited too. */
-    @Override
-    protected AsciiString splitHeaderName(byte[] line, int start, int length) {
-      if (++headers > MAX_HEADERS) {
-        throw new TooLongFrameException("more than " + MAX_HEADERS + " headers");
-      }
-      return super.splitHeaderName(line, start, length);
-    }
+    decoder.close();
   }
 }

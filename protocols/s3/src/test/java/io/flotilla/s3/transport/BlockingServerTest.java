@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.net.ConnectionLimit;
+import io.flotilla.port.ResponseHead;
 import io.flotilla.testing.Authority;
 import io.flotilla.tls.TlsFiles;
 import java.io.IOException;

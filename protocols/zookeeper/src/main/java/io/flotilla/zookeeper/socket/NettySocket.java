@@ -1,6 +1,7 @@
 package io.flotilla.zookeeper.socket;
 
 import io.flotilla.cluster.Background;
+import io.flotilla.port.Link;
 import io.flotilla.zookeeper.gateway.ClientSocket;
 import io.flotilla.zookeeper.gateway.CloseReason;
 import io.flotilla.zookeeper.gateway.Gateway;
@@ -18,9 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +32,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
   private static final int MIN_BYTES_PER_SECOND = 64 * 1024;
 
+  private final Link link;
   private final SocketChannel channel;
   private final OpenSockets sockets;
   private final Gateway gateway;
@@ -43,7 +43,6 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   private volatile boolean isPaused;
   /** Empty until the gateway knows this connection. */
   private volatile List<Identity> identities = List.of();
-  private Optional<Future<?>> deadline = Optional.empty();
   private Optional<CloseReason> closeReason = Optional.empty();
   /** The channel is closed, but the gateway still applies its requests. So the connection keeps its place and its room. */
   private boolean isFinishing;
@@ -51,9 +50,10 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   private long movedBytes;
   private boolean hasWaitedForClient;
 
-  NettySocket(SocketChannel channel, PortSettings settings, OpenSockets sockets, Gateway gateway, FourLetterWords words) {
+  NettySocket(Link link, PortSettings settings, OpenSockets sockets, Gateway gateway, FourLetterWords words) {
     super(ByteBuf.class);
-    this.channel = channel;
+    this.link = link;
+    this.channel = link.channel();
     this.sockets = sockets;
     this.gateway = gateway;
     this.words = words;
@@ -110,8 +110,8 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   }
 
   private void onHandshake() {
-    cancelDeadline();
-    identities = Peers.identitiesOf(channel);
+    link.cancelDeadline();
+    identities = Peers.identitiesOf(link);
     gateway.accepted(this);
   }
 
@@ -216,7 +216,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   private void sendLast(ByteBuf bytes) {
     abortAfter(CLOSE_LIMIT);
     var _ = channel.writeAndFlush(bytes).addListener(_ -> {
-      Peers.shutDownOutput(channel);
+      link.shutDownOutput();
       setPaused(false);
     });
   }
@@ -224,7 +224,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   /** Closes the socket at once, and drops what it has not sent. */
   void abort(CloseReason reason) {
     end(reason);
-    Peers.closeNow(channel);
+    link.closeNow();
   }
 
   private void end(CloseReason reason) {
@@ -242,7 +242,6 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    cancelDeadline();
     if (closeReason.isEmpty() && !identities.isEmpty()) {
       isFinishing = true;
       gateway.disconnected(this);
@@ -268,17 +267,11 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     if (failure instanceof DecoderException) {
       end(CloseReason.NOT_AUTHENTICATED);
     }
-    Peers.closeNow(channel);
+    link.closeNow();
   }
 
   private void abortAfter(Duration limit) {
-    cancelDeadline();
-    deadline = Optional.of(channel.eventLoop().schedule(() -> abort(CloseReason.SILENT), limit.toMillis(), TimeUnit.MILLISECONDS));
-  }
-
-  private void cancelDeadline() {
-    deadline.ifPresent(timer -> timer.cancel(false));
-    deadline = Optional.empty();
+    link.setDeadline(limit, () -> abort(CloseReason.SILENT));
   }
 
   private void onPortThread(Runnable task) {

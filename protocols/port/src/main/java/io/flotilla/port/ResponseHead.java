@@ -1,10 +1,10 @@
-package io.flotilla.s3.transport;
+package io.flotilla.port;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 
-/** The status and the headers of a response. */
+/** The status and the headers of a response in HTTP/1.1. */
 public final class ResponseHead {
   private static final int USUAL_LENGTH = 384;
 
@@ -22,14 +22,19 @@ public final class ResponseHead {
     return this;
   }
 
-  int status() {
+  public int status() {
     return status;
   }
 
-  byte[] encode(long bodyBytes, boolean keepsAlive) {
+  /** Adds the length of the body, unless the status allows no body. */
+  public ResponseHead withLength(long bodyBytes) {
     if (status != HttpResponseStatus.NO_CONTENT.code() && status != HttpResponseStatus.NOT_MODIFIED.code()) {
       text.append("Content-Length: ").append(bodyBytes).append("\r\n");
     }
+    return this;
+  }
+
+  public byte[] encode(boolean keepsAlive) {
     return text.append(keepsAlive ? "\r\n" : "Connection: close\r\n\r\n").toString().getBytes(ISO_8859_1);
   }
 }

@@ -1,4 +1,4 @@
-package io.flotilla.http;
+package io.flotilla.http.server;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -6,11 +6,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits how fast a server reads the bodies of refused requests. That work runs on the threads of Raft. Without a limit, a flood of
- * large requests would start elections, and would keep the node busy long after its clients have gone. Thread-safe.
+ * Limits how fast a server reads the bodies of refused requests. Without a limit, a flood of large requests would take a whole
+ * processor, and would keep the node busy long after its clients have gone. Thread-safe.
  */
 final class DiscardPace {
-  /** About 8 MiB a second. A node that has just started needs a sixth of a slow processor for that. */
+  /** About 8 MiB a second. */
   private static final long NANOS_PER_BYTE = 120;
   /** So much unused time is saved up. A short overload then waits for nothing. */
   private static final Duration MAX_CREDIT = Duration.ofSeconds(4);

@@ -1,0 +1,171 @@
+package io.flotilla.http.server;
+
+import io.flotilla.http.ProtocolSettings;
+import io.flotilla.http.RequestBody;
+import io.flotilla.port.RequestDecoder;
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.LastHttpContent;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Turns the bytes of one connection into heads and bodies, however they are split. It is useless after a failure. Not thread-safe. */
+final class RequestParser implements AutoCloseable {
+  /** A valid head, and its host in lower case. */
+  record Head(HttpRequest message, String host) {}
+
+  /** What the next bytes belong to. */
+  private enum Part { REQUEST_LINE, HEADERS, BODY, CHUNKS, TRAILERS }
+
+  /** What the line of a header has beside its name and its value. */
+  private static final int AROUND_HEADER_BYTES = 8;
+  private static final int MAX_CHUNK_LINE_BYTES = 272;
+  private static final Pattern CHUNK_LINE = Pattern.compile("0*(\\p{XDigit}{1,8})[ \\t]*(;.*)?", Pattern.DOTALL);
+
+  private final ProtocolSettings limits;
+  private final long maxChunkBytes;
+  private final HeadRules rules;
+  private final RequestDecoder decoder;
+  private Part part = Part.REQUEST_LINE;
+  /** Of the current chunk. */
+  private long missingBytes;
+
+  RequestParser(ProtocolSettings limits, long maxChunkBytes) {
+    this.limits = limits;
+    this.maxChunkBytes = maxChunkBytes;
+    this.rules = new HeadRules(limits);
+    long headerBytes = (long) limits.maxHeaders() * (limits.maxHeaderNameBytes() + limits.maxHeaderValueBytes() + AROUND_HEADER_BYTES);
+    // People who type a request end its lines without a carriage return.
+    this.decoder = new RequestDecoder(new HttpDecoderConfig().setStrictLineParsing(false)
+        .setAllowDuplicateContentLengths(true).setHeadersFactory(HeadRules.HEADERS)
+        .setMaxInitialLineLength(maxLineBytes()).setMaxHeaderSize((int) Math.min(headerBytes, Integer.MAX_VALUE)), limits.maxHeaders());
+  }
+
+  private int maxLineBytes() {
+    return Math.max(limits.maxTargetBytes() + HeadRules.AROUND_TARGET_BYTES, MAX_CHUNK_LINE_BYTES);
+  }
+
+  /** Appends received bytes, and releases them later. Call {@link #shrink} before the connection waits again. */
+  void add(ByteBuf received) {
+    decoder.add(received);
+  }
+
+  void shrink() {
+    decoder.shrink();
+  }
+
+  boolean hasPendingBytes() {
+    return decoder.pendingBytes() > 0;
+  }
+
+  /** Whether a part of the next head has arrived. */
+  boolean isInsideHead() {
+    return part == Part.HEADERS || (part == Part.REQUEST_LINE && hasPendingBytes());
+  }
+
+  /** Whether the latest request has a body whose end is not parsed yet. */
+  boolean isInsideBody() {
+    return part != Part.REQUEST_LINE && part != Part.HEADERS;
+  }
+
+  /** Empty if more bytes are needed. Throws a {@link RefusedException} if they are not valid HTTP. The previous body must have ended. */
+  Optional<Head> nextHead() {
+    if (part == Part.REQUEST_LINE && !hasValidRequestLine()) {
+      return Optional.empty();
+    }
+    part = Part.HEADERS;
+    boolean _ = decoder.advance();
+    return decoder.poll().map(decoded -> onHead((HttpRequest) decoded));
+  }
+
+  /** The decoder gets only a line that is complete and valid, because it would accept any white space and any method. */
+  private boolean hasValidRequestLine() {
+    Optional<String> line = decoder.peekLine();
+    while (line.isPresent() && line.get().isEmpty()) { // RFC 9112 §2.2
+      decoder.skipLine();
+      line = decoder.peekLine();
+    }
+    if (hasPendingBytes()) {
+      HeadRules.checkBeginning(line.orElseGet(() -> decoder.peek(HeadRules.AROUND_TARGET_BYTES)));
+    }
+    if (line.map(String::length).orElse(decoder.pendingBytes() - 1) > maxLineBytes()) {
+      throw rules.targetTooLong();
+    }
+    line.ifPresent(rules::checkRequestLine);
+    return line.isPresent();
+  }
+
+  private Head onHead(HttpRequest message) {
+    Head head = new Head(message, rules.checkHead(message));
+    if (decoder.pollEmptyBody()) {
+      part = Part.REQUEST_LINE;
+    } else {
+      part = HttpUtil.isTransferEncodingChunked(message) ? Part.CHUNKS : Part.BODY;
+    }
+    return head;
+  }
+
+  /** Passes on the bytes of the body that have arrived. Throws an {@link IOException} if the chunks are malformed. */
+  void readBody(Consumer<ByteBuffer> consumer) throws IOException {
+    while (isInsideBody() && isReadyToDecode() && decoder.advance()) {
+      for (Optional<HttpObject> next = decoder.poll(); next.isPresent(); next = decoder.poll()) {
+        onContent((HttpContent) next.get(), consumer);
+      }
+    }
+  }
+
+  /** Looks at the size of each chunk before the decoder does, which would not report it. An empty line ends the previous chunk. */
+  private boolean isReadyToDecode() throws IOException {
+    if (part != Part.CHUNKS || missingBytes > 0) {
+      return true;
+    }
+    Optional<String> line = decoder.peekLine();
+    if (line.map(String::length).orElse(decoder.pendingBytes() - 1) > MAX_CHUNK_LINE_BYTES) {
+      throw new IOException("the line before a chunk must be at most %d bytes".formatted(MAX_CHUNK_LINE_BYTES));
+    }
+    if (line.isPresent() && !line.get().isEmpty()) {
+      onChunkLine(line.get());
+    }
+    return line.isPresent();
+  }
+
+  private void onChunkLine(String line) throws IOException {
+    Matcher size = CHUNK_LINE.matcher(line);
+    if (!size.matches()) {
+      throw new IOException("a chunk must begin with its length as a hexadecimal number, and end after so many bytes");
+    }
+    missingBytes = Long.parseLong(size.group(1), 16);
+    if (missingBytes > maxChunkBytes) {
+      throw new RequestBody.ChunkTooLargeException();
+    }
+    part = missingBytes == 0 ? Part.TRAILERS : Part.CHUNKS;
+  }
+
+  private void onContent(HttpContent content, Consumer<ByteBuffer> consumer) throws IOException {
+    try {
+      if (content.decoderResult().isFailure()) {
+        throw new IOException(HeadRules.reasonOf(content.decoderResult().cause()));
+      }
+      missingBytes = Math.max(0, missingBytes - content.content().readableBytes());
+      if (content instanceof LastHttpContent) {
+        part = Part.REQUEST_LINE;
+      }
+      consumer.accept(content.content().nioBuffer());
+    } finally {
+      content.release();
+    }
+  }
+
+  @Override
+  public void close() {
+    decoder.close();
+  }
+}

@@ -1,0 +1,235 @@
+package io.flotilla.http.server;
+
+import io.flotilla.http.Answers;
+import io.flotilla.http.Content;
+import io.flotilla.http.HttpSettings;
+import io.flotilla.http.Problem;
+import io.flotilla.http.RefusedException;
+import io.flotilla.http.Response;
+import io.flotilla.port.Link;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.handler.timeout.IdleStateEvent;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves the requests of one connection, one at a time. While a request is in progress, the socket is read only until further bytes have
+ * arrived. So a client that sends without reading holds one read and one write. Only the connection's thread uses this class.
+ */
+final class RestConnection extends ChannelInboundHandlerAdapter implements IncomingBody.Source {
+  /** What all connections of a server use. */
+  record Shared(HttpSettings settings, Api api, Connections connections, DiscardPace pace) {}
+
+  private static final Logger LOG = LoggerFactory.getLogger(RestConnection.class);
+  /** For the handshake and the head of the first request. The idle timeout would begin again with each byte. */
+  private static final Duration FIRST_REQUEST_LIMIT = Duration.ofSeconds(20);
+  /** After the last response, the client gets this time to read it. Closing a socket with unread bytes could destroy it (RFC 9112 §9.6). */
+  private static final Duration LINGER = Duration.ofSeconds(2);
+
+  private final Link link;
+  private final Shared shared;
+  private final Connections connections;
+  private final RequestParser parser;
+  /** Of the request in progress. */
+  private Optional<IncomingBody> body = Optional.empty();
+  private Optional<ResponseWriter> writer = Optional.empty();
+  private boolean isBusy;
+  private boolean hadRequest;
+  private boolean isWithinLimit;
+  private boolean hasInputEnded;
+  private boolean isAdvancing;
+
+  RestConnection(Link link, Shared shared) {
+    this.link = link;
+    this.shared = shared;
+    this.connections = shared.connections;
+    HttpSettings settings = shared.settings;
+    this.parser = new RequestParser(settings.protocol(), Math.max(settings.maxValueBytes(), settings.maxBatchBytes()));
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext context) {
+    connections.opened();
+    link.setDeadline(FIRST_REQUEST_LIMIT, link::closeNow);
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object bytes) {
+    parser.add((ByteBuf) bytes);
+    advance();
+    parser.shrink();
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event instanceof IdleStateEvent) {
+      link.closeNow();
+    } else if (event instanceof ChannelInputShutdownEvent || event instanceof SslCloseCompletionEvent) {
+      hasInputEnded = true;
+      if (link.channel().isOutputShutdown()) {
+        link.closeNow();
+      }
+      advance();
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    hasInputEnded = true;
+    body.ifPresent(IncomingBody::feed);
+    writer.ifPresent(ResponseWriter::abort);
+    parser.close();
+    connections.closed(hadRequest);
+  }
+
+  /** A reset or a failed handshake is not logged. Otherwise any client could fill the disk. */
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    if (!(cause instanceof IOException || cause instanceof DecoderException)) {
+      LOG.error("The connection from {} has failed", link.peer(), cause);
+    }
+    link.closeNow();
+  }
+
+  @Override
+  public boolean hasEnded() {
+    return hasInputEnded;
+  }
+
+  /** A request may be answered at once, which calls this method again. The loop serves the next one, so the stack does not grow. */
+  @Override
+  public void advance() {
+    if (isAdvancing) {
+      return;
+    }
+    isAdvancing = true;
+    try {
+      body.ifPresent(IncomingBody::feed);
+      boolean hasBegun = true;
+      while (hasBegun && !isBusy && link.channel().isOpen()) {
+        hasBegun = maybeBegin();
+      }
+    } finally {
+      isAdvancing = false;
+    }
+    link.channel().config().setAutoRead(!isBusy || !parser.hasPendingBytes() || body.filter(IncomingBody::isWanted).isPresent());
+  }
+
+  /** Returns false if the next head is incomplete. */
+  private boolean maybeBegin() {
+    Optional<RequestParser.Head> head;
+    try {
+      head = parser.nextHead();
+    } catch (RefusedException malformed) {
+      refuseAndClose(malformed.problem());
+      return false;
+    }
+    if (head.isEmpty() && hasInputEnded) {
+      onLastRequestServed();
+    }
+    head.ifPresent(this::begin);
+    return head.isPresent();
+  }
+
+  private void onLastRequestServed() {
+    if (parser.isInsideHead()) {
+      refuseAndClose(Problem.badRequest("head: the connection has ended before the empty line after the headers"));
+    } else {
+      finish();
+    }
+  }
+
+  private void refuseAndClose(Problem problem) {
+    isBusy = true;
+    connections.busy();
+    write(Answers.problem(problem), new ResponseWriter.Framing(false, false, false));
+  }
+
+  private void begin(RequestParser.Head head) {
+    if (!hadRequest) {
+      hadRequest = true;
+      isWithinLimit = connections.admit();
+      link.keepPlace();
+      link.cancelDeadline();
+    }
+    isBusy = true;
+    connections.busy();
+    IncomingRequest request = new IncomingRequest(head, new IncomingBody(head.message(), link, this, parser, shared.settings), link);
+    body = Optional.of(request.body());
+    CompletionStage<Response> answer = isWithinLimit ? shared.api.handle(request) : shared.api.turnAway(request);
+    var _ = answer.thenAccept(response -> deliver(request, response));
+  }
+
+  /** Called by the thread that completes the response. */
+  private void deliver(IncomingRequest request, Response response) {
+    EventLoop thread = link.channel().eventLoop();
+    Runnable task = () -> request.body().discardThen(shared.pace, () -> respond(request, response));
+    try {
+      if (thread.inEventLoop() && isAdvancing) {
+        task.run();
+      } else {
+        thread.execute(task);
+      }
+    } catch (RejectedExecutionException _) {
+      response.content().close(); // The server has stopped.
+    } catch (RuntimeException bug) {
+      link.channel().pipeline().fireExceptionCaught(bug);
+    }
+  }
+
+  private void respond(IncomingRequest request, Response response) {
+    boolean endsWithConnection = response.content() instanceof Content.Streamed streamed && (!streamed.endsSoon() || request.isHttp10());
+    boolean takesMore = isWithinLimit && !connections.isStopping() && request.body().isComplete();
+    boolean keepsAlive = takesMore && request.wantsToKeepAlive() && !endsWithConnection;
+    write(response, new ResponseWriter.Framing(request.method().equals("HEAD"), request.isHttp10(), keepsAlive));
+  }
+
+  private void write(Response response, ResponseWriter.Framing framing) {
+    boolean isLong = response.content() instanceof Content.Streamed streamed && !streamed.endsSoon();
+    if (isLong) {
+      connections.streamOpened();
+    }
+    body = Optional.empty();
+    ResponseWriter next = new ResponseWriter(link, response, framing, shared.settings.protocol().serverHeader(),
+        () -> onWritten(isLong, framing.keepsAlive()));
+    writer = Optional.of(next);
+    next.advance();
+  }
+
+  private void onWritten(boolean wasLong, boolean keepsAlive) {
+    writer = Optional.empty();
+    if (keepsAlive) {
+      isBusy = false;
+      advance();
+    } else {
+      finish();
+    }
+    if (wasLong) {
+      connections.streamClosed();
+    } else {
+      connections.idle();
+    }
+  }
+
+  /** The connection stays busy, so it begins no other request. */
+  private void finish() {
+    isBusy = true;
+    if (hasInputEnded || !link.channel().isOpen()) {
+      link.closeNow();
+    } else {
+      link.shutDownOutput();
+      link.setDeadline(LINGER, link::closeNow);
+    }
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * The one way to serve a port for clients, on Netty. It knows no service.
+ *
+ * <p>Start with {@link io.flotilla.port.TcpServer}. It accepts connections, counts them, adds TLS, and stops in order. A protocol gets each
+ * connection as a {@link io.flotilla.port.Link}. The protocols on HTTP/1.1 read with a {@link io.flotilla.port.RequestDecoder}, and begin
+ * each response with a {@link io.flotilla.port.ResponseHead}.
+ */
+package io.flotilla.port;
