@@ -17,8 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -62,7 +60,6 @@ class DeadConnectionsTest {
   }
 
   @Test
-  @EnabledForJreRange(min = JRE.JAVA_21)
   void theDeadConnectionsAreClosed() throws IOException {
     resultOf(Way.LINE.put(clientWithDeadConnections()));
 

@@ -1,6 +1,5 @@
 package io.flotilla.client.internal;
 
-import java.net.http.HttpHeaders;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -12,18 +11,19 @@ public record Answer(int status, JsonObject body) {
   private static final Pattern NUMBER = Pattern.compile("(?:W/)?\"?([0-9]{1,18})\"?");
 
   /** The answer to a read of one key becomes the same object as in a pipeline. A body that is not JSON has no fields. */
-  static Answer of(int status, HttpHeaders headers, byte[] body, int length) {
+  static Answer of(Head head, byte[] body, int length) {
+    int status = head.status();
     try {
-      Optional<String> version = headers.firstValue("Flotilla-Version").filter(any -> status == 200);
-      if (version.isPresent() && headers.firstValue("ETag").isEmpty()) {
+      Optional<String> version = head.header("flotilla-version").filter(any -> status == 200);
+      if (version.isPresent() && head.header("etag").isEmpty()) {
         // A register has no revision. Its field has another name, so that a key without a revision stays malformed.
         return new Answer(status, new JsonObject(Map.of("content", Arrays.copyOf(body, length), "version", numberIn(version.get()))));
       }
       return new Answer(status, version.isEmpty() ? JsonObject.parse(body, 0, length) : new JsonObject(Map.of(
           "value", Arrays.copyOf(body, length),
-          "cacheable", headers.firstValue("Flotilla-Cacheable").equals(Optional.of("true")),
+          "cacheable", head.header("flotilla-cacheable").equals(Optional.of("true")),
           "version", numberIn(version.get()),
-          "revision", numberIn(headers.firstValue("ETag").orElseThrow()))));
+          "revision", numberIn(head.header("etag").orElseThrow()))));
     } catch (MalformedAnswerException e) {
       return new Answer(status, new JsonObject(Map.of()));
     }

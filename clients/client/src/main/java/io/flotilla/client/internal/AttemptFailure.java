@@ -2,10 +2,9 @@ package io.flotilla.client.internal;
 
 import io.flotilla.client.internal.Failure.Kind;
 import java.net.ConnectException;
-import java.nio.channels.UnresolvedAddressException;
+import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
 /**
@@ -28,23 +27,21 @@ record AttemptFailure(Failure failure, boolean reachedNode) {
     return new AttemptFailure(failure, answer.body().has("outcome"));
   }
 
-  static AttemptFailure of(Endpoint endpoint, Throwable thrown) {
-    Throwable error = thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+  static AttemptFailure of(Endpoint endpoint, Throwable error) {
     Kind kind = hasCause(error, CertificateException.class) ? Kind.UNTRUSTED : Kind.UNAVAILABLE;
     return new AttemptFailure(new Failure(kind, endpoint + " " + describe(error), Optional.empty(), Optional.of(error)), false);
   }
 
-  /** The JDK gives most of its errors of connecting no message. */
   private static String describe(Throwable error) {
     if (error instanceof MalformedAnswerException) {
       return "gives an answer that is not Flotilla's: " + error.getMessage();
-    } else if (hasCause(error, UnresolvedAddressException.class)) {
+    } else if (error instanceof UnknownHostException) {
       return "has an unknown host";
     } else if (hasCause(error, CertificateException.class)) {
       return "has a certificate that is not trusted, or is for another host: " + error.getMessage();
     }
     String detail = error.getMessage() == null ? "" : ": " + error.getMessage();
-    return (error instanceof ConnectException ? "accepts no connection" : "fails") + detail;
+    return error instanceof ConnectException ? "accepts no connection" : "fails" + detail;
   }
 
   private static boolean hasCause(Throwable error, Class<? extends Throwable> type) {

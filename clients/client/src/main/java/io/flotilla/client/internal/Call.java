@@ -78,20 +78,19 @@ final class Call<T> implements Attempt.Listener {
       attempt = new Attempt(request, stamp, endpoint, this);
       open.add(attempt);
       latest = Optional.of(attempt);
-      long generation = transport.connections().generation();
-      setTimer(request.wait.toNanos() + silenceNanos, () -> onSilence(attempt, generation));
+      setTimer(request.wait.toNanos() + silenceNanos, () -> onSilence(attempt));
     }
     endpoint.send(attempt);
   }
 
   /** Each silence is twice as long as the one before. Otherwise the copies would add to the load of a slow cluster. */
-  private void onSilence(Attempt attempt, long generation) {
+  private void onSilence(Attempt attempt) {
     synchronized (this) {
       if (!isLatest(attempt) || !open.contains(attempt)) {
         return;
       }
       if (attempt.takeProgress() && System.nanoTime() - deadlineNanos < 0) {
-        setTimer(silenceNanos, () -> onSilence(attempt, generation));
+        setTimer(silenceNanos, () -> onSilence(attempt));
         return;
       }
       silenceNanos *= 2;
@@ -99,7 +98,7 @@ final class Call<T> implements Attempt.Listener {
         lastFailure = Failure.of(Kind.UNAVAILABLE, attempt.endpoint() + " does not answer");
       }
     }
-    transport.connections().onSilence(generation);
+    transport.closeIdleConnections();
     Endpoint next = transport.endpoints().after(attempt.endpoint());
     if (request.isRepeatable || attempt.maybeRecall()) {
       send(next, Optional.of(attempt));

@@ -1,119 +1,105 @@
 package io.flotilla.client.internal;
 
-import java.io.UncheckedIOException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.util.ArrayList;
+import java.io.IOException;
+import java.net.URI;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import javax.net.ssl.SSLContext;
 
-/**
- * The client's connections. Behind a load balancer, a lost machine leaves idle connections that are open but dead. An
- * {@link HttpClient} cannot be asked to avoid them, so a silence replaces the whole client. The former one ends with its
- * last exchange. Thread-safe.
- */
+/** The connections to one URL. Each has a thread. Thread-safe. */
 final class Connections {
-  private static final System.Logger LOG = System.getLogger("io.flotilla.client");
-
-  /** One {@link HttpClient}. */
-  private static final class Pool {
-    final HttpClient http;
-    int exchanges;
-    volatile boolean mayHaveIdleConnections;
-
-    Pool(HttpClient http) {
-      this.http = http;
-    }
-
-    void close() {
-      try {
-        HttpClient.class.getMethod("shutdownNow").invoke(http);
-      } catch (ReflectiveOperationException e) {
-        // Before Java 21, only the garbage collector closes the idle connections of an HttpClient and ends its thread.
-      }
-    }
-  }
-
-  private final HttpClient.Builder builder;
-  /** The former pools that still have exchanges. */
-  private final Set<Pool> retired = new HashSet<>();
-  private Pool current;
-  private volatile long generation;
+  private final URI url;
+  private final Optional<SSLContext> tls;
+  private final String commonHeaders;
+  private final Executor threads;
+  private final Set<Connection> open = new HashSet<>();
+  /** The last one was used last, so the others can reach their idle limit. */
+  private final Deque<Connection> idle = new ArrayDeque<>();
   private boolean isClosed;
 
-  Connections(HttpClient.Builder builder) {
-    this.builder = builder;
-    this.current = new Pool(builder.build());
+  Connections(URI url, Optional<String> token, Optional<SSLContext> tls, Executor threads) {
+    this.url = url;
+    this.tls = tls;
+    this.commonHeaders = "Host: " + url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()) + "\r\n"
+        + token.map(text -> "Authorization: Bearer " + text + "\r\n").orElse("");
+    this.threads = threads;
   }
 
-  /** Grows whenever the connections are replaced. */
-  long generation() {
-    return generation;
+  URI url() {
+    return url;
   }
 
-  /** Returns the future of {@link HttpClient#sendAsync}. */
-  CompletableFuture<?> send(HttpRequest request, HttpResponse.BodyHandler<Void> handler) {
-    Pool pool = enter();
-    CompletableFuture<?> response = pool.http.sendAsync(request, head -> {
-      pool.mayHaveIdleConnections = true;
-      return handler.apply(head);
-    });
-    CompletionStage<?> stage = response;
-    stage.whenComplete((ignored, error) -> leave(pool));
-    return response;
-  }
-
-  private synchronized Pool enter() {
-    current.exchanges++;
-    return current;
-  }
-
-  private void leave(Pool pool) {
-    boolean isUnused;
-    synchronized (this) {
-      isUnused = --pool.exchanges == 0 && retired.remove(pool);
-    }
-    if (isUnused) {
-      pool.close();
-    }
-  }
-
-  /** A request that was sent in this generation is silent. Later requests use no connection of that generation. */
-  void onSilence(long silentGeneration) {
-    retire(silentGeneration).ifPresent(this::leave);
-  }
-
-  /** Counts as an exchange of the former pool, so that {@link #leave} closes it outside the lock. */
-  private synchronized Optional<Pool> retire(long silentGeneration) {
-    if (isClosed || silentGeneration != generation || !current.mayHaveIdleConnections) {
-      return Optional.empty();
-    }
-    Pool next;
+  SSLContext tlsContext() throws IOException {
     try {
-      next = new Pool(builder.build());
-    } catch (UncheckedIOException e) {
-      LOG.log(System.Logger.Level.WARNING, "Cannot replace the connections after a silence", e);
-      return Optional.empty();
+      return tls.isPresent() ? tls.get() : SSLContext.getDefault();
+    } catch (NoSuchAlgorithmException e) {
+      throw new IOException("the JVM's settings for TLS are unusable", e);
     }
-    Pool former = enter();
-    retired.add(former);
-    current = next;
-    generation = silentGeneration + 1;
-    return Optional.of(former);
   }
 
-  void close() {
-    List<Pool> all;
+  /** The lines that each request has. */
+  String commonHeaders() {
+    return commonHeaders;
+  }
+
+  Executor threads() {
+    return threads;
+  }
+
+  /** Sends on an idle connection, or on a new one. Does not block. */
+  void send(Exchange exchange) {
+    Connection connection;
+    boolean isNew;
+    boolean isTooLate;
     synchronized (this) {
-      isClosed = true;
-      all = new ArrayList<>(retired);
-      all.add(current);
+      isNew = idle.isEmpty();
+      isTooLate = isClosed;
+      connection = isNew ? new Connection(this) : idle.removeLast();
+      connection.exchange = Optional.of(exchange);
+      open.add(connection);
     }
-    all.forEach(Pool::close);
+    if (isTooLate) {
+      connection.close();
+    }
+    if (isNew) {
+      threads.execute(() -> connection.run(exchange));
+    } else {
+      connection.send(exchange);
+    }
+  }
+
+  /** The connection's exchange has ended. Returns false if the connection is no longer needed. */
+  synchronized boolean onIdle(Connection connection) {
+    connection.exchange = Optional.empty();
+    return !isClosed && idle.add(connection);
+  }
+
+  /** Returns whether the connection was idle. Then it gets no further exchange. */
+  synchronized boolean maybeRetire(Connection connection) {
+    return idle.remove(connection);
+  }
+
+  /** The connection has ended. Returns its latest exchange, which may lack its answer. */
+  synchronized Optional<Exchange> remove(Connection connection) {
+    open.remove(connection);
+    idle.remove(connection);
+    return connection.exchange;
+  }
+
+  /** Behind a load balancer, a lost machine leaves idle connections that are open but dead. So call this after a silence. */
+  synchronized void closeIdle() {
+    idle.forEach(Connection::close);
+    idle.clear();
+  }
+
+  synchronized void close() {
+    isClosed = true;
+    idle.clear();
+    open.forEach(Connection::close);
   }
 }

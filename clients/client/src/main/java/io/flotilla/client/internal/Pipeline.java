@@ -1,15 +1,14 @@
 package io.flotilla.client.internal;
 
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** One {@code POST /v1/pipeline}. It passes each line of the answer to its attempt as soon as the line has arrived. */
-final class Pipeline implements Exchange.Receiver {
+final class Pipeline implements Exchange.Party {
   /** A slower pipeline gives its slot back. Otherwise a locked key would stop all later operations. */
   private static final Duration SLOT_TIME = Duration.ofMillis(50);
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
@@ -21,7 +20,7 @@ final class Pipeline implements Exchange.Receiver {
   private final Tasks tasks;
   private final List<Attempt> attempts;
   private final Runnable onSlotFreed;
-  private final Exchange exchange = new Exchange(this);
+  private final Exchange exchange = new Exchange(HEAD, this);
   private final AtomicBoolean hasSlot = new AtomicBoolean(true);
   private volatile Tasks.Timer timer = Tasks.Timer.NONE;
   private volatile List<Attempt> sent = List.of();
@@ -38,19 +37,20 @@ final class Pipeline implements Exchange.Receiver {
 
   void start() {
     timer = tasks.after(SLOT_TIME.toNanos(), this::onSlow);
-    endpoint.start(exchange, HEAD, new LateBody(this::depart));
+    endpoint.connections().send(exchange);
     attempts.forEach(attempt -> attempt.whenWithdrawn(this::abortIfUseless));
   }
 
   /** Leaves out the lines that were withdrawn while the connection was made. Their calls have reported "not applied". */
-  byte[] depart() {
+  @Override
+  public Optional<byte[]> depart() {
     StringBuilder lines = new StringBuilder();
     sent = attempts.stream().filter(Attempt::depart).toList();
     if (sent.isEmpty()) {
-      throw new CancellationException();
+      return Optional.empty();
     }
     sent.forEach(attempt -> lines.append(attempt.line()).append('\n'));
-    return lines.toString().getBytes(StandardCharsets.UTF_8);
+    return Optional.of(lines.toString().getBytes(StandardCharsets.UTF_8));
   }
 
   private void onSlow() {
@@ -76,8 +76,8 @@ final class Pipeline implements Exchange.Receiver {
   }
 
   @Override
-  public int onPart(HttpResponse.ResponseInfo head, byte[] body, int length) {
-    if (head.statusCode() != 200) {
+  public int onPart(Head head, byte[] body, int length) {
+    if (head.status() != 200) {
       return 0;
     }
     int used = 0;
@@ -104,12 +104,12 @@ final class Pipeline implements Exchange.Receiver {
   }
 
   @Override
-  public void onEnd(HttpResponse.ResponseInfo head, byte[] body, int length) {
-    if (head.statusCode() < 400) {
+  public void onEnd(Head head, byte[] body, int length) {
+    if (head.status() < 400) {
       attempts.stream().filter(attempt -> !attempt.hasEnded()).forEach(attempt -> attempt.fail(
-          new MalformedAnswerException("it has the status " + head.statusCode() + " and no line for this operation")));
+          new MalformedAnswerException("it has the status " + head.status() + " and no line for this operation")));
     } else {
-      onRefused(Answer.of(head.statusCode(), head.headers(), body, length));
+      onRefused(Answer.of(head, body, length));
     }
     end();
   }

@@ -2,7 +2,6 @@ package io.flotilla.client.internal;
 
 import io.flotilla.client.internal.Failure.Kind;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +14,6 @@ import javax.net.ssl.SSLContext;
 
 /** Carries requests to the cluster, with failover, and applies each write at most once. Thread-safe. */
 public final class Transport implements AutoCloseable {
-  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
   private static final Failure CLOSED = Failure.of(Kind.CLOSED, "the client is closed");
 
   private final Tasks tasks = new Tasks();
@@ -23,7 +21,7 @@ public final class Transport implements AutoCloseable {
   private final Admission admission = new Admission(tasks);
   /** Each call that has not ended, with the action that gives its admission back. */
   private final Map<Call<?>, Runnable> calls = new ConcurrentHashMap<>();
-  private final Connections connections;
+  private final List<Connections> connections;
   private final Endpoints endpoints;
   private final Duration timeout;
   private final Function<Failure, RuntimeException> exceptions;
@@ -32,13 +30,8 @@ public final class Transport implements AutoCloseable {
   /** {@code exceptions} makes the exception with which a call fails. */
   public Transport(List<URI> urls, Optional<String> token, Optional<SSLContext> tls, Duration timeout,
       Function<Failure, RuntimeException> exceptions) {
-    // A redirect or the JVM's proxy would send the token to a host that the user has not named.
-    HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
-        .followRedirects(HttpClient.Redirect.NEVER).proxy(HttpClient.Builder.NO_PROXY)
-        .connectTimeout(CONNECT_LIMIT).executor(tasks);
-    tls.ifPresent(builder::sslContext);
-    this.connections = new Connections(builder);
-    this.endpoints = new Endpoints(urls.stream().map(url -> new Endpoint(url, token, connections, tasks)).toList());
+    this.connections = urls.stream().map(url -> new Connections(url, token, tls, tasks)).toList();
+    this.endpoints = new Endpoints(connections.stream().map(toUrl -> new Endpoint(toUrl, tasks)).toList());
     this.timeout = timeout;
     this.exceptions = exceptions;
   }
@@ -103,8 +96,9 @@ public final class Transport implements AutoCloseable {
     return isClosed;
   }
 
-  Connections connections() {
-    return connections;
+  /** Several URLs may lead through one load balancer, so a silence at one of them concerns all. */
+  void closeIdleConnections() {
+    connections.forEach(Connections::closeIdle);
   }
 
   Endpoints endpoints() {
@@ -120,7 +114,7 @@ public final class Transport implements AutoCloseable {
   public void close() {
     isClosed = true;
     calls.keySet().forEach(call -> call.fail(CLOSED, false));
-    connections.close();
+    connections.forEach(Connections::close);
     tasks.close();
   }
 }

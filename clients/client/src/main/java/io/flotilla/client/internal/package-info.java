@@ -4,7 +4,8 @@
  * <p>Start with {@link io.flotilla.client.internal.Transport}. It makes a {@code Call} of each {@code Request}. The call
  * waits for its {@code Admission}, takes a stamp from {@code Sessions}, and tries the {@code Endpoints} in turn.
  * {@code AttemptFailure} says what each failure proves. An {@code Endpoint} sends an {@code Attempt} in its own
- * {@code Exchange}, or as a line of a {@code Pipeline}. {@code LateBody} shows whether it has left.
+ * {@code Exchange}, or as a line of a {@code Pipeline}. A {@code Connection} writes the exchange, and reads its answer with a
+ * {@code ResponseReader}.
  *
  * <p>No future is completed while a lock is held, because completing it runs the code of users.
  */

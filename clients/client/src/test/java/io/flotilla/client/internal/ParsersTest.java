@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.net.URLDecoder;
-import java.net.http.HttpHeaders;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ParsersTest {
   private static final int SEEDS = 2000;
   private static final int[] CHARACTERS = "az09 \"\\/.%+?#&=\n\r\t\0{}[],:ä€\u2028😀".codePoints().toArray();
-  private static final HttpHeaders NO_HEADERS = HttpHeaders.of(Map.of(), (name, value) -> true);
 
   static String text(Random random) {
     int[] chosen = random.ints(random.nextInt(20), 0, CHARACTERS.length).map(at -> CHARACTERS[at]).toArray();
@@ -58,7 +56,7 @@ class ParsersTest {
         json[at] = random.nextBoolean() ? (byte) random.nextInt() : (byte) CHARACTERS[random.nextInt(CHARACTERS.length)];
       }
       Throwable failure = catchThrowable(() -> parse(json));
-      Answer answer = Answer.of(403, NO_HEADERS, json, json.length);
+      Answer answer = Answer.of(new Head(403, Map.of()), json, json.length);
 
       assertThat(answer.describe()).isNotEmpty();
       if (failure != null) {
@@ -85,9 +83,8 @@ class ParsersTest {
   @CsvSource({"200, 3, '\"7\"', true", "200, 3, 'W/\"7\"', true", "200, 3, '', false", "200, -3, '\"7\"', false",
       "200, 3, '\"99999999999999999999\"', false", "502, 3, '\"7\"', false"})
   void theHeadersOfASingleReadBecomeFields(int status, String version, String tag, boolean isRead) {
-    HttpHeaders headers =
-        HttpHeaders.of(Map.of("Flotilla-Version", List.of(version), "ETag", List.of(tag)), (name, value) -> true);
-    JsonObject body = Answer.of(status, headers, "value and rest".getBytes(UTF_8), 5).body();
+    Head head = new Head(status, Map.of("flotilla-version", version, "etag", tag));
+    JsonObject body = Answer.of(head, "value and rest".getBytes(UTF_8), 5).body();
 
     assertThat(body.has("version")).isEqualTo(isRead);
     if (isRead) {

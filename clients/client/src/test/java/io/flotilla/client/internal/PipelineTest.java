@@ -3,10 +3,6 @@ package io.flotilla.client.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpHeaders;
-import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -19,14 +15,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PipelineTest implements Attempt.Listener {
-  private record Head(int statusCode, HttpHeaders headers, HttpClient.Version version) implements HttpResponse.ResponseInfo {}
-
-  private static final Head OK = new Head(200, HttpHeaders.of(Map.of(), (name, value) -> true), HttpClient.Version.HTTP_1_1);
+  private static final Head OK = new Head(200, Map.of());
   private static final String FAILED = "failed";
 
   private final Tasks tasks = new Tasks();
-  /** Without an HttpClient, because the tests play its part. */
-  private final Endpoint endpoint = new Endpoint(URI.create("http://127.0.0.1"), Optional.empty(), null, tasks);
+  /** Without connections, because the tests play their part. */
+  private final Endpoint endpoint = new Endpoint(null, tasks);
   private final Map<Attempt, String> outcomes = new HashMap<>();
 
   @Override
@@ -86,7 +80,7 @@ class PipelineTest implements Attempt.Listener {
     Pipeline pipeline = new Pipeline(endpoint, tasks, attempts, () -> {});
     attempts.get(0).withdraw();
 
-    assertThat(pipeline.depart()).asString(UTF_8).hasLineCount(2);
+    assertThat(pipeline.depart().orElseThrow()).asString(UTF_8).hasLineCount(2);
     feedInRandomParts(pipeline, line(0, "second") + line(1, "third"), new Random(0));
 
     assertThat(attempts.get(0).mayBeApplied()).isFalse();
