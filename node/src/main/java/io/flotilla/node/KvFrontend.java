@@ -12,6 +12,7 @@ import io.flotilla.http.backup.RestoreRoutes;
 import io.flotilla.http.store.CacheRoutes;
 import io.flotilla.http.store.StoreRoutes;
 import io.flotilla.http.store.TableRoutes;
+import io.flotilla.kv.client.KvClients;
 import io.flotilla.kv.client.KvSettings;
 import io.flotilla.kv.service.KvService;
 import io.flotilla.metrics.ShardMetrics;
@@ -46,7 +47,7 @@ final class KvFrontend implements ServiceFrontend {
   public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
     ShardMetrics shardMetrics = new ShardMetrics(metrics);
     node.directory().follow(view -> shardMetrics.show(view.shards()));
-    KvService store = new KvService(node, settings, moveBytesPerSecond, shardMetrics);
+    KvService store = new KvService(node, KvClients.ofNode(node, settings), settings, moveBytesPerSecond, shardMetrics);
     AccessClient access = new AccessClient(node.groups());
     Executor blocking = node.system().dispatchers().lookup(DispatcherSelector.blocking());
     Supplier<TreeBackup> trees =

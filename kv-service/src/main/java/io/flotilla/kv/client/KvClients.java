@@ -13,6 +13,7 @@ import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupRouter;
 import io.flotilla.cluster.client.Reconnector;
 import io.flotilla.cluster.client.ViewFollower;
+import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.register.ProposerClient;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.coordination.CoordinationClient;
@@ -50,13 +51,22 @@ public final class KvClients {
 
   /** A client inside a node. Its {@code close} does not stop the node's router. */
   public static KvClient inNode(GroupClient groups, ClusterDirectory directory, KvSettings settings, ClientTime time, RandomGenerator random) {
-    return new RoutedClient(groups, directory, settings, false, time, () -> newId(random));
+    return new RoutedClient(groups, directory, settings, false, time, () -> newId(random), Forwarder.NONE);
+  }
+
+  /** A node's main client. With those of the other nodes, it lets one node coordinate the batches on hot keys. Create only one, at the start. */
+  public static KvClient ofNode(NodeContext node, KvSettings settings) {
+    RandomGenerator random = node.newRandom();
+    RoutedClient client =
+        new RoutedClient(node.groups(), node.directory(), settings, false, node.time(), () -> newId(random), new HotKeyForwarder(node));
+    node.spawn(ForwardedBatches.create(client), ForwardedBatches.NAME);
+    return client;
   }
 
   /** A client inside a node, for work that can wait. If the group is overloaded, it retries until the time limit instead of failing at once. */
   public static KvClient patient(GroupClient groups, ClusterDirectory directory, KvSettings settings, Duration limit, ClientTime time,
       RandomGenerator random) {
-    return new RoutedClient(groups, directory, settings.withRequestTimeout(limit), true, time, () -> newId(random));
+    return new RoutedClient(groups, directory, settings.withRequestTimeout(limit), true, time, () -> newId(random), Forwarder.NONE);
   }
 
   private static UUID newId(RandomGenerator random) {

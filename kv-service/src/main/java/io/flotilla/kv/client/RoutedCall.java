@@ -3,8 +3,10 @@ package io.flotilla.kv.client;
 import io.flotilla.kv.GroupReplies;
 import io.flotilla.kv.KvAnswer;
 import io.flotilla.kv.KvReply;
+import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvResult;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -24,15 +26,19 @@ final class RoutedCall {
   private final CallContext context;
   private final Route route;
   private final KeyWait keyWait;
+  private final Attempts.Encoded encoded;
   private final Attempts attempts;
+  private final Forwarder forwarder;
   private final boolean hasCallersStamp;
   private final long startedNanos;
   private final CompletableFuture<KvAnswer> promise = new CompletableFuture<>();
   private boolean yields;
 
   /** If the call {@code yields}, it ends as {@link #LOCKED} when it would have to wait. Its keys stay reserved. */
-  RoutedCall(CallContext context, Attempts.Encoded encoded, KeyWait keyWait, boolean yields) {
+  RoutedCall(CallContext context, Attempts.Encoded encoded, KeyWait keyWait, boolean yields, Forwarder forwarder) {
     this.context = context;
+    this.encoded = encoded;
+    this.forwarder = forwarder;
     this.keyWait = keyWait;
     this.yields = yields;
     route = new Route(context, encoded.request());
@@ -42,8 +48,14 @@ final class RoutedCall {
   }
 
   CompletionStage<KvAnswer> start() {
-    then(attempts.next(), this::onResult);
+    forwarder.maybeForward(encoded).ifPresentOrElse(
+        forwarded -> repeat(() -> forwarded.thenCompose(this::orOwnAttempt)),
+        () -> then(attempts.next(), this::onResult));
     return promise.thenApply(this::forCaller);
+  }
+
+  private CompletionStage<KvResult> orOwnAttempt(Optional<KvResult> forwarded) {
+    return forwarded.isPresent() ? CompletableFuture.completedFuture(forwarded.get()) : attempts.next();
   }
 
   private void onResult(KvResult result) {
@@ -64,12 +76,19 @@ final class RoutedCall {
         yields = false; // If a copy of the write is prepared, the group cannot refuse it. The call then goes on.
         repeat(() -> attempts.refuse(LOCKED));
       }
-      case KvResult.Busy _ -> repeat(() -> keyWait.awaitInGroups(attempts.groups()).thenCompose(_ -> attempts.next()));
+      case KvResult.Busy _ -> awaitKeys();
       case KvResult.TryLater _ -> {
         context.directory().refresh();
         repeatAfter(PAUSE);
       }
     }
+  }
+
+  private void awaitKeys() {
+    if (attempts.groups().size() > 1 && encoded.request() instanceof KvRequest.Batch batch) {
+      forwarder.onConflict(batch);
+    }
+    repeat(() -> keyWait.awaitInGroups(attempts.groups()).thenCompose(_ -> attempts.next()));
   }
 
   /**

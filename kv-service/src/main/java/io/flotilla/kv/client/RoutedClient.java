@@ -39,6 +39,7 @@ final class RoutedClient implements KvClient {
   private final KvSettings settings;
   private final ClusterDirectory directory;
   private final Supplier<UUID> sessionIds;
+  private final Forwarder forwarder;
 
   /** One session for each group. Otherwise a group without a leader would soon stop the writes to all others, see {@link ClientSession}. */
   private final Map<String, ClientSession> sessions = new HashMap<>();
@@ -49,7 +50,9 @@ final class RoutedClient implements KvClient {
   /** A request in progress, until {@link #settle}. */
   private record Taken(byte[] payload, Optional<WriteCommand> command, ClientSession session) {}
 
-  RoutedClient(GroupClient groups, ClusterDirectory directory, KvSettings settings, boolean waitsForRoom, ClientTime time, Supplier<UUID> sessionIds) {
+  RoutedClient(GroupClient groups, ClusterDirectory directory, KvSettings settings, boolean waitsForRoom, ClientTime time, Supplier<UUID> sessionIds,
+      Forwarder forwarder) {
+    this.forwarder = forwarder;
     this.context = new CallContext(new DelayingClient(groups, time), directory, settings.requestTimeout(), waitsForRoom, time, sessionIds);
     this.settings = settings;
     this.directory = directory;
@@ -100,14 +103,23 @@ final class RoutedClient implements KvClient {
 
   /** Executes a request of a transaction, whose turn may last longer. */
   CompletionStage<KvReply> execute(KvRequest request, KeyWait keyWait, boolean yields) {
-    return execute(request, Optional.empty(), keyWait, yields).thenApply(KvAnswer::toReply);
+    return execute(request, Optional.empty(), keyWait, yields, Forwarder.NONE).thenApply(KvAnswer::toReply);
+  }
+
+  /** Executes another node's command unchanged. Only that node knows which replies of its session have arrived. */
+  CompletionStage<KvAnswer> coordinate(WriteCommand command) {
+    KeyWait keyWait = new KeyWait(context);
+    Attempts.Encoded encoded = new Attempts.Encoded(command.write(), Optional.of(command), KvCommand.CODEC.encode(command), true);
+    return new RoutedCall(context, encoded, keyWait, false, Forwarder.NONE).start().whenComplete((_, _) -> keyWait.end());
   }
 
   private CompletionStage<KvAnswer> executeAlone(KvRequest request, Optional<SessionStamp> callersStamp, KeyWait keyWait) {
-    return execute(request, callersStamp, keyWait, false).whenComplete((_, _) -> keyWait.end());
+    Forwarder allowed = keyWait.hasClaim() ? Forwarder.NONE : forwarder; // Another node would not use the claim.
+    return execute(request, callersStamp, keyWait, false, allowed).whenComplete((_, _) -> keyWait.end());
   }
 
-  private CompletionStage<KvAnswer> execute(KvRequest request, Optional<SessionStamp> callersStamp, KeyWait keyWait, boolean yields) {
+  private CompletionStage<KvAnswer> execute(KvRequest request, Optional<SessionStamp> callersStamp, KeyWait keyWait, boolean yields,
+      Forwarder allowed) {
     Optional<KvReply> refusal = refusalOf(request);
     if (refusal.isPresent()) {
       return CompletableFuture.completedFuture(refusal.get());
@@ -117,7 +129,7 @@ final class RoutedClient implements KvClient {
       return CompletableFuture.completedFuture(new KvReply.Unavailable(Reason.OVERLOADED));
     }
     Attempts.Encoded encoded = new Attempts.Encoded(request, taken.get().command(), taken.get().payload(), callersStamp.isPresent());
-    return new RoutedCall(context, encoded, keyWait, yields).start()
+    return new RoutedCall(context, encoded, keyWait, yields, allowed).start()
         .whenComplete((_, _) -> settle(taken.get())).thenCompose(reply -> skipEmptyPage(request, reply));
   }
 

@@ -35,9 +35,13 @@ public final class KvService implements Service {
   private final Tables tables;
   private final ViewBudget views = ViewBudget.ofHeap();
 
-  /** Starts the service. The mover copies at most {@code moveBytesPerSecond}. */
+  /** Starts the service, with a client that coordinates all its batches itself. The mover copies at most {@code moveBytesPerSecond}. */
   public KvService(NodeContext node, KvSettings settings, long moveBytesPerSecond, MoveEvents events) {
-    KvClient store = KvClients.inNode(node.groups(), node.directory(), settings, node.time(), node.newRandom());
+    this(node, KvClients.inNode(node.groups(), node.directory(), settings, node.time(), node.newRandom()), settings, moveBytesPerSecond, events);
+  }
+
+  /** The same with this client. */
+  public KvService(NodeContext node, KvClient store, KvSettings settings, long moveBytesPerSecond, MoveEvents events) {
     client = new CoordinationClient(store, node.groups(), node.directory(), node.time(), node.newRandom(), node::spawn);
     shards = new ShardAdmin(node.groups(), node.planner(), node.clock());
     meter = new KvShardMeter(node.groups(), node.clock());

@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Transactions that want the same keys: what they cost, and that each gets its turn. */
 public final class QueueScenarios {
@@ -54,7 +55,9 @@ public final class QueueScenarios {
         TransactionStory.of("TQ13", "ClientsAreServedInOrder", 3, QueueScenarios::orderOfArrival),
         TransactionStory.of("TQ14", "TransactOutlastsTheRequestTimeout", 5, QueueScenarios::longLock),
         TransactionStory.of("TQ15", "StuckReadersLeaveRoomForOthers", 5, QueueScenarios::stuckReaders),
-        TransactionStory.of("TQ16", "TooManyWaitersPause", 3, QueueScenarios::tooManyWaiters));
+        TransactionStory.of("TQ16", "TooManyWaitersPause", 3, QueueScenarios::tooManyWaiters),
+        TransactionStory.withForwarding("TQ17", "HotKeysOfAllNodesShareOneQueue", 3, QueueScenarios::oneCoordinator),
+        TransactionStory.withForwarding("TQ18", "ForwardedBatchIsAppliedOnce", 4, QueueScenarios::lostCoordinator));
   }
 
   private static void transactsOfOneClient(TransactionStory story) {
@@ -127,6 +130,42 @@ public final class QueueScenarios {
     story.await(story.move(B, "g1"));
     story.shards.expect(() -> story.shards.groupOf(B).equals("g1"), "the move does not get its turn");
     accounts.end(10, 15, Duration.ofSeconds(4));
+  }
+
+  private static void oneCoordinator(TransactionStory story) {
+    long competingNanos = timeOfTransfers(story, story.cluster::client);
+    long forwardedNanos = timeOfTransfers(story, story::forwarding);
+    require(forwardedNanos * 3 < competingNanos * 2, "Contract", "transfers take %d ns with forwarding, and %d without", forwardedNanos, competingNanos);
+  }
+
+  private static long timeOfTransfers(TransactionStory story, Function<String, KvClient> clients) {
+    HotAccounts accounts = onSlowLinks(story);
+    List.of("n1", "n2", "n3").forEach(node -> accounts.sendBatches(clients.apply(node), 6));
+    accounts.await(36);
+    long startedNanos = story.world.nowNanos();
+    accounts.await(45);
+    long nanos = story.world.nowNanos() - startedNanos;
+    accounts.end(1, 0, Duration.ofSeconds(2));
+    return nanos;
+  }
+
+  /** The coordinator n1 first loses its answers to n4, so that both send the same batches. Then it is cut off with copies in its queue. */
+  private static void lostCoordinator(TransactionStory story) {
+    Node coordinator = story.world.node("n1");
+    Runnable burst = () -> Stream.of("n2", "n3", "n4", "n4").map(story::forwarding).map(client -> story.record(client, story.appendToBoth()))
+        .toList().forEach(story::await);
+    List<Runnable> faults = List.of(() -> story.world.network().cut(coordinator, story.world.node("n4")),
+        () -> story.world.network().disconnect(coordinator));
+    for (Runnable fault : faults) {
+      IntStream.range(0, 3).forEach(_ -> burst.run());
+      story.world.after(Duration.ofMillis(story.world.random().nextInt(1, 20)), fault);
+      IntStream.range(0, 3).forEach(_ -> burst.run());
+      story.shards.advance(1_500);
+      story.expectApplied(story.record(story.forwarding("n2"), story.appendToBoth()));
+      story.world.network().reconnect(coordinator);
+      story.world.network().heal();
+      story.shards.advance(1_500);
+    }
   }
 
   /** A second has fewer transfers then, and so it is cheaper to simulate. */

@@ -2,8 +2,11 @@ package io.flotilla.simulation.scenario.transaction;
 
 import static io.flotilla.simulation.law.LawBroken.require;
 
+import com.typesafe.config.ConfigFactory;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.codec.Level;
 import io.flotilla.kv.Key;
@@ -11,6 +14,8 @@ import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.VoteCommand;
+import io.flotilla.kv.client.KvClients;
+import io.flotilla.kv.client.KvSettings;
 import io.flotilla.kv.coordination.CoordinationClient;
 import io.flotilla.kv.transaction.Transactions;
 import io.flotilla.simulation.cluster.ClusterSimulation;
@@ -24,12 +29,15 @@ import io.flotilla.simulation.scenario.cluster.ShardStory;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -56,9 +64,15 @@ final class TransactionStory {
   final Gate gate;
   final KvClient gated;
 
-  private TransactionStory(World world, int nodes, int level) {
+  /** By node, if the story has such clients. */
+  private final Map<String, KvClient> forwarding = new HashMap<>();
+
+  private TransactionStory(World world, int nodes, int level, boolean forwards) {
     this.world = world;
     cluster = ClusterSimulation.of(world, 3, nodes - 3).config(CONFIG);
+    if (forwards) {
+      cluster.with(this::addForwardingClient);
+    }
     if (level < Level.HIGHEST) {
       foundAt(level);
     }
@@ -73,6 +87,11 @@ final class TransactionStory {
     gated = cluster.newClient(DOOR, gate);
     expectApplied(record(gated, appendToBoth()));
     settle();
+  }
+
+  private Service addForwardingClient(NodeContext node) {
+    forwarding.put(node.self().id(), KvClients.ofNode(node, KvSettings.from(ConfigFactory.defaultReference())));
+    return new Service() {};
   }
 
   /** Older programs found the cluster. It keeps their level, because the upgrade is never finished. */
@@ -94,8 +113,17 @@ final class TransactionStory {
   }
 
   static Scenario of(String id, String title, int nodes, int level, Consumer<TransactionStory> play) {
+    return scenario(id, title, world -> new TransactionStory(world, nodes, level, false), play);
+  }
+
+  /** Each node also has the client of a real node, which {@link #forwarding} returns. */
+  static Scenario withForwarding(String id, String title, int nodes, Consumer<TransactionStory> play) {
+    return scenario(id, title, world -> new TransactionStory(world, nodes, Level.HIGHEST, true), play);
+  }
+
+  private static Scenario scenario(String id, String title, Function<World, TransactionStory> begin, Consumer<TransactionStory> play) {
     return new Scenario(id, title, world -> {
-      TransactionStory story = new TransactionStory(world, nodes, level);
+      TransactionStory story = begin.apply(world);
       play.accept(story);
       end(story.shards, story.history, story.other(), List.of(A, B));
     });
@@ -131,6 +159,10 @@ final class TransactionStory {
   /** A client without a gate. */
   CoordinationClient other() {
     return cluster.client(DOOR);
+  }
+
+  KvClient forwarding(String node) {
+    return forwarding.get(node);
   }
 
   Transactions transactions(KvClient client) {

@@ -1,0 +1,119 @@
+package io.flotilla.kv.client;
+
+import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.ClusterView;
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.kv.KvRequest;
+import io.flotilla.kv.KvResult;
+import io.flotilla.kv.transaction.Share;
+import io.flotilla.raft.PeerId;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * Sends the batches on hot keys to one node, so that the batches of all nodes wait in one {@link LocalQueue}. Otherwise they would compete in
+ * the groups, where each handover costs several log entries. It only saves work: after any failure, the batch goes on here. Thread-safe.
+ */
+final class HotKeyForwarder implements Forwarder {
+  /** Older programs do not know the messages. */
+  private static final int LEVEL = 3;
+  /** Forwarded batches meet no conflicts. So after this time, the next batch tries here again. */
+  private static final Duration HOT_TIME = Duration.ofSeconds(5);
+  private static final int MAX_HOT_KEYS = 1024;
+  /** The time limit of an answer. A node gets batches only for this long after its latest answer, so a dead one delays few of them. */
+  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration PING_INTERVAL = Duration.ofMillis(250);
+  private static final int MAX_COMMAND_BYTES = 8 << 10;
+
+  private final NodeContext node;
+  /** When each key has met its latest conflict, the oldest first. Hash codes stand for the keys, because a mistake costs only a hop. */
+  private final SequencedMap<Integer, Long> conflictNanos = new LinkedHashMap<>();
+  private final Map<String, Long> heardNanos = new HashMap<>();
+  private final Map<String, Long> pingedNanos = new HashMap<>();
+
+  HotKeyForwarder(NodeContext node) {
+    this.node = node;
+  }
+
+  @Override
+  public synchronized void onConflict(KvRequest.Batch batch) {
+    batch.keys().forEach(key -> conflictNanos.putLast(key.hashCode(), node.time().nanos()));
+    while (conflictNanos.size() > MAX_HOT_KEYS) {
+      conflictNanos.pollFirstEntry();
+    }
+  }
+
+  @Override
+  public Optional<CompletionStage<Optional<KvResult>>> maybeForward(Attempts.Encoded encoded) {
+    if (!(encoded.request() instanceof KvRequest.Batch batch) || !isHot(batch) || !isSmall(batch, encoded) || node.folderLevel() < LEVEL) {
+      return Optional.empty();
+    }
+    return coordinatorOf(batch).map(other -> ask(other, replyTo -> new ForwardProtocol.Coordinate(encoded.command().orElseThrow(), replyTo)));
+  }
+
+  private synchronized boolean isHot(KvRequest.Batch batch) {
+    return !conflictNanos.isEmpty() && batch.keys().stream().anyMatch(key -> isWithin(HOT_TIME, conflictNanos.get(key.hashCode())));
+  }
+
+  /** Only writes have small replies. */
+  private static boolean isSmall(KvRequest.Batch batch, Attempts.Encoded encoded) {
+    return !batch.onlyReads() && batch.bothBranches().stream().allMatch(KvRequest.Write.class::isInstance)
+        && encoded.payload().length <= MAX_COMMAND_BYTES;
+  }
+
+  /** The first member of the batch's first group that answers, so all nodes choose the same one. Empty if that is this node. */
+  private Optional<String> coordinatorOf(KvRequest.Batch batch) {
+    ClusterView view = node.directory().latest();
+    Collection<String> groups = Share.groupsOf(batch, view.shards());
+    if (groups.size() == 1) {
+      return Optional.empty(); // One command needs no locks.
+    }
+    for (String member : view.members().getOrDefault(Collections.min(groups), Collections.emptySortedSet())) {
+      if (member.equals(node.self().id())) {
+        return Optional.empty();
+      }
+      if (!PeerId.isWitness(member) && answers(member)) {
+        return Optional.of(member);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private synchronized boolean answers(String member) {
+    if (!isWithin(PING_INTERVAL, heardNanos.get(member)) && !isWithin(PING_INTERVAL, pingedNanos.get(member))) {
+      pingedNanos.put(member, node.time().nanos());
+      var _ = ask(member, ForwardProtocol.Ping::new);
+    }
+    return isWithin(PATIENCE, heardNanos.get(member));
+  }
+
+  private CompletionStage<Optional<KvResult>> ask(String member, Function<ActorRef<ForwardProtocol.Outcome>, ForwardProtocol.Question> question) {
+    Optional<String> address = node.directory().latest().addressOf(member);
+    if (address.isEmpty()) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    return Asks.maybeAsk(node.system(), node.actors().service(address.get(), ForwardedBatches.NAME), question, PATIENCE).thenApply(outcome -> {
+      outcome.ifPresent(_ -> onHeard(member));
+      return outcome.flatMap(ForwardProtocol.Outcome::result);
+    });
+  }
+
+  private synchronized void onHeard(String member) {
+    heardNanos.put(member, node.time().nanos());
+  }
+
+  /** {@code nanos} is null if the event has never happened. */
+  private boolean isWithin(Duration time, Long nanos) {
+    return nanos != null && node.time().nanos() - nanos < time.toNanos();
+  }
+}
