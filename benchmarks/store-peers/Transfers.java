@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 static final int CLIENTS = 64;
+static final int HTTP_CLIENTS = 32;
 static final int MANY = 10_000;
 static final int FEW = 10;
 static final int WARM_UP_RUNS = 36;
@@ -25,13 +26,15 @@ URL metrics;
 
 /**
  * Transfers between two groups with the Java client, and between two servers with JDBC. The arguments are a contact,
- * the URL of a node, and PostgreSQL's ports.
+ * the URLs of the nodes, and PostgreSQL's ports.
  */
 void main(String[] arguments) throws Exception {
-  metrics = URI.create(arguments[1] + "/metrics").toURL();
+  System.setProperty("http.maxConnections", Integer.toString(CLIENTS));
+  List<URI> nodes = Stream.of(arguments[1].split(",")).map(URI::create).toList();
+  metrics = nodes.getFirst().resolve("/metrics").toURL();
   List<List<Statement>> servers = List.of(connect(arguments[2]), connect(arguments[3]));
   try (CoordinationClient client = KvClients.connect(List.of(arguments[0]), ConfigFactory.load())) {
-    warmUp(List.of(_ -> transact(client, MANY), _ -> add(client), _ -> transact(client, FEW)));
+    warmUp(List.of(_ -> transact(client, MANY), _ -> add(client), _ -> transact(client, FEW), own -> addOverHttp(nodes, own)));
     Pairs.compare("transfers/s among 10,000 accounts, beside PostgreSQL", 1,
         () -> Clients.perSecond(CLIENTS, _ -> transact(client, MANY)),
         () -> Clients.perSecond(CLIENTS, own -> update(servers, own, MANY)));
@@ -39,6 +42,9 @@ void main(String[] arguments) throws Exception {
     compareFew("`transact`", "PostgreSQL with `FOR UPDATE`", _ -> transact(client, FEW),
         own -> selectAndUpdate(servers, own));
   }
+  Pairs.compare("transfers/s among 10 accounts by `add`, 32 HTTP clients on three nodes, beside PostgreSQL", 1,
+      () -> Clients.perSecond(HTTP_CLIENTS, own -> addOverHttp(nodes, own)),
+      () -> Clients.perSecond(HTTP_CLIENTS, own -> update(servers, own, FEW)));
 }
 
 /** All kinds of transfers take turns. Otherwise the JVMs would compile their code again during a later comparison. */
@@ -115,6 +121,18 @@ void add(CoordinationClient client) {
       new KvRequest.Add(Key.of("z-account" + any(FEW)), 1)))).toCompletableFuture().join();
   if (!(reply instanceof KvReply.BatchApplied)) {
     throw new IllegalStateException("a transfer has failed: " + reply);
+  }
+}
+
+/** Each client always uses the same node. */
+void addOverHttp(List<URI> nodes, int client) throws IOException {
+  String batch = "{'then':[{'op':'add','key':'account" + any(FEW) + "','by':-1},{'op':'add','key':'z-account" + any(FEW) + "','by':1}]}";
+  HttpURLConnection connection = (HttpURLConnection) nodes.get(client % nodes.size()).resolve("/v1/batch").toURL().openConnection();
+  connection.setRequestProperty("Content-Type", "application/json");
+  connection.setDoOutput(true);
+  connection.getOutputStream().write(batch.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+  try (InputStream answer = connection.getInputStream()) { // This fails unless the status is a success.
+    answer.readAllBytes();
   }
 }
 
