@@ -19,10 +19,11 @@ record RestProtocol(RestConnection.Shared shared, int threads) implements TcpSer
   private static final int CHUNK_ORDER = 5;
 
   @Override
+  @SuppressWarnings("deprecation") // An application that embeds a node may have Netty 4.1, which lacks the newer name.
   public void configure(ServerBootstrap bootstrap) {
     ProtocolSettings settings = shared.settings().protocol();
     bootstrap.childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-        .childOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES))
+        .childOption(ChannelOption.RCVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES))
         .childOption(ChannelOption.ALLOCATOR, new PooledByteBufAllocator(true, threads, threads, PooledByteBufAllocator.defaultPageSize(),
             CHUNK_ORDER, PooledByteBufAllocator.defaultSmallCacheSize(), PooledByteBufAllocator.defaultNormalCacheSize(), false));
     if (settings.sendBufferBytes() > 0) {

@@ -7,9 +7,8 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -56,12 +55,13 @@ public final class TcpServer {
   private final Channel listener;
 
   /** Throws an {@link IOException} if the port cannot be used. */
+  @SuppressWarnings("deprecation") // An application that embeds a node may have Netty 4.1, which lacks the newer names.
   public TcpServer(Setup setup, Protocol protocol) throws IOException {
-    threads = new MultiThreadIoEventLoopGroup(setup.threads(), new DefaultThreadFactory(setup.name(), true), NioIoHandler.newFactory());
+    threads = new NioEventLoopGroup(setup.threads(), new DefaultThreadFactory(setup.name(), true));
     ServerBootstrap bootstrap = new ServerBootstrap().group(threads).channel(NioServerSocketChannel.class)
         .option(ChannelOption.SO_BACKLOG, setup.backlog())
         .option(ChannelOption.SO_REUSEADDR, true)
-        .option(ChannelOption.RECVBUF_ALLOCATOR, new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(ACCEPTS_IN_A_ROW))
+        .option(ChannelOption.RCVBUF_ALLOCATOR, new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(ACCEPTS_IN_A_ROW))
         .childOption(ChannelOption.TCP_NODELAY, true)
         .childHandler(new ChannelInitializer<SocketChannel>() {
           @Override
