@@ -67,13 +67,13 @@ final class TrialLoad {
       TrialLoad client = new TrialLoad(socket, limit);
       long successes = 0;
       for (long number = 1; System.nanoTime() - endNanos < 0; number++) {
-        successes += client.sendOneOfEachKind(number) ? 1 : 0;
+        successes += client.sendNext(number) ? 1 : 0;
       }
       return successes;
     }
   }
 
-  private boolean sendOneOfEachKind(long number) throws IOException {
+  private boolean sendNext(long number) throws IOException {
     String key = "key-" + number / 8 % KEYS;
     return switch ((int) (number % 8)) {
       case 2, 3 -> send("GET /v1/kv/" + key, "", "");

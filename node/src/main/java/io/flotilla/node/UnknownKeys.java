@@ -22,6 +22,7 @@ final class UnknownKeys {
   private static final Logger LOG = LoggerFactory.getLogger(UnknownKeys.class);
   private static final String OWN = "flotilla";
   private static final Set<String> BLOCKS = Set.of(OWN, "pekko", "ssl-config");
+  private static final String HTTP_LIBRARY = "pekko.http";
   private static final int MAX_TYPOS = 2;
 
   private final Config reference;
@@ -45,6 +46,8 @@ final class UnknownKeys {
     for (String top : new TreeSet<>(operator.root().keySet())) {
       if (top.equals(OWN)) {
         pathsIn(operator, top).forEach(keys::checkOwn);
+      } else if (top.equals("pekko") && resolved.hasPath(HTTP_LIBRARY) && !reference.hasPath(HTTP_LIBRARY)) {
+        LOG.warn("The block {} has no effect, because the REST API has its keys in flotilla.http", HTTP_LIBRARY);
       } else if (!BLOCKS.contains(top) && !isSubstituted(top, text)) {
         pathsIn(reference.root().containsKey(top) ? operator : resolved, top).forEach(keys::checkStray);
       }

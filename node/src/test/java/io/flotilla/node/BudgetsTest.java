@@ -113,7 +113,7 @@ class BudgetsTest {
 
   private static void addHttp(Sum sum, Config config, ProcessLimits limits, long tlsBytes) {
     HttpSettings http = HttpSettings.from(config, limits);
-    long bufferBytes = config.getBytes("pekko.io.tcp.direct-buffer-size");
+    long bufferBytes = 16 * KIB; // One write.
     long eventPageBytes = limits.heapBytes() / 16;
     sum.add(http.maxRequestBytesInFlight() + eventPageBytes, 0);
     sum.addConnections(http.maxConnections(), 40 * KIB + tlsBytes, bufferBytes, 1);
