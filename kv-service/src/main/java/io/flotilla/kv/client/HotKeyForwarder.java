@@ -5,6 +5,7 @@ import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.KvResult;
+import io.flotilla.kv.WriteCommand;
 import io.flotilla.kv.transaction.Share;
 import io.flotilla.raft.PeerId;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -30,19 +32,24 @@ final class HotKeyForwarder implements Forwarder {
   /** Forwarded batches meet no conflicts. So after this time, the next batch tries here again. */
   private static final Duration HOT_TIME = Duration.ofSeconds(5);
   private static final int MAX_HOT_KEYS = 1024;
-  /** The time limit of an answer. A node gets batches only for this long after its latest answer, so a dead one delays few of them. */
+  /** The longest wait for an answer. A node gets batches only for this long after its latest answer, so a dead one delays few of them. */
   private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(5);
   private static final Duration PING_INTERVAL = Duration.ofMillis(250);
   private static final int MAX_COMMAND_BYTES = 8 << 10;
 
   private final NodeContext node;
+  private final Duration answerLimit;
   /** When each key has met its latest conflict, the oldest first. Hash codes stand for the keys, because a mistake costs only a hop. */
   private final SequencedMap<Integer, Long> conflictNanos = new LinkedHashMap<>();
   private final Map<String, Long> heardNanos = new HashMap<>();
   private final Map<String, Long> pingedNanos = new HashMap<>();
+  /** When each member has left a batch without a result. It may still answer pings, for example if only its queue is too long. */
+  private final Map<String, Long> failedNanos = new HashMap<>();
 
-  HotKeyForwarder(NodeContext node) {
+  HotKeyForwarder(NodeContext node, Duration requestTimeout) {
     this.node = node;
+    this.answerLimit = Collections.min(List.of(PATIENCE, requestTimeout.dividedBy(2)));
   }
 
   @Override
@@ -58,7 +65,20 @@ final class HotKeyForwarder implements Forwarder {
     if (!(encoded.request() instanceof KvRequest.Batch batch) || !isHot(batch) || !isSmall(batch, encoded) || node.folderLevel() < LEVEL) {
       return Optional.empty();
     }
-    return coordinatorOf(batch).map(other -> ask(other, replyTo -> new ForwardProtocol.Coordinate(encoded.command().orElseThrow(), replyTo)));
+    return coordinatorOf(batch).map(member -> forward(member, encoded.command().orElseThrow()));
+  }
+
+  private CompletionStage<Optional<KvResult>> forward(String member, WriteCommand command) {
+    return ask(member, replyTo -> new ForwardProtocol.Coordinate(command, replyTo)).thenApply(result -> {
+      if (result.isEmpty()) {
+        onFailed(member);
+      }
+      return result;
+    });
+  }
+
+  private synchronized void onFailed(String member) {
+    failedNanos.put(member, node.time().nanos());
   }
 
   private synchronized boolean isHot(KvRequest.Batch batch) {
@@ -94,7 +114,7 @@ final class HotKeyForwarder implements Forwarder {
       pingedNanos.put(member, node.time().nanos());
       var _ = ask(member, ForwardProtocol.Ping::new);
     }
-    return isWithin(PATIENCE, heardNanos.get(member));
+    return isWithin(PATIENCE, heardNanos.get(member)) && !isWithin(PAUSE_AFTER_FAILURE, failedNanos.get(member));
   }
 
   private CompletionStage<Optional<KvResult>> ask(String member, Function<ActorRef<ForwardProtocol.Outcome>, ForwardProtocol.Question> question) {
@@ -102,7 +122,7 @@ final class HotKeyForwarder implements Forwarder {
     if (address.isEmpty()) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
-    return Asks.maybeAsk(node.system(), node.actors().service(address.get(), ForwardedBatches.NAME), question, PATIENCE).thenApply(outcome -> {
+    return Asks.maybeAsk(node.system(), node.actors().service(address.get(), ForwardedBatches.NAME), question, answerLimit).thenApply(outcome -> {
       outcome.ifPresent(_ -> onHeard(member));
       return outcome.flatMap(ForwardProtocol.Outcome::result);
     });

@@ -57,8 +57,8 @@ public final class KvClients {
   /** A node's main client. With those of the other nodes, it lets one node coordinate the batches on hot keys. Create only one, at the start. */
   public static KvClient ofNode(NodeContext node, KvSettings settings) {
     RandomGenerator random = node.newRandom();
-    RoutedClient client =
-        new RoutedClient(node.groups(), node.directory(), settings, false, node.time(), () -> newId(random), new HotKeyForwarder(node));
+    Forwarder forwarder = new HotKeyForwarder(node, settings.requestTimeout());
+    RoutedClient client = new RoutedClient(node.groups(), node.directory(), settings, false, node.time(), () -> newId(random), forwarder);
     node.spawn(ForwardedBatches.create(client), ForwardedBatches.NAME);
     return client;
   }

@@ -5,6 +5,6 @@
  * {@link io.flotilla.cluster.client.GroupClient} sends the attempts to the leaders.
  *
  * <p>The transactions of one client take turns in its {@code LocalQueue}. {@code RoutedContender} keeps one {@code KeyWait} for all runs of a
- * program's function.
+ * program's function. A node's {@code HotKeyForwarder} lets another node's {@code ForwardedBatches} coordinate the batches on hot keys.
  */
 package io.flotilla.kv.client;

@@ -78,19 +78,20 @@ final class Call<T> implements Attempt.Listener {
       attempt = new Attempt(request, stamp, endpoint, this);
       open.add(attempt);
       latest = Optional.of(attempt);
-      setTimer(request.wait.toNanos() + silenceNanos, () -> onSilence(attempt));
+      long generation = transport.generation();
+      setTimer(request.wait.toNanos() + silenceNanos, () -> onSilence(attempt, generation));
     }
     endpoint.send(attempt);
   }
 
   /** Each silence is twice as long as the one before. Otherwise the copies would add to the load of a slow cluster. */
-  private void onSilence(Attempt attempt) {
+  private void onSilence(Attempt attempt, long generation) {
     synchronized (this) {
       if (!isLatest(attempt) || !open.contains(attempt)) {
         return;
       }
       if (attempt.takeProgress() && System.nanoTime() - deadlineNanos < 0) {
-        setTimer(silenceNanos, () -> onSilence(attempt));
+        setTimer(silenceNanos, () -> onSilence(attempt, generation));
         return;
       }
       silenceNanos *= 2;
@@ -98,7 +99,7 @@ final class Call<T> implements Attempt.Listener {
         lastFailure = Failure.of(Kind.UNAVAILABLE, attempt.endpoint() + " does not answer");
       }
     }
-    transport.closeIdleConnections();
+    transport.onSilence(generation);
     Endpoint next = transport.endpoints().after(attempt.endpoint());
     if (request.isRepeatable || attempt.maybeRecall()) {
       send(next, Optional.of(attempt));

@@ -10,7 +10,10 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
@@ -24,6 +27,8 @@ final class Connection {
   private static final Duration IDLE_LIMIT = Duration.ofSeconds(30);
   /** The kernel takes a request of this size without waiting for the server. */
   private static final int SMALL_REQUEST_BYTES = 16 << 10;
+  /** Unlike an address, it has a letter and no colon. */
+  private static final Pattern HOST_NAME = Pattern.compile("[^:]*[A-Za-z][^:]*");
 
   private final Connections pool;
   /** A proxy of the JVM would get the token, although the user has not named that host. */
@@ -67,6 +72,9 @@ final class Connection {
       SSLSocket secure = (SSLSocket) pool.tlsContext().getSocketFactory().createSocket(plain, host, port, true);
       SSLParameters parameters = secure.getSSLParameters();
       parameters.setEndpointIdentificationAlgorithm("HTTPS"); // Without this, a trusted certificate of any other host would do.
+      if (HOST_NAME.matcher(host).matches()) { // By itself, the socket would name only a host that has a dot.
+        parameters.setServerNames(List.of(new SNIHostName(host.replaceFirst("\\.$", ""))));
+      }
       secure.setSSLParameters(parameters);
       secure.setSoTimeout((int) CONNECT_LIMIT.toMillis());
       secure.startHandshake();
@@ -103,6 +111,7 @@ final class Connection {
     while (isUsable && reader.awaitBytes()) {
       Optional<Exchange> current = exchange;
       isUsable = current.isPresent() && current.get().receive(reader) && !isWriting && pool.onIdle(this);
+      Thread.interrupted(); // A user's callback may have set the flag, which would fail the calls in later callbacks.
     }
   }
 

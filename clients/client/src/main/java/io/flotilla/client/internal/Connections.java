@@ -26,6 +26,7 @@ final class Connections {
     this.url = url;
     this.tls = tls;
     this.commonHeaders = "Host: " + url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()) + "\r\n"
+        + "User-Agent: flotilla-client\r\n" // Some firewalls refuse a request without one.
         + token.map(text -> "Authorization: Bearer " + text + "\r\n").orElse("");
     this.threads = threads;
   }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
@@ -25,6 +26,7 @@ public final class Transport implements AutoCloseable {
   private final Endpoints endpoints;
   private final Duration timeout;
   private final Function<Failure, RuntimeException> exceptions;
+  private final AtomicLong generation = new AtomicLong();
   private volatile boolean isClosed;
 
   /** {@code exceptions} makes the exception with which a call fails. */
@@ -96,9 +98,19 @@ public final class Transport implements AutoCloseable {
     return isClosed;
   }
 
-  /** Several URLs may lead through one load balancer, so a silence at one of them concerns all. */
-  void closeIdleConnections() {
-    connections.forEach(Connections::closeIdle);
+  /** Grows whenever the idle connections are closed. */
+  long generation() {
+    return generation.get();
+  }
+
+  /**
+   * A request that was sent in this generation is silent. Several URLs may lead through one load balancer, so that concerns all of them.
+   * Only the first such silence counts. Otherwise each call that waits for a locked key would cost the others their connections.
+   */
+  void onSilence(long silentGeneration) {
+    if (generation.compareAndSet(silentGeneration, silentGeneration + 1)) {
+      connections.forEach(Connections::closeIdle);
+    }
   }
 
   Endpoints endpoints() {
