@@ -36,6 +36,11 @@ public final class ConnectionLimit {
       isInUse = true;
     }
 
+    /** The connection only waits for its client to close it, so it is the first to make room for a new one. */
+    public void onEnding() {
+      markUnused(this);
+    }
+
     /** The connection is closed. May be called more than once. */
     public void release() {
       remove(this);
@@ -91,6 +96,13 @@ public final class ConnectionLimit {
   public synchronized void closeSilent(Duration limit) {
     long nowNanos = nanos.getAsLong();
     all.stream().filter(place -> nowNanos - place.heardNanos >= limit.toNanos()).toList().forEach(this::evict);
+  }
+
+  private synchronized void markUnused(Place place) {
+    if (all.contains(place)) {
+      place.isInUse = false;
+      maybeUnused.addFirst(place);
+    }
   }
 
   private void evict(Place place) {

@@ -61,4 +61,15 @@ class ConnectionLimitTest {
 
     assertThat(closed).containsExactly("client 2");
   }
+
+  @Test
+  void aConnectionThatIsEndingMakesRoomFirst() {
+    admit("idle");
+    ConnectionLimit.Place ending = admit("ending");
+    ending.onHeard();
+    ending.onEnding();
+    List.of("new 1", "new 2").forEach(this::admit);
+
+    assertThat(closed).containsExactly("ending");
+  }
 }

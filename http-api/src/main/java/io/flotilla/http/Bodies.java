@@ -3,7 +3,9 @@ package io.flotilla.http;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
@@ -11,13 +13,17 @@ import java.util.function.Function;
 public final class Bodies {
   /** The largest bodies of operators are lists of nodes. */
   private static final long MAX_ADMIN_BYTES = 64 * 1024;
+  /** A larger body is used on another thread. Otherwise all connections of this one would wait while it is parsed. */
+  private static final int SMALL_BYTES = 64 * 1024;
 
   private final HttpSettings settings;
   private final ByteBudget budget;
+  private final Executor forLarge;
 
-  public Bodies(HttpSettings settings, ByteBudget budget) {
+  public Bodies(HttpSettings settings, ByteBudget budget, Executor forLarge) {
     this.settings = settings;
     this.budget = budget;
+    this.forLarge = forLarge;
   }
 
   /**
@@ -34,8 +40,12 @@ public final class Bodies {
         .exceptionally(failure -> {
           throw refusalOf(what, maxBytes, failure);
         })
-        .thenCompose(_ -> use.apply(collector.bytes()))
+        .thenCompose(_ -> pass(collector.bytes(), use))
         .whenComplete((_, _) -> share.giveBack());
+  }
+
+  private <T> CompletionStage<T> pass(byte[] body, Function<byte[], CompletionStage<T>> use) {
+    return body.length <= SMALL_BYTES ? use.apply(body) : CompletableFuture.completedFuture(body).thenComposeAsync(use, forLarge);
   }
 
   private RefusedException refusalOf(String what, long maxBytes, Throwable failure) {

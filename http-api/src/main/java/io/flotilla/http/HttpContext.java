@@ -12,7 +12,8 @@ public record HttpContext(HttpSettings settings, ByteBudget budget, Bodies bodie
     LoadMeter load, ActorSystem<?> system) {
   public static HttpContext of(ActorSystem<?> system, HttpSettings settings, LoadMeter load) {
     ByteBudget budget = new ByteBudget(settings.maxRequestBytesInFlight());
-    return new HttpContext(settings, budget, new Bodies(settings, budget), new ReadAnswers(budget), new Watchers(settings.maxWatchers()), load, system);
+    return new HttpContext(settings, budget, new Bodies(settings, budget, system.executionContext()),
+        new ReadAnswers(budget), new Watchers(settings.maxWatchers()), load, system);
   }
 
   public LineAnswer lineAnswer(int lines) {

@@ -253,6 +253,7 @@ class BadInputTest {
         Arguments.of("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n", 400),
         // Netty's decoder alone would accept these, or wait for more.
         Arguments.of("x".repeat(100), 400),
+        Arguments.of("GET /livez HTTP/1.1\r\nX: " + "x".repeat(10_000), 431),
         Arguments.of("\026\003\001", 400),
         Arguments.of("GET\t/livez\tHTTP/1.1\r\nHost: localhost\r\n\r\n", 400),
         Arguments.of("GET /livez http/1.1\r\nHost: localhost\r\n\r\n", 505),

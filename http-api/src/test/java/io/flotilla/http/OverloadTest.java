@@ -146,6 +146,17 @@ class OverloadTest {
   }
 
   @Test
+  void aRefusedClientThatLeavesGivesItsPlaceBack() {
+    try (TestServer server = new TestServer("flotilla.http.max-connections = 1")) {
+      assertThat(server.get("/livez").statusCode()).isEqualTo(200);
+      try (RawConnection refused = server.connect()) {
+        assertThat(refused.send(PUT + "1\r\n\r\nx").receive().status()).isEqualTo(503);
+      }
+      server.awaitAssert(() -> assertThat(server.get("/metrics").body()).contains("flotilla_http_connections 1.0\n"));
+    }
+  }
+
+  @Test
   void aServerThatStopsCompletesRequestsInProgress() throws InterruptedException {
     try (TestServer server = new TestServer(""); RawConnection connection = server.connect()) {
       CompletableFuture<KvReply> reply = new CompletableFuture<>();

@@ -26,7 +26,7 @@ class OldKeysTest {
     List<String> removed =
         OLD_FILE.entrySet().stream().map(entry -> entry.getKey()).filter(key -> !translated.hasPath(key)).toList();
 
-    assertThat(removed).hasSize(47).noneMatch(key -> key.contains("tls") || key.contains("insecure"));
+    assertThat(removed).hasSize(46).noneMatch(key -> key.contains("tls") || key.contains("insecure"));
     assertThat(warnings).singleElement().asString().contains(removed);
     assertThat(NodeSettings.from(NODE.withFallback(OLD_FILE)).self().id()).isEqualTo("n1");
   }

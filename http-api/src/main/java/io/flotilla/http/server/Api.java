@@ -50,7 +50,7 @@ final class Api {
     this.identity = setup.identity();
   }
 
-  /** Answers a request. The result never completes exceptionally. */
+  /** Answers a request. */
   CompletionStage<Response> handle(Request request) {
     long startedNanos = System.nanoTime();
     Target target = Target.parse(request.target());
@@ -132,7 +132,7 @@ final class Api {
     }
   }
 
-  private static Response failed(Request request, Throwable failure) {
+  static Response failed(Request request, Throwable failure) {
     Throwable cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     if (cause instanceof RefusedException refused) {
       return Answers.problem(refused.problem());

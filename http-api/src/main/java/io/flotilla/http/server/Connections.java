@@ -17,10 +17,11 @@ final class Connections {
   private final AtomicInteger open = new AtomicInteger();
   private final AtomicInteger served = new AtomicInteger();
   private final AtomicInteger busy = new AtomicInteger();
-  private final CompletableFuture<Void> quiet = new CompletableFuture<>();
+  private volatile CompletableFuture<Void> quiet = new CompletableFuture<>();
   private final AtomicInteger streams = new AtomicInteger();
   private final CompletableFuture<Void> noStreams = new CompletableFuture<>();
   private volatile boolean stopping;
+  private volatile boolean awaitsStreams;
 
   /** The connections of watchers do not count towards the limit, because they have a limit of their own. */
   Connections(int max, Watchers watchers) {
@@ -38,12 +39,13 @@ final class Connections {
     return served.incrementAndGet() - watchers.count() <= max;
   }
 
-  /** {@code hadRequest} says whether {@link #admit} was called. */
-  void closed(boolean hadRequest) {
+  /** A connection for which {@link #admit} was called takes no more requests. */
+  void dismiss() {
+    served.decrementAndGet();
+  }
+
+  void closed() {
     open.decrementAndGet();
-    if (hadRequest) {
-      served.decrementAndGet();
-    }
   }
 
   int open() {
@@ -69,7 +71,7 @@ final class Connections {
   }
 
   void streamClosed() {
-    if (streams.decrementAndGet() == 0 && quiet.isDone()) {
+    if (streams.decrementAndGet() == 0 && awaitsStreams) {
       noStreams.complete(null);
     }
   }
@@ -83,9 +85,22 @@ final class Connections {
   CompletionStage<Void> stop() {
     stopping = true;
     watchers.stop();
-    if (busy.get() == 0) {
-      quiet.complete(null);
+    // While the streams end, idle connections may begin further requests.
+    return awaitQuiet().thenCompose(_ -> awaitStreams()).thenCompose(_ -> awaitQuiet());
+  }
+
+  private synchronized CompletionStage<Void> awaitQuiet() {
+    if (quiet.isDone()) {
+      quiet = new CompletableFuture<>();
     }
-    return quiet.thenCompose(_ -> streams.get() == 0 ? quiet : noStreams.completeOnTimeout(null, STREAM_END_LIMIT.toNanos(), TimeUnit.NANOSECONDS));
+    return busy.get() == 0 ? CompletableFuture.completedFuture(null) : quiet;
+  }
+
+  private CompletionStage<Void> awaitStreams() {
+    awaitsStreams = true;
+    if (streams.get() == 0) {
+      noStreams.complete(null);
+    }
+    return noStreams.completeOnTimeout(null, STREAM_END_LIMIT.toNanos(), TimeUnit.NANOSECONDS);
   }
 }

@@ -174,7 +174,7 @@ final class HeadRules {
     }
   }
 
-  private RefusedException headerTooLarge() {
+  RefusedException headerTooLarge() {
     return Problem.of(Problem.Kind.HEADERS_TOO_LARGE, "header: its name must be at most %d bytes, and its value at most %d"
         .formatted(limits.maxHeaderNameBytes(), limits.maxHeaderValueBytes())).refused();
   }

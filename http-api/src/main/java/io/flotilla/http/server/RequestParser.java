@@ -42,7 +42,7 @@ final class RequestParser implements AutoCloseable {
     this.limits = limits;
     this.maxChunkBytes = maxChunkBytes;
     this.rules = new HeadRules(limits);
-    long headerBytes = (long) limits.maxHeaders() * (limits.maxHeaderNameBytes() + limits.maxHeaderValueBytes() + AROUND_HEADER_BYTES);
+    long headerBytes = (long) limits.maxHeaders() * maxHeaderLineBytes();
     // People who type a request end its lines without a carriage return.
     this.decoder = new RequestDecoder(new HttpDecoderConfig().setStrictLineParsing(false)
         .setAllowDuplicateContentLengths(true).setHeadersFactory(HeadRules.HEADERS)
@@ -51,6 +51,10 @@ final class RequestParser implements AutoCloseable {
 
   private int maxLineBytes() {
     return Math.max(limits.maxTargetBytes() + HeadRules.AROUND_TARGET_BYTES, MAX_CHUNK_LINE_BYTES);
+  }
+
+  private int maxHeaderLineBytes() {
+    return limits.maxHeaderNameBytes() + limits.maxHeaderValueBytes() + AROUND_HEADER_BYTES;
   }
 
   /** Appends received bytes, and releases them later. Call {@link #shrink} before the connection waits again. */
@@ -78,12 +82,28 @@ final class RequestParser implements AutoCloseable {
 
   /** Empty if more bytes are needed. Throws a {@link RefusedException} if they are not valid HTTP. The previous body must have ended. */
   Optional<Head> nextHead() {
-    if (part == Part.REQUEST_LINE && !hasValidRequestLine()) {
-      return Optional.empty();
+    while (part == Part.REQUEST_LINE ? hasValidRequestLine() : hasHeaderLine()) {
+      part = Part.HEADERS;
+      boolean _ = decoder.advanceLine();
+      Optional<HttpObject> message = decoder.poll();
+      if (message.isPresent()) {
+        return Optional.of(onHead((HttpRequest) message.get()));
+      }
     }
-    part = Part.HEADERS;
-    boolean _ = decoder.advance();
-    return decoder.poll().map(decoded -> onHead((HttpRequest) decoded));
+    return Optional.empty();
+  }
+
+  /** The decoder limits only all headers together, so it would collect half a megabyte for one of them. */
+  private boolean hasHeaderLine() {
+    if (isLineLongerThan(maxHeaderLineBytes())) {
+      throw rules.headerTooLarge();
+    }
+    return decoder.lineLength() >= 0;
+  }
+
+  /** A line that is too long is refused before its end has arrived. */
+  private boolean isLineLongerThan(int maxBytes) {
+    return decoder.pendingBytes() > maxBytes && (decoder.lineLength() < 0 || decoder.lineLength() > maxBytes);
   }
 
   /** The decoder gets only a line that is complete and valid, because it would accept any white space and any method. */
@@ -96,7 +116,7 @@ final class RequestParser implements AutoCloseable {
     if (hasPendingBytes()) {
       HeadRules.checkBeginning(line.orElseGet(() -> decoder.peek(HeadRules.AROUND_TARGET_BYTES)));
     }
-    if (line.map(String::length).orElse(decoder.pendingBytes() - 1) > maxLineBytes()) {
+    if (isLineLongerThan(maxLineBytes())) {
       throw rules.targetTooLong();
     }
     line.ifPresent(rules::checkRequestLine);
@@ -115,26 +135,33 @@ final class RequestParser implements AutoCloseable {
 
   /** Passes on the bytes of the body that have arrived. Throws an {@link IOException} if the chunks are malformed. */
   void readBody(Consumer<ByteBuffer> consumer) throws IOException {
-    while (isInsideBody() && isReadyToDecode() && decoder.advance()) {
+    while (isInsideBody() && advanceInBody()) {
       for (Optional<HttpObject> next = decoder.poll(); next.isPresent(); next = decoder.poll()) {
         onContent((HttpContent) next.get(), consumer);
       }
     }
   }
 
-  /** Looks at the size of each chunk before the decoder does, which would not report it. An empty line ends the previous chunk. */
-  private boolean isReadyToDecode() throws IOException {
-    if (part != Part.CHUNKS || missingBytes > 0) {
-      return true;
+  /** Looks at the size of each chunk before the decoder does, which would not report it. Returns false if more bytes are needed. */
+  private boolean advanceInBody() throws IOException {
+    if (part == Part.BODY || missingBytes > 0) {
+      return decoder.advance();
+    }
+    int maxBytes = part == Part.CHUNKS ? MAX_CHUNK_LINE_BYTES : maxHeaderLineBytes();
+    if (isLineLongerThan(maxBytes)) {
+      throw new IOException("a line around the chunks must be at most %d bytes".formatted(maxBytes));
     }
     Optional<String> line = decoder.peekLine();
-    if (line.map(String::length).orElse(decoder.pendingBytes() - 1) > MAX_CHUNK_LINE_BYTES) {
-      throw new IOException("the line before a chunk must be at most %d bytes".formatted(MAX_CHUNK_LINE_BYTES));
+    if (line.isEmpty()) {
+      return false;
     }
-    if (line.isPresent() && !line.get().isEmpty()) {
+    if (part == Part.CHUNKS && !line.get().isEmpty()) { // An empty line ends the previous chunk.
       onChunkLine(line.get());
     }
-    return line.isPresent();
+    if (!decoder.advanceLine()) {
+      throw new IOException("a chunk must end with a carriage return and a line feed");
+    }
+    return true;
   }
 
   private void onChunkLine(String line) throws IOException {

@@ -5,6 +5,7 @@ import io.flotilla.http.Content;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.http.Problem;
 import io.flotilla.http.RefusedException;
+import io.flotilla.http.Request;
 import io.flotilla.http.Response;
 import io.flotilla.port.Link;
 import io.netty.buffer.ByteBuf;
@@ -18,8 +19,10 @@ import io.netty.handler.timeout.IdleStateEvent;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +39,8 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
   private static final Duration FIRST_REQUEST_LIMIT = Duration.ofSeconds(20);
   /** After the last response, the client gets this time to read it. Closing a socket with unread bytes could destroy it (RFC 9112 §9.6). */
   private static final Duration LINGER = Duration.ofSeconds(2);
+  /** Meanwhile the socket is read, to see its end. This limit keeps a flood of refused requests from taking the thread. */
+  private static final long MAX_LINGER_BYTES = 1 << 20;
 
   private final Link link;
   private final Shared shared;
@@ -45,10 +50,13 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
   private Optional<IncomingBody> body = Optional.empty();
   private Optional<ResponseWriter> writer = Optional.empty();
   private boolean isBusy;
-  private boolean hadRequest;
+  /** From its first request until its last response, the connection counts towards the limit. */
+  private boolean isCounted;
   private boolean isWithinLimit;
   private boolean hasInputEnded;
   private boolean isAdvancing;
+  private boolean isLingering;
+  private long droppedBytes;
 
   RestConnection(Link link, Shared shared) {
     this.link = link;
@@ -66,9 +74,19 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object bytes) {
+    if (isLingering) {
+      drop((ByteBuf) bytes);
+      return;
+    }
     parser.add((ByteBuf) bytes);
     advance();
     parser.shrink();
+  }
+
+  private void drop(ByteBuf bytes) {
+    droppedBytes += bytes.readableBytes();
+    bytes.release();
+    updateReading();
   }
 
   @Override
@@ -77,7 +95,7 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
       link.closeNow();
     } else if (event instanceof ChannelInputShutdownEvent || event instanceof SslCloseCompletionEvent) {
       hasInputEnded = true;
-      if (link.channel().isOutputShutdown()) {
+      if (isLingering) {
         link.closeNow();
       }
       advance();
@@ -90,7 +108,15 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
     body.ifPresent(IncomingBody::feed);
     writer.ifPresent(ResponseWriter::abort);
     parser.close();
-    connections.closed(hadRequest);
+    dismiss();
+    connections.closed();
+  }
+
+  private void dismiss() {
+    if (isCounted) {
+      isCounted = false;
+      connections.dismiss();
+    }
   }
 
   /** A reset or a failed handshake is not logged. Otherwise any client could fill the disk. */
@@ -123,7 +149,12 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
     } finally {
       isAdvancing = false;
     }
-    link.channel().config().setAutoRead(!isBusy || !parser.hasPendingBytes() || body.filter(IncomingBody::isWanted).isPresent());
+    updateReading();
+  }
+
+  private void updateReading() {
+    boolean hasRoom = !isBusy || !parser.hasPendingBytes() || body.filter(IncomingBody::isWanted).isPresent();
+    link.channel().config().setAutoRead(isLingering ? droppedBytes < MAX_LINGER_BYTES : hasRoom);
   }
 
   /** Returns false if the next head is incomplete. */
@@ -157,8 +188,8 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
   }
 
   private void begin(RequestParser.Head head) {
-    if (!hadRequest) {
-      hadRequest = true;
+    if (!isCounted) {
+      isCounted = true;
       isWithinLimit = connections.admit();
       link.keepPlace();
       link.cancelDeadline();
@@ -167,8 +198,9 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
     connections.busy();
     IncomingRequest request = new IncomingRequest(head, new IncomingBody(head.message(), link, this, parser, shared.settings), link);
     body = Optional.of(request.body());
-    CompletionStage<Response> answer = isWithinLimit ? shared.api.handle(request) : shared.api.turnAway(request);
-    var _ = answer.thenAccept(response -> deliver(request, response));
+    Function<Request, CompletionStage<Response>> handler = isWithinLimit ? shared.api::handle : shared.api::turnAway;
+    var _ = CompletableFuture.completedFuture(request).thenCompose(handler)
+        .whenComplete((response, bug) -> deliver(request, bug == null ? response : Api.failed(request, bug)));
   }
 
   /** Called by the thread that completes the response. */
@@ -217,6 +249,8 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
     }
     if (wasLong) {
       connections.streamClosed();
+    } else if (isLingering && connections.isStopping()) {
+      var _ = link.closed().thenRun(connections::idle); // Otherwise the stop would cut the linger short.
     } else {
       connections.idle();
     }
@@ -225,9 +259,12 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
   /** The connection stays busy, so it begins no other request. */
   private void finish() {
     isBusy = true;
+    dismiss();
     if (hasInputEnded || !link.channel().isOpen()) {
       link.closeNow();
     } else {
+      isLingering = true;
+      updateReading();
       link.shutDownOutput();
       link.setDeadline(LINGER, link::closeNow);
     }

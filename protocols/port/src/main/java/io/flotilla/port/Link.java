@@ -2,8 +2,10 @@ package io.flotilla.port;
 
 import io.flotilla.net.ConnectionLimit;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.ReferenceCountUtil;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -11,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 
 /** One accepted connection. It hides what differs with TLS. Thread-safe, except for the deadline, which belongs to the channel's thread. */
@@ -26,7 +29,7 @@ public final class Link {
     this.channel = channel;
     this.peer = channel.remoteAddress();
     this.tls = tls.map(ServerTls::newHandler);
-    this.tls.ifPresent(channel.pipeline()::addLast);
+    this.tls.ifPresent(handler -> channel.pipeline().addLast(new AfterTlsEnd(handler.engine()), handler));
     var _ = channel.closeFuture().addListener(_ -> {
       cancelDeadline();
       closed.complete(null);
@@ -74,8 +77,9 @@ public final class Link {
     deadline = Optional.empty();
   }
 
-  /** Tells the client that nothing more follows. */
+  /** Tells the client that nothing more follows. From now on, a new connection may displace this one. */
   public void shutDownOutput() {
+    place.ifPresent(ConnectionLimit.Place::onEnding);
     var _ = tls.map(SslHandler::closeOutbound).orElseGet(channel::newSucceededFuture).addListener(_ -> {
       var _ = channel.shutdownOutput();
     });
@@ -85,5 +89,23 @@ public final class Link {
   public void closeNow() {
     ChannelHandlerContext first = channel.pipeline().firstContext();
     var _ = first == null ? channel.close() : first.close();
+  }
+
+  /** Drops the bytes that follow the client's last message of TLS. The engine would not take them, so they would pile up in front of it. */
+  private static final class AfterTlsEnd extends ChannelInboundHandlerAdapter {
+    private final SSLEngine engine;
+
+    AfterTlsEnd(SSLEngine engine) {
+      this.engine = engine;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object bytes) {
+      if (engine.isInboundDone()) {
+        ReferenceCountUtil.release(bytes);
+      } else {
+        context.fireChannelRead(bytes);
+      }
+    }
   }
 }

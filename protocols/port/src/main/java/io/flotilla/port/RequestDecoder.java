@@ -31,6 +31,8 @@ public final class RequestDecoder implements AutoCloseable {
   private final Decoder decoder;
   private final List<Object> decoded = new ArrayList<>(2);
   private ByteBuf input = Unpooled.EMPTY_BUFFER;
+  /** Whether the input is a buffer of this class, to which it may append. */
+  private boolean isCopy;
 
   /** A short header takes thirty times its length in the heap, so their number is limited too. */
   public RequestDecoder(HttpDecoderConfig config, int maxHeaders) {
@@ -40,16 +42,21 @@ public final class RequestDecoder implements AutoCloseable {
   /** Appends received bytes, and releases them later. */
   public void add(ByteBuf received) {
     if (input.isReadable()) {
-      replaceInput(Unpooled.buffer(input.readableBytes() + received.readableBytes()).writeBytes(input).writeBytes(received));
+      shrink();
+      input.writeBytes(received);
       received.release();
     } else {
       replaceInput(received);
+      isCopy = false;
     }
   }
 
   /** Copies the bytes that are not decoded yet. Otherwise a few of them would keep a whole buffer of the socket while the connection waits. */
   public void shrink() {
-    replaceInput(Unpooled.copiedBuffer(input));
+    if (!isCopy || input.readerIndex() > 0) {
+      replaceInput(Unpooled.copiedBuffer(input));
+      isCopy = true;
+    }
   }
 
   private void replaceInput(ByteBuf next) {
@@ -67,9 +74,14 @@ public final class RequestDecoder implements AutoCloseable {
     return input.toString(input.readerIndex(), Math.min(maxBytes, input.readableBytes()), StandardCharsets.ISO_8859_1);
   }
 
-  /** The same up to the next line end. Empty if the line is incomplete. */
+  /** The number of bytes before the next line feed, or -1 if it has not arrived. */
+  public int lineLength() {
+    return input.bytesBefore((byte) '\n');
+  }
+
+  /** The next line without its end, and without decoding it. Empty if it is incomplete. */
   public Optional<String> peekLine() {
-    int length = input.bytesBefore((byte) '\n');
+    int length = lineLength();
     if (length < 0) {
       return Optional.empty();
     }
@@ -79,7 +91,7 @@ public final class RequestDecoder implements AutoCloseable {
 
   /** Drops the next line, which must be complete. */
   public void skipLine() {
-    input.skipBytes(input.bytesBefore((byte) '\n') + 1);
+    input.skipBytes(lineLength() + 1);
   }
 
   /** Decodes up to the next head, piece of a body, or end of a chunk. Returns false if it needs more bytes. */
@@ -89,6 +101,13 @@ public final class RequestDecoder implements AutoCloseable {
       decoder.decodeInto(decoded, input);
     }
     return !decoded.isEmpty() || input.readerIndex() > before;
+  }
+
+  /** Decodes only the next line, which must be complete. Returns false if the decoder has not taken it, because it expects other bytes. */
+  public boolean advanceLine() {
+    ByteBuf line = input.readSlice(lineLength() + 1);
+    decoder.decodeInto(decoded, line);
+    return !line.isReadable();
   }
 
   /** The next decoded object, which the caller must release. Malformed input gives an object whose result is a failure. */
