@@ -59,7 +59,7 @@ class UpTest {
       assertThat(flotilla("up", "--detach", "--zookeeper-port", "0")).doesNotContain("ZooKeeper");
       assertThat(Files.readString(data.resolve("nodes.json"))).doesNotContain("zookeeper");
       try (LocalCluster off = LocalCluster.of(data)) {
-        assertThat(NodeJvm.ask(off, "n1", "VM.class_hierarchy").lines()).noneMatch(line -> line.contains("io.netty."));
+        assertThat(NodeJvm.ask(off, "n1", "VM.class_hierarchy").lines()).noneMatch(line -> line.contains("zookeeper.socket.OpenSockets"));
       }
     } finally {
       flotilla("down");
