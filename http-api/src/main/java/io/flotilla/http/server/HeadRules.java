@@ -1,9 +1,9 @@
 package io.flotilla.http.server;
 
 import io.flotilla.http.Problem;
+import io.flotilla.http.ProblemParsingErrorHandler;
 import io.flotilla.http.ProtocolSettings;
 import io.flotilla.http.RefusedException;
-import io.flotilla.port.RequestDecoder;
 import io.flotilla.settings.SettingsReader;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -12,7 +12,6 @@ import io.netty.handler.codec.http.HttpHeadersFactory;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.util.NetUtil;
 import java.util.BitSet;
 import java.util.HexFormat;
@@ -62,9 +61,11 @@ final class HeadRules {
   private static final Pattern ABSOLUTE_TARGET = Pattern.compile("(?i)https?://(?:[^/?@]*@)?([^/?@]*)(.*)", Pattern.DOTALL);
 
   private final ProtocolSettings limits;
+  private final ProblemParsingErrorHandler errors;
 
-  HeadRules(ProtocolSettings limits) {
+  HeadRules(ProtocolSettings limits, ProblemParsingErrorHandler errors) {
     this.limits = limits;
+    this.errors = errors;
   }
 
   private static BitSet lettersAndDigitsWith(String marks) {
@@ -99,7 +100,7 @@ final class HeadRules {
     checkMethod(line.substring(0, methodEnd));
     int targetEnd = line.indexOf(' ', methodEnd + 1);
     if ((targetEnd < 0 ? line.length() : targetEnd) - methodEnd - 1 > limits.maxTargetBytes()) {
-      throw targetTooLong();
+      throw errors.targetTooLong();
     }
     String version = targetEnd < 0 ? "" : line.substring(targetEnd + 1);
     if (!version.equals("HTTP/1.1") && !version.equals("HTTP/1.0")) {
@@ -116,10 +117,6 @@ final class HeadRules {
     if (!METHODS.contains(method)) {
       throw Problem.methodNotAllowed("method: must be one of %s, not '%s'".formatted(ALLOWED_METHODS, method), ALLOWED_METHODS).refused();
     }
-  }
-
-  RefusedException targetTooLong() {
-    return Problem.of(Problem.Kind.URI_TOO_LONG, "request target: must be at most %d bytes".formatted(limits.maxTargetBytes())).refused();
   }
 
   private static void checkTarget(String target) {
@@ -155,7 +152,7 @@ final class HeadRules {
   String checkHead(HttpRequest head) {
     checkSizes(head.headers());
     if (head.decoderResult().isFailure()) {
-      throw refusalOf(head.decoderResult().cause());
+      throw errors.refusalOf(head.decoderResult().cause());
     }
     checkFraming(head);
     List<String> types = head.headers().getAll(HttpHeaderNames.CONTENT_TYPE);
@@ -169,28 +166,9 @@ final class HeadRules {
     for (var lines = headers.iteratorCharSequence(); lines.hasNext(); ) {
       Map.Entry<CharSequence, CharSequence> header = lines.next();
       if (header.getKey().length() > limits.maxHeaderNameBytes() || header.getValue().length() > limits.maxHeaderValueBytes()) {
-        throw headerTooLarge();
+        throw errors.headerTooLarge();
       }
     }
-  }
-
-  RefusedException headerTooLarge() {
-    return Problem.of(Problem.Kind.HEADERS_TOO_LARGE, "header: its name must be at most %d bytes, and its value at most %d"
-        .formatted(limits.maxHeaderNameBytes(), limits.maxHeaderValueBytes())).refused();
-  }
-
-  private RefusedException refusalOf(Throwable malformation) {
-    return switch (malformation) {
-      case TooLongHttpHeaderException _ -> headerTooLarge();
-      case RequestDecoder.TooManyHeadersException _ -> refused("headers: must be at most %d".formatted(limits.maxHeaders()));
-      default -> refused("headers: malformed (%s)".formatted(reasonOf(malformation)));
-    };
-  }
-
-  /** Netty wraps the exact reason in a general one. */
-  static String reasonOf(Throwable malformation) {
-    Throwable cause = malformation.getCause();
-    return cause == null ? malformation.getMessage() : malformation.getMessage() + ": " + cause.getMessage();
   }
 
   /** RFC 9112 §6. If a proxy and the node disagreed on the end of a body, one client's bytes could become another one's request. */

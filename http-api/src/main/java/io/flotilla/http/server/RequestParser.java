@@ -1,5 +1,6 @@
 package io.flotilla.http.server;
 
+import io.flotilla.http.ProblemParsingErrorHandler;
 import io.flotilla.http.ProtocolSettings;
 import io.flotilla.http.RequestBody;
 import io.flotilla.port.RequestDecoder;
@@ -32,6 +33,7 @@ final class RequestParser implements AutoCloseable {
 
   private final ProtocolSettings limits;
   private final long maxChunkBytes;
+  private final ProblemParsingErrorHandler errors;
   private final HeadRules rules;
   private final RequestDecoder decoder;
   private Part part = Part.REQUEST_LINE;
@@ -41,7 +43,8 @@ final class RequestParser implements AutoCloseable {
   RequestParser(ProtocolSettings limits, long maxChunkBytes) {
     this.limits = limits;
     this.maxChunkBytes = maxChunkBytes;
-    this.rules = new HeadRules(limits);
+    this.errors = new ProblemParsingErrorHandler(limits);
+    this.rules = new HeadRules(limits, errors);
     long headerBytes = (long) limits.maxHeaders() * maxHeaderLineBytes();
     // People who type a request end its lines without a carriage return.
     this.decoder = new RequestDecoder(new HttpDecoderConfig().setStrictLineParsing(false)
@@ -96,7 +99,7 @@ final class RequestParser implements AutoCloseable {
   /** The decoder limits only all headers together, so it would collect half a megabyte for one of them. */
   private boolean hasHeaderLine() {
     if (isLineLongerThan(maxHeaderLineBytes())) {
-      throw rules.headerTooLarge();
+      throw errors.headerTooLarge();
     }
     return decoder.lineLength() >= 0;
   }
@@ -117,7 +120,7 @@ final class RequestParser implements AutoCloseable {
       HeadRules.checkBeginning(line.orElseGet(() -> decoder.peek(HeadRules.AROUND_TARGET_BYTES)));
     }
     if (isLineLongerThan(maxLineBytes())) {
-      throw rules.targetTooLong();
+      throw errors.targetTooLong();
     }
     line.ifPresent(rules::checkRequestLine);
     return line.isPresent();
@@ -179,7 +182,7 @@ final class RequestParser implements AutoCloseable {
   private void onContent(HttpContent content, Consumer<ByteBuffer> consumer) throws IOException {
     try {
       if (content.decoderResult().isFailure()) {
-        throw new IOException(HeadRules.reasonOf(content.decoderResult().cause()));
+        throw new IOException(ProblemParsingErrorHandler.reasonOf(content.decoderResult().cause()));
       }
       missingBytes = Math.max(0, missingBytes - content.content().readableBytes());
       if (content instanceof LastHttpContent) {

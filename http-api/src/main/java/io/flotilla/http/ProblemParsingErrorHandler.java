@@ -1,0 +1,37 @@
+package io.flotilla.http;
+
+import io.flotilla.port.RequestDecoder;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+
+/** Turns the limits of a head, and the failures of Netty's decoder, into {@link Problem}s. Released configurations name this class. */
+public final class ProblemParsingErrorHandler {
+  private final ProtocolSettings limits;
+
+  public ProblemParsingErrorHandler(ProtocolSettings limits) {
+    this.limits = limits;
+  }
+
+  public RefusedException targetTooLong() {
+    return Problem.of(Problem.Kind.URI_TOO_LONG, "request target: must be at most %d bytes".formatted(limits.maxTargetBytes())).refused();
+  }
+
+  public RefusedException headerTooLarge() {
+    return Problem.of(Problem.Kind.HEADERS_TOO_LARGE, "header: its name must be at most %d bytes, and its value at most %d"
+        .formatted(limits.maxHeaderNameBytes(), limits.maxHeaderValueBytes())).refused();
+  }
+
+  /** For a head that the decoder has refused. */
+  public RefusedException refusalOf(Throwable malformation) {
+    return switch (malformation) {
+      case TooLongHttpHeaderException _ -> headerTooLarge();
+      case RequestDecoder.TooManyHeadersException _ -> Problem.badRequest("headers: must be at most " + limits.maxHeaders()).refused();
+      default -> Problem.badRequest("headers: malformed (%s)".formatted(reasonOf(malformation))).refused();
+    };
+  }
+
+  /** Netty wraps the exact reason in a general one. */
+  public static String reasonOf(Throwable malformation) {
+    Throwable cause = malformation.getCause();
+    return cause == null ? malformation.getMessage() : malformation.getMessage() + ": " + cause.getMessage();
+  }
+}
