@@ -112,9 +112,9 @@ class ArchitectureTest {
   static final ArchRule THE_STATE_MACHINE_API_DOES_NOT_DEPEND_ON_ACTORS = noClasses().that().resideInAPackage("io.flotilla.raft.machine..")
       .should().dependOnClassesThat().resideInAnyPackage("org.apache.pekko..", "io.flotilla.raft.actor..");
 
-  /** The only exception is the node's main thread. It pauses before it restarts the actor system. */
+  /** The only exceptions are main threads. A node's pauses before it restarts the actor system, and a trial run's waits for its nodes. */
   @ArchTest
-  static final ArchRule NO_THREAD_SLEEPS = noClasses().that().doNotHaveFullyQualifiedName("io.flotilla.node.NodeRun")
+  static final ArchRule NO_THREAD_SLEEPS = noClasses().that().haveNameNotMatching("io.flotilla.node.(NodeRun|TrialLoad)")
       .should().callMethod(Thread.class, "sleep", long.class)
       .orShould().callMethod(Thread.class, "sleep", Duration.class);
 }

@@ -55,7 +55,7 @@ public final class Watchers {
       throw overloaded();
     }
     CountedStream stream = new CountedStream(events);
-    enders.add(stream.ender);
+    enders.add(stream);
     return stream;
   }
 
@@ -64,10 +64,10 @@ public final class Watchers {
     enders.forEach(Runnable::run);
   }
 
-  private final class CountedStream implements Pieces {
+  /** Running it ends the wait for the next piece. */
+  private final class CountedStream implements Pieces, Runnable {
     private final Pieces events;
     private volatile CompletableFuture<Optional<byte[]>> awaited = new CompletableFuture<>();
-    private final Runnable ender = () -> awaited.complete(Optional.empty());
 
     CountedStream(Pieces events) {
       this.events = events;
@@ -77,14 +77,19 @@ public final class Watchers {
     public CompletionStage<Optional<byte[]>> next() {
       awaited = (isStopping ? NONE : events).next().toCompletableFuture().copy();
       if (isStopping) { // The stop may have ended only the previous wait.
-        ender.run();
+        run();
       }
       return awaited;
     }
 
     @Override
+    public void run() {
+      awaited.complete(Optional.empty());
+    }
+
+    @Override
     public void close() {
-      enders.remove(ender);
+      enders.remove(this);
       free.release();
       events.close();
     }

@@ -3,6 +3,7 @@ package io.flotilla.node;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -13,11 +14,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /** One client of the {@link TrialRun}. It uses a plain socket, so that the JVM spends its time on the code of the nodes. */
 final class TrialLoad {
+  private static final InetAddress HOST = InetAddress.ofLiteral("127.0.0.1");
   private static final int CLIENTS = 12;
   private static final int KEYS = 1000;
   private static final String VALUE = "x".repeat(256);
@@ -41,7 +42,7 @@ final class TrialLoad {
       if (System.nanoTime() - deadlineNanos > 0) {
         return false;
       }
-      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+      Thread.sleep(POLL_INTERVAL);
     }
     long endNanos = System.nanoTime() + loadTime.toNanos();
     List<Callable<Long>> clients = IntStream.range(0, CLIENTS)
@@ -53,7 +54,7 @@ final class TrialLoad {
   }
 
   private static boolean isReady(int port, Duration limit) {
-    try (Socket socket = new Socket("127.0.0.1", port)) {
+    try (Socket socket = new Socket(HOST, port)) {
       TrialLoad client = new TrialLoad(socket, limit);
       return client.send("GET /readyz", "", "") && client.send("GET /v1/cluster", "", "");
     } catch (IOException _) {
@@ -63,7 +64,7 @@ final class TrialLoad {
 
   /** Returns the number of successful requests. */
   private static long sendUntil(long endNanos, int port, Duration limit) throws IOException {
-    try (Socket socket = new Socket("127.0.0.1", port)) {
+    try (Socket socket = new Socket(HOST, port)) {
       TrialLoad client = new TrialLoad(socket, limit);
       long successes = 0;
       for (long number = 1; System.nanoTime() - endNanos < 0; number++) {
