@@ -124,16 +124,24 @@ void add(CoordinationClient client) {
   }
 }
 
-/** Each client always uses the same node. */
+/** Each client always uses the same node. A refused transfer, as in the first seconds of new JVMs, is repeated and counts once. */
 void addOverHttp(List<URI> nodes, int client) throws IOException {
   String batch = "{'then':[{'op':'add','key':'account" + any(FEW) + "','by':-1},{'op':'add','key':'z-account" + any(FEW) + "','by':1}]}";
-  HttpURLConnection connection = (HttpURLConnection) nodes.get(client % nodes.size()).resolve("/v1/batch").toURL().openConnection();
+  while (!post(nodes.get(client % nodes.size()).resolve("/v1/batch"), batch.replace('\'', '"'))) {
+    System.err.println("  a transfer was refused with 503");
+  }
+}
+
+boolean post(URI url, String json) throws IOException {
+  HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
   connection.setRequestProperty("Content-Type", "application/json");
   connection.setDoOutput(true);
-  connection.getOutputStream().write(batch.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
-  try (InputStream answer = connection.getInputStream()) { // This fails unless the status is a success.
+  connection.getOutputStream().write(json.getBytes(StandardCharsets.UTF_8));
+  boolean isRefused = connection.getResponseCode() == HttpURLConnection.HTTP_UNAVAILABLE;
+  try (InputStream answer = isRefused ? connection.getErrorStream() : connection.getInputStream()) { // Other failures throw.
     answer.readAllBytes();
   }
+  return !isRefused;
 }
 
 void update(List<List<Statement>> servers, int client, int accounts) throws SQLException {

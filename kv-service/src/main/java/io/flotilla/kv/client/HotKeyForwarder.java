@@ -13,7 +13,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -32,7 +31,7 @@ final class HotKeyForwarder implements Forwarder {
   /** Forwarded batches meet no conflicts. So after this time, the next batch tries here again. */
   private static final Duration HOT_TIME = Duration.ofSeconds(5);
   private static final int MAX_HOT_KEYS = 1024;
-  /** The longest wait for an answer. A node gets batches only for this long after its latest answer, so a dead one delays few of them. */
+  /** A node that has not answered for this long gets no batches, and loses those that wait for it. So a dead one delays few of them. */
   private static final Duration PATIENCE = Duration.ofSeconds(1);
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(5);
   private static final Duration PING_INTERVAL = Duration.ofMillis(250);
@@ -44,12 +43,12 @@ final class HotKeyForwarder implements Forwarder {
   private final SequencedMap<Integer, Long> conflictNanos = new LinkedHashMap<>();
   private final Map<String, Long> heardNanos = new HashMap<>();
   private final Map<String, Long> pingedNanos = new HashMap<>();
-  /** When each member has left a batch without a result. It may still answer pings, for example if only its queue is too long. */
+  /** When each member has left a batch without a result. It may still answer pings, for example if it reaches no leader. */
   private final Map<String, Long> failedNanos = new HashMap<>();
 
   HotKeyForwarder(NodeContext node, Duration requestTimeout) {
     this.node = node;
-    this.answerLimit = Collections.min(List.of(PATIENCE, requestTimeout.dividedBy(2)));
+    this.answerLimit = requestTimeout.dividedBy(2);
   }
 
   @Override
@@ -69,7 +68,14 @@ final class HotKeyForwarder implements Forwarder {
   }
 
   private CompletionStage<Optional<KvResult>> forward(String member, WriteCommand command) {
-    return ask(member, replyTo -> new ForwardProtocol.Coordinate(command, replyTo)).thenApply(result -> {
+    CompletableFuture<Optional<KvResult>> answer = ask(member, replyTo -> new ForwardProtocol.Coordinate(command, replyTo)).toCompletableFuture();
+    // A long queue is no failure. Its batches would be even slower if they competed in the groups.
+    var _ = node.time().after(PATIENCE).thenRun(() -> {
+      if (!answer.isDone() && !isHeard(member)) {
+        answer.complete(Optional.empty());
+      }
+    });
+    return answer.thenApply(result -> {
       if (result.isEmpty()) {
         onFailed(member);
       }
@@ -114,7 +120,11 @@ final class HotKeyForwarder implements Forwarder {
       pingedNanos.put(member, node.time().nanos());
       var _ = ask(member, ForwardProtocol.Ping::new);
     }
-    return isWithin(PATIENCE, heardNanos.get(member)) && !isWithin(PAUSE_AFTER_FAILURE, failedNanos.get(member));
+    return isHeard(member) && !isWithin(PAUSE_AFTER_FAILURE, failedNanos.get(member));
+  }
+
+  private synchronized boolean isHeard(String member) {
+    return isWithin(PATIENCE, heardNanos.get(member));
   }
 
   private CompletionStage<Optional<KvResult>> ask(String member, Function<ActorRef<ForwardProtocol.Outcome>, ForwardProtocol.Question> question) {
