@@ -164,7 +164,7 @@ final class ResponseWriter {
     while (buffer.isWritable()) {
       ByteBuffer first = unsent.element();
       int count = Math.min(first.remaining(), buffer.writableBytes());
-      buffer.writeBytes(first.array(), first.position(), count);
+      buffer.writeBytes(first.array(), first.arrayOffset() + first.position(), count);
       if (!first.position(first.position() + count).hasRemaining()) {
         unsent.remove();
       }
