@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
-/** Who is at the other end of a connection. */
+/** Identifies the client of a connection. */
 final class Peers {
   private Peers() {}
 
