@@ -31,6 +31,11 @@ public interface RecordDatabase extends AutoCloseable {
   /** Opens a reader of the keys from {@code start} to before {@code end}. */
   Reader read(byte[] start, byte[] end);
 
+  /** The same, but what it reads enters the cache, like the result of {@link #get}. */
+  default Reader readAndCache(byte[] start, byte[] end) {
+    return read(start, end);
+  }
+
   /**
    * Divides the keys from {@code start} to before {@code end} into parts, in key order, without reading them. Keys
    * may be left out, and deleted ones may count. So the result must not decide whether a range has keys.

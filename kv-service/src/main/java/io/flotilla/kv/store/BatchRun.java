@@ -10,6 +10,7 @@ import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.Lifetime;
 import io.flotilla.kv.SessionStamp;
+import io.flotilla.raft.machine.layers.Span;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -144,7 +145,7 @@ final class BatchRun {
 
   /** At most one more than the check expects, without their values. */
   private Map<Key, Versioned> recordsOf(Check.RangeIs check) {
-    Span span = Span.of(check.range());
+    Span span = Spans.of(check.range());
     Map<Key, Versioned> found = new LinkedHashMap<>();
     records.store().scan(span, (key, record) -> found.put(new Key(key), record.withoutValue()) == null && found.size() <= check.count());
     return found;

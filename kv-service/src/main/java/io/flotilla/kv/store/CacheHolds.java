@@ -52,7 +52,7 @@ final class CacheHolds {
   }
 
   private static Footprint footprintOf(CacheHold hold) {
-    return new Footprint(List.of(), List.of(Span.of(hold.range())));
+    return new Footprint(List.of(), List.of(Spans.of(hold.range())));
   }
 
   void release(CacheHold hold) {

@@ -4,6 +4,7 @@ import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.ChangesQuery;
 import io.flotilla.kv.HistoryEntry;
 import io.flotilla.kv.WatchId;
+import io.flotilla.raft.machine.layers.Span;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -63,7 +64,7 @@ final class ChangesReader {
     List<KeyRange> ranges = store.ranges.served(question.topic().range());
     WatchId after = question.after().within(ranges);
     if (!ranges.isEmpty() && KeyRange.united(after.parts().stream().map(WatchId.Part::range).toList()).equals(ranges)) {
-      List<Wanted> wanted = after.parts().stream().map(part -> new Wanted(Span.of(part.range()), part.revision())).toList();
+      List<Wanted> wanted = after.parts().stream().map(part -> new Wanted(Spans.of(part.range()), part.revision())).toList();
       questions.add(new Served(index, question, ranges, after, wanted, wanted.stream().mapToLong(Wanted::after).min().orElseThrow()));
     }
   }

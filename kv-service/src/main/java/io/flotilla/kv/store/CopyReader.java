@@ -8,6 +8,7 @@ import io.flotilla.kv.Key;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.StoredLease;
+import io.flotilla.raft.machine.layers.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -6,6 +6,8 @@ import io.flotilla.kv.Key;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.SavedKey;
 import io.flotilla.kv.StoredLease;
+import io.flotilla.raft.machine.layers.MergedScan;
+import io.flotilla.raft.machine.layers.RecordsView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +19,7 @@ import java.util.TreeMap;
 final class CutView {
   private static final int PAGE_BYTES = 256 * 1024;
 
-  private final RecordsView records;
+  private final RecordsView<Versioned> records;
   private final Map<LeaseId, StoredLease> leases;
   private final long timeMillis;
 
@@ -30,13 +32,13 @@ final class CutView {
   /** The memory of the record if this view has that very object, and otherwise 0. The record may be null. */
   long sizeIfKept(byte[] key, Versioned record) {
     @SuppressWarnings("ReferenceEquality")
-    boolean isKept = record != null && records.layers().getFirst().find(key) == record;
+    boolean isKept = record != null && records.newestEntry(key) == record;
     return isKept ? TreeStore.sizeOf(key, record) : 0;
   }
 
   BackupQuery.Keys read(KeyRange range, Key from) {
     PageReader page = new PageReader();
-    records.scan(Span.covering(range).from(from.utf8()), MergedScan.Direction.UP, page::offer);
+    records.scan(Spans.covering(range).from(from.utf8()), MergedScan.Direction.UP, page::offer);
     return new BackupQuery.Keys(page.keys, page.next);
   }
 

@@ -5,6 +5,7 @@ import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.Lifetime;
 import io.flotilla.kv.row.TableKeys;
+import io.flotilla.raft.machine.layers.Span;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -28,21 +29,21 @@ record Footprint(List<Span> written, List<Span> read) {
     return switch (request) {
       case KvRequest.Read read when read.consistency() == KvRequest.Consistency.STALE -> NONE;
       case KvRequest.Get get -> reading(Span.only(get.key().utf8()));
-      case KvRequest.Scan scan -> reading(Span.of(scan));
-      case KvRequest.ReverseScan reverse -> reading(Span.of(reverse));
-      case KvRequest.DeleteRange deletion -> writing(Span.covering(deletion.range()));
+      case KvRequest.Scan scan -> reading(Spans.of(scan));
+      case KvRequest.ReverseScan reverse -> reading(Spans.of(reverse));
+      case KvRequest.DeleteRange deletion -> writing(Spans.covering(deletion.range()));
       case KvRequest.DeleteRangeUpTo deletion -> of(deletion.page());
       case KvRequest.ReadRows rows -> of(rows.scan());
-      case KvRequest.MutateRow row -> writing(Span.ofPrefix(TableKeys.ofRow(row.table(), row.row())));
+      case KvRequest.MutateRow row -> writing(Spans.ofPrefix(TableKeys.ofRow(row.table(), row.row())));
       case KvRequest.ListKeys list -> of(list.scan());
       case KvRequest.Put put when put.lifetime() instanceof Lifetime.Leased -> of(new KvRequest.Batch(List.of(put)));
       case KvRequest.KeyWrite write -> writing(Span.only(write.key().utf8()));
       case KvRequest.Batch batch -> of(batch, List.of());
       case KvRequest.ReadingBatch reading -> of(reading.batch(), List.of());
-      case KvRequest.LeaseWrite write -> writing(Span.ofLease(write.lease().number()));
+      case KvRequest.LeaseWrite write -> writing(Spans.ofLease(write.lease().number()));
       case KvRequest.KeepAlive(var leases) -> new Footprint(List.of(), spansOf(leases.stream()).sorted(Span.BY_START).toList());
-      case KvRequest.Join(_, Lifetime.Leased(var lease), _, _, _) -> reading(Span.ofLease(lease.number()));
-      case KvRequest.GetPlace place -> reading(Span.ofLease(place.lease().number()));
+      case KvRequest.Join(_, Lifetime.Leased(var lease), _, _, _) -> reading(Spans.ofLease(lease.number()));
+      case KvRequest.GetPlace place -> reading(Spans.ofLease(place.lease().number()));
       case KvRequest.Grant _, KvRequest.Join _, KvRequest.GetLock _, KvRequest.ScanLocks _, KvRequest.GetRevision _ -> NONE;
     };
   }
@@ -52,7 +53,7 @@ record Footprint(List<Span> written, List<Span> read) {
     List<Span> written = new ArrayList<>();
     List<Span> read = new ArrayList<>();
     batch.bothBranches().forEach(operation -> (operation instanceof KvRequest.Write ? written : read).add(Span.only(operation.key().utf8())));
-    batch.checks().forEach(check -> read.add(check instanceof Check.RangeIs checked ? Span.of(checked.range()) : Span.only(check.key().utf8())));
+    batch.checks().forEach(check -> read.add(check instanceof Check.RangeIs checked ? Spans.of(checked.range()) : Span.only(check.key().utf8())));
     spansOf(Stream.concat(leases.stream(), batch.boundLeases().stream())).forEach(read::add);
     written.sort(Span.BY_START);
     read.sort(Span.BY_START);
@@ -60,7 +61,7 @@ record Footprint(List<Span> written, List<Span> read) {
   }
 
   private static Stream<Span> spansOf(Stream<LeaseId> leases) {
-    return leases.map(lease -> Span.ofLease(lease.number()));
+    return leases.map(lease -> Spans.ofLease(lease.number()));
   }
 
   /** Also locks the leases that the trial creates. The client learns their ids before they exist. */

@@ -3,6 +3,7 @@ package io.flotilla.kv.store;
 import io.flotilla.kv.HistoryEntry;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.WatchId;
+import io.flotilla.raft.machine.layers.Span;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -41,7 +42,7 @@ final class History {
   private long sizeBytes;
 
   History() {
-    beginSegment(Span.ALL.start(), 0);
+    beginSegment(Spans.ALL.start(), 0);
   }
 
   void beginSegment(byte[] start, long droppedRevision) {
@@ -125,7 +126,7 @@ final class History {
   /** The refusal if changes after the id are missing, or if the id is from the future. */
   Optional<KvReply.HistoryLost> refusalOf(WatchId id, long latestRevision) {
     for (WatchId.Part part : id.parts()) {
-      long dropped = droppedRevision(Span.of(part.range()));
+      long dropped = droppedRevision(Spans.of(part.range()));
       if (part.revision() < dropped || part.revision() > latestRevision) {
         return Optional.of(new KvReply.HistoryLost(dropped + 1, latestRevision));
       }

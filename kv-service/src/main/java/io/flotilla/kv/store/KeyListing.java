@@ -28,7 +28,7 @@ final class KeyListing {
     while (next.isPresent()) {
       byte[] from = next.get();
       next = Optional.empty();
-      store.records.store().scan(Span.covering(request.scan()).from(from), (key, record) -> offer(new Key(key), record));
+      store.records.store().scan(Spans.covering(request.scan()).from(from), (key, record) -> offer(new Key(key), record));
     }
     return new KvReply.Listed(page.items(), page.cursor());
   }
@@ -49,7 +49,7 @@ final class KeyListing {
     }
     String folder = key.toString().substring(0, delimiter + request.delimiter().length());
     if (page.offer(key.utf8(), new KvReply.Folder(folder), 0)) {
-      next = Optional.of(Span.of(KeyRange.prefix(folder)).end());
+      next = Optional.of(Spans.of(KeyRange.prefix(folder)).end());
     }
     return false;
   }

@@ -5,6 +5,7 @@ import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.StoredLease;
 import io.flotilla.kv.StoredLease.Place;
+import io.flotilla.raft.machine.layers.Span;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;

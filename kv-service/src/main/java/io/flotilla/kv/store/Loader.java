@@ -55,7 +55,7 @@ final class Loader {
 
   /** A near-cache may know that a key is absent. Once the group is closed, a cache can read nothing until the end. */
   private void closeAfterCaches(Restore closed) {
-    Footprint all = Footprint.writing(Span.ALL);
+    Footprint all = Footprint.writing(Spans.ALL);
     if (store.cacheHolds.block(all)) {
       store.cacheHolds.want(all);
       store.keyLocks.reserve(new Claim(new UUID(1, closed.revision()), 0, false), all, false);
@@ -80,7 +80,7 @@ final class Loader {
   }
 
   private void open(long revision) {
-    store.leases.reschedule(Span.ALL, store.revisions.timeMillis());
+    store.leases.reschedule(Spans.ALL, store.revisions.timeMillis());
     store.raiseRevision(revision);
     store.setRestore(store.restore().orElseThrow().withPhase(Phase.OPENED));
   }

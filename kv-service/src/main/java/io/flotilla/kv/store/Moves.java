@@ -13,6 +13,7 @@ import io.flotilla.kv.MoveQuery.ReadPage;
 import io.flotilla.kv.MoveState;
 import io.flotilla.kv.Ownership;
 import io.flotilla.kv.Ownership.Phase;
+import io.flotilla.raft.machine.layers.Span;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -78,7 +79,7 @@ final class Moves {
         boolean releasesLastKeys = advance.step() == Step.RELEASE && ranges.served(KeyRange.ALL).isEmpty();
         yield store.records.isEmpty(range) && (!releasesLastKeys || votes.dueMillis().isEmpty());
       }
-      case FREEZE -> votes.drain(Span.of(range), advance.number()); // So votes and locks never move.
+      case FREEZE -> votes.drain(Spans.of(range), advance.number()); // So votes and locks never move.
       case TAKE_OVER, HAND_OVER -> !store.isClosed(); // The mover then cancels the move.
       case RESUME -> true;
     };
@@ -86,11 +87,11 @@ final class Moves {
       return; // The mover repeats the step.
     }
     ranges.set(range, after);
-    onStepTaken(advance.step(), advance.number(), Span.of(range));
+    onStepTaken(advance.step(), advance.number(), Spans.of(range));
     if (after.phase() == Phase.SERVING || after.phase() == Phase.ABSENT) {
       copies.remove(advance.number());
       frozenAtMillis.remove(advance.number());
-      store.revisions.forgetChanged(Span.of(range));
+      store.revisions.forgetChanged(Spans.of(range));
     }
   }
 
@@ -126,7 +127,7 @@ final class Moves {
       return;
     }
     imported.page().items().forEach(this::restore);
-    store.history.raiseDroppedRevision(Span.of(imported.range()), imported.page().droppedRevision());
+    store.history.raiseDroppedRevision(Spans.of(imported.range()), imported.page().droppedRevision());
     copies.put(imported.number(), imported.page().progress().get());
   }
 
@@ -150,6 +151,6 @@ final class Moves {
     }
     long timeMillis = frozenAtMillis.getOrDefault(request.number(), store.revisions.timeMillis());
     CopyProgress progress = request.progress().beginPass(new CopyProgress.Moment(store.revisions.latest(), timeMillis, isFrozen));
-    return new CopyReader(store, sessions, Span.of(request.range()), progress).read();
+    return new CopyReader(store, sessions, Spans.of(request.range()), progress).read();
   }
 }

@@ -23,8 +23,8 @@ record MovesSnapshot(List<Range> ranges, SortedMap<Long, CopyProgress> copies, S
   /** The store must have its leases already. */
   void restore(Store store, Moves moves) {
     ranges.forEach(range -> store.ranges.byStart().put(range.start(), range.ownership()));
-    store.leases.reschedule(Span.ALL, 0);
-    store.revisions.forgetChanged(Span.ALL); // Restoring the leases is no change of them.
+    store.leases.reschedule(Spans.ALL, 0);
+    store.revisions.forgetChanged(Spans.ALL); // Restoring the leases is no change of them.
     store.revisions.changedKeys().putAll(changedKeys);
     store.revisions.changedLeases().putAll(changedLeases);
     moves.copies().putAll(copies);

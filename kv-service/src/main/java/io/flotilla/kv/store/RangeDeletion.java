@@ -30,7 +30,7 @@ final class RangeDeletion {
   RangeDeleted execute() {
     // Later records may be an incomplete copy of a shard that another group still serves.
     KeyRange served = store.ranges.served(request.range()).getFirst();
-    store.records.store().removeFirst(Span.covering(served), this::take);
+    store.records.store().removeFirst(Spans.covering(served), this::take);
     keys.forEach(key -> store.revisions.add(new Change.Delete(key, Change.Reason.REQUESTED)));
     return new RangeDeleted(keys.size(), restAfter(served), store.revisions.latest());
   }

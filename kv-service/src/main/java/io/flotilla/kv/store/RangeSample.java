@@ -6,6 +6,7 @@ import io.flotilla.kv.Key;
 import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.RangeSize;
 import io.flotilla.persistence.RecordDatabase;
+import io.flotilla.raft.machine.layers.Span;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,7 +26,7 @@ record RangeSample(List<Part> parts) {
 
   /** A sample of the records, weighted by their sizes. The records of a large range on disk count as compressed. */
   static RangeSample of(TreeStore store, KeyRange range) {
-    Span span = Span.covering(range);
+    Span span = Spans.covering(range);
     RangeSample estimate = estimate(store, span);
     long maxBytes = store.isOnDisk() ? MAX_READ_BYTES : Long.MAX_VALUE;
     boolean isSmall = estimate.keys() <= MAX_COUNTED_KEYS && estimate.weight() <= maxBytes;

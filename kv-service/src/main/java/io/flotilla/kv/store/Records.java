@@ -198,7 +198,7 @@ final class Records {
   void deleteSome(KeyRange range, int maxKeys, long maxValueBytes) {
     int[] keys = {0};
     long[] valueBytes = {0};
-    store.removeFirst(Span.covering(range), (_, record) -> {
+    store.removeFirst(Spans.covering(range), (_, record) -> {
       boolean hasRoom = keys[0]++ < maxKeys && valueBytes[0] < maxValueBytes;
       valueBytes[0] += record.value().length;
       return hasRoom;
@@ -207,7 +207,7 @@ final class Records {
 
   boolean isEmpty(KeyRange range) {
     List<byte[]> first = new ArrayList<>(1);
-    store.scan(Span.covering(range), (key, _) -> !first.add(key));
+    store.scan(Spans.covering(range), (key, _) -> !first.add(key));
     return first.isEmpty();
   }
 
@@ -218,7 +218,7 @@ final class Records {
 
   KvReply scan(Scan scan, Ranges ranges) {
     ScanPage<Item> page = new ScanPage<>(scan, ranges);
-    store.scan(Span.covering(scan),
+    store.scan(Spans.covering(scan),
         (key, record) -> page.offer(key, new Item(new Key(key), record.value(), record.version(), record.revision()), record.value().length));
     return new Scanned(page.items(), page.cursor(), revisions.latest());
   }

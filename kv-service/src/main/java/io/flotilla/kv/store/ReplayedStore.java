@@ -10,6 +10,7 @@ import io.flotilla.kv.SavedKey;
 import io.flotilla.kv.StoredLease;
 import io.flotilla.kv.Vote;
 import io.flotilla.kv.VoteCommand;
+import io.flotilla.raft.machine.layers.Span;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ public final class ReplayedStore implements AutoCloseable {
     store.ranges.byStart().forEach((start, ownership) -> {
       byte[] end = Objects.requireNonNullElse(store.ranges.byStart().higherKey(start), new byte[0]);
       KeyRange range = new KeyRange(new String(start, StandardCharsets.UTF_8), new String(end, StandardCharsets.UTF_8));
-      holdings.add(new Holding(range, ownership, moves.stateOf(range).copy(), countKeys(Span.of(range))));
+      holdings.add(new Holding(range, ownership, moves.stateOf(range).copy(), countKeys(Spans.of(range))));
     });
     return holdings;
   }
@@ -96,7 +97,7 @@ public final class ReplayedStore implements AutoCloseable {
 
   /** Passes on the keys of the range, in order. Leaves out a key whose lease an unfinished copy does not have. */
   public void forEachKey(KeyRange range, Consumer<SavedKey> keys) {
-    store.records.store().scan(Span.of(range), (key, record) -> {
+    store.records.store().scan(Spans.of(range), (key, record) -> {
       Optional<SavedKey.Lease> lease = record.lease().flatMap(store.leases::find).map(this::saved);
       if (lease.isPresent() == record.lease().isPresent()) {
         keys.accept(new SavedKey(

@@ -5,6 +5,8 @@ import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.ReverseCursor;
+import io.flotilla.raft.machine.layers.MergedScan;
+import io.flotilla.raft.machine.layers.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +30,7 @@ final class ReversePage {
   }
 
   private KvReply readValid() {
-    Span rest = Span.covering(request);
+    Span rest = Spans.covering(request);
     Span served = rest.from(store.ranges.servedFrom(request.firstKey()));
     store.records.store().scan(served, MergedScan.Direction.DOWN, this::offer);
     // If nothing else ends the page, the scan continues in the group that serves the earlier keys.

@@ -5,6 +5,7 @@ import io.flotilla.kv.HistoryEntry;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.LeaseId;
 import io.flotilla.kv.Ownership;
+import io.flotilla.raft.machine.layers.Span;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -9,6 +9,7 @@ import io.flotilla.kv.row.Mutation;
 import io.flotilla.kv.row.RowFilter;
 import io.flotilla.kv.row.StoredColumn;
 import io.flotilla.kv.row.TableKeys;
+import io.flotilla.raft.machine.layers.Span;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -62,7 +63,7 @@ final class RowReader {
   }
 
   RowsRead read() {
-    Span served = new Span(request.firstKey(), nextPage.orElse(Span.covering(request.scan()).end()));
+    Span served = new Span(request.firstKey(), nextPage.orElse(Spans.covering(request.scan()).end()));
     while (jump.isPresent()) {
       byte[] from = jump.get();
       jump = Optional.empty();
@@ -139,8 +140,8 @@ final class RowReader {
     row.skippedColumns = 0;
     byte[] after = Span.only(key).end();
     jump = Optional.of(filter.stems().stream().filter(_ -> row.isWanted)
-        .map(stem -> Span.ofPrefix(row.key + stem).from(after)).filter(rest -> !rest.isEmpty())
-        .min(Span.BY_START).map(Span::start).orElse(Span.ofPrefix(row.key).end()));
+        .map(stem -> Spans.ofPrefix(row.key + stem).from(after)).filter(rest -> !rest.isEmpty())
+        .min(Span.BY_START).map(Span::start).orElse(Spans.ofPrefix(row.key).end()));
     return false;
   }
 

@@ -178,7 +178,7 @@ final class RowRun {
   private boolean deleteColumns(String prefix) {
     List<Key> keys = new ArrayList<>();
     boolean[] hadCells = {false};
-    records.store().scan(Span.ofPrefix(rowKey + prefix), (bytes, record) -> {
+    records.store().scan(Spans.ofPrefix(rowKey + prefix), (bytes, record) -> {
       Key key = new Key(bytes);
       keys.add(key);
       hadCells[0] = hadCells[0] || hasCells(key, record);

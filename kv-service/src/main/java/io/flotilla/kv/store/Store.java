@@ -96,7 +96,7 @@ final class Store {
   void raiseRevision(long revision) {
     if (revision > revisions.latest()) {
       revisions.raise(revision);
-      history.raiseDroppedRevision(Span.ALL, revision);
+      history.raiseDroppedRevision(Spans.ALL, revision);
     }
   }
 
@@ -218,7 +218,7 @@ final class Store {
     if (isClosed() || keyLocks.isHeld()) {
       return Optional.empty();
     }
-    return leases.nextToExpire(lease -> !keyLocks.isLocked(Footprint.writing(Span.ofLease(lease.id().number()))));
+    return leases.nextToExpire(lease -> !keyLocks.isLocked(Footprint.writing(Spans.ofLease(lease.id().number()))));
   }
 
   private KvReply end(StoredLease lease, Change.Reason reason) {

@@ -3,24 +3,24 @@ package io.flotilla.kv.store;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.LeaseId;
-import io.flotilla.kv.store.MergedScan.Direction;
 import io.flotilla.persistence.RecordDatabase;
 import io.flotilla.persistence.RecordDatabases;
 import io.flotilla.raft.machine.CopyOnWriteTree;
 import io.flotilla.raft.machine.Spilling;
+import io.flotilla.raft.machine.layers.LayeredRecords;
+import io.flotilla.raft.machine.layers.MergedScan.Direction;
+import io.flotilla.raft.machine.layers.RecordsView;
+import io.flotilla.raft.machine.layers.Span;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.BiPredicate;
-import java.util.stream.Stream;
 
 /**
- * The records of one group, in key order (unsigned bytes). At first they are all in one {@link Layer} in memory. From the
- * first {@link #freeze} on, that layer has only the latest changes, above {@link DiskRecords}. No result depends on where
- * the records are. Only one thread may use a store. If an operation throws, it has changed nothing.
+ * The records of one group, in key order (unsigned bytes), with their count and the keys of each lease. They are kept in
+ * {@link LayeredRecords}. Only one thread may use a store. If an operation throws, it has changed nothing.
  */
 class TreeStore {
   /**
@@ -50,12 +50,8 @@ class TreeStore {
   private record Found(byte[] key, Versioned record) {}
 
   private final LeaseIndex leases = new LeaseIndex();
-  private Layer top = new Layer();
-  private Optional<DiskRecords> disk = Optional.empty();
-  /** The latest read below the top layer, or null. A write first reads its key, and need not use the disk twice. */
-  private Found latestBelow;
+  private final LayeredRecords<Versioned> records = new LayeredRecords<>(new VersionedForm());
   private long count;
-  private boolean hasSpilledWithoutSnapshot;
   private Observer observer = Observer.NONE;
 
   /** Replaces the observer. */
@@ -68,26 +64,14 @@ class TreeStore {
   }
 
   boolean isOnDisk() {
-    return disk.isPresent();
+    return records.isOnDisk();
   }
 
   // Single keys
 
   /** The record of the key, or null. Not an Optional, because every operation calls this method and an allocation would cost time. */
   Versioned get(byte[] key) {
-    Versioned entry = top.find(key);
-    Versioned record = entry == null ? below(key) : entry;
-    return record.exists() ? record : null;
-  }
-
-  private Versioned below(byte[] key) {
-    if (disk.isEmpty()) {
-      return Versioned.ABSENT;
-    }
-    if (latestBelow == null || !Arrays.equals(latestBelow.key, key)) {
-      latestBelow = new Found(key, disk.get().get(key));
-    }
-    return latestBelow.record;
+    return records.get(key);
   }
 
   /** Sets the record of the key. The caller must not change either of them afterwards. */
@@ -98,13 +82,8 @@ class TreeStore {
   /** Removes the key, if it exists. */
   void remove(byte[] key) {
     if (get(key) != null) {
-      replace(key, marker());
+      replace(key, records.deletion());
     }
-  }
-
-  /** A store with only one layer needs none. */
-  private Versioned marker() {
-    return isOnDisk() ? Versioned.ABSENT : null;
   }
 
   private void replace(byte[] key, Versioned entry) {
@@ -118,10 +97,10 @@ class TreeStore {
   private Versioned setEntry(byte[] key, Versioned entry) {
     if (isOnDisk()) {
       Versioned former = get(key);
-      Versioned _ = top.set(key, entry);
+      Versioned _ = records.setEntry(key, entry);
       return former;
     }
-    Versioned former = top.set(key, entry);
+    Versioned former = records.setEntry(key, entry);
     observer.onReplaced(key, former, entry);
     return former;
   }
@@ -140,7 +119,7 @@ class TreeStore {
 
   /** What {@link #undo} needs. {@code current} is the key's record now, or {@link Versioned#ABSENT}. */
   Former formerOf(byte[] key, Versioned current) {
-    Versioned entry = isOnDisk() ? top.tree().get(key) : current.exists() ? current : null;
+    Versioned entry = isOnDisk() ? records.entryOf(key) : current.exists() ? current : null;
     return new Former(entry, current.exists(), current.lease());
   }
 
@@ -169,7 +148,7 @@ class TreeStore {
     if (span.isEmpty()) {
       return;
     }
-    try (RecordsView view = viewOf(top, span)) {
+    try (RecordsView<Versioned> view = records.read(span)) {
       view.scan(span, direction, visitor);
     }
   }
@@ -187,7 +166,7 @@ class TreeStore {
       return isTaken;
     });
     if (isOnDisk() && (taken.size() >= CLEARED_KEYS || bytes[0] >= CLEARED_BYTES)) {
-      top.clear(new Span(span.start(), Span.only(taken.getLast().key).end()));
+      records.clear(new Span(span.start(), Span.only(taken.getLast().key).end()));
       taken.forEach(found -> uncount(found.key, found.record));
     } else {
       taken.forEach(found -> remove(found.key));
@@ -195,40 +174,20 @@ class TreeStore {
   }
 
   /** A view of the current records, which later writes do not change. Takes constant time. */
-  RecordsView view() {
-    return viewOf(top.copy(), Span.covering(KeyRange.ALL));
+  RecordsView<Versioned> view() {
+    return records.keep(Spans.covering(KeyRange.ALL));
   }
 
-  private RecordsView viewOf(Layer newest, Span span) {
-    DiskRecords.Below below = below();
-    return new RecordsView(Stream.concat(Stream.of(newest), below.frozen().stream()).toList(),
-        below.database().map(database -> database.read(span.start(), span.end())));
-  }
-
-  private DiskRecords.Below below() {
-    return disk.isPresent() ? disk.get().below() : DiskRecords.Below.NOTHING;
-  }
-
-  /** Estimates the span from the trees and the list of files, in no particular order. A key may count in several layers. */
+  /** See {@link LayeredRecords#estimate}. */
   List<RecordDatabase.Part> estimate(Span span) {
-    DiskRecords.Below below = below();
-    List<RecordDatabase.Part> parts = new ArrayList<>();
-    List<Span> visible = List.of(span);
-    for (Layer layer : Stream.concat(Stream.of(top), below.frozen().stream()).toList()) {
-      visible.forEach(part -> parts.addAll(layer.estimate(part)));
-      visible = layer.cleared().cutOutOf(visible);
-    }
-    for (Span part : visible) {
-      below.database().ifPresent(database -> parts.addAll(database.parts(part.start(), part.end())));
-    }
-    return parts;
+    return records.estimate(span);
   }
 
   // Snapshots
 
   /** All records of a store that is not on disk, for another thread. */
   CopyOnWriteTree.View<Versioned> allInMemory() {
-    return top.tree().view();
+    return records.allInMemory();
   }
 
   LeaseIndex leases() {
@@ -237,53 +196,33 @@ class TreeStore {
 
   /** See {@link Spilling#freeze}. */
   Spilling.Spill freeze(RecordDatabases databases) {
-    disk = disk.or(() -> Optional.of(new DiskRecords(Optional.empty())));
-    hasSpilledWithoutSnapshot = false;
-    return disk.orElseThrow().freeze(takeTop(), databases);
+    return records.freeze(databases);
   }
 
   /** See {@link Spilling#spillNow}. */
   void spillNow(RecordDatabases databases) throws IOException {
-    hasSpilledWithoutSnapshot = true;
-    disk.orElseThrow().spillNow(takeTop(), databases);
-  }
-
-  private Layer takeTop() {
-    Layer taken = top;
-    top = new Layer();
-    latestBelow = null;
-    return taken;
+    records.spillNow(databases);
   }
 
   /** Gives an empty store the database of a snapshot, with the number of its records. */
-  void open(RecordDatabase database, long records) {
-    disk = Optional.of(new DiskRecords(Optional.of(database)));
-    count = records;
+  void open(RecordDatabase database, long storedCount) {
+    records.open(database);
+    count = storedCount;
   }
 
   void close() {
-    disk.ifPresent(DiskRecords::close);
+    records.close();
   }
 
   // Sizes
 
   Spilling.Usage usage(boolean maySpill) {
-    DiskRecords.Below below = below();
-    return new Spilling.Usage(maySpill, isOnDisk(), top.sizeBytes(), frozenBytes(below),
-        below.database().map(RecordDatabase::sizeBytes).orElse(0L), hasSpilledWithoutSnapshot || !top.cleared().spans().isEmpty());
+    return records.usage(maySpill);
   }
 
   /** The memory used by keys, values and the structures around them. */
   long sizeBytes() {
-    return top.sizeBytes() + leases.sizeBytes() + (isOnDisk() ? frozenBytes(below()) + leases.keyBytes() : 0);
-  }
-
-  private static long frozenBytes(DiskRecords.Below below) {
-    long bytes = 0;
-    for (Layer layer : below.frozen()) {
-      bytes += layer.sizeBytes();
-    }
-    return bytes;
+    return records.sizeBytes() + leases.sizeBytes() + (isOnDisk() ? leases.keyBytes() : 0);
   }
 
   static long sizeOf(byte[] key, Versioned record) {

@@ -11,6 +11,7 @@ import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.Vote;
 import io.flotilla.kv.VoteCommand;
 import io.flotilla.kv.VoteQuery;
+import io.flotilla.raft.machine.layers.Span;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

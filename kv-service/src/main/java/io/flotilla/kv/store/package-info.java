@@ -5,8 +5,8 @@
  * group's side of a backup and of a restore. {@code CacheHolds} makes writes wait for near-caches. {@code SnapshotFormat} writes and reads all of it.
  *
  * <p>In the store, a write goes through {@code BatchRun} to {@code Records} and its {@code TreeStore}. That is a tree in memory with cheap
- * consistent views. In a large store, it has only the latest changes, as a {@code Layer} above {@code DiskRecords}, and {@code MergedScan} reads
- * them together. {@code Leases} and {@code Locks} stand beside the records. All of them report their changes to {@code Revisions}, which adds them to the
+ * consistent views. In a large store, it has only the latest changes, above the records on disk: see
+ * {@link io.flotilla.raft.machine.layers}. {@code Leases} and {@code Locks} stand beside the records. All of them report their changes to {@code Revisions}, which adds them to the
  * {@code History}. {@code ChangesReader} reads the history for watchers. {@code RangeDeletion} and {@code ReversePage} each make one page of
  * a range.
  *

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.flotilla.cluster.sharding.KeyRange;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.LeaseId;
-import io.flotilla.kv.store.MergedScan.Direction;
 import io.flotilla.persistence.SnapshotFiles;
 import io.flotilla.raft.machine.Spilling;
+import io.flotilla.raft.machine.layers.MergedScan.Direction;
+import io.flotilla.raft.machine.layers.RecordsView;
+import io.flotilla.raft.machine.layers.Span;
 import java.io.IOError;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("store")
 class TreeStoreOnDiskTest {
   private static final int KEYS = 6_000;
-  private static final Span EVERYTHING = Span.covering(KeyRange.ALL);
+  private static final Span EVERYTHING = Spans.covering(KeyRange.ALL);
   private static final LeaseId LEASE = new LeaseId(Key.of("lease"), 1, "");
 
   private static RealDisk disk;
@@ -69,7 +71,7 @@ class TreeStoreOnDiskTest {
     random = new Random(seed);
     for (int round = 0; round < 12; round++) {
       change();
-      RecordsView view = store.view();
+      RecordsView<Versioned> view = store.view();
       List<String> atFreeze = textOf(model);
       Spilling.Spill spill = store.freeze(disk.databases);
       change();
@@ -203,7 +205,7 @@ class TreeStoreOnDiskTest {
   void aClosedStoreNeitherReadsNorSpills() throws IOException {
     put(randomKey(), 1);
     SnapshotFiles _ = store.freeze(disk.databases).write();
-    RecordsView view = store.view();
+    RecordsView<Versioned> view = store.view();
     Spilling.Spill late = store.freeze(disk.databases);
     store.close();
     assertThatThrownBy(() -> store.get(randomKey())).isInstanceOf(IOError.class);

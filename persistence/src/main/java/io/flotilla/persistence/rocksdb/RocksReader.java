@@ -16,14 +16,14 @@ final class RocksReader implements RecordDatabase.Reader {
   private byte[] key;
 
   /**
-   * With the bounds, the iterator does not walk over the deleted keys beyond them. It uses the cache, but adds nothing to it.
+   * With the bounds, the iterator does not walk over the deleted keys beyond them. A long scan must not fill the cache.
    * Otherwise one job or backup would displace the records that clients read often.
    */
-  RocksReader(GuardedRocks database, byte[] start, byte[] end) {
+  RocksReader(GuardedRocks database, byte[] start, byte[] end, boolean fillsCache) {
     this.database = database;
     lowerBound = new Slice(start);
     upperBound = new Slice(end);
-    options = new ReadOptions().setIterateLowerBound(lowerBound).setIterateUpperBound(upperBound).setFillCache(false);
+    options = new ReadOptions().setIterateLowerBound(lowerBound).setIterateUpperBound(upperBound).setFillCache(fillsCache);
     iterator = database.read(rocks -> database.attach(rocks.newIterator(options)));
   }
 

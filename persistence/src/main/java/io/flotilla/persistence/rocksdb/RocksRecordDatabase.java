@@ -46,7 +46,12 @@ final class RocksRecordDatabase implements RecordDatabase {
 
   @Override
   public Reader read(byte[] start, byte[] end) {
-    return new RocksReader(database, start, end);
+    return new RocksReader(database, start, end, false);
+  }
+
+  @Override
+  public Reader readAndCache(byte[] start, byte[] end) {
+    return new RocksReader(database, start, end, true);
   }
 
   @Override

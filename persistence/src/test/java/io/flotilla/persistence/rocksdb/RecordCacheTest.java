@@ -49,7 +49,7 @@ class RecordCacheTest {
 
   @Test
   void aScanDoesNotFillTheCache() throws RocksDBException {
-    try (RocksReader reader = new RocksReader(guarded, key(0), key(KEYS))) {
+    try (RocksReader reader = new RocksReader(guarded, key(0), key(KEYS), false)) {
       for (reader.seek(key(0)); reader.key() != null; reader.next()) {
         assertThat(reader.value()).hasSize(8 << 10);
       }

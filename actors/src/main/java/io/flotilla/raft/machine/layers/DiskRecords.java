@@ -1,7 +1,6 @@
-package io.flotilla.kv.store;
+package io.flotilla.raft.machine.layers;
 
 import io.flotilla.codec.MalformedException;
-import io.flotilla.codec.RecordCodec;
 import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.persistence.KeyCursor;
 import io.flotilla.persistence.RecordDatabase;
@@ -18,12 +17,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
- * What lies below the tree of a {@link TreeStore}: the frozen trees, and the database. The state machine's thread reads and
+ * What lies below the top layer of {@link LayeredRecords}: the frozen trees, and the database. The state machine's thread reads and
  * freezes, while the snapshot's thread spills. Until a tree is dropped, it hides all that its spill has written. So a spill
  * never changes what a read finds, even if it fails.
  */
-final class DiskRecords {
-  private static final RecordCodec<Versioned> RECORD = RecordCodec.of(Versioned.class);
+final class DiskRecords<V> {
   /** The encoded records of one write are in the heap together. */
   private static final int WRITE_BYTES = 1 << 20;
 
@@ -33,52 +31,65 @@ final class DiskRecords {
    * @param frozen the newest first
    * @param database empty until the first spill has created it
    */
-  record Below(List<Layer> frozen, Optional<RecordDatabase> database) {
-    static final Below NOTHING = new Below(List.of(), Optional.empty());
+  record Below<V>(List<Layer<V>> frozen, Optional<RecordDatabase> database) {
+    /** The frozen layers, with this one in front. */
+    List<Layer<V>> under(Layer<V> newest) {
+      return frozen.isEmpty() ? List.of(newest) : Stream.concat(Stream.of(newest), frozen.stream()).toList();
+    }
+
+    long frozenBytes() {
+      long bytes = 0;
+      for (Layer<V> layer : frozen) {
+        bytes += layer.sizeBytes();
+      }
+      return bytes;
+    }
   }
 
+  private final RecordForm<V> form;
   /** Held while trees are written. */
   private final Lock writing = new ReentrantLock();
-  private volatile Below below;
+  private volatile Below<V> below;
   private boolean isClosed;
 
-  DiskRecords(Optional<RecordDatabase> database) {
-    below = new Below(List.of(), database);
+  DiskRecords(RecordForm<V> form, Optional<RecordDatabase> database) {
+    this.form = form;
+    below = new Below<>(List.of(), database);
   }
 
-  Below below() {
+  Below<V> below() {
     return below;
   }
 
-  /** The record of the key, or {@link Versioned#ABSENT}. */
-  Versioned get(byte[] key) {
-    Below now = below;
-    for (Layer layer : now.frozen) {
-      Versioned entry = layer.find(key);
+  /** The record of the key, or the marker. */
+  V get(byte[] key) {
+    Below<V> now = below;
+    for (Layer<V> layer : now.frozen) {
+      V entry = layer.find(key);
       if (entry != null) {
         return entry;
       }
     }
     byte[] stored = now.database.isPresent() ? now.database.get().get(key) : null;
-    return stored == null ? Versioned.ABSENT : decode(stored);
+    return stored == null ? form.marker() : decode(form, stored);
   }
 
-  static Versioned decode(byte[] stored) {
+  static <V> V decode(RecordForm<V> form, byte[] stored) {
     try {
-      return RECORD.decode(stored);
+      return form.decode(stored);
     } catch (MalformedException e) {
       throw new IOError(new CorruptedDataException("A record on disk is malformed: " + e.getMessage()));
     }
   }
 
   /** The layer must not change afterwards. The spill also writes the layers whose own spills have failed. */
-  synchronized Spilling.Spill freeze(Layer layer, RecordDatabases databases) {
-    below = new Below(Stream.concat(Stream.of(layer), below.frozen.stream()).toList(), below.database);
-    List<Layer> layers = below.frozen;
+  synchronized Spilling.Spill freeze(Layer<V> layer, RecordDatabases databases) {
+    below = new Below<>(below.under(layer), below.database);
+    List<Layer<V>> layers = below.frozen;
     return () -> spill(layers, databases);
   }
 
-  private SnapshotFiles spill(List<Layer> layers, RecordDatabases databases) throws IOException {
+  private SnapshotFiles spill(List<Layer<V>> layers, RecordDatabases databases) throws IOException {
     writing.lock();
     try {
       if (below.frozen.isEmpty() || !below.frozen.getFirst().equals(layers.getFirst())) {
@@ -93,11 +104,11 @@ final class DiskRecords {
   }
 
   /** See {@link Spilling#spillNow}. The layer must not change afterwards. */
-  void spillNow(Layer layer, RecordDatabases databases) throws IOException {
+  void spillNow(Layer<V> layer, RecordDatabases databases) throws IOException {
     writing.lock();
     try {
       Spilling.Spill _ = freeze(layer, databases);
-      List<Layer> layers = below.frozen;
+      List<Layer<V>> layers = below.frozen;
       RecordDatabase _ = write(layers, databases);
       drop(layers);
     } finally {
@@ -105,9 +116,9 @@ final class DiskRecords {
     }
   }
 
-  private RecordDatabase write(List<Layer> layers, RecordDatabases databases) throws IOException {
+  private RecordDatabase write(List<Layer<V>> layers, RecordDatabases databases) throws IOException {
     RecordDatabase database = below.database.isPresent() ? below.database.get() : use(databases.create());
-    for (Layer layer : layers.reversed()) {
+    for (Layer<V> layer : layers.reversed()) {
       write(layer, database);
     }
     return database;
@@ -118,21 +129,21 @@ final class DiskRecords {
       created.close();
       throw new IOException("the replica has stopped, or has replaced its state");
     }
-    below = new Below(below.frozen, Optional.of(created));
+    below = new Below<>(below.frozen, Optional.of(created));
     return created;
   }
 
-  private static void write(Layer layer, RecordDatabase database) throws IOException {
+  private void write(Layer<V> layer, RecordDatabase database) throws IOException {
     for (Span span : layer.cleared().spans()) {
       database.clear(span.start(), span.end());
     }
     List<RecordDatabase.Change> changes = new ArrayList<>();
     long bytes = 0;
-    KeyCursor<Versioned> cursor = layer.tree().cursor();
-    for (cursor.seek(Span.ALL.start()); cursor.key() != null; cursor.next()) {
-      Versioned entry = cursor.value();
-      changes.add(new RecordDatabase.Change(cursor.key(), entry.exists() ? Optional.of(RECORD.encode(entry)) : Optional.empty()));
-      bytes += TreeStore.sizeOf(cursor.key(), entry);
+    KeyCursor<V> cursor = layer.tree().cursor();
+    for (cursor.seek(new byte[0]); cursor.key() != null; cursor.next()) {
+      V entry = cursor.value();
+      changes.add(new RecordDatabase.Change(cursor.key(), form.isMarker(entry) ? Optional.empty() : Optional.of(form.encode(entry))));
+      bytes += form.memoryBytes(cursor.key(), entry);
       if (bytes >= WRITE_BYTES) {
         database.write(List.copyOf(changes));
         changes.clear();
@@ -142,8 +153,8 @@ final class DiskRecords {
     database.write(changes);
   }
 
-  private synchronized void drop(List<Layer> written) {
-    below = new Below(below.frozen.stream().filter(layer -> !written.contains(layer)).toList(), below.database);
+  private synchronized void drop(List<Layer<V>> written) {
+    below = new Below<>(below.frozen.stream().filter(layer -> !written.contains(layer)).toList(), below.database);
   }
 
   /** A spill in progress fails. */

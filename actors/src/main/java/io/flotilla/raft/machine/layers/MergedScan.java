@@ -1,4 +1,4 @@
-package io.flotilla.kv.store;
+package io.flotilla.raft.machine.layers;
 
 import io.flotilla.persistence.KeyCursor;
 import java.util.ArrayDeque;
@@ -7,43 +7,75 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /** One scan over layers and a database. It jumps over cleared spans, so their size costs no time. */
-final class MergedScan {
-  enum Direction { UP, DOWN }
+public final class MergedScan<V> {
+  public enum Direction { UP, DOWN }
 
+  private final RecordForm<V> form;
   private final Direction direction;
   /** The newest first. */
   private final List<Source> sources = new ArrayList<>();
+  /** Null at the end. */
+  private byte[] currentKey;
+  private V currentRecord;
 
   /** The layers are ordered from the newest to the oldest. */
-  MergedScan(List<Layer> layers, Optional<? extends KeyCursor<byte[]>> database, Span span, Direction direction) {
+  MergedScan(RecordForm<V> form, List<Layer<V>> layers, Optional<? extends KeyCursor<byte[]>> database, Span span,
+      Direction direction) {
+    this.form = form;
     this.direction = direction;
     List<Span> visible = span.isEmpty() ? List.of() : List.of(span);
-    for (Layer layer : layers) {
-      KeyCursor<Versioned> cursor = layer.tree().cursor();
+    for (Layer<V> layer : layers) {
+      KeyCursor<V> cursor = layer.tree().cursor();
       sources.add(new Source(cursor, cursor::value, visible));
       visible = layer.cleared().cutOutOf(visible);
     }
     if (database.isPresent()) {
-      sources.add(new Source(database.get(), () -> DiskRecords.decode(database.get().value()), visible));
+      sources.add(new Source(database.get(), () -> DiskRecords.decode(form, database.get().value()), visible));
     }
+    findRecord();
   }
 
-  /** Passes the records to the visitor, until it returns false. */
-  void run(BiPredicate<byte[], Versioned> visitor) {
+  /** The current key, or null at the end. */
+  public byte[] key() {
+    return currentKey;
+  }
+
+  public V record() {
+    return currentRecord;
+  }
+
+  public void next() {
+    passCurrentKey();
+    findRecord();
+  }
+
+  /** Moves a scan upwards to the first record that is not below the target. The records in between cost no time. */
+  public void skipTo(byte[] target) {
+    for (Source source : sources) {
+      source.skipTo(target);
+    }
+    findRecord();
+  }
+
+  private void findRecord() {
     for (Source first = first(); first != null; first = first()) {
-      byte[] key = first.key;
-      Versioned record = first.record.get();
-      if (record.exists() && !visitor.test(key, record)) {
+      currentKey = first.key;
+      currentRecord = first.record.get();
+      if (!form.isMarker(currentRecord)) {
         return;
       }
-      for (Source source : sources) {
-        if (Arrays.equals(source.key, key)) {
-          source.advance();
-        }
+      passCurrentKey();
+    }
+    currentKey = null;
+  }
+
+  private void passCurrentKey() {
+    for (Source source : sources) {
+      if (Arrays.equals(source.key, currentKey)) {
+        source.advance();
       }
     }
   }
@@ -67,13 +99,13 @@ final class MergedScan {
   /** A layer or the database, within the spans that no newer layer has cleared. */
   private final class Source {
     private final KeyCursor<?> cursor;
-    private final Supplier<Versioned> record;
+    private final Supplier<V> record;
     /** The cursor is in the first one. */
     private final Deque<Span> spans;
     /** Null at the end. */
     private byte[] key;
 
-    Source(KeyCursor<?> cursor, Supplier<Versioned> record, List<Span> visible) {
+    Source(KeyCursor<?> cursor, Supplier<V> record, List<Span> visible) {
       this.cursor = cursor;
       this.record = record;
       this.spans = new ArrayDeque<>(direction == Direction.UP ? visible : visible.reversed());
@@ -88,6 +120,21 @@ final class MergedScan {
       if (!takeKey()) {
         enterSpan();
       }
+    }
+
+    /** Tries one step first, which costs much less than a seek. */
+    void skipTo(byte[] target) {
+      if (isBefore(target)) {
+        advance();
+      }
+      while (isBefore(target)) {
+        spans.addFirst(spans.removeFirst().from(target));
+        enterSpan();
+      }
+    }
+
+    private boolean isBefore(byte[] target) {
+      return key != null && comesBefore(key, target);
     }
 
     private void enterSpan() {

@@ -1,4 +1,4 @@
-package io.flotilla.kv.store;
+package io.flotilla.raft.machine.layers;
 
 import java.util.ArrayList;
 import java.util.List;
