@@ -31,6 +31,7 @@
     <module>mapreduce</module>
     <module>protocols/port</module>
     <module>protocols/zookeeper</module>
+    <module>protocols/etcd</module>
     <module>protocols/s3</module>
     <module>simulation/engine</module>
     <module>simulation/scenarios</module>
@@ -80,6 +81,7 @@
       <groupId>io.flotilla</groupId><artifactId>flotilla-dist</artifactId><version>${project.version}</version>
       <type>pom</type><scope>test</scope>
     </dependency>
+    <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.curator</groupId><artifactId>curator-recipes</artifactId><scope>test</scope></dependency>
     <!-- With TLS, ZooKeeper's client asks these classes whether Netty has native code. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><scope>test</scope></dependency>
@@ -115,6 +117,7 @@
           <compileSourceRoots>
             <root>${project.basedir}/src/test/java</root>
             <root>${project.basedir}/src/test/shared/openapi</root>
+            <root>${project.basedir}/src/test/shared/tls</root>
           </compileSourceRoots>
         </configuration>
         <executions><execution><phase>test-compile</phase><goals><goal>testCompile</goal></goals></execution></executions>

@@ -40,6 +40,7 @@
     <zookeeper.version>3.9.5</zookeeper.version>
     <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
     <snappy.version>1.1.10.12</snappy.version>
+    <jetcd.version>0.8.6</jetcd.version>
     <curator.version>5.9.0</curator.version>
     <commons-cli.version>1.11.0</commons-cli.version>
     <logback.version>1.6.10</logback.version>
@@ -91,6 +92,7 @@
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-kv-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-mapreduce</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-zookeeper</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-etcd</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-file-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-port</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-s3</artifactId><version>${project.version}</version></dependency>
@@ -166,6 +168,10 @@
           <exclusion><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId></exclusion>
           <exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>${jetcd.version}</version>
+        <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion></exclusions>
       </dependency>
       <dependency><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>${commons-cli.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>

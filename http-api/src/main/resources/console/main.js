@@ -6,6 +6,7 @@
 import { get, send } from './api.js';
 import { button } from './controls.js';
 import { html, show } from './dom.js';
+import { etcd } from './etcd.js';
 import { files } from './files.js';
 import { sortedById } from './format.js';
 import { jobs } from './jobs.js';
@@ -33,6 +34,7 @@ const SCREENS = [
   { name: 'jobs', title: 'Jobs', open: jobs, isFor: mayRunJobs },
   { name: 'locks', title: 'Locks', open: locks, isFor: session => mayReadKeys(session) || mayOperate(session) },
   { name: 'zookeeper', title: 'ZooKeeper', open: zookeeper, isFor: isAdmin },
+  { name: 'etcd', title: 'etcd', open: etcd, isFor: isAdmin },
   { name: 'theatre', title: 'Theatre', open: theatre, isFor: () => true },
 ];
 const [header, alert, main] = ['#top', '#problem', 'main'].map(selector => document.querySelector(selector));

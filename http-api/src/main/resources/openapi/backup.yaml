@@ -7,7 +7,7 @@ paths:
     get:
       operationId: createBackup
       tags: [backup]
-      summary: Download all keys of one moment, the names and ZooKeeper's tree
+      summary: Download all keys of one moment, the names, ZooKeeper's tree and etcd's keys
       security: [token: [admin]]
       parameters:
         - name: id
@@ -21,6 +21,10 @@ paths:
         - name: without-tree
           in: query
           description: Leaves out ZooKeeper's tree.
+          schema: {type: boolean, default: false}
+        - name: without-etcd
+          in: query
+          description: Leaves out etcd's keys.
           schema: {type: boolean, default: false}
       responses:
         '200':

@@ -35,6 +35,7 @@ class ArchitectureTest {
       .layer("simulation").definedBy("io.flotilla.simulation..")
       .layer("mapreduce").definedBy("io.flotilla.mapreduce..")
       .layer("zookeeper").definedBy("io.flotilla.zookeeper..")
+      .layer("etcd").definedBy("io.flotilla.etcd..")
       .layer("s3").definedBy("io.flotilla.s3..")
       .layer("port").definedBy("io.flotilla.port..")
       .layer("file-store").definedBy("io.flotilla.files..")
@@ -54,15 +55,16 @@ class ArchitectureTest {
       .whereLayer("simulation").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("mapreduce").mayOnlyBeAccessedByLayers("node", "http-api", "simulation")
       .whereLayer("zookeeper").mayOnlyBeAccessedByLayers("cli", "convert", "node", "http-api", "backup", "simulation")
+      .whereLayer("etcd").mayOnlyBeAccessedByLayers("cli", "convert", "node", "http-api", "backup", "simulation")
       .whereLayer("s3").mayOnlyBeAccessedByLayers("cli", "node", "http-api")
-      .whereLayer("port").mayOnlyBeAccessedByLayers("http-api", "s3", "zookeeper")
+      .whereLayer("port").mayOnlyBeAccessedByLayers("http-api", "s3", "zookeeper", "etcd")
       .whereLayer("file-store").mayOnlyBeAccessedByLayers("cli", "node", "http-api", "s3", "simulation", "mapreduce")
       .whereLayer("kv-service").mayOnlyBeAccessedByLayers("cli", "convert", "http-api", "backup", "benchmarks", "simulation", "mapreduce",
           "embedded", "node")
       .whereLayer("cluster").mayOnlyBeAccessedByLayers("convert", "http-api", "backup", "simulation", "mapreduce", "kv-service", "embedded",
-          "zookeeper", "file-store", "s3", "node")
+          "zookeeper", "etcd", "file-store", "s3", "node")
       .whereLayer("actors").mayOnlyBeAccessedByLayers("convert", "http-api", "simulation", "mapreduce", "kv-service", "cluster", "embedded",
-          "zookeeper", "file-store", "node");
+          "zookeeper", "etcd", "file-store", "node");
 
   @ArchTest
   static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.flotilla.(**)").should().beFreeOfCycles()
@@ -99,8 +101,8 @@ class ArchitectureTest {
       .orShould().dependOnClassesThat().haveFullyQualifiedName("java.time.Clock");
 
   @ArchTest
-  static final ArchRule ZOOKEEPERS_TREE_IS_PURE = noClasses().that()
-      .resideInAnyPackage("io.flotilla.zookeeper.tree", "io.flotilla.zookeeper.wire")
+  static final ArchRule THE_STATES_OF_THE_PROTOCOLS_ARE_PURE = noClasses().that()
+      .resideInAnyPackage("io.flotilla.zookeeper.tree", "io.flotilla.zookeeper.wire", "io.flotilla.etcd.store")
       .should().dependOnClassesThat().resideInAnyPackage("org.apache.pekko..", "org.slf4j..", "io.netty..", "java.nio.file..",
           "java.util.concurrent..", "java.util.random..", "io.flotilla.raft.actor..", "io.flotilla.cluster..");
 

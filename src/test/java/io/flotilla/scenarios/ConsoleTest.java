@@ -287,6 +287,8 @@ class ConsoleTest {
     open("zookeeper");
     browser.awaitText("flotilla.zookeeper.port = 2181");
     browser.check("zookeeper-off");
+    open("etcd");
+    browser.awaitText("flotilla.etcd.port = 2379");
   }
 
   @Test

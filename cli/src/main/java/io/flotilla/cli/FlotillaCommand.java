@@ -13,6 +13,7 @@ import io.flotilla.cli.admin.TransactionsCommand;
 import io.flotilla.cli.admin.UpgradeCommand;
 import io.flotilla.cli.backup.BackupCommand;
 import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.etcd.EtcdCommands;
 import io.flotilla.cli.files.FilesCommand;
 import io.flotilla.cli.jobs.MapReduceCommand;
 import io.flotilla.cli.local.DownCommand;
@@ -50,8 +51,8 @@ final class FlotillaCommand {
   private static final List<Class<?>> COMMANDS = List.of(UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class,
       UpgradeCommand.class, KvCommand.class, WatchCommand.class, LeaseCommand.class, LockCommand.class, GroupsCommand.class,
       NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class, TransactionsCommand.class, AccessCommand.class,
-      BackupCommand.class, RestoredCommand.class, RecoverCommand.class, ZkCommand.class, TablesCommand.class, TableCommand.class,
-      RegisterCommand.class, FilesCommand.class, MapReduceCommand.class, BenchCommand.class, SimulateCommand.class,
+      BackupCommand.class, RestoredCommand.class, RecoverCommand.class, ZkCommand.class, EtcdCommands.class, TablesCommand.class,
+      TableCommand.class, RegisterCommand.class, FilesCommand.class, MapReduceCommand.class, BenchCommand.class, SimulateCommand.class,
       CompletionCommand.class);
   private static final Set<String> BINARY_LABELS = Set.of("VALUE", "COLUMN=VALUE", "SUFFIX", "COMMAND", "TEXT");
 

@@ -1,6 +1,7 @@
 package io.flotilla.salvage;
 
 import io.flotilla.cluster.registry.GroupKinds;
+import io.flotilla.etcd.gateway.EtcdGroup;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.salvage.Election;
 import io.flotilla.kv.salvage.Meta;
@@ -62,9 +63,11 @@ final class Report {
     lines.add(ofMeta(base));
     salvage.groups().forEach(group -> lines.add(ofGroup(group, fromReplicas)));
     salvage.lostGroups().forEach(group -> lines.add(group + ": no replica is left."));
-    salvage.otherGroups().forEach(group -> lines.add(group.equals(TreeClient.GROUP)
-        ? group + ": left out. To get ZooKeeper's tree from an earlier backup, run: flotilla backup restore --only-tree FILE"
-        : "%s: left out, because a backup has no groups of the kind %s.".formatted(group, GroupKinds.of(group))));
+    salvage.otherGroups().forEach(group -> lines.add(switch (group) {
+      case TreeClient.GROUP -> group + ": left out. To get ZooKeeper's tree from an earlier backup, run: flotilla backup restore --only-tree FILE";
+      case EtcdGroup.ID -> group + ": left out. To get etcd's keys from an earlier backup, run: flotilla backup restore --only-etcd FILE";
+      default -> "%s: left out, because a backup has no groups of the kind %s.".formatted(group, GroupKinds.of(group));
+    }));
     for (Source source : salvage.sources()) {
       if (fromBase.containsKey(source)) {
         lines.add(ofBase(source, fromBase.get(source), base.orElseThrow()));

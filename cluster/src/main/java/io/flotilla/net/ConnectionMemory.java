@@ -22,6 +22,7 @@ public final class ConnectionMemory {
   private static final Part HTTP = new Part(new Use(0, 0.125, 0.47), new Use(0, 0, 0.19));
   private static final Part FILES = new Part(new Use(0, 0.22, 0.26), new Use(16 * MIB, 0, 0.75));
   private static final Part ZOOKEEPER = new Part(new Use(16 * MIB, 0.067, 0.52), new Use(0, 0.04, 0));
+  private static final Part ETCD = new Part(new Use(8 * MIB, 0.125, 0.5), new Use(4 * MIB, 0.06, 0.125));
 
   /** The most that a part of the node takes of each kind of memory. */
   private record Part(Use heap, Use direct) {}
@@ -64,9 +65,16 @@ public final class ConnectionMemory {
     if (root.hasPath("flotilla.files.enabled") && reader.isOn("flotilla.files.enabled")) {
       parts.add(FILES);
     }
-    if (root.hasPath("flotilla.zookeeper.port") && reader.integer("flotilla.zookeeper.port", 0, SettingsReader.MAX_PORT) != 0) {
+    if (hasPort(root, "flotilla.zookeeper.port")) {
       parts.add(ZOOKEEPER);
     }
+    if (hasPort(root, "flotilla.etcd.port")) {
+      parts.add(ETCD);
+    }
     return parts;
+  }
+
+  private static boolean hasPort(Config root, String key) {
+    return root.hasPath(key) && SettingsReader.of(root).integer(key, 0, SettingsReader.MAX_PORT) != 0;
   }
 }

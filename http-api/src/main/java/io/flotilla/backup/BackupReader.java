@@ -1,6 +1,7 @@
 package io.flotilla.backup;
 
 import io.flotilla.cluster.access.AccessList;
+import io.flotilla.etcd.store.Saved;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.SavedKey;
 import io.flotilla.zookeeper.tree.SavedZnode;
@@ -29,6 +30,7 @@ public final class BackupReader implements Closeable {
   private long bytes;
   private Tally znodes = Tally.EMPTY;
   private long znodeBytes;
+  private EtcdTally etcd = EtcdTally.EMPTY;
 
   /** Reads the header, the names and the tokens. Closes the stream if that fails. */
   public static BackupReader open(InputStream in) throws IOException {
@@ -75,7 +77,7 @@ public final class BackupReader implements Closeable {
 
   /** The next znode of ZooKeeper's tree. Empty after the last one. They come before the keys. */
   public Optional<SavedZnode> nextZnode() throws IOException {
-    if (keys > 0 || header.treeZxid().isEmpty() || !ZnodeLines.isOne(line)) {
+    if (keys > 0 || etcd.items() > 0 || header.treeZxid().isEmpty() || !ZnodeLines.isOne(line)) {
       return Optional.empty();
     }
     SavedZnode znode = ZnodeLines.read(line);
@@ -85,12 +87,26 @@ public final class BackupReader implements Closeable {
     return Optional.of(znode);
   }
 
-  /** The next key, after any unread znodes. Empty once the last line and the end of the input are verified. */
+  /** The next lease or key of etcd, after any unread znodes. Empty after the last one. They come before the store's keys. */
+  public Optional<Saved> nextOfEtcd() throws IOException {
+    while (nextZnode().isPresent()) {
+      // They are verified and counted.
+    }
+    if (keys > 0 || header.etcdRevision().isEmpty() || !EtcdLines.isOne(line)) {
+      return Optional.empty();
+    }
+    Saved saved = EtcdLines.read(line);
+    etcd = etcd.plus(saved);
+    advance();
+    return Optional.of(saved);
+  }
+
+  /** The next key, after any unread znodes and keys of etcd. Empty once the last line and the end of the input are verified. */
   public Optional<SavedKey> next() throws IOException {
     if (summary.isPresent()) {
       return Optional.empty();
     }
-    while (nextZnode().isPresent()) {
+    while (nextOfEtcd().isPresent()) {
       // They are verified and counted.
     }
     if (keys > 0) {
@@ -165,6 +181,6 @@ public final class BackupReader implements Closeable {
     if (lines.next().isPresent()) {
       throw new BadFileException("line " + lines.number(), "nothing may follow the line with the checksum");
     }
-    summary = Optional.of(new BackupSummary(header, keys, bytes, access.names().size(), znodes, znodeBytes, sha256));
+    summary = Optional.of(new BackupSummary(header, keys, bytes, access.names().size(), znodes, znodeBytes, etcd, sha256));
   }
 }

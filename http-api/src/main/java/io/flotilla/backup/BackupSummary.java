@@ -8,7 +8,8 @@ import io.flotilla.zookeeper.tree.Tally;
  * @param bytes of all keys and values
  * @param znodes those of ZooKeeper's tree. None if the header has no zxid
  * @param znodeBytes of their data
+ * @param etcd empty if the header has no revision for etcd's keys
  * @param sha256 of all lines but the last, in hexadecimal. It identifies the backup
  */
 public record BackupSummary(BackupHeader header, long keys, long bytes, int names, Tally znodes, long znodeBytes,
-    String sha256) {}
+    EtcdTally etcd, String sha256) {}

@@ -1,6 +1,7 @@
 package io.flotilla.backup;
 
 import io.flotilla.cluster.access.AccessList;
+import io.flotilla.etcd.store.Saved;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.SavedKey;
 import io.flotilla.text.Utf8;
@@ -30,6 +31,11 @@ public final class BackupWriter implements AutoCloseable {
       throw new IOException(znode.describe("its line in a backup must have at most %s MiB".formatted(Lines.MAX_BYTES >> 20)));
     }
     add(line);
+  }
+
+  /** Adds a lease or a key of etcd. The header must have their revision, and they must come between the znodes and the keys. */
+  public void write(Saved saved) throws IOException {
+    add(EtcdLines.write(saved));
   }
 
   /**

@@ -24,9 +24,8 @@ public record ConnectionBudget(int served, int watchers, int spare) {
   private static final int TLS_FACTOR = 4;
   private static final int SPARE_PART = 5;
 
-  /** Reads the wanted numbers, and lowers them if there are too few files. */
-  static ConnectionBudget from(SettingsReader reader, boolean hasTls, long heapBytes, OpenFiles files, boolean hasZooKeeper) {
-    int share = hasZooKeeper ? files.forHttpBesideZooKeeper() : files.forHttp();
+  /** Reads the wanted numbers, and lowers them if the port's {@code share} of the files is too small. */
+  static ConnectionBudget from(SettingsReader reader, boolean hasTls, long heapBytes, OpenFiles files, int share) {
     int byHeap = Math.clamp(heapBytes / HEAP_BYTES_PER_CONNECTION / (hasTls ? TLS_FACTOR : 1), 2, MAX / 2);
     int served = reader.isAuto(MAX_CONNECTIONS) ? byHeap : reader.integer(MAX_CONNECTIONS, 1, MAX);
     int watchers = reader.isAuto(MAX_WATCHERS) ? 2 * byHeap : reader.integer(MAX_WATCHERS, 1, MAX);

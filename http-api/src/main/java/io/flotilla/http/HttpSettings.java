@@ -1,8 +1,10 @@
 package io.flotilla.http;
 
 import com.typesafe.config.Config;
+import io.flotilla.etcd.EtcdSettings;
+import io.flotilla.net.AdvertisedUrl;
 import io.flotilla.net.ConnectionMemory;
-import io.flotilla.net.Hosts;
+import io.flotilla.os.OpenFiles;
 import io.flotilla.os.ProcessLimits;
 import io.flotilla.s3.S3Settings;
 import io.flotilla.settings.SettingsReader;
@@ -10,13 +12,12 @@ import io.flotilla.tls.TlsSettings;
 import io.flotilla.zookeeper.ZooKeeperSettings;
 import java.net.InetAddress;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The block {@code flotilla.http}. The comments in {@code application.conf} explain the trade-off of each key.
@@ -66,11 +67,11 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, i
     long largestBody = Math.max(maxValueBytes, maxBatchBytes);
     Optional<TlsSettings> tls = TlsSettings.ofHttp(root);
     ConnectionBudget connections = ConnectionBudget.from(reader, tls.isPresent(), ConnectionMemory.countedHeapBytes(root, limits),
-        limits.files().withFileStore(S3Settings.isOn(root)), ZooKeeperSettings.isOn(root));
+        limits.files(), filesOfEachHttpPort(root, limits));
     return new HttpSettings(
         reader.text("flotilla.http.host"),
         reader.integer("flotilla.http.port", 0, SettingsReader.MAX_PORT),
-        advertisedUrl(reader),
+        AdvertisedUrl.read(reader, ADVERTISED_URL),
         connections.served(),
         connections.watchers(),
         connections.spare(),
@@ -86,7 +87,7 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, i
         ProtocolSettings.from(reader));
   }
 
-  /** What {@code flotilla.access} comes to. It holds for ZooKeeper's port too. */
+  /** What {@code flotilla.access} comes to. It holds for the ports of ZooKeeper and etcd too. */
   public static boolean controlsAccess(Config root) {
     SettingsReader reader = SettingsReader.of(root);
     return reader.isAuto("flotilla.access") ? !reader.isOn("flotilla.insecure") && !isLocal(root) : reader.isOn("flotilla.access");
@@ -97,22 +98,11 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, i
     return Optional.of(reader.anyText(BIND_HOST)).filter(host -> !host.isEmpty());
   }
 
-  private static Optional<URI> advertisedUrl(SettingsReader reader) {
-    String text = reader.anyText(ADVERTISED_URL);
-    if (text.isEmpty()) {
-      return Optional.empty();
-    }
-    try {
-      URI url = new URI(text.replaceFirst("/$", "")).parseServerAuthority();
-      boolean isRoot = url.toString().matches("https?://[^/?#@]+") && url.getPort() != 0;
-      if (isRoot && url.getPort() <= SettingsReader.MAX_PORT && !Hosts.isWildcard(url.getHost())) {
-        return Optional.of(url);
-      }
-    } catch (URISyntaxException _) {
-      // Refused below.
-    }
-    throw new IllegalArgumentException(("%s = %s: must be a URL at which clients reach this node, without a user or a "
-        + "path, such as https://n1.example.com:8080").formatted(ADVERTISED_URL, text.replaceFirst("(?s).*@", "...@")));
+  /** The open files of the REST API. If the node has etcd's port, which speaks HTTP too, each of the two gets half. */
+  public static int filesOfEachHttpPort(Config root, ProcessLimits limits) {
+    OpenFiles files = limits.files().withFileStore(S3Settings.isOn(root));
+    int both = ZooKeeperSettings.isOn(root) ? files.forHttpBesideZooKeeper() : files.forHttp();
+    return EtcdSettings.isOn(root) ? both / 2 : both;
   }
 
   /**
@@ -121,11 +111,17 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, i
    */
   private static boolean isLocal(Config root) {
     SettingsReader reader = SettingsReader.of(root);
-    Stream<String> zooKeeper = ZooKeeperSettings.isOn(root) ? Stream.of(ZooKeeperSettings.HOST) : Stream.empty();
-    Stream<String> hosts = Stream.concat(Stream.of("flotilla.http.host", "flotilla.remoting.host"), zooKeeper).map(reader::text);
-    Stream<String> others =
-        Stream.concat(remotingBindHost(reader).stream(), advertisedUrl(reader).map(URI::getHost).stream());
-    return Stream.concat(hosts, others).allMatch(host -> hasAddress(host, InetAddress::isLoopbackAddress));
+    List<String> hosts = new ArrayList<>(List.of(reader.text("flotilla.http.host"), reader.text("flotilla.remoting.host")));
+    remotingBindHost(reader).ifPresent(hosts::add);
+    AdvertisedUrl.read(reader, ADVERTISED_URL).map(URI::getHost).ifPresent(hosts::add);
+    if (ZooKeeperSettings.isOn(root)) {
+      hosts.add(reader.text(ZooKeeperSettings.HOST));
+    }
+    if (EtcdSettings.isOn(root)) {
+      hosts.add(reader.text(EtcdSettings.HOST));
+      AdvertisedUrl.read(reader, EtcdSettings.ADVERTISED_URL).map(URI::getHost).ifPresent(hosts::add);
+    }
+    return hosts.stream().allMatch(host -> hasAddress(host, InetAddress::isLoopbackAddress));
   }
 
   /** False if the host is unknown. */

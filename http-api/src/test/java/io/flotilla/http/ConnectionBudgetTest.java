@@ -15,7 +15,8 @@ class ConnectionBudgetTest {
   void theConnectionsFitTheHeapAndTheOpenFiles(String wanted, boolean hasTls, long files, int served, int watchers, int spare) {
     SettingsReader reader = SettingsReader.of(ConfigFactory.parseString("flotilla.http { max-watchers = auto, max-connections = %s }".formatted(wanted)));
 
-    assertThat(ConnectionBudget.from(reader, hasTls, 512 << 20, new OpenFiles(files), false)).isEqualTo(new ConnectionBudget(served, watchers, spare));
+    assertThat(ConnectionBudget.from(reader, hasTls, 512 << 20, new OpenFiles(files), new OpenFiles(files).forHttp()))
+        .isEqualTo(new ConnectionBudget(served, watchers, spare));
   }
 
   @ParameterizedTest
@@ -24,7 +25,7 @@ class ConnectionBudgetTest {
     SettingsReader reader = SettingsReader.of(ConfigFactory.parseString("flotilla.http { max-watchers = auto, max-connections = auto }"));
     OpenFiles files = new OpenFiles(limit);
 
-    ConnectionBudget budget = ConnectionBudget.from(reader, false, 512 << 20, files, true);
+    ConnectionBudget budget = ConnectionBudget.from(reader, false, 512 << 20, files, files.forHttpBesideZooKeeper());
 
     assertThat(budget.served() + budget.watchers() + budget.spare()).isEqualTo(connections);
     assertThat(connections + files.forZooKeeper()).isLessThanOrEqualTo(files.forHttp());

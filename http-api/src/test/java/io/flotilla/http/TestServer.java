@@ -16,6 +16,8 @@ import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.recovery.RecoveryReply;
 import io.flotilla.cluster.upgrade.Upgrades;
+import io.flotilla.etcd.EtcdSettings;
+import io.flotilla.etcd.gateway.EtcdGroup;
 import io.flotilla.http.access.AccessRoutes;
 import io.flotilla.http.access.Credentials;
 import io.flotilla.http.access.Logins;
@@ -27,6 +29,8 @@ import io.flotilla.http.cluster.OperationsRoutes;
 import io.flotilla.http.cluster.PlacementRoutes;
 import io.flotilla.http.cluster.RecoveryRoutes;
 import io.flotilla.http.cluster.UpgradeRoutes;
+import io.flotilla.http.etcd.EtcdImportRoutes;
+import io.flotilla.http.etcd.EtcdRoutes;
 import io.flotilla.http.files.BucketRoutes;
 import io.flotilla.http.files.FileStatusRoutes;
 import io.flotilla.http.jobs.JobRoutes;
@@ -144,13 +148,15 @@ final class TestServer implements AutoCloseable {
         new RegisterRoutes(registers, http).routes(),
         new CacheRoutes(new NearCaches(store, NO_GROUPS, directory), http, metrics).routes(),
         new BackupRoutes(new Backups(NO_GROUPS, new ClientTime(system, clock), Random::new), access, Set::of, Optional.empty(),
-            registers, Runnable::run).routes(),
+            new EtcdGroup(NO_GROUPS, Duration.ofSeconds(1)), registers, Runnable::run).routes(),
         new RestoreRoutes(new Restores(NO_GROUPS, NO_PLANNER, new ClientTime(system, clock), settings.maxValueBytes()),
             access, http, Runnable::run).routes(),
         new ImportRoutes(new TreeClient(NO_GROUPS, new ClientTime(system, clock)), directory, ZnodeLimits.from(config),
             Duration.ofMinutes(1), http.bodies(), Runnable::run).routes(),
         new JobRoutes(jobs, SettingsReader.of(config).absolutePaths("flotilla.mapreduce.folders"), http.bodies()).routes(),
         new BrowseRoutes(new TreeClient(tree, new ClientTime(system, clock)), tree.directory, tree::ports, http.reads()).routes(),
+        new EtcdRoutes(NO_GROUPS, directory, http.reads()).routes(),
+        new EtcdImportRoutes(NO_GROUPS, directory, EtcdSettings.maxRequestBytes(config), http.bodies(), Runnable::run).routes(),
         new FileStatusRoutes(Optional.empty(), http.reads()).routes(),
         new BucketRoutes(Optional.empty(), http.reads()).routes(),
         new AccessRoutes(access, new S3KeyClient(meta, access), settings, http.bodies()).routes(),

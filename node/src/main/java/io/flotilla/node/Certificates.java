@@ -1,5 +1,6 @@
 package io.flotilla.node;
 
+import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.tls.CertificateExpiry;
 import io.flotilla.tls.TlsSettings;
 import io.flotilla.zookeeper.ZooKeeperSettings;
@@ -21,6 +22,9 @@ final class Certificates {
     settings.http().tls().ifPresent(tls -> watch(system, "http", tls, metrics));
     if (ZooKeeperSettings.isOn(settings.config())) {
       TlsSettings.ofServer(settings.config(), ZooKeeperSettings.TLS).ifPresent(tls -> watch(system, "zookeeper", tls, metrics));
+    }
+    if (EtcdSettings.isOn(settings.config())) {
+      TlsSettings.ofServer(settings.config(), EtcdSettings.TLS).ifPresent(tls -> watch(system, "etcd", tls, metrics));
     }
   }
 

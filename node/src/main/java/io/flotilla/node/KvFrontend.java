@@ -5,6 +5,7 @@ import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.placement.PlacementSettings;
 import io.flotilla.cluster.register.RegisterClient;
+import io.flotilla.etcd.gateway.EtcdGroup;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.Route;
 import io.flotilla.http.backup.BackupRoutes;
@@ -21,6 +22,7 @@ import io.flotilla.zookeeper.gateway.TreeClient;
 import io.flotilla.zookeeper.transfer.TreeBackup;
 import io.flotilla.zookeeper.transfer.ZnodeLimits;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -31,6 +33,9 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /** The key-value store on a real node. */
 final class KvFrontend implements ServiceFrontend {
+  /** For each page of etcd's keys in a backup. It outlasts an election. */
+  private static final Duration ETCD_LIMIT = Duration.ofSeconds(15);
+
   private final KvSettings settings;
   private final long moveBytesPerSecond;
   private final ZnodeLimits znodeLimits;
@@ -56,8 +61,8 @@ final class KvFrontend implements ServiceFrontend {
         StoreRoutes.of(store.client(), store.shards(), node.directory(), http, metrics),
         new TableRoutes(store.tables(), http).routes(),
         new CacheRoutes(store.caches(), http, metrics).routes(),
-        new BackupRoutes(store.backups(), access, () -> node.directory().latest().members().keySet(), Optional.of(trees),
-            registers.get(), blocking).routes(),
+        new BackupRoutes(store.backups(), access, () -> BackupRoutes.groupIdsIn(node.directory()), Optional.of(trees),
+            new EtcdGroup(node.groups(), ETCD_LIMIT), registers.get(), blocking).routes(),
         new RestoreRoutes(store.restores(), access, http, blocking).routes()).flatMap(List::stream).toList();
     return new Started(List.of(store), routes, new StoreGauges(metrics, node.groups()));
   }

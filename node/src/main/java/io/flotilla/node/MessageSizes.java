@@ -2,6 +2,8 @@ package io.flotilla.node;
 
 import static io.flotilla.cluster.client.RoutingSettings.AROUND_MESSAGE_BYTES;
 
+import io.flotilla.etcd.EtcdSettings;
+import io.flotilla.etcd.store.Bounds;
 import io.flotilla.kv.KvLimits;
 import io.flotilla.kv.client.KvSettings;
 import io.flotilla.raft.actor.RaftGroupSettings;
@@ -51,6 +53,13 @@ final class MessageSizes {
     long frame = reader.size(FRAME, ZOOKEEPER_PAGE_BYTES + AROUND_RUN_BYTES + AROUND_MESSAGE_BYTES, Integer.MAX_VALUE);
     require(ZOOKEEPER_FRAME, gateway.maxFrameBytes(), AROUND_RUN_BYTES, COMMAND, raft.maxCommandBytes());
     require(ZOOKEEPER_FRAME, gateway.maxFrameBytes(), AROUND_RUN_BYTES + AROUND_MESSAGE_BYTES, FRAME, frame);
+  }
+
+  /** The same for etcd's largest request. A page has its value, and the key at which the next page begins. */
+  static void checkEtcd(SettingsReader reader, int maxRequestBytes, RaftGroupSettings raft) {
+    long aroundBytes = Bounds.MAX_KEY_BYTES + AROUND_RUN_BYTES;
+    require(EtcdSettings.MAX_REQUEST_SIZE, maxRequestBytes, AROUND_RUN_BYTES, COMMAND, raft.maxCommandBytes());
+    require(EtcdSettings.MAX_REQUEST_SIZE, maxRequestBytes, aroundBytes + AROUND_MESSAGE_BYTES, FRAME, reader.size(FRAME, 1, Integer.MAX_VALUE));
   }
 
   private static void require(String key, long bytes, long aroundBytes, String holderKey, long holderBytes) {

@@ -61,9 +61,9 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   private static final String REMOTING_HOST = "flotilla.remoting.host";
   private static final String ZONE = "flotilla.node.zone";
 
-  /** These ports would bring chunks, S3 secrets and znodes to a witness. It ignores them, so all nodes can share one file. */
+  /** These ports would bring chunks, S3 secrets, znodes and etcd's keys to a witness. It ignores them, so all nodes can share one file. */
   private static final Config OFF_ON_A_WITNESS =
-      ConfigFactory.parseString("flotilla { files.enabled = off, zookeeper.port = 0 }");
+      ConfigFactory.parseString("flotilla { files.enabled = off, zookeeper.port = 0, etcd.port = 0 }");
 
   public NodeSettings {
     contacts = List.copyOf(contacts);
@@ -139,7 +139,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     FileFrontend files = new FileFrontend(config);
     RegisterFrontend registers = new RegisterFrontend(config);
     return Stream.of(registers, new KvFrontend(config, registers::client), files,
-        JobFrontend.read(config, files::objects, isWitness), new ZooKeeperFrontend(config));
+        JobFrontend.read(config, files::objects, isWitness), new ZooKeeperFrontend(config), new EtcdFrontend(config));
   }
 
   /** The ports of the services. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.net.RemotingLimits;
 import io.flotilla.os.OpenFiles;
@@ -17,7 +18,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,12 +38,13 @@ class BudgetsTest {
   private static final long NETTY_CHUNK_BYTES = 4 * MIB;
 
   /** A node with these services. */
-  record Node(ProcessLimits limits, boolean hasFiles, boolean hasZooKeeper, boolean hasTls) {
+  record Node(ProcessLimits limits, boolean hasFiles, boolean hasZooKeeper, boolean hasTls, boolean hasEtcd) {
     Config config() {
       return ConfigFactory.parseString("""
           flotilla { files.enabled = %s, zookeeper.port = %d }
           flotilla { http.tls { %3$s }, zookeeper.tls { %3$s }, remoting.tls { %3$s %4$s } }
-          """.formatted(hasFiles, hasZooKeeper ? 2181 : 0, hasTls ? "certificate = a, key = b" : "", hasTls ? ", ca = c" : ""))
+          flotilla.etcd { port = %5$d, tls { %3$s } }
+          """.formatted(hasFiles, hasZooKeeper ? 2181 : 0, hasTls ? "certificate = a, key = b" : "", hasTls ? ", ca = c" : "", hasEtcd ? 2379 : 0))
           .withFallback(ConfigFactory.parseResources("flotilla-node.conf")).withFallback(ConfigFactory.defaultReference()).resolve();
     }
   }
@@ -68,13 +72,14 @@ class BudgetsTest {
       for (long directMib : List.of(128 + heapMib / 2, heapMib, 256L)) {
         for (long files : List.of(4096, 65_536, 1 << 20)) {
           ProcessLimits limits = new ProcessLimits(heapMib * MIB, directMib * MIB, new OpenFiles(files));
-          for (int services = 0; services < 8; services++) {
-            nodes.add(new Node(limits, (services & 1) != 0, (services & 2) != 0, (services & 4) != 0));
+          for (int services = 0; services < 16; services++) {
+            nodes.add(new Node(limits, (services & 1) != 0, (services & 2) != 0, (services & 4) != 0, (services & 8) != 0));
           }
         }
       }
     }
-    return nodes.stream();
+    // The manual asks for 384 MiB if a node has all three services.
+    return nodes.stream().filter(node -> node.limits().heapBytes() >= 384 * MIB || !(node.hasFiles() && node.hasZooKeeper() && node.hasEtcd()));
   }
 
   @ParameterizedTest
@@ -92,6 +97,9 @@ class BudgetsTest {
     }
     if (node.hasZooKeeper()) {
       addZooKeeper(sum, config, limits, node.hasTls());
+    }
+    if (node.hasEtcd()) {
+      addEtcd(sum, EtcdFrontend.checked(config, limits), node.hasTls());
     }
 
     assertThat(sum.heapBytes).as("heap").isLessThanOrEqualTo(limits.heapBytes());
@@ -143,11 +151,18 @@ class BudgetsTest {
     sum.addConnections(port.maxConnections(), (hasTls ? 28 : 7) * KIB, 0, 1);
   }
 
+  /** The sizes of a connection, a call and a watcher are estimates from their objects and windows. */
+  private static void addEtcd(Sum sum, EtcdSettings settings, boolean hasTls) {
+    sum.add(2 * settings.port().maxBytesInFlight() + settings.gateway().maxAnswerBytes(), settings.gateway().maxAnswerBytes() + NETTY_CHUNK_BYTES);
+    sum.add(4 * KIB * settings.port().maxCalls() + 640L * settings.gateway().maxWatchers(), 0);
+    sum.addConnections(settings.port().maxConnections(), (hasTls ? 80 : 20) * KIB, 16 * KIB, 1);
+  }
+
   @ParameterizedTest
   @CsvSource({"512, false, false", "512, true, false", "512, false, true", "512, true, true", "2048, false, false", "2048, true, true"})
   void theManualStatesTheLimits(long heapMib, boolean hasFiles, boolean hasZooKeeper) throws IOException {
     ProcessLimits limits = new ProcessLimits(heapMib * MIB, (128 + heapMib / 2) * MIB, new OpenFiles(1 << 20));
-    Config config = new Node(limits, hasFiles, hasZooKeeper, false).config();
+    Config config = new Node(limits, hasFiles, hasZooKeeper, false, false).config();
     HttpSettings http = HttpSettings.from(config, limits);
     String s3 = hasFiles ? count(S3Settings.from(config, limits).maxConnections()) : "off";
     String zooKeeper = "off | off";
@@ -159,6 +174,17 @@ class BudgetsTest {
     String row = "| %s MiB | %s | %s | %s | %s |".formatted(count(heapMib), count(http.maxConnections()), count(http.maxWatchers()), s3, zooKeeper);
 
     assertThat(Files.readAllLines(Path.of("../docs/operations.md")).stream().filter(line -> line.matches("\\| [\\d,]+ MiB .*"))).contains(row);
+  }
+
+  @Test
+  void theManualStatesTheLimitsOfEtcdsPort() throws IOException {
+    List<EtcdSettings> both = Stream.of(512, 2048).map(heapMib -> new ProcessLimits(heapMib * MIB, (128 + heapMib / 2) * MIB, new OpenFiles(1 << 20)))
+        .map(limits -> EtcdFrontend.checked(new Node(limits, false, false, false, true).config(), limits)).toList();
+    Stream<ToIntFunction<EtcdSettings>> figures =
+        Stream.of(etcd -> etcd.port().maxConnections(), etcd -> etcd.port().maxCalls(), etcd -> etcd.gateway().maxWatchers());
+
+    assertThat(Files.readString(Path.of("../docs/etcd.md"))).contains(figures
+        .map(figure -> "| %s | %s |".formatted(count(figure.applyAsInt(both.getFirst())), count(figure.applyAsInt(both.getLast())))).toList());
   }
 
   private static String count(long number) {

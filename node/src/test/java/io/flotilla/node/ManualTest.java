@@ -126,7 +126,7 @@ class ManualTest {
     Authority authority = Authority.create(folder);
     TlsSettings tls = authority.issue("node", "flotilla");
     try (ServerSocket one = freePort(); ServerSocket other = freePort(); ServerSocket third = freePort();
-        ServerSocket fourth = freePort()) {
+        ServerSocket fourth = freePort(); ServerSocket fifth = freePort()) {
       return NodeSettings.from(ConfigFactory.parseString("""
           flotilla {
             node.id = n1
@@ -135,10 +135,11 @@ class ManualTest {
             remoting { port = %3$d, tls { certificate = "%4$s", key = "%5$s", ca = "%6$s" } }
             cluster { initial-nodes = [{ id = n1, host = 127.0.0.1, port = %3$d }], groups = 2, balance = off }
             zookeeper.port = %7$d
+            etcd.port = %9$d
             files { enabled = on, s3.port = %8$d }
           }
           """.formatted(folder.resolve("data"), one.getLocalPort(), other.getLocalPort(), tls.certificate(), tls.key(),
-          authority.certificate(), third.getLocalPort(), fourth.getLocalPort())));
+          authority.certificate(), third.getLocalPort(), fourth.getLocalPort(), fifth.getLocalPort())));
     }
   }
 

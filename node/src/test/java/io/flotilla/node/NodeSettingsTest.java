@@ -37,7 +37,7 @@ class NodeSettingsTest {
 
   @Test
   void aWitnessOpensNoPortsOfServices() {
-    Config witness = with("flotilla { node.id = n3.witness, files.enabled = on, zookeeper.port = 2181 }");
+    Config witness = with("flotilla { node.id = n3.witness, files.enabled = on, zookeeper.port = 2181, etcd.port = 2379 }");
     assertThat(NodeSettings.from(witness).servicePorts()).isEmpty();
   }
 

@@ -7,7 +7,10 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** The names of encoded types. They have no package, because no package is stored, and so a type may move. */
+/**
+ * The names of encoded types. They have no package, because no package is stored, and so a type may move. Those of etcd's store have a
+ * prefix, because the key-value store has many of the same names.
+ */
 final class TypeNames {
   private TypeNames() {}
 
@@ -17,6 +20,7 @@ final class TypeNames {
       case ParameterizedType generic -> Arrays.stream(generic.getActualTypeArguments()).map(TypeNames::of)
           .collect(joining(", ", of(generic.getRawType()) + "<", ">"));
       case Class<?> nested when nested.isMemberClass() -> of(nested.getDeclaringClass()) + "." + nested.getSimpleName();
+      case Class<?> ofEtcd when ofEtcd.getName().startsWith("io.flotilla.etcd.") -> "etcd." + ofEtcd.getSimpleName();
       case Class<?> plain -> plain.getSimpleName();
       default -> type.getTypeName();
     };

@@ -27,6 +27,10 @@ public interface Spilling {
    */
   record Usage(boolean maySpill, boolean isOnDisk, long treeBytes, long frozenBytes, long diskBytes, boolean needsSnapshot) {
     public static final Usage NONE = new Usage(false, false, 0, 0, 0, false);
+
+    public Usage needingSnapshot() {
+      return new Usage(maySpill, isOnDisk, treeBytes, frozenBytes, diskBytes, true);
+    }
   }
 
   /** Writes the frozen trees, on the snapshot's thread, while further commands are applied. */

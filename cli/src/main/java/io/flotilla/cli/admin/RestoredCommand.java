@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
 import io.flotilla.cli.common.Endpoints;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -20,6 +21,10 @@ public final class RestoredCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     JsonNode raised = cluster.begin(Endpoints.Request.json("POST", AdminRequests.path("cluster", "restored"), Map.of()));
+    Endpoints.Answer ofEtcd = cluster.ask(Endpoints.Request.of("POST", AdminRequests.path("etcd", "restored")));
+    if (ofEtcd.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+      cluster.sayProgress("etcd's keys continue at revision %s.".formatted(Endpoints.ok(ofEtcd).path("revision")));
+    }
     cluster.print(raised, "All groups continue at revision %s. Clients may connect again.".formatted(raised.path("revision")));
     return 0;
   }

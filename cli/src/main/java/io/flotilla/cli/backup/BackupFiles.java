@@ -31,16 +31,21 @@ public final class BackupFiles {
 
   /** Such as "2 keys (14 B) and 1 name, from 2030-01-31T12:00:00Z". */
   public static String describe(BackupSummary summary) {
-    return describe(summary, summary.header().treeZxid().isPresent());
+    return describe(summary, summary.header().treeZxid().isPresent(), summary.header().etcdRevision().isPresent());
   }
 
-  static String describe(BackupSummary summary, boolean withTree) {
-    return "%s (%s)%s and %s, from %s".formatted(Quantities.count(summary.keys(), "key"), Quantities.bytes(summary.bytes()),
-        withTree ? ", " + describeTree(summary) : "", Quantities.count(summary.names(), "name"), timeOf(summary));
+  static String describe(BackupSummary summary, boolean withTree, boolean withEtcd) {
+    return "%s (%s)%s%s and %s, from %s".formatted(Quantities.count(summary.keys(), "key"), Quantities.bytes(summary.bytes()),
+        withTree ? ", " + describeTree(summary) : "", withEtcd ? ", " + describeEtcd(summary) : "",
+        Quantities.count(summary.names(), "name"), timeOf(summary));
   }
 
   static String describeTree(BackupSummary summary) {
     return "%s (%s)".formatted(Quantities.count(summary.znodes().znodes(), "znode"), Quantities.bytes(summary.znodeBytes()));
+  }
+
+  static String describeEtcd(BackupSummary summary) {
+    return "%s of etcd (%s)".formatted(Quantities.count(summary.etcd().keys(), "key"), Quantities.bytes(summary.etcd().bytes()));
   }
 
   static Instant timeOf(BackupSummary summary) {
@@ -53,6 +58,8 @@ public final class BackupFiles {
         .put("names", summary.names()).put("sha256", summary.sha256());
     summary.header().treeZxid().ifPresent(zxid -> json.putObject("tree").put("znodes", summary.znodes().znodes())
         .put("bytes", summary.znodeBytes()).put("zxid", zxid));
+    summary.header().etcdRevision().ifPresent(revision -> json.putObject("etcd").put("keys", summary.etcd().keys())
+        .put("leases", summary.etcd().leases()).put("bytes", summary.etcd().bytes()).put("revision", revision));
     return json;
   }
 

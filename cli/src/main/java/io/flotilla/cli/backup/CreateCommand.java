@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code flotilla backup create}. */
-@Command(name = "create", description = "Saves all keys of one moment, the names and ZooKeeper's tree, while the cluster runs. Needs admin.")
+@Command(name = "create",
+    description = "Saves all keys of one moment, the names, ZooKeeper's tree and etcd's keys, while the cluster runs. Needs admin.")
 final class CreateCommand implements Callable<Integer> {
   private static final int ATTEMPTS = 3;
   /** A node tries several times to hold all groups before it answers. */
@@ -43,6 +44,9 @@ final class CreateCommand implements Callable<Integer> {
   @Option(names = "--without-tree", description = "leave out ZooKeeper's tree")
   private boolean withoutTree;
 
+  @Option(names = "--without-etcd", description = "leave out etcd's keys")
+  private boolean withoutEtcd;
+
   @Option(names = "--json", description = "print JSON")
   private boolean json;
 
@@ -57,7 +61,7 @@ final class CreateCommand implements Callable<Integer> {
   /** All attempts have the same id. Otherwise one whose node has died would block the next one for a minute. */
   private BackupSummary create(Endpoints nodes, PrintWriter err) throws IOException {
     Endpoints.Request request = Endpoints.Request.get("/v1/backup?id=" + UUID.randomUUID() + (keysOnly ? "&keys-only=true" : "")
-        + (withoutTree ? "&without-tree=true" : ""));
+        + (withoutTree ? "&without-tree=true" : "") + (withoutEtcd ? "&without-etcd=true" : ""));
     for (int attempt = 1;; attempt++) {
       try (NewBackupFile target = NewBackupFile.create(file);
           InputStream body = nodes.download(request, headers -> sayWhatIsLeftOut(headers, err))) {

@@ -11,6 +11,7 @@ import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.common.Retries;
+import io.flotilla.cli.etcd.RemoteEtcd;
 import io.flotilla.cli.zookeeper.RemoteTree;
 import io.flotilla.kv.SavedKey;
 import io.flotilla.kv.backup.Outline;
@@ -33,7 +34,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code flotilla backup restore}. It verifies the whole file, and then reads it again to send its znodes and its keys. */
+/** {@code flotilla backup restore}. It verifies the whole file, and then reads it again to send each of its parts. */
 @Command(name = "restore", description = "Restores a backup into a running, empty cluster of any size. Needs admin.",
     footer = {"", "The cluster serves no keys until the restore has ended. If it is stopped, the same command continues it."})
 final class RestoreCommand implements Callable<Integer> {
@@ -58,6 +59,12 @@ final class RestoreCommand implements Callable<Integer> {
   @Option(names = "--only-tree", description = "restore only ZooKeeper's tree; the cluster may have keys")
   private boolean onlyTree;
 
+  @Option(names = "--without-etcd", description = "leave out etcd's keys")
+  private boolean withoutEtcd;
+
+  @Option(names = "--only-etcd", description = "restore only etcd's keys; the cluster may have other data")
+  private boolean onlyEtcd;
+
   @Option(names = "--json", description = "print JSON")
   private boolean json;
 
@@ -68,6 +75,9 @@ final class RestoreCommand implements Callable<Integer> {
     if (onlyTree && (withoutTree || withTokens)) {
       throw new ParameterException(spec.commandLine(), "--only-tree cannot be combined with --without-tree or --tokens.");
     }
+    if (onlyEtcd && (withoutEtcd || withTokens || onlyTree)) {
+      throw new ParameterException(spec.commandLine(), "--only-etcd cannot be combined with --without-etcd, --only-tree or --tokens.");
+    }
     if (InputFile.isStandardInput(file) || (Files.exists(file) && !Files.isRegularFile(file))) {
       throw new CommandFailedException(InputFile.nameOf(file) + " must be a regular file, because it is read twice");
     }
@@ -76,6 +86,8 @@ final class RestoreCommand implements Callable<Integer> {
       Verified backup = verify();
       if (onlyTree) {
         restoreOnlyTree(backup.summary());
+      } else if (onlyEtcd) {
+        restoreOnlyEtcd(backup.summary());
       } else {
         restore(cluster, backup.outline(), begin(cluster, backup));
       }
@@ -91,9 +103,9 @@ final class RestoreCommand implements Callable<Integer> {
     // A cluster is still empty after a restore without keys, so it would begin that restore again.
     TreeRestore.Step<Optional<Restores.Begun>> continuation =
         () -> outline.keys() > 0 ? Optional.of(begin.run()) : cluster.resume(outline).map(this::announce);
-    return restoresTree(backup.summary())
-        ? Interruption.reaching(() -> treeOf(backup.summary()).around(begin, continuation))
-        : begin.run();
+    BackupSummary summary = backup.summary();
+    TreeRestore.Step<Restores.Begun> withTree = restoresTree(summary) ? () -> treeOf(summary).around(begin, continuation) : begin;
+    return Interruption.reaching(() -> restoresEtcd(summary) ? etcdOf(summary).around(withTree, true) : withTree.run());
   }
 
   private Restores.Begun announce(Restores.Begun begun) {
@@ -109,6 +121,23 @@ final class RestoreCommand implements Callable<Integer> {
     Interruption.reaching(() -> treeOf(summary).around(() -> summary, Optional::empty));
     spec.commandLine().getOut().println(json ? BackupFiles.jsonOf(summary).retain("time", "version", "sha256", "tree")
         : "Restored %s, from %s.".formatted(BackupFiles.describeTree(summary), BackupFiles.timeOf(summary)));
+  }
+
+  private void restoreOnlyEtcd(BackupSummary summary) throws IOException, InterruptedException {
+    if (!restoresEtcd(summary)) {
+      throw new BadFileException("the backup has no keys of etcd");
+    }
+    Interruption.reaching(() -> etcdOf(summary).around(() -> summary, false));
+    spec.commandLine().getOut().println(json ? BackupFiles.jsonOf(summary).retain("time", "version", "sha256", "etcd")
+        : "Restored %s, from %s.".formatted(BackupFiles.describeEtcd(summary), BackupFiles.timeOf(summary)));
+  }
+
+  private boolean restoresEtcd(BackupSummary summary) {
+    return summary.header().etcdRevision().isPresent() && !withoutEtcd;
+  }
+
+  private EtcdRestore etcdOf(BackupSummary summary) throws IOException {
+    return new EtcdRestore(new RemoteEtcd(endpoints, err()), file, summary, this::say);
   }
 
   private boolean restoresTree(BackupSummary summary) {
@@ -176,9 +205,12 @@ final class RestoreCommand implements Callable<Integer> {
     if (withoutTree) {
       restored.remove("tree");
     }
+    if (withoutEtcd) {
+      restored.remove("etcd");
+    }
     spec.commandLine().getOut().println(json ? restored
         : "Restored %s. The cluster continues at revision %s."
-            .formatted(BackupFiles.describe(summary, restoresTree(summary)), revision));
+            .formatted(BackupFiles.describe(summary, restoresTree(summary), restoresEtcd(summary)), revision));
   }
 
   private void say(String line) {

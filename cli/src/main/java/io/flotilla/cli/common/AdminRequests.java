@@ -66,6 +66,11 @@ public final class AdminRequests {
     return endpoints.open(ANSWER_LIMIT).sendToNewer(request);
   }
 
+  /** Sends a request whose refusal may be no failure. */
+  public Endpoints.Answer ask(Request request) throws IOException {
+    return endpoints.open(ANSWER_LIMIT).send(request);
+  }
+
   /** Requests a change, and waits for the node's answer. The change may still be in progress then. */
   public JsonNode begin(Request change) throws IOException {
     return Endpoints.ok(endpoints.open(ANSWER_LIMIT).send(change));

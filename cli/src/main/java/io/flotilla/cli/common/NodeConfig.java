@@ -38,7 +38,8 @@ public final class NodeConfig {
       Set.of(ID, ZONE, DIRECTORY, HTTP_PORT, REMOTING_PORT, GROUPS, BOOTSTRAP, INITIAL_NODES, CONTACTS);
   /** By default these limits follow from the heap. That of this process would cause a warning that is wrong for the nodes. */
   private static final Config FEW_CONNECTIONS = ConfigFactory.parseString(
-      "flotilla { http { max-connections = 1, max-watchers = 1 }, zookeeper.max-connections = 1, files.s3.max-connections = 1 }");
+      "flotilla { http { max-connections = 1, max-watchers = 1 }, "
+          + "zookeeper.max-connections = 1, etcd.max-connections = 1, files.s3.max-connections = 1 }");
 
   private NodeConfig() {}
 

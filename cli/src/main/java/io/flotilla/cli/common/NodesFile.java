@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.node.NodeIds;
 import io.flotilla.zookeeper.ZooKeeperSettings;
 import java.io.IOException;
@@ -46,6 +47,13 @@ public final class NodesFile {
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public String zookeeper() {
       return ports.containsKey(ZooKeeperSettings.PORT) ? NodeConfig.HOST + ":" + ports.get(ZooKeeperSettings.PORT) : "";
+    }
+
+    /** Host and port for etcd's clients. Empty if the node does not serve them. */
+    @JsonProperty
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public String etcd() {
+      return ports.containsKey(EtcdSettings.PORT) ? NodeConfig.HOST + ":" + ports.get(EtcdSettings.PORT) : "";
     }
 
     /** The URL for S3 clients. Empty if the node does not serve them. */

@@ -60,7 +60,7 @@ final class FileOptions {
 
   /** At an earlier level, nodes with files would never become ready. A new cluster raises its level by itself. */
   static void requireLevel(Path folder, ClusterPlan plan) throws IOException {
-    if (FirstLevel.isKeptBy(folder, plan)) {
+    if (FirstLevel.staysBelow(NEEDED_LEVEL, folder, plan)) {
       throw new CommandFailedException(("Files need level %d, but the cluster in %s is at level %d. Nothing was changed. Start it "
           + "without --files, and run 'upgrade finish'. Then run 'down' and 'up --files'.").formatted(NEEDED_LEVEL, folder, Level.FIRST));
     }

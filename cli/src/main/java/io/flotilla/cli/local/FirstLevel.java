@@ -3,12 +3,12 @@ package io.flotilla.cli.local;
 import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.LocalNode;
-import io.flotilla.codec.Level;
 import io.flotilla.persistence.DataDirectory;
 import io.flotilla.terminal.Pause;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,13 +20,13 @@ final class FirstLevel {
 
   private FirstLevel() {}
 
-  /** Whether the folders show a cluster that stays at level 1 until an operator finishes its upgrade. */
-  static boolean isKeptBy(Path folder, ClusterPlan plan) throws IOException {
+  /** Whether the folders show a cluster that stays below this level until an operator finishes its upgrade. */
+  static boolean staysBelow(int level, Path folder, ClusterPlan plan) throws IOException {
     Set<Integer> levels = new HashSet<>();
     for (ClusterPlan.Node node : plan.nodes()) {
       DataDirectory.levelOf(folder.resolve(node.id())).ifPresent(levels::add);
     }
-    return plan.formed() && levels.equals(Set.of(Level.FIRST));
+    return plan.formed() && !levels.isEmpty() && Collections.max(levels) < level;
   }
 
   /** Waits until all groups have the highest level. False if the limit passed first, or if the nodes do not tell. */

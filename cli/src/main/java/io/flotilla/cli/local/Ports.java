@@ -4,6 +4,7 @@ import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.LocalNode;
 import io.flotilla.cli.common.NodeConfig;
+import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.node.ListeningPorts;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.zookeeper.ZooKeeperSettings;
@@ -22,6 +23,7 @@ final class Ports {
   /** A service's port, with the option of {@code up} that chooses it. */
   record Choice(String key, String purpose, String option) {
     static final Choice ZOOKEEPER = new Choice(ZooKeeperSettings.PORT, "ZooKeeper's clients", "--zookeeper-port");
+    static final Choice ETCD = new Choice(EtcdSettings.PORT, "etcd's clients", "--etcd-port");
     static final Choice S3 = new Choice(NodeConfig.S3_PORT, "S3 clients", "--s3-port");
   }
 
@@ -45,7 +47,7 @@ final class Ports {
     return ports;
   }
 
-  /** A real ZooKeeper or MinIO often has the usual port. The plan must not remember that port, or each later start would fail too. */
+  /** A real ZooKeeper, etcd or MinIO often has the usual port. The plan must not remember that port, or each later start would fail too. */
   static void requireFree(Choice choice, Path folder, ClusterPlan plan, List<ClusterPlan.Node> nodes, List<LocalNode> running) {
     List<Integer> own = running.stream().flatMap(node -> node.entry().ports().values().stream()).toList();
     for (ClusterPlan.Node node : nodes) {

@@ -8,7 +8,10 @@ import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.LocalNode;
 import io.flotilla.cli.common.NodeConfig;
+import io.flotilla.cli.common.NodesFile;
 import io.flotilla.cli.common.Tables;
+import io.flotilla.etcd.EtcdService;
+import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.node.NodeMain;
 import io.flotilla.node.NodeSettings;
 import io.flotilla.node.Variables;
@@ -31,6 +34,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -53,6 +57,7 @@ import picocli.CommandLine.Spec;
 public final class UpCommand implements Callable<Integer> {
   static final int MAX_NODES = 9;
   private static final int DEFAULT_ZOOKEEPER_PORT = 2181;
+  private static final int DEFAULT_ETCD_PORT = 2379;
   private static final long MIN_HEAP_MIB = 64;
   private static final Duration LONG = Duration.ofDays(1);
 
@@ -86,6 +91,14 @@ public final class UpCommand implements Callable<Integer> {
       description = "like --zookeeper, with this port for the first node and the next ports for the others; 0: off "
           + "(default: as before in DIR, otherwise " + DEFAULT_ZOOKEEPER_PORT + ")")
   private Integer zookeeperPort;
+
+  @Option(names = "--etcd", description = "also serve etcd's clients, now and at each later start")
+  private boolean etcd;
+
+  @Option(names = "--etcd-port", paramLabel = "PORT",
+      description = "like --etcd, with this port for the first node and the next ports for the others; 0: off "
+          + "(default: as before in DIR, otherwise " + DEFAULT_ETCD_PORT + ")")
+  private Integer etcdPort;
 
   @Mixin
   private FileOptions files;
@@ -146,6 +159,8 @@ public final class UpCommand implements Callable<Integer> {
         httpPort, SettingsReader.MAX_PORT - MAX_NODES);
     require(zookeeperPort == null || (zookeeperPort >= 0 && zookeeperPort <= SettingsReader.MAX_PORT - MAX_NODES),
         "--zookeeper-port = %d: must be from 0 to %d", zookeeperPort, SettingsReader.MAX_PORT - MAX_NODES);
+    require(etcdPort == null || (etcdPort >= 0 && etcdPort <= SettingsReader.MAX_PORT - MAX_NODES),
+        "--etcd-port = %d: must be from 0 to %d", etcdPort, SettingsReader.MAX_PORT - MAX_NODES);
     files.validate(spec.commandLine(), settings);
     for (String key : settings.keySet()) {
       NodeMain.requireKey(spec.commandLine(), key);
@@ -182,7 +197,8 @@ public final class UpCommand implements Callable<Integer> {
     if (before.isEmpty()) {
       cluster.refuseForeignFiles();
     }
-    addZooKeeperPort(before);
+    addPort(before, ZooKeeperSettings.PORT, zookeeper, zookeeperPort, DEFAULT_ZOOKEEPER_PORT);
+    addPort(before, EtcdSettings.PORT, etcd, etcdPort, DEFAULT_ETCD_PORT);
     files.addTo(settings, before);
     List<LocalNode> running = cluster.running();
     running.forEach(node -> say("%s is already running (pid %d, %s)".formatted(node.id(), node.entry().pid(), node.entry().http())));
@@ -193,6 +209,10 @@ public final class UpCommand implements Callable<Integer> {
     refuseTlsForSome(before, plan, running);
     if (settings.containsKey(ZooKeeperSettings.PORT)) {
       Ports.requireFree(Ports.Choice.ZOOKEEPER, cluster.folder(), plan, plan.nodesWithout(removed), running);
+    }
+    if (settings.containsKey(EtcdSettings.PORT)) {
+      requireLevelOfEtcd(cluster.folder(), plan);
+      Ports.requireFree(Ports.Choice.ETCD, cluster.folder(), plan, plan.nodesWithout(removed), running);
     }
     boolean hasFiles = FileOptions.areOn(plan);
     if (hasFiles && before.filter(FileOptions::areOn).isEmpty()) {
@@ -224,16 +244,23 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   /** The plan remembers the port like any other setting. */
-  private void addZooKeeperPort(Optional<ClusterPlan> before) {
-    boolean hasPort = before.map(plan -> plan.settings().get(ZooKeeperSettings.PORT)).filter(port -> !port.equals("0")).isPresent();
-    if (zookeeperPort != null) {
-      settings.put(ZooKeeperSettings.PORT, zookeeperPort.toString());
-    } else if (zookeeper && !hasPort) {
-      settings.putIfAbsent(ZooKeeperSettings.PORT, Integer.toString(DEFAULT_ZOOKEEPER_PORT));
+  private void addPort(Optional<ClusterPlan> before, String key, boolean isWanted, Integer chosen, int usual) {
+    boolean hasPort = before.map(plan -> plan.settings().get(key)).filter(port -> !port.equals("0")).isPresent();
+    if (chosen != null) {
+      settings.put(key, chosen.toString());
+    } else if (isWanted && !hasPort) {
+      settings.putIfAbsent(key, Integer.toString(usual));
     }
   }
 
   /** The running nodes would stay open, and the others could not talk to them. */
+  private static void requireLevelOfEtcd(Path folder, ClusterPlan plan) throws IOException {
+    if (FirstLevel.staysBelow(EtcdService.LEVEL, folder, plan)) {
+      throw new CommandFailedException(("etcd's API needs level %d, but the cluster in %s has a lower one. Nothing was changed. Start it "
+          + "without --etcd, and run 'upgrade finish'. Then run 'down' and 'up --etcd'.").formatted(EtcdService.LEVEL, folder));
+    }
+  }
+
   private static void refuseTlsForSome(Optional<ClusterPlan> before, ClusterPlan plan, List<LocalNode> running) {
     if (!running.isEmpty() && NodeConfig.hasTls(plan) && before.filter(NodeConfig::hasTls).isEmpty()) {
       throw new CommandFailedException("TLS between the nodes is still off, and cannot be turned on while they run. Run 'down' first.");
@@ -272,14 +299,17 @@ public final class UpCommand implements Callable<Integer> {
     all.stream().sorted(Comparator.comparing(LocalNode::id))
         .forEach(node -> table.row(node.id(), node.entry().pid(), node.entry().http()));
     table.print(out);
-    List<String> addresses = all.stream().sorted(Comparator.comparing(LocalNode::id))
-        .map(node -> node.entry().zookeeper()).filter(address -> !address.isEmpty()).toList();
-    if (!addresses.isEmpty()) {
-      out.println("ZooKeeper's clients connect to " + String.join(",", addresses));
-    }
+    addressesOf(all, NodesFile.Entry::zookeeper).ifPresent(list -> out.println("ZooKeeper's clients connect to " + list));
+    addressesOf(all, NodesFile.Entry::etcd).ifPresent(list -> out.println("etcd's clients connect to " + list));
     ready.forS3.forEach(out::println);
     out.flush();
     say("Open %s in a browser to see the cluster. Each node serves this console.".formatted(all.getFirst().entry().http()));
+  }
+
+  /** Empty if no node has the port. */
+  private static Optional<String> addressesOf(List<LocalNode> all, Function<NodesFile.Entry, String> address) {
+    return all.stream().sorted(Comparator.comparing(LocalNode::id)).map(LocalNode::entry).map(address).filter(each -> !each.isEmpty())
+        .reduce((earlier, next) -> earlier + "," + next);
   }
 
   /** Reports each node that ends, until the last one has ended. */

@@ -2,6 +2,7 @@ package io.flotilla.cli.local;
 
 import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.codec.Level;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +31,7 @@ final class WitnessRules {
       require(dataNodes == DATA_ZONES || !zones.isEmpty(),
           "--witness with %d data nodes needs --zones, such as a,b,c: a witness only decides between two zones", dataNodes);
       before.ifPresent(earlier -> requireSameZones(earlier, plan, removed));
-      require(!FirstLevel.isKeptBy(folder, plan), "A witness needs level 2, but the cluster in %s is at level 1. Nothing was "
+      require(!FirstLevel.staysBelow(Level.FIRST + 1, folder, plan), "A witness needs level 2, but the cluster in %s is at level 1. Nothing was "
           + "changed. Start it without --witness, and run 'upgrade finish'. Then run 'up --witness'.", folder);
     }
   }

@@ -1,6 +1,7 @@
 package io.flotilla.cluster.node;
 
 import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.ClusterId;
 import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.NodeActors;
 import io.flotilla.cluster.client.ClientTime;
@@ -71,6 +72,11 @@ public final class NodeContext {
   /** Reads the id of the data folder from the disk. Empty while a new node starts. */
   public Optional<String> folderId() {
     return stored().map(StoredNode::folderId);
+  }
+
+  /** Reads the cluster's id from the disk. Empty until the node has joined. */
+  public Optional<Long> clusterId() {
+    return stored().flatMap(StoredNode::cluster).map(ClusterId::value);
   }
 
   Optional<StoredNode> stored() {

@@ -143,7 +143,7 @@ public final class NodeCore {
     GroupManager.Settings own = managerSettings();
     ActorRef<GroupManager.Command> manager = startManager(own);
     startPlanning(onPlan);
-    add(new WantedGroups(node, services.wantedGroups())).start();
+    add(new WantedGroups(node, services)).start();
     node.spawn(GroupDeletion.serve(services::prepareDeletion), GroupDeletion.NAME);
     ClusterAdmin admin = new RegistryAdmin(node.system(), node.directory(), node.actors(), node.groups(), node.self().id(),
         manager, reachability, node.clock());

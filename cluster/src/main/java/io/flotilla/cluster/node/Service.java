@@ -3,6 +3,7 @@ package io.flotilla.cluster.node;
 import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.cluster.planner.DrainCheck;
 import io.flotilla.cluster.planner.ShardMeter;
+import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.raft.machine.StateMachine;
 import java.util.Collections;
 import java.util.List;
@@ -42,6 +43,11 @@ public interface Service {
   /** The ids of the service's groups, such as {@code counter_1}. The node creates them, and is not ready until they exist. */
   default SortedSet<String> wantedGroups() {
     return Collections.emptySortedSet();
+  }
+
+  /** The level that the cluster must have before the wanted groups are created. */
+  default int levelOfGroups() {
+    return GroupKinds.SERVICE_LEVEL;
   }
 
   /**

@@ -4,10 +4,8 @@ import io.flotilla.cluster.Background;
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
 import io.flotilla.cluster.admin.RegistryChanges;
 import io.flotilla.cluster.client.LevelClient;
-import io.flotilla.cluster.host.StoredNode;
 import io.flotilla.cluster.placement.Plan;
 import io.flotilla.cluster.placement.Survey;
-import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import java.time.Duration;
@@ -31,14 +29,16 @@ final class WantedGroups implements Service {
   private static final String REMOVED = "it was removed; restart this node to create it again";
 
   private final NodeContext node;
+  private final ServiceList services;
   private final List<String> wanted;
   private final LevelClient levels;
   private final RegistryChanges changes;
   private volatile String obstacle = NOT_YET;
 
-  WantedGroups(NodeContext node, List<String> wanted) {
+  WantedGroups(NodeContext node, ServiceList services) {
     this.node = node;
-    this.wanted = wanted;
+    this.services = services;
+    this.wanted = services.wantedGroups();
     this.levels = new LevelClient(node.groups());
     this.changes = new RegistryChanges(node.groups(), node.clock());
   }
@@ -78,11 +78,11 @@ final class WantedGroups implements Service {
 
   private CompletionStage<AdminReply> create(String groupId) {
     return RegistryChanges.with(levels.read(Registry.META), level -> {
-      if (level < GroupKinds.SERVICE_LEVEL) {
+      if (level < services.levelOf(groupId)) {
         return new AdminReply.Conflict("the cluster is at level %d; unless it is just being founded, run: flotilla upgrade finish"
             .formatted(level)).now();
       }
-      if (node.stored().flatMap(StoredNode::cluster).isEmpty()) { // The planner's node would refuse the question, and log that.
+      if (node.clusterId().isEmpty()) { // The planner's node would refuse the question, and log that.
         return new AdminReply.Conflict("this node does not know the cluster's id yet").now();
       }
       return RegistryChanges.with(node.planner().overview(), overview -> place(groupId, overview.survey()));

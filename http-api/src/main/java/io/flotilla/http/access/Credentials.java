@@ -8,11 +8,8 @@ import io.flotilla.http.Caller;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.http.Problem;
 import io.flotilla.http.Request;
-import java.util.List;
+import io.flotilla.tls.CommonName;
 import java.util.Optional;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.net.ssl.SSLPeerUnverifiedException;
 
 /** Finds the {@link Caller} of a request: by its token, or else by its cookie or its certificate. Thread-safe. */
 public final class Credentials {
@@ -44,7 +41,7 @@ public final class Credentials {
     Optional<Caller> caller = header.isPresent()
         ? header.filter(value -> value.regionMatches(true, 0, BEARER, 0, BEARER.length()))
             .flatMap(value -> ofToken(Secrets.hash(value.substring(BEARER.length()).strip())))
-        : logins.callerOf(request).or(() -> commonNameOf(request).flatMap(this::ofCertificate));
+        : logins.callerOf(request).or(() -> request.tlsSession().flatMap(CommonName::of).flatMap(this::ofCertificate));
     return caller.orElseThrow(() -> refusalOf(request, header.isPresent()).refused());
   }
 
@@ -68,17 +65,5 @@ public final class Credentials {
 
   private Optional<Caller> ofCertificate(String name) {
     return access.copy().map(list -> list.names().get(name)).map(permissions -> new Caller(name, "", permissions, () -> ofCertificate(name)));
-  }
-
-  private static Optional<String> commonNameOf(Request request) {
-    return request.tlsSession().flatMap(tls -> {
-      try {
-        List<String> names = new LdapName(tls.getPeerPrincipal().getName()).getRdns().stream()
-            .filter(part -> part.getType().equals("CN")).map(part -> part.getValue().toString()).toList();
-        return names.size() == 1 ? Optional.of(names.getFirst()) : Optional.empty();
-      } catch (SSLPeerUnverifiedException | InvalidNameException _) {
-        return Optional.empty();
-      }
-    });
   }
 }

@@ -4,6 +4,9 @@ import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupWriter;
 import io.flotilla.cluster.Background;
 import io.flotilla.cluster.access.AccessList;
+import io.flotilla.etcd.store.Saved;
+import io.flotilla.etcd.transfer.EtcdBackup;
+import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.http.Pieces;
 import io.flotilla.kv.SavedKey;
 import io.flotilla.kv.backup.Answer;
@@ -30,6 +33,7 @@ final class BackupStream implements Pieces {
   private final ByteArrayOutputStream unsent = new ByteArrayOutputStream();
   private final BackupWriter writer;
   private final Optional<Tree> tree;
+  private final Optional<EtcdBackup> etcd;
   private volatile Part next;
   private long keys;
   private boolean isEnded;
@@ -38,13 +42,14 @@ final class BackupStream implements Pieces {
   record Tree(TreeBackup backup, TreeBackup.Page first) {}
 
   /** What the file needs next. */
-  private enum Part { FIRST_ZNODES, ZNODES, KEYS, NOTHING }
+  private enum Part { FIRST_ZNODES, ZNODES, ETCD, KEYS, NOTHING }
 
-  BackupStream(Backup backup, Optional<Tree> tree, BackupHeader header, AccessList names, Executor blocking) {
+  BackupStream(Backup backup, Optional<Tree> tree, Optional<EtcdBackup> etcd, BackupHeader header, AccessList names, Executor blocking) {
     this.backup = backup;
     this.tree = tree;
+    this.etcd = etcd;
     this.blocking = blocking;
-    this.next = tree.isPresent() ? Part.FIRST_ZNODES : Part.KEYS;
+    this.next = tree.isPresent() ? Part.FIRST_ZNODES : afterTree();
     try {
       writer = new BackupWriter(unsent, header, names);
     } catch (IOException e) {
@@ -58,6 +63,7 @@ final class BackupStream implements Pieces {
     return switch (next) {
       case FIRST_ZNODES -> CompletableFuture.supplyAsync(() -> onZnodes(tree.orElseThrow().first()), blocking);
       case ZNODES       -> tree.orElseThrow().backup().nextPage().thenApplyAsync(this::onZnodes, blocking);
+      case ETCD         -> etcd.orElseThrow().nextPage().handleAsync(this::onEtcd, blocking);
       case KEYS         -> backup.nextPage().thenApplyAsync(this::onPage, blocking);
       case NOTHING      -> afterLastPage();
     };
@@ -77,18 +83,49 @@ final class BackupStream implements Pieces {
 
   private byte[] writeZnodes(List<SavedZnode> page) throws IOException {
     backup.maybeRenew();
+    etcd.ifPresent(EtcdBackup::maybeRenew);
     for (SavedZnode znode : page) {
       writer.write(znode);
     }
     if (page.isEmpty()) {
       releaseTree();
     }
-    next = page.isEmpty() ? Part.KEYS : Part.ZNODES;
+    next = page.isEmpty() ? afterTree() : Part.ZNODES;
     return takeUnsent();
+  }
+
+  private Part afterTree() {
+    return etcd.isPresent() ? Part.ETCD : Part.KEYS;
+  }
+
+  private synchronized Optional<byte[]> onEtcd(List<? extends Saved> page, Throwable failure) {
+    if (failure != null) {
+      throw new FailedException("The backup has failed in etcd's keys: " + EtcdError.in(failure).map(EtcdError::message).orElseGet(failure::toString));
+    }
+    if (isEnded) {
+      return Optional.empty();
+    }
+    backup.maybeRenew();
+    try {
+      for (Saved saved : page) {
+        writer.write(saved);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("writing to memory", e);
+    }
+    if (page.isEmpty()) {
+      releaseEtcd();
+    }
+    next = page.isEmpty() ? Part.KEYS : Part.ETCD;
+    return Optional.of(takeUnsent());
   }
 
   private void releaseTree() {
     tree.ifPresent(read -> Background.watch("The end of a backup of the tree", read.backup().end()));
+  }
+
+  private void releaseEtcd() {
+    etcd.ifPresent(read -> Background.watch("The end of a backup of etcd's keys", read.end()));
   }
 
   /** The response ends only when the groups are free. Otherwise a backup that follows at once would be refused. */
@@ -137,6 +174,7 @@ final class BackupStream implements Pieces {
     isEnded = true;
     writer.close();
     releaseTree();
+    releaseEtcd();
     Background.watch("The end of a backup", backup.end());
   }
 

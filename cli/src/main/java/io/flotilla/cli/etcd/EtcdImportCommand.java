@@ -1,0 +1,125 @@
+package io.flotilla.cli.etcd;
+
+import static io.flotilla.cli.common.Json.JSON;
+
+import io.flotilla.backup.EtcdTally;
+import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.os.UserPaths;
+import io.flotilla.settings.SettingsReader;
+import io.flotilla.terminal.Interruption;
+import io.flotilla.tls.TlsFiles;
+import io.flotilla.tls.TlsSettings;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import javax.net.ssl.SSLContext;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code flotilla etcd import}. */
+@Command(name = "import", description = "Copies the keys and leases of a running etcd into the cluster, which must have none. Needs admin.",
+    footer = {"", "Stop etcd's clients first: the import fails if they change a key. It keeps revisions, versions and leases, and drops the "
+        + "history, users and roles. It only reads etcd. The cluster serves no client of etcd until it ends. If it is stopped, repeat it."})
+final class EtcdImportCommand implements Callable<Integer> {
+  private static final String PASSWORD = "ETCDCTL_PASSWORD";
+
+  @Spec
+  private CommandSpec spec;
+
+  @Mixin
+  private EndpointOptions endpoints;
+
+  @Parameters(paramLabel = "URL", description = "a client URL of etcd, such as http://127.0.0.1:2379")
+  private String source;
+
+  @Option(names = "--etcd-cacert", paramLabel = "FILE", description = "PEM file of the certificates to trust for etcd's HTTPS")
+  private String authorities = "";
+
+  @Option(names = "--etcd-cert", paramLabel = "FILE", description = "PEM file of a client certificate for etcd")
+  private String certificate = "";
+
+  @Option(names = "--etcd-key", paramLabel = "FILE", description = "PEM file of the key of --etcd-cert")
+  private String key = "";
+
+  @Option(names = "--etcd-user", paramLabel = "NAME", description = "a user of etcd who may read all keys; $" + PASSWORD + " has the password")
+  private Optional<String> user = Optional.empty();
+
+  @Option(names = "--json", description = "print JSON")
+  private boolean json;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    URI url = url();
+    Optional<JsonGateway.Login> login = user.map(name -> new JsonGateway.Login(name,
+        Optional.ofNullable(System.getenv(PASSWORD)).orElseThrow(() -> wrongUse("--etcd-user needs the variable " + PASSWORD))));
+    try (JsonGateway gateway = new JsonGateway(url, tlsFor(url))) {
+      return Interruption.reaching(() -> run(gateway, login));
+    }
+  }
+
+  private int run(JsonGateway gateway, Optional<JsonGateway.Login> login) throws IOException {
+    RemoteEtcd store = new RemoteEtcd(endpoints, spec.commandLine().getErr());
+    RemoteEtcd.ImportState state = store.state("");
+    state.requireUnused("stop them and delete those, or use a new cluster");
+    if (login.isPresent()) {
+      gateway.logIn(login.get());
+    }
+    RunningEtcd etcd = new RunningEtcd(gateway);
+    try (EtcdUpload upload = store.begin(state, "etcd at revision " + etcd.revision())) {
+      EtcdTally tally = upload.send(etcd, etcd.keys());
+      if (tally.keys() != etcd.keys()) {
+        throw gateway.failure("it has counted %d keys, but has returned %d".formatted(etcd.keys(), tally.keys()));
+      }
+      etcd.requireUnchanged();
+      print(tally, upload.finish(etcd.revision() + EtcdUpload.REVISION_JUMP));
+    }
+    return 0;
+  }
+
+  private URI url() {
+    try {
+      URI url = new URI(source.contains("://") ? source : "http://" + source).parseServerAuthority();
+      if (url.toString().matches("https?://[^/?#@]+/?") && url.getPort() <= SettingsReader.MAX_PORT) {
+        return url;
+      }
+    } catch (URISyntaxException _) {
+      // Refused below. The message leaves the text out, because it may have a password.
+    }
+    throw wrongUse("URL must name one member of etcd, without a user or a path, such as http://127.0.0.1:2379");
+  }
+
+  private Optional<SSLContext> tlsFor(URI url) {
+    if (authorities.isEmpty() && certificate.isEmpty() && key.isEmpty()) {
+      return Optional.empty();
+    }
+    if (certificate.isEmpty() != key.isEmpty() || !url.getScheme().equals("https")) {
+      throw wrongUse("--etcd-cert and --etcd-key must be given together, and the options of TLS need a URL with https");
+    }
+    try {
+      return Optional.of(new TlsFiles(new TlsSettings(expanded(certificate), expanded(key), expanded(authorities), false)).context());
+    } catch (IllegalArgumentException unusable) {
+      throw wrongUse(unusable.getMessage());
+    }
+  }
+
+  private static String expanded(String path) {
+    return UserPaths.of(path).toString();
+  }
+
+  private ParameterException wrongUse(String message) {
+    return new ParameterException(spec.commandLine(), message);
+  }
+
+  private void print(EtcdTally tally, long revision) {
+    spec.commandLine().getOut().println(json
+        ? JSON.createObjectNode().put("keys", tally.keys()).put("leases", tally.leases()).put("bytes", tally.bytes()).put("revision", revision)
+        : "Imported %s. The store continues at revision %s.".formatted(EtcdUpload.describe(tally), revision));
+  }
+}

@@ -1,0 +1,109 @@
+package io.flotilla.cli.etcd;
+
+import static io.flotilla.cli.common.Json.JSON;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.backup.Fields;
+import io.flotilla.cli.common.CommandFailedException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/** A client of one etcd's JSON gateway. */
+final class JsonGateway implements AutoCloseable {
+  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
+  private static final Duration ANSWER_LIMIT = Duration.ofMinutes(2);
+  private static final int MAX_ERROR_BYTES = 4096;
+
+  record Login(String name, String password) {}
+
+  private final URI url;
+  private final HttpClient http;
+  private Optional<String> token = Optional.empty();
+
+  JsonGateway(URI url, Optional<SSLContext> tls) {
+    this.url = url;
+    HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_LIMIT);
+    tls.ifPresent(builder::sslContext);
+    http = builder.build();
+  }
+
+  void logIn(Login login) throws IOException {
+    token = Optional.of(call("auth/authenticate", Map.of("name", login.name(), "password", login.password())).path("token").asText());
+  }
+
+  /** Returns one response. Byte arrays in the request become base64. */
+  JsonNode call(String method, Map<String, ?> request) throws IOException {
+    try (JsonParser response = open(method, request)) {
+      return next(response);
+    }
+  }
+
+  /** For the responses of a stream. */
+  JsonParser open(String method, Map<String, ?> request) throws IOException {
+    HttpRequest.Builder post = HttpRequest.newBuilder(url.resolve("/v3/" + method)).timeout(ANSWER_LIMIT)
+        .POST(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(request)));
+    token.ifPresent(known -> post.header("Authorization", known));
+    HttpResponse<InputStream> response = send(post.build());
+    if (response.statusCode() != HttpURLConnection.HTTP_OK) {
+      try (InputStream body = response.body()) {
+        throw failure("it answers %d, %s".formatted(response.statusCode(), reasonIn(body.readNBytes(MAX_ERROR_BYTES))));
+      }
+    }
+    return JSON.createParser(response.body());
+  }
+
+  JsonNode next(JsonParser responses) throws IOException {
+    try {
+      JsonNode response = responses.readValueAsTree();
+      if (response == null || !(response.has("header") || response.has("result"))) {
+        throw failure("its answer is not that of etcd's JSON gateway");
+      }
+      return response;
+    } catch (JsonProcessingException _) {
+      throw failure("its answer is cut off, or is not JSON");
+    }
+  }
+
+  private HttpResponse<InputStream> send(HttpRequest request) throws IOException {
+    try {
+      return http.send(request, HttpResponse.BodyHandlers.ofInputStream());
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("stopped");
+    } catch (IOException unreachable) {
+      throw failure(unreachable instanceof ConnectException ? "it refuses the connection, or its host is unknown" : unreachable.getMessage());
+    }
+  }
+
+  private static String reasonIn(byte[] body) {
+    String text = new String(body, UTF_8).strip();
+    try {
+      return Fields.quoted(JSON.readTree(body).path("message").asText(text));
+    } catch (IOException _) {
+      return Fields.quoted(text);
+    }
+  }
+
+  CommandFailedException failure(String reason) {
+    return new CommandFailedException("cannot read the etcd at %s: %s".formatted(url, reason));
+  }
+
+  @Override
+  public void close() {
+    http.shutdownNow();
+  }
+}

@@ -1,0 +1,95 @@
+// The service for etcd's clients: how they connect to it, and their keys.
+
+import { get, link, query, request, unlessMissing } from './api.js';
+import { button, field, form } from './controls.js';
+import { html } from './dom.js';
+import { bytes, count, textOf } from './format.js';
+import { preview, viewsOf } from './value.js';
+import { card, empty, facts, figures, heading, keyText, marked, note, notice, numeric, orProblem, table } from './widgets.js';
+
+const PAGE_ITEMS = 100;
+
+export function etcd({ parameters, refresh }) {
+  const place = Object.fromEntries(['prefix', 'start', 'id'].map(name => [name, parameters.get(name)]));
+  const panel = place.id ? keyPanel(place.id, refresh) : async () => empty('Choose a key');
+  const browse = async () => {
+    const [list, details] = await Promise.all([orProblem(keyList(place)), orProblem(panel())]);
+    return html.div({ class: 'columns' }, html.section({ class: 'card stack' }, prefixSearch(place.prefix), list),
+      html.div({ class: place.id ? 'stack chosen' : 'stack' }, details));
+  };
+  const read = async () => {
+    const summary = await get('etcd').catch(unlessMissing);
+    if (!summary) return html.section({ class: 'card stack' }, howToTurnOn());
+    return [endpointsCard(summary.members), figuresOf(summary), summary.closed ? closedNotice() : await browse()];
+  };
+  return async () => [heading('h1', { title: 'etcd', about: 'What clients of etcd, such as Kubernetes, store in this cluster.' }),
+    await orProblem(read())];
+}
+
+const figuresOf = summary => figures({
+  Keys: count(summary.keys),
+  Leases: count(summary.leases),
+  Revision: `${summary.revision}`,
+  'Compacted below': summary.compactedRevision > 0 ? `${summary.compactedRevision}` : 'never',
+  'Current data': bytes(summary.liveBytes),
+  'With history': bytes(summary.storedBytes),
+});
+
+function endpointsCard(members) {
+  const urls = Object.values(members);
+  return urls.length > 0 ? card({ title: 'Endpoints' }, html.p(marked('key', urls.join(','))))
+    : html.section({ class: 'card stack' }, howToTurnOn());
+}
+
+const howToTurnOn = () => empty('The port for etcd\'s clients is off',
+  ['Set ', html.code('flotilla.etcd.port = 2379'), ' on the nodes, and restart them one at a time.'],
+  ['For a local cluster, run ', html.code('./flotilla down'), ' and ', html.code('./flotilla up --etcd')]);
+
+const closedNotice = () => notice('warning', html.strong('An import or a restore is in progress'),
+  html.p('No client is served until it ends. If its command has died, repeat it, or run ', html.code('./flotilla etcd give-up')));
+
+const prefixSearch = prefix => form('row search', values => location.hash = link('etcd', values),
+  field('Prefix', 'prefix', { value: prefix ?? '', spellcheck: 'false' }), html.button('Show'));
+
+async function keyList({ prefix, start, id }) {
+  const page = await get(`etcd/keys?${query({ prefix, start, limit: PAGE_ITEMS })}`);
+  const row = each => [
+    html.a({ href: link('etcd', { prefix, start, id: each.id }), 'aria-current': each.id === id && 'true' }, keyText(each.key)),
+    bytes(each.size), count(each.version)];
+  return [table(['Key', numeric('Size'), numeric('Version')], page.keys.map(row), empty(page.next ? 'No keys on this page' : 'No keys')),
+    page.next && html.p(html.a({ href: link('etcd', { prefix, start: page.next }) }, 'Next page'))];
+}
+
+/** Returns a function that returns the panel. It fetches the value only after a change. */
+function keyPanel(id, refresh) {
+  const valuePath = `etcd/value?${query({ id })}`;
+  let data;
+  let chosenView;
+  const choose = view => {
+    chosenView = view;
+    refresh();
+  };
+  const read = async () => {
+    const key = (await get(`etcd/keys?${query({ start: id, limit: 1 })}`)).keys.find(each => each.id === id);
+    if (key && data?.revision !== key.modRevision) {
+      const value = new Uint8Array(await (await request(valuePath)).arrayBuffer());
+      data = { revision: key.modRevision, value, text: textOf(value) };
+    }
+    return key;
+  };
+  return async () => {
+    const key = await read().catch(unlessMissing);
+    if (!key) return card({ title: 'Key' }, empty('This key does not exist'));
+    const views = data.value.length > 0 ? viewsOf(data) : [];
+    const view = views.includes(chosenView) ? chosenView : views[0];
+    const tools = views.map(each => button(each, () => choose(each), { class: 'minor', 'aria-pressed': `${each === view}` }));
+    return card({ title: keyText(key.key), tools }, view ? preview(data, view) : note('The value is empty.'),
+      facts({
+        Version: count(key.version),
+        'Created at revision': `${key.createRevision}`,
+        'Changed at revision': `${key.modRevision}`,
+        Lease: key.lease ? marked('key', key.lease) : 'none',
+      }),
+      view && html.p(html.a({ href: `/v1/${valuePath}`, download: 'value' }, 'Download')));
+  };
+}

@@ -1,0 +1,85 @@
+package io.flotilla.node;
+
+import com.typesafe.config.Config;
+import io.flotilla.cluster.access.AccessClient;
+import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.cluster.node.Service;
+import io.flotilla.etcd.EtcdService;
+import io.flotilla.etcd.EtcdSettings;
+import io.flotilla.etcd.gateway.Access;
+import io.flotilla.etcd.gateway.Gateway;
+import io.flotilla.etcd.socket.EtcdPort;
+import io.flotilla.etcd.socket.PortSettings;
+import io.flotilla.etcd.store.PageLimits;
+import io.flotilla.http.HttpContext;
+import io.flotilla.http.HttpSettings;
+import io.flotilla.http.Route;
+import io.flotilla.http.etcd.EtcdImportRoutes;
+import io.flotilla.http.etcd.EtcdRoutes;
+import io.flotilla.metrics.EtcdGauges;
+import io.flotilla.metrics.EtcdMetrics;
+import io.flotilla.os.ProcessLimits;
+import io.flotilla.raft.actor.RaftGroupSettings;
+import io.flotilla.settings.SettingsReader;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.net.URI;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+
+/** etcd's API on a real node. A node without the port still has the routes, because other nodes may have the port. */
+final class EtcdFrontend implements ServiceFrontend {
+  private final Optional<EtcdSettings> settings;
+  private final int maxRequestBytes;
+
+  EtcdFrontend(Config config) {
+    settings = EtcdSettings.isOn(config) ? Optional.of(checked(config, ProcessLimits.ofProcess())) : Optional.empty();
+    maxRequestBytes = EtcdSettings.maxRequestBytes(config);
+  }
+
+  static EtcdSettings checked(Config config, ProcessLimits limits) {
+    MessageSizes.checkEtcd(SettingsReader.of(config), EtcdSettings.maxRequestBytes(config), RaftGroupSettings.from(config));
+    return EtcdSettings.from(config, limits, HttpSettings.filesOfEachHttpPort(config, limits));
+  }
+
+  @Override
+  public List<Port> ports() {
+    return settings.map(EtcdSettings::port).stream()
+        .map(port -> new Port("etcd's clients", EtcdSettings.BLOCK, port.host(), port.port(), Optional.of(EtcdSettings.TLS))).toList();
+  }
+
+  @Override
+  public Started start(NodeContext node, HttpContext http, MeterRegistry registry) {
+    Executor blocking = node.system().dispatchers().lookup(DispatcherSelector.blocking());
+    List<Route> routes = Stream.of(new EtcdRoutes(node.groups(), node.directory(), http.reads()).routes(),
+        new EtcdImportRoutes(node.groups(), node.directory(), maxRequestBytes, http.bodies(), blocking).routes()).flatMap(List::stream).toList();
+    List<Service> services = settings.map(on -> startWithPort(on, node, accessOf(node, http), registry))
+        .orElseGet(() -> List.of(EtcdService.withoutGateway(node)));
+    return new Started(services, routes, new EtcdGauges(registry, node.groups()));
+  }
+
+  private static Access accessOf(NodeContext node, HttpContext http) {
+    if (!http.settings().controlsAccess()) {
+      return Access.OFF;
+    }
+    AccessClient names = new AccessClient(node.groups());
+    names.follow(node.time());
+    return Access.on(names::copy, InstantSource.system());
+  }
+
+  private static List<Service> startWithPort(EtcdSettings settings, NodeContext node, Access access, MeterRegistry registry) {
+    EtcdMetrics metrics = new EtcdMetrics(registry);
+    Gateway gateway = new Gateway(node, settings.gateway(), access, metrics);
+    EtcdPort port = new EtcdPort(settings.port(), gateway);
+    metrics.show(port, gateway);
+    String url = settings.advertisedUrl().map(URI::toString).orElseGet(() -> urlOf(settings.port(), node));
+    return List.of(EtcdService.withGateway(node, gateway, url, PageLimits.USUAL), port);
+  }
+
+  private static String urlOf(PortSettings port, NodeContext node) {
+    return (port.tls().isPresent() ? "https://" : "http://") + AdvertisedAddresses.ofPort(port.host(), port.port(), node.self());
+  }
+}

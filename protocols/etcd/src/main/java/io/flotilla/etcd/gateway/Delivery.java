@@ -1,0 +1,148 @@
+package io.flotilla.etcd.gateway;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.flotilla.etcd.store.Change;
+import io.flotilla.etcd.store.Entry;
+import io.flotilla.etcd.store.EtcdQuery.AtPosition;
+import io.flotilla.etcd.store.EtcdQuery.ReadChanges;
+import io.flotilla.etcd.store.EtcdQuery.Scan;
+import io.flotilla.etcd.store.EtcdReply;
+import io.flotilla.etcd.store.EtcdReply.Changes;
+import io.flotilla.etcd.store.EtcdReply.Swept;
+import io.flotilla.etcd.store.KeySpan;
+import io.flotilla.etcd.store.Position;
+import io.flotilla.etcd.wire.EtcdError;
+import io.flotilla.etcd.wire.Protobuf;
+import io.flotilla.etcd.wire.WatchMessages.Event;
+import io.flotilla.etcd.wire.WatchMessages.EventType;
+import io.flotilla.etcd.wire.WatchMessages.WatchResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Reads a watcher's next page of the log, and sends its complete revisions as one response. A revision that is larger than a page is read
+ * twice: once for its size, and once at the client's pace.
+ */
+final class Delivery {
+  private final GatewayContext context;
+  private final Call call;
+  private final Watcher watcher;
+  private final long firstRevision;
+  /** In a large revision: where its next page begins, and the size of its unsent events. */
+  private Position position;
+  private long unsentBytes;
+
+  Delivery(GatewayContext context, Call call, Watcher watcher) {
+    this.context = context;
+    this.call = call;
+    this.watcher = watcher;
+    firstRevision = watcher.nextRevision;
+    position = Position.startOf(firstRevision);
+  }
+
+  /** Moves the watcher on, at most past this revision. If the result fails, nothing has been sent. */
+  CompletionStage<Optional<Swept>> run(long lastRevision) {
+    return completedFuture(position).thenCompose(_ -> read(lastRevision)).thenCompose(reply -> {
+      if (reply instanceof Swept swept) {
+        return completedFuture(Optional.of(swept));
+      }
+      Changes page = (Changes) reply;
+      long revision = Math.max(firstRevision, page.completeRevision());
+      return (page.completeRevision() < firstRevision ? sendLargeRevision() : sendComplete(page)).thenApply(_ -> {
+        watcher.nextRevision = revision + 1;
+        return Optional.empty();
+      });
+    });
+  }
+
+  private CompletionStage<EtcdReply> read(long lastRevision) {
+    return context.pages.changes(call, new ReadChanges(watcher.keys(), position, lastRevision, watcher.wanted));
+  }
+
+  private CompletionStage<Void> sendComplete(Changes page) {
+    long revision = page.completeRevision();
+    List<Change> complete = page.changes().stream().filter(change -> change.entry().modRevision() <= revision).toList();
+    return complete.isEmpty() ? completedFuture(null)
+        : encode(complete).thenCompose(events -> call.sendIf(() -> !watcher.isEnded, responseOf(revision, false).plus(Body.of(events))));
+  }
+
+  private Body responseOf(long revision, boolean isFragment) {
+    watcher.promisedRevision = revision;
+    watcher.hasHadEvents = true;
+    return Body.of(WatchResponse.ofEvents(context.header(revision), watcher.id, List.of(), isFragment));
+  }
+
+  // Large revisions
+
+  private CompletionStage<Void> sendLargeRevision() {
+    return measure().thenCompose(_ -> {
+      position = Position.startOf(firstRevision);
+      return unsentBytes == 0 ? completedFuture(null) : call.inTurn(() -> watcher.isEnded ? completedFuture(null) : writeLargeRevision());
+    });
+  }
+
+  private CompletionStage<Void> measure() {
+    return nextPage().thenCompose(events -> {
+      unsentBytes += events.length;
+      return position.revision() > firstRevision ? completedFuture(null) : measure();
+    });
+  }
+
+  /** A client resumes after an error of the kind "unavailable". It then learns of a compaction in the usual way. */
+  private CompletionStage<Void> writeLargeRevision() {
+    CompletionStage<Void> written = watcher.request.fragment() ? writeFragments()
+        : call.write(responseOf(firstRevision, false).plus(Body.later(unsentBytes, this::nextPage)));
+    return written.exceptionallyCompose(failure -> failedFuture(EtcdError.in(failure).isPresent() ? EtcdError.TIMED_OUT.exception() : failure));
+  }
+
+  /** No other response may come between the fragments, because the Go client joins them by their order. */
+  private CompletionStage<Void> writeFragments() {
+    return nextPage().thenCompose(events -> {
+      unsentBytes -= events.length;
+      CompletionStage<Void> written =
+          events.length == 0 ? completedFuture(null) : call.write(responseOf(firstRevision, unsentBytes > 0).plus(Body.of(events)));
+      return written.thenCompose(_ -> unsentBytes == 0 ? completedFuture(null) : writeFragments());
+    });
+  }
+
+  private CompletionStage<byte[]> nextPage() {
+    return read(firstRevision).thenCompose(reply -> {
+      EtcdError.COMPACTED.unless(reply instanceof Changes);
+      position = ((Changes) reply).next();
+      return encode(((Changes) reply).changes());
+    });
+  }
+
+  // Events
+
+  /** A value and its predecessor together can be larger than a message between nodes. Then the page has only the value. */
+  private CompletionStage<byte[]> encode(List<Change> changes) {
+    boolean lacksPrevious = watcher.wanted.previous() && !changes.isEmpty()
+        && !changes.getFirst().isCreation() && changes.getFirst().previous().isEmpty();
+    if (!lacksPrevious) {
+      return completedFuture(eventsOf(changes));
+    }
+    Entry entry = changes.getFirst().entry();
+    long bytes = entry.heldBytes();
+    call.hold(bytes);
+    return context.pages.scan(call, Scan.of(KeySpan.only(entry.key()), new AtPosition(Position.startOf(entry.modRevision()))), false)
+        .whenComplete((_, _) -> call.release(bytes)).thenApply(before -> {
+          List<Change> whole = new ArrayList<>(changes);
+          whole.set(0, new Change(entry, before.entries().stream().findFirst()));
+          return eventsOf(whole);
+        });
+  }
+
+  private static byte[] eventsOf(List<Change> changes) {
+    return Protobuf.encodeField(WatchResponse.EVENTS, changes.stream().map(Delivery::eventOf).toList());
+  }
+
+  private static Event eventOf(Change change) {
+    return new Event(change.entry().exists() ? EventType.PUT : EventType.DELETE, Optional.of(KeyValues.of(change.entry())),
+        change.previous().map(KeyValues::of));
+  }
+}

@@ -1,0 +1,68 @@
+package io.flotilla.etcd.gateway;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.etcd.store.EtcdQuery.AtRevision;
+import io.flotilla.etcd.store.KeySpan;
+import io.flotilla.etcd.store.Operation;
+import io.flotilla.etcd.store.Outcome;
+import io.flotilla.etcd.store.Transaction;
+import io.flotilla.etcd.store.Write;
+import io.flotilla.etcd.wire.KvMessages.CompactionRequest;
+import io.flotilla.etcd.wire.KvMessages.RangeRequest;
+import io.flotilla.etcd.wire.KvMessages.TxnRequest;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+
+/** The service KV. A put and a deletion are transactions of one operation. */
+final class KvCalls {
+  private static final Duration SWEEP_POLL = Duration.ofMillis(50);
+
+  private final GatewayContext context;
+  private final Listings listings;
+
+  KvCalls(GatewayContext context, Listings listings) {
+    this.context = context;
+    this.listings = listings;
+  }
+
+  CompletionStage<Body> range(Call call, RangeRequest request) {
+    Operation _ = checked(call, request);
+    return listings.range(call, request, new AtRevision(request.revision()))
+        .thenApply(listing -> listing.asRange(context.header(listing.revision())));
+  }
+
+  CompletionStage<Body> write(Call call, Record request) {
+    return context.execute(call, Transaction.of(checked(call, request)))
+        .thenCompose(executed -> new TxnAnswer(listings, call, executed).ofOnly(request, context::header));
+  }
+
+  CompletionStage<Body> txn(Call call, TxnRequest request) {
+    return context.execute(call, (Transaction) checked(call, request))
+        .thenCompose(executed -> new TxnAnswer(listings, call, executed).of(request, context.header(executed.revision())));
+  }
+
+  private Operation checked(Call call, Record request) {
+    Operation operation = Transactions.operationOf(request, context.settings.maxOperations());
+    if (operation instanceof Transaction transaction) {
+      WrittenKeys.check(transaction);
+    }
+    Transactions.requireRights(request, context.rightsOf(call));
+    return operation;
+  }
+
+  /** A physical compaction does not wait for reads in progress, and is answered only after the sweep. */
+  CompletionStage<Body> compact(Call call, CompactionRequest request) {
+    context.rightsOf(call).requireWrite(KeySpan.ALL);
+    long delayMillis = request.physical() ? 0 : context.settings.sweepDelay().toMillis();
+    return context.write(call, new Write.Compact(request.revision(), delayMillis)).thenCompose(outcome -> request.physical()
+        ? awaitSweep(call, request.revision()) : completedFuture(context.done(((Outcome.Accepted) outcome).revision())));
+  }
+
+  private CompletionStage<Body> awaitSweep(Call call, long revision) {
+    call.requireOpen();
+    return context.pages.state(GroupRequest.Kind.QUERY).thenCompose(state -> state.sweptBelow() >= revision
+        ? completedFuture(context.done(state.revision())) : context.loop.after(SWEEP_POLL).thenCompose(_ -> awaitSweep(call, revision)));
+  }
+}

@@ -1,0 +1,98 @@
+package io.flotilla.etcd.gateway;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.flotilla.cluster.client.GroupRequest.Kind;
+import io.flotilla.etcd.store.Entry;
+import io.flotilla.etcd.store.EtcdQuery;
+import io.flotilla.etcd.store.EtcdQuery.AtRevision;
+import io.flotilla.etcd.store.EtcdQuery.ReadChanges;
+import io.flotilla.etcd.store.EtcdQuery.Scan;
+import io.flotilla.etcd.store.EtcdReply;
+import io.flotilla.etcd.store.EtcdReply.Changes;
+import io.flotilla.etcd.store.EtcdReply.KeyPage;
+import io.flotilla.etcd.store.EtcdReply.LeasePage;
+import io.flotilla.etcd.store.EtcdReply.Scanned;
+import io.flotilla.etcd.store.EtcdReply.State;
+import io.flotilla.etcd.store.EtcdReply.Swept;
+import io.flotilla.etcd.store.KeySpan;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** Reads pages for calls, within the {@link AnswerMemory}. */
+final class Pages {
+  /** A page at a position is the same at any leader, old or new. So it needs no round of messages, and depends on no clock. */
+  private static final Kind AT_POSITION = Kind.LEASE_QUERY;
+
+  private final EtcdGroup group;
+  private final Loop loop;
+  private final AnswerMemory memory;
+  /** Watchers with the same question share its query. */
+  private final Map<ByteBuffer, CompletionStage<EtcdReply>> shared = new HashMap<>();
+
+  Pages(EtcdGroup group, Loop loop, AnswerMemory memory) {
+    this.group = group;
+    this.loop = loop;
+    this.memory = memory;
+  }
+
+  /** A linearizable query with a small reply. */
+  CompletionStage<EtcdReply> ask(EtcdQuery query) {
+    return ask(query, Kind.QUERY);
+  }
+
+  CompletionStage<EtcdReply> ask(EtcdQuery query, Kind kind) {
+    return loop.adopt(group.ask(query, kind));
+  }
+
+  CompletionStage<State> state(Kind kind) {
+    return loop.adopt(group.state(kind));
+  }
+
+  /** With {@code maybeStale}, any replica answers, even without a majority. */
+  CompletionStage<Scanned> scan(Call call, Scan scan, boolean maybeStale) {
+    Kind kind = maybeStale ? Kind.STALE_QUERY : scan.moment() instanceof AtRevision ? Kind.QUERY : AT_POSITION;
+    return withinMemory(call, () -> ask(scan, kind)).thenApply(Scanned.class::cast);
+  }
+
+  /** The current version of one key, with its value. */
+  CompletionStage<Scanned> get(Call call, byte[] key) {
+    return scan(call, Scan.of(KeySpan.only(key), new AtRevision(0)), false);
+  }
+
+  /** A page of leases, or of a lease's keys. */
+  CompletionStage<EtcdReply> list(Call call, EtcdQuery query) {
+    return withinMemory(call, () -> ask(query));
+  }
+
+  /** The reply is {@link Changes} or {@link Swept}. */
+  CompletionStage<EtcdReply> changes(Call call, ReadChanges query) {
+    return withinMemory(call, () -> {
+      ByteBuffer question = ByteBuffer.wrap(EtcdQuery.CODEC.encode(query));
+      return shared.computeIfAbsent(question, _ -> ask(query, AT_POSITION).whenComplete((_, _) -> shared.remove(question)));
+    });
+  }
+
+  /** A large page that finds no room is dropped, and is read again in its turn. So slow clients never delay a small answer. */
+  private CompletionStage<EtcdReply> withinMemory(Call call, Supplier<CompletionStage<EtcdReply>> query) {
+    Supplier<CompletionStage<EtcdReply>> read = () -> {
+      call.requireOpen();
+      return query.get();
+    };
+    return read.get().thenCompose(page -> memory.hasRoom() || sizeOf(page) <= Call.SMALL_BYTES ? completedFuture(page) : memory.inTurn(read));
+  }
+
+  private static long sizeOf(EtcdReply page) {
+    return switch (page) {
+      case Scanned scanned -> scanned.entries().stream().mapToLong(Entry::heldBytes).sum();
+      case Changes changes ->
+          changes.changes().stream().mapToLong(change -> change.entry().heldBytes() + change.previous().map(Entry::heldBytes).orElse(0L)).sum();
+      case KeyPage(var keys) -> keys.stream().mapToLong(key -> key.length).sum();
+      case LeasePage leases -> (long) Long.BYTES * leases.leases().size();
+      default -> 0;
+    };
+  }
+}

@@ -1,0 +1,30 @@
+package io.flotilla.etcd.gateway;
+
+import io.flotilla.etcd.wire.EtcdError;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** Takes the responses of one call to its client. The methods must not block. */
+public interface Sink {
+  /**
+   * A part of a response in Protobuf's encoding. It ends between two fields, which may be those of a nested message.
+   *
+   * @param offset of these bytes in the message
+   * @param endsCall whether the call has succeeded with this piece. Then {@link #end} does not follow
+   */
+  record Piece(byte[] bytes, long offset, long messageBytes, boolean endsCall) {
+    public boolean isFirst() {
+      return offset == 0;
+    }
+
+    public boolean isLast() {
+      return offset + bytes.length == messageBytes;
+    }
+  }
+
+  /** The result completes once the bytes need no more memory, because they have been sent or dropped. */
+  CompletionStage<Void> write(Piece piece);
+
+  /** Ends the call. After an error, the sink drops what the client has not taken. */
+  void end(Optional<EtcdError> error);
+}

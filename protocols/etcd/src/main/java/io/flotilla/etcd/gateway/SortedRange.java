@@ -1,0 +1,71 @@
+package io.flotilla.etcd.gateway;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.flotilla.etcd.store.Entry;
+import io.flotilla.etcd.store.EtcdQuery.Scan;
+import io.flotilla.etcd.store.EtcdReply.Scanned;
+import io.flotilla.etcd.store.Position;
+import io.flotilla.etcd.wire.Code;
+import io.flotilla.etcd.wire.EtcdError;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** Collects the first entries of a range in another order than that of its keys. It keeps no more entries than the limit. */
+final class SortedRange {
+  private final GatewayContext context;
+  private final Call call;
+  private final Comparator<Entry> order;
+  private final long limit;
+  private final boolean maybeStale;
+  private final List<Entry> entries = new ArrayList<>();
+  private long heldBytes;
+  private long keys;
+  private long matching;
+
+  SortedRange(GatewayContext context, Call call, Comparator<Entry> order, long limit, boolean maybeStale) {
+    this.context = context;
+    this.call = call;
+    this.order = order;
+    this.limit = limit;
+    this.maybeStale = maybeStale;
+  }
+
+  /** Returns the whole range as one page. */
+  CompletionStage<Scanned> collect(Scan scan) {
+    return context.pages.scan(call, scan, maybeStale).thenCompose(first -> {
+      long revision = first.revision();
+      Position at = first.at();
+      return add(scan, first).thenApply(_ -> new Scanned(revision, at, entries, keys, matching, Optional.empty()));
+    }).whenComplete((_, _) -> call.release(heldBytes));
+  }
+
+  private CompletionStage<Void> add(Scan scan, Scanned page) {
+    keys += page.keys();
+    matching += page.matching();
+    entries.addAll(page.entries());
+    long addedBytes = sizeOf(page.entries());
+    if (entries.size() > limit || page.next().isEmpty()) {
+      entries.sort(order);
+      List<Entry> surplus = entries.subList((int) Math.min(limit, entries.size()), entries.size());
+      addedBytes -= sizeOf(surplus);
+      surplus.clear();
+    }
+    heldBytes += addedBytes;
+    call.hold(addedBytes);
+    long maxBytes = context.settings.maxAnswerBytes() / 2;
+    if (call.heldBytes() > maxBytes) {
+      throw EtcdError.ofFlotilla(Code.RESOURCE_EXHAUSTED,
+          "sorted ranges may have at most %d bytes; set a limit, or ask for the order of the keys".formatted(maxBytes)).exception();
+    }
+    return page.next().isEmpty() ? completedFuture(null) : context.pages
+        .scan(call, scan.continuedIn(scan.keys().from(page.next().get()), page.at()), maybeStale).thenCompose(next -> add(scan, next));
+  }
+
+  private static long sizeOf(List<Entry> some) {
+    return some.stream().mapToLong(Entry::heldBytes).sum();
+  }
+}

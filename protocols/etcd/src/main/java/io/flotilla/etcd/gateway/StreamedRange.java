@@ -1,0 +1,101 @@
+package io.flotilla.etcd.gateway;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.flotilla.etcd.store.EtcdQuery.AtRevision;
+import io.flotilla.etcd.store.EtcdQuery.Filter;
+import io.flotilla.etcd.store.EtcdQuery.Scan;
+import io.flotilla.etcd.store.EtcdReply.Scanned;
+import io.flotilla.etcd.store.KeySpan;
+import io.flotilla.etcd.store.Position;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * One range in the order of its keys. gRPC puts the length of a message first. So a first pass over the index finds the count and the
+ * size, and a second one reads the values at the client's pace. A range that fits into one page needs only one query.
+ */
+final class StreamedRange {
+  /** A transaction with many ranges keeps their first pages only up to this size. */
+  private static final long KEPT_BYTES = 256 * 1024;
+
+  private final Pages pages;
+  private final Call call;
+  private final KnownCounts counts;
+  private final int field;
+  private final boolean maybeStale;
+  private final OptionalLong knownCount;
+  private final Scan scan;
+
+  private long keys;
+  private long matching;
+  private long taken;
+  /** The keys after those that are taken. */
+  private KeySpan untaken;
+  /** The keys of the second pass, with the number and the size of its entries. */
+  private KeySpan unsent;
+  private long unsentEntries;
+  private long unsentBytes;
+
+  StreamedRange(Pages pages, Call call, KnownCounts counts, Scan asked, int field, boolean maybeStale) {
+    this.pages = pages;
+    this.call = call;
+    this.counts = counts;
+    this.field = field;
+    this.maybeStale = maybeStale;
+    knownCount = asked.moment() instanceof AtRevision(long revision) && revision > 0 && asked.filter().equals(Filter.NONE)
+        ? counts.find(Position.after(revision), asked.keys()) : OptionalLong.empty();
+    scan = asked.countingAll(knownCount.isEmpty());
+    untaken = scan.keys();
+    unsent = scan.keys();
+  }
+
+  CompletionStage<Listing> list() {
+    return pages.scan(call, scan, maybeStale).thenCompose(first -> {
+      boolean isKept = call.heldBytes() < KEPT_BYTES;
+      Body kept = isKept ? Body.of(KeyValues.encode(field, first.entries())) : Body.EMPTY;
+      call.hold(kept.readyBytes());
+      long revision = first.revision();
+      Position at = first.at();
+      return survey(first, isKept).thenApply(_ -> listingOf(revision, at, kept));
+    });
+  }
+
+  private CompletionStage<Void> survey(Scanned page, boolean isKept) {
+    keys += page.keys();
+    matching += page.matching();
+    taken += page.entries().size();
+    untaken = page.entries().isEmpty() ? untaken : untaken.after(page.entries().getLast().key());
+    if (isKept) {
+      unsent = untaken;
+    } else {
+      unsentEntries += page.entries().size();
+      unsentBytes += page.entries().stream().mapToLong(entry -> KeyValues.sizeOf(field, entry, scan.withValues())).sum();
+    }
+    if (page.next().isEmpty() || (taken == scan.limit() && knownCount.isPresent())) {
+      return completedFuture(null);
+    }
+    Scan rest = scan.continuedIn(scan.keys().from(page.next().get()), page.at()).withLimit(scan.limit() - taken).withValues(false);
+    return pages.scan(call, rest, maybeStale).thenCompose(next -> survey(next, false));
+  }
+
+  private Listing listingOf(long revision, Position at, Body kept) {
+    long count = knownCount.orElse(keys);
+    boolean hasMore = scan.limit() > 0 && knownCount.orElse(matching) > taken;
+    if (hasMore && scan.filter().equals(Filter.NONE)) {
+      counts.remember(at, untaken, count - taken);
+    }
+    return new Listing(revision, count, hasMore, kept.plus(Body.later(unsentBytes, () -> nextPage(at))));
+  }
+
+  private CompletionStage<byte[]> nextPage(Position at) {
+    if (unsentEntries == 0) {
+      throw new IllegalStateException("the pages of a range are smaller than their index has said");
+    }
+    return pages.scan(call, scan.continuedIn(unsent, at).withLimit(unsentEntries).countingAll(false), maybeStale).thenApply(page -> {
+      unsentEntries = page.next().isEmpty() ? 0 : unsentEntries - page.entries().size();
+      unsent = page.next().map(unsent::from).orElse(unsent);
+      return KeyValues.encode(field, page.entries());
+    });
+  }
+}

@@ -1,0 +1,251 @@
+package io.flotilla.etcd.gateway;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.flotilla.cluster.client.ClientTime;
+import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.etcd.store.EtcdReply.State;
+import io.flotilla.etcd.store.EtcdReply.Swept;
+import io.flotilla.etcd.store.KeySpan;
+import io.flotilla.etcd.wire.Code;
+import io.flotilla.etcd.wire.EtcdError;
+import io.flotilla.etcd.wire.EtcdException;
+import io.flotilla.etcd.wire.WatchMessages;
+import io.flotilla.etcd.wire.WatchMessages.FilterType;
+import io.flotilla.etcd.wire.WatchMessages.WatchCreateRequest;
+import io.flotilla.etcd.wire.WatchMessages.WatchRequest;
+import io.flotilla.etcd.wire.WatchMessages.WatchResponse;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+
+/** The watchers of one call. Its requests are answered in their order, because the Go client matches the responses by position. */
+final class WatchStream implements RequestStream {
+  private static final int MAX_DELIVERIES = 32;
+  private static final Duration IDLE_INTERVAL = Duration.ofSeconds(5);
+  private static final long NO_TARGET = -1;
+  /** One answer serves all open requests for progress, but a request that came during that answer needs a newer one. */
+  private static final int MAX_PROGRESS_REQUESTS = 2;
+  private static final EtcdError EMPTY_RANGE = new EtcdError(Code.UNKNOWN, "mvcc: watcher range is empty");
+  private static final EtcdError DUPLICATE_ID = new EtcdError(Code.UNKNOWN, "mvcc: duplicate watch ID provided on the WatchStream");
+  private static final EtcdError INVALID = EtcdError.invalid("a watcher must have known filters, and an id that is not negative");
+
+  private final GatewayContext context;
+  private final Feed feed;
+  private final Call call;
+  private final WatcherCount count;
+  private final Runnable advance = this::advance;
+  private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
+  private final Set<Watcher> behind = new LinkedHashSet<>();
+  private CompletionStage<Void> requests = completedFuture(null);
+  private long nextId;
+  private int deliveries;
+  private int progressRequests;
+  /** The revision that the next answer to a progress request will have. No watcher passes it meanwhile, so all of them can reach it. */
+  private long progressTarget = NO_TARGET;
+  private long idleNanos;
+
+  WatchStream(GatewayContext context, Call call, WatcherCount count) {
+    this.context = context;
+    this.feed = context.feed;
+    this.call = call;
+    this.count = count;
+    idleNanos = context.loop.nanos();
+    call.onEnd(_ -> {
+      List.copyOf(watchers.values()).forEach(this::remove);
+      feed.forget(advance);
+    });
+  }
+
+  // Requests
+
+  @Override
+  public CompletionStage<Void> onRequest(Record message) {
+    WatchRequest request = (WatchRequest) message;
+    if (request.createRequest().isPresent()) {
+      // A watch "from now" must have every write that is acknowledged after it, and none from before its request.
+      CompletionStage<State> state = context.pages.state(GroupRequest.Kind.QUERY);
+      requests = requests.thenCompose(_ -> state).thenAccept(now -> create(request.createRequest().get(), now));
+    } else if (request.cancelRequest().isPresent()) {
+      requests = requests.thenRun(() -> cancel(request.cancelRequest().get().watchId(), ""));
+    } else if (request.progressRequest().isPresent()) {
+      requests = requests.thenRun(this::requestProgress);
+    }
+    return requests.thenCompose(_ -> call.inTurn(() -> completedFuture(null)));
+  }
+
+  private void create(WatchCreateRequest request, State now) {
+    call.requireOpen();
+    KeySpan keys = KeySpan.of(request.key().length == 0 ? new byte[1] : request.key(), request.rangeEnd());
+    try {
+      context.rightsOf(call).requireRead(keys);
+      EMPTY_RANGE.unless(!keys.isEmpty());
+      INVALID.unless(request.watchId() >= 0 && !request.filters().contains(FilterType.UNKNOWN));
+      DUPLICATE_ID.unless(request.watchId() == 0 || !watchers.containsKey(request.watchId()));
+      count.add(keys);
+    } catch (EtcdException refused) {
+      send(WatchResponse.ofRefusal(context.header(now.revision()), reasonOf(refused.error())));
+      return;
+    }
+    long start = request.startRevision() == 0 ? now.revision() + 1 : Math.max(1, request.startRevision());
+    Watcher watcher = new Watcher(request.watchId() == 0 ? unusedId() : request.watchId(), request, keys, start, this::onBehind);
+    watchers.put(watcher.id, watcher);
+    send(WatchResponse.ofCreation(context.header(now.revision()), watcher.id));
+    if (start < now.floor()) {
+      endAsCompacted(watcher, now.floor());
+    } else {
+      feed.add(watcher, now.revision());
+      watcher.onChanged(start, feed.begunRevision());
+    }
+    advance();
+  }
+
+  /** The Go client recognises an expired token by this form, and logs in again. */
+  private static String reasonOf(EtcdError error) {
+    String code = Arrays.stream(error.code().name().split("_"))
+        .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT)).collect(Collectors.joining());
+    return error.code() == Code.UNKNOWN ? error.message() : "rpc error: code = %s desc = %s".formatted(code, error.message());
+  }
+
+  private long unusedId() {
+    while (watchers.containsKey(nextId)) {
+      nextId++;
+    }
+    return nextId++;
+  }
+
+  private void cancel(long id, String reason) {
+    Watcher watcher = watchers.get(id);
+    if (watcher != null) {
+      remove(watcher);
+      send(WatchResponse.ofEnd(context.header(feed.revision()), id, reason));
+      advance();
+    }
+  }
+
+  private void endAsCompacted(Watcher watcher, long floor) {
+    remove(watcher);
+    send(WatchResponse.ofCompaction(context.header(0), watcher.id, floor));
+  }
+
+  private void remove(Watcher watcher) {
+    watcher.isEnded = true;
+    watchers.remove(watcher.id);
+    behind.remove(watcher);
+    feed.remove(watcher);
+    count.remove(watcher.keys());
+  }
+
+  private void send(WatchResponse response) {
+    var _ = call.send(Body.of(response));
+  }
+
+  // Events
+
+  /** The feed wakes one watcher after another. Progress must not be reported before it has woken them all. */
+  private void onBehind(Watcher watcher) {
+    behind.add(watcher);
+    feed.afterNextPage(advance);
+  }
+
+  private void advance() {
+    maybeAnswerProgressRequest();
+    long horizon = progressTarget == NO_TARGET ? feed.revision() : progressTarget;
+    behind.stream().filter(watcher -> !watcher.isDelivering && watcher.nextRevision <= horizon).limit(MAX_DELIVERIES - deliveries).toList()
+        .forEach(watcher -> deliver(watcher, Math.min(horizon, watcher.wokenRevision)));
+    if (!behind.isEmpty() || progressRequests > 0) {
+      feed.afterNextPage(advance);
+    }
+  }
+
+  private void deliver(Watcher watcher, long lastRevision) {
+    if (watcher.isEnded || watcher.isDelivering || !isStillPermitted(watcher)) {
+      return;
+    }
+    watcher.isDelivering = true;
+    deliveries++;
+    var _ = new Delivery(context, call, watcher).run(lastRevision).exceptionallyCompose(failure -> {
+      EtcdError _ = context.loop.errorOf(failure);
+      return context.loop.after(ClientTime.RETRY_PAUSE).thenApply(_ -> Optional.empty());
+    }).thenAccept(swept -> onDelivered(watcher, swept));
+  }
+
+  private void onDelivered(Watcher watcher, Optional<Swept> swept) {
+    watcher.isDelivering = false;
+    deliveries--;
+    behind.remove(watcher);
+    if (!watcher.isEnded && swept.isPresent()) {
+      endAsCompacted(watcher, swept.get().floor());
+    } else if (!watcher.isEnded && watcher.isBehind()) {
+      behind.add(watcher);
+    }
+    advance();
+  }
+
+  private boolean isStillPermitted(Watcher watcher) {
+    try {
+      context.rightsOf(call).requireRead(watcher.keys());
+      return true;
+    } catch (EtcdException refused) {
+      remove(watcher);
+      send(WatchResponse.ofEnd(context.header(feed.revision()), watcher.id, reasonOf(refused.error())));
+      context.loop.execute(advance);
+      return false;
+    }
+  }
+
+  // Progress
+
+  private void requestProgress() {
+    progressRequests = Math.min(progressRequests + 1, MAX_PROGRESS_REQUESTS);
+    advance();
+  }
+
+  /** A request stays open until every watcher has had its events up to one revision, and none has had later ones or starts later. */
+  private void maybeAnswerProgressRequest() {
+    while (progressRequests > 0 && !watchers.isEmpty()) {
+      long promised = watchers.values().stream().mapToLong(watcher -> watcher.promisedRevision).max().orElseThrow();
+      if (progressTarget < promised) {
+        progressTarget = promised <= feed.revision() ? feed.revision() : NO_TARGET;
+      }
+      if (progressTarget == NO_TARGET || behind.stream().anyMatch(watcher -> watcher.nextRevision <= progressTarget)) {
+        return;
+      }
+      sendProgress(WatchMessages.NO_WATCHER, progressTarget);
+      progressTarget = NO_TARGET;
+      progressRequests--;
+    }
+    progressRequests = 0;
+    progressTarget = NO_TARGET;
+  }
+
+  /** A client that does not read gets no idle progress, so it cannot pile up. */
+  @Override
+  public void onTick(long nowNanos) {
+    if (nowNanos - idleNanos < IDLE_INTERVAL.toNanos()) {
+      return;
+    }
+    idleNanos = nowNanos;
+    boolean isReading = call.heldBytes() == 0;
+    for (Watcher watcher : List.copyOf(watchers.values())) {
+      boolean isIdle = !watcher.hasHadEvents && !watcher.isBehind() && watcher.promisedRevision <= feed.revision();
+      watcher.hasHadEvents = false;
+      if (!watcher.isEnded && isStillPermitted(watcher) && watcher.request.progressNotify() && isIdle && isReading) {
+        watcher.promisedRevision = feed.revision();
+        sendProgress(watcher.id, feed.revision());
+      }
+    }
+  }
+
+  private void sendProgress(long id, long revision) {
+    send(WatchResponse.ofEvents(context.header(revision), id, List.of(), false));
+  }
+}

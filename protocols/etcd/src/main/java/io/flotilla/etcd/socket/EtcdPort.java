@@ -1,0 +1,93 @@
+package io.flotilla.etcd.socket;
+
+import io.flotilla.cluster.node.Service;
+import io.flotilla.etcd.gateway.Gateway;
+import io.flotilla.net.ConnectionLimit;
+import io.flotilla.port.Link;
+import io.flotilla.port.ServerTls;
+import io.flotilla.port.TcpServer;
+import io.flotilla.tls.TlsFiles;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.util.concurrent.ImmediateEventExecutor;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Listens for etcd's clients. It is a service only so that it is stopped with the node. Thread-safe. */
+public final class EtcdPort implements Service {
+  private static final Logger LOG = LoggerFactory.getLogger(EtcdPort.class);
+  /** When a node fails, all its clients connect to the others at once. */
+  private static final int BACKLOG = 4096;
+  private static final int MAX_THREADS = 4;
+  private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
+  /** The Go client refuses a server that does not choose h2. */
+  private static final List<String> PROTOCOLS = List.of("h2", "http/1.1");
+
+  /** Tells a connection to take no more requests, and to close when it has answered those in progress. */
+  enum Stopping { INSTANCE }
+
+  /** The figures of the port at one moment. */
+  public record Status(int connections, int calls, long requestBytes) {}
+
+  private final Gateway gateway;
+  private final Requests requests;
+  private final ChannelGroup connections = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE);
+  private final TcpServer server;
+
+  /** Throws an {@link IllegalArgumentException} if the port or a file of TLS cannot be used. */
+  public EtcdPort(PortSettings settings, Gateway gateway) {
+    this.gateway = gateway;
+    requests = new Requests(settings, gateway);
+    server = listen(settings, new TcpServer.Protocol() {
+      @Override
+      public void configure(ServerBootstrap bootstrap) {
+        bootstrap.childOption(ChannelOption.SO_KEEPALIVE, true); // A client may be silent for days, so only this finds a dead one.
+      }
+
+      @Override
+      public CompletionStage<?> serve(Link link) {
+        connections.add(link.channel());
+        link.channel().pipeline().addLast(new ProtocolChooser(link, requests));
+        return link.closed();
+      }
+    });
+    LOG.info("Serving etcd's clients at {}:{}{}", settings.host(), settings.port(), settings.tls().isPresent() ? " with TLS" : "");
+  }
+
+  private static TcpServer listen(PortSettings settings, TcpServer.Protocol protocol) {
+    Optional<ServerTls> tls = settings.tls().map(files -> new ServerTls(new TlsFiles(files), !files.authorities().isEmpty(), PROTOCOLS));
+    ConnectionLimit limit = new ConnectionLimit("flotilla.etcd.max-connections", settings::maxConnections, System::nanoTime);
+    InetSocketAddress address = new InetSocketAddress(settings.host(), settings.port());
+    int threads = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, MAX_THREADS);
+    try {
+      return new TcpServer(new TcpServer.Setup("flotilla-etcd-port", threads, address, BACKLOG, tls, Optional.of(limit)), protocol);
+    } catch (IOException unusable) {
+      throw new IllegalArgumentException("port %d of %s, for etcd's clients, cannot be used: %s"
+          .formatted(settings.port(), settings.host(), unusable.getMessage()), unusable);
+    }
+  }
+
+  public Status status() {
+    return new Status(connections.size(), requests.calls(), requests.memory().usedBytes());
+  }
+
+  /** Answers the requests in progress. Watchers and waiting clients continue at other nodes. */
+  @Override
+  public CompletionStage<?> stop() {
+    return server.stop(() -> {
+      CompletableFuture<Void> closed = new CompletableFuture<>();
+      var _ = connections.newCloseFuture().addListener(_ -> closed.complete(null));
+      connections.forEach(channel -> channel.pipeline().fireUserEventTriggered(Stopping.INSTANCE));
+      return gateway.stop().thenCompose(_ -> closed);
+    }, STOP_LIMIT);
+  }
+}

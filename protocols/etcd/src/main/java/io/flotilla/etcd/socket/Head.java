@@ -1,0 +1,41 @@
+package io.flotilla.etcd.socket;
+
+import io.flotilla.etcd.gateway.Metadata;
+import io.flotilla.etcd.wire.EtcdError;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * The head of a request in either version of HTTP.
+ *
+ * @param headers finds the value for a name in lower case, or null
+ */
+record Head(String method, String path, Function<String, CharSequence> headers, Peer peer) {
+  private static final Pattern TIMEOUT = Pattern.compile("[0-9]{1,8}[HMSmun]");
+  private static final Map<Character, ChronoUnit> UNITS = Map.of('H', ChronoUnit.HOURS, 'M', ChronoUnit.MINUTES, 'S', ChronoUnit.SECONDS,
+      'm', ChronoUnit.MILLIS, 'u', ChronoUnit.MICROS, 'n', ChronoUnit.NANOS);
+  private static final String BEARER = "Bearer ";
+
+  Optional<String> header(String name) {
+    return Optional.ofNullable(headers.apply(name)).map(CharSequence::toString);
+  }
+
+  /** The JSON gateway has other names for gRPC's headers. */
+  Metadata metadata() {
+    Optional<String> token = header("token").or(() -> header("authorization")).filter(value -> !value.isEmpty())
+        .map(value -> value.startsWith(BEARER) ? value.substring(BEARER.length()) : value);
+    boolean requiresLeader = header("hasleader").or(() -> header("grpc-metadata-hasleader")).filter("true"::equals).isPresent();
+    return new Metadata(token, peer.certificateName, requiresLeader, header("grpc-timeout").map(Head::timeoutOf));
+  }
+
+  private static Duration timeoutOf(String text) {
+    if (!TIMEOUT.matcher(text).matches()) {
+      throw EtcdError.invalid("grpc-timeout must be up to 8 digits and a unit, such as 5S").exception();
+    }
+    return Duration.of(Long.parseLong(text, 0, text.length() - 1, 10), UNITS.get(text.charAt(text.length() - 1)));
+  }
+}

@@ -1,0 +1,140 @@
+package io.flotilla.etcd.socket;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http2.AbstractHttp2ConnectionHandlerBuilder;
+import io.netty.handler.codec.http2.DefaultHttp2Connection;
+import io.netty.handler.codec.http2.DefaultHttp2LocalFlowController;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionDecoder;
+import io.netty.handler.codec.http2.Http2ConnectionEncoder;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2EventAdapter;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.handler.codec.http2.Http2Stream;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** A connection of HTTP/2. Netty answers the pings, however often they come, and also while a stream's requests must wait. */
+final class Http2Streams extends Http2ConnectionHandler {
+  private static final int MAX_HEADER_BYTES = 16 * 1024;
+  /** Only the windows of streams slow a client down. So a stream that waits holds up no other. */
+  private static final int CONNECTION_WINDOW_BYTES = 4 << 20;
+  /** The Go client resets each stream that it cancels. Netty's default of 200 in 30 s would close the connections of a busy one. */
+  private static final int MAX_RESETS_PER_SECOND = 20_000;
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+
+  private final Peer peer;
+  private final Requests requests;
+  private final Map<Integer, Http2Outlet> streams = new HashMap<>();
+
+  private Http2Streams(Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings, Peer peer, Requests requests) {
+    super(decoder, encoder, settings);
+    this.peer = peer;
+    this.requests = requests;
+  }
+
+  static Http2Streams create(Peer peer, Requests requests) {
+    return new Builder(peer, requests).create();
+  }
+
+  private static final class Builder extends AbstractHttp2ConnectionHandlerBuilder<Http2Streams, Builder> {
+    private final Peer peer;
+    private final Requests requests;
+
+    Builder(Peer peer, Requests requests) {
+      this.peer = peer;
+      this.requests = requests;
+    }
+
+    Http2Streams create() {
+      Http2Connection connection = new DefaultHttp2Connection(true);
+      connection.local().flowController(
+          new DefaultHttp2LocalFlowController(connection, DefaultHttp2LocalFlowController.DEFAULT_WINDOW_UPDATE_RATIO, true));
+      connection(connection);
+      initialSettings(new Http2Settings().maxConcurrentStreams(requests.settings().maxCalls()).maxHeaderListSize(MAX_HEADER_BYTES));
+      decoderEnforceMaxRstFramesPerWindow(MAX_RESETS_PER_SECOND, 1);
+      encoderEnforceMaxRstFramesPerWindow(MAX_RESETS_PER_SECOND, 1);
+      return build();
+    }
+
+    @Override
+    protected Http2Streams build(Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings) {
+      Http2Streams handler = new Http2Streams(decoder, encoder, settings, peer, requests);
+      Frames frames = handler.new Frames();
+      frameListener(frames);
+      decoder.connection().addListener(frames);
+      return handler;
+    }
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext context) throws Exception {
+    super.handlerAdded(context);
+    decoder().flowController().incrementWindowSize(connection().connectionStream(), CONNECTION_WINDOW_BYTES);
+    checkLater();
+  }
+
+  private void checkLater() {
+    peer.link.setDeadline(CHECK_INTERVAL, () -> {
+      List.copyOf(streams.values()).forEach(stream -> stream.incoming().checkArrival());
+      checkLater();
+    });
+  }
+
+  /** Netty's close tells the client to open no more streams, and waits for those that are open. */
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
+    if (event == EtcdPort.Stopping.INSTANCE) {
+      close(context, context.newPromise());
+    } else {
+      super.userEventTriggered(context, event);
+    }
+  }
+
+  private final class Frames extends Http2EventAdapter {
+    @Override
+    public void onHeadersRead(ChannelHandlerContext context, int id, Http2Headers headers, int padding, boolean endsStream) {
+      if (!streams.containsKey(id)) {
+        Http2Outlet outlet = new Http2Outlet(Http2Streams.this, context, connection().stream(id), peer);
+        streams.put(id, outlet);
+        String path = Objects.toString(headers.path(), "").replaceFirst("\\?.*", "");
+        outlet.connect(requests.open(new Head(Objects.toString(headers.method(), ""), path, headers::get, peer), outlet, true));
+      }
+      if (endsStream && streams.containsKey(id)) {
+        streams.get(id).incoming().onEnd();
+      }
+    }
+
+    @Override
+    public void onHeadersRead(ChannelHandlerContext context, int id, Http2Headers headers, int dependency, short weight, boolean isExclusive,
+        int padding, boolean endsStream) {
+      onHeadersRead(context, id, headers, padding, endsStream);
+    }
+
+    /** Returns the bytes that the client may send again. */
+    @Override
+    public int onDataRead(ChannelHandlerContext context, int id, ByteBuf data, int padding, boolean endsStream) {
+      int sizeBytes = data.readableBytes() + padding;
+      Http2Outlet outlet = streams.get(id);
+      if (outlet == null) {
+        return sizeBytes;
+      }
+      outlet.incoming().onBytes(data);
+      if (endsStream) {
+        outlet.incoming().onEnd();
+      }
+      return outlet.consume(sizeBytes);
+    }
+
+    @Override
+    public void onStreamClosed(Http2Stream stream) {
+      Optional.ofNullable(streams.remove(stream.id())).ifPresent(outlet -> outlet.incoming().onClosed());
+    }
+  }
+}

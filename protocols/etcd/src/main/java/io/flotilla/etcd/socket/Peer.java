@@ -1,0 +1,38 @@
+package io.flotilla.etcd.socket;
+
+import io.flotilla.port.Link;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+
+/** One connection, with the common name in its client's certificate. */
+final class Peer {
+  final Link link;
+  boolean hasNamedCaller;
+  final Optional<String> certificateName;
+  private boolean isFlushDue;
+
+  Peer(Link link, Optional<String> certificateName) {
+    this.link = link;
+    this.certificateName = certificateName;
+  }
+
+  /** Runs the task on the connection's thread. Returns false if the port has stopped. Thread-safe. */
+  boolean execute(Runnable task) {
+    try {
+      link.channel().eventLoop().execute(task);
+      return true;
+    } catch (RejectedExecutionException _) {
+      return false;
+    }
+  }
+
+  /** The responses that are already waiting for this thread leave with the same system call. */
+  void flushSoon() {
+    if (!isFlushDue) {
+      isFlushDue = execute(() -> {
+        isFlushDue = false;
+        link.channel().flush();
+      });
+    }
+  }
+}

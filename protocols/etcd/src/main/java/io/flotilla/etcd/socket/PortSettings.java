@@ -1,0 +1,12 @@
+package io.flotilla.etcd.socket;
+
+import io.flotilla.tls.TlsSettings;
+import java.util.Optional;
+
+/**
+ * The port's part of {@code flotilla.etcd}. {@code application.conf} explains each value.
+ *
+ * @param maxElements in all lists of one request together
+ */
+public record PortSettings(String host, int port, int maxConnections, int maxCalls, int maxRequestBytes, int maxElements,
+    long maxBytesInFlight, Optional<TlsSettings> tls) {}

@@ -1,0 +1,71 @@
+package io.flotilla.etcd.socket;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.flotilla.port.Link;
+import io.flotilla.tls.CommonName;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.codec.http2.Http2Exception;
+import java.io.IOException;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells HTTP/2 from HTTP/1.1 by the first bytes, with TLS too. Then it puts the handler of that protocol in its own place. */
+final class ProtocolChooser extends ByteToMessageDecoder {
+  private static final String HTTP2_START = "PRI ";
+
+  private final Link link;
+  private final Requests requests;
+
+  ProtocolChooser(Link link, Requests requests) {
+    this.link = link;
+    this.requests = requests;
+    link.setDeadline(Requests.ARRIVAL_LIMIT, link::closeNow);
+  }
+
+  @Override
+  protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+    if (in.readableBytes() >= HTTP2_START.length()) {
+      boolean isHttp2 = in.toString(in.readerIndex(), HTTP2_START.length(), ISO_8859_1).equals(HTTP2_START);
+      Peer peer = new Peer(link, link.tlsSession().flatMap(CommonName::of));
+      context.pipeline().addLast(isHttp2 ? Http2Streams.create(peer, requests) : new Http1Requests(peer, requests), new Ending(link));
+      context.pipeline().remove(this);
+    }
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event == EtcdPort.Stopping.INSTANCE) {
+      link.closeNow();
+    }
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+    new Ending(link).exceptionCaught(context, failure);
+  }
+
+  /** Closes a connection that has failed. */
+  private static final class Ending extends ChannelInboundHandlerAdapter {
+    private static final Logger LOG = LoggerFactory.getLogger(EtcdPort.class);
+
+    private final Link link;
+
+    Ending(Link link) {
+      this.link = link;
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+      boolean isOfClient = failure instanceof IOException || failure instanceof DecoderException || failure instanceof Http2Exception;
+      LOG.atLevel(isOfClient ? org.slf4j.event.Level.DEBUG : org.slf4j.event.Level.ERROR).setCause(failure)
+          .log("The connection of {} has failed", link.peer());
+      link.closeNow();
+    }
+  }
+}

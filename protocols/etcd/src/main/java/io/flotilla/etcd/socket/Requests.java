@@ -1,0 +1,126 @@
+package io.flotilla.etcd.socket;
+
+import io.flotilla.etcd.gateway.Gateway;
+import io.flotilla.etcd.wire.ClusterMessages;
+import io.flotilla.etcd.wire.Code;
+import io.flotilla.etcd.wire.EtcdError;
+import io.flotilla.etcd.wire.EtcdException;
+import io.flotilla.etcd.wire.Method;
+import io.flotilla.etcd.wire.Protobuf;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Finds out what a request is for, and counts the calls of all connections. Thread-safe. */
+final class Requests {
+  /** For a connection's first bytes, and for each request from its first byte to its last. */
+  static final Duration ARRIVAL_LIMIT = Duration.ofSeconds(30);
+
+  /** etcd lets gRPC receive this much more than a request may have, and has another error beyond that. */
+  private static final int GRPC_SPARE_BYTES = 512 * 1024;
+  private static final String VERSIONS = "{\"etcdserver\":\"%1$s\",\"etcdcluster\":\"%1$s\"}".formatted(ClusterMessages.VERSION);
+  /** Any page could otherwise post to a port on loopback. */
+  private static final EtcdError FROM_BROWSER = EtcdError.ofFlotilla(Code.PERMISSION_DENIED, "requests of web pages are refused");
+
+  private final PortSettings settings;
+  private final Gateway gateway;
+  private final RequestMemory memory;
+  private final AtomicInteger calls = new AtomicInteger();
+
+  Requests(PortSettings settings, Gateway gateway) {
+    this.settings = settings;
+    this.gateway = gateway;
+    memory = new RequestMemory(settings.maxBytesInFlight());
+  }
+
+  PortSettings settings() {
+    return settings;
+  }
+
+  Gateway gateway() {
+    return gateway;
+  }
+
+  RequestMemory memory() {
+    return memory;
+  }
+
+  int calls() {
+    return calls.get();
+  }
+
+  /** Only HTTP/2 can carry gRPC. */
+  Incoming open(Head head, Outlet outlet, boolean isHttp2) {
+    boolean isGrpc = isHttp2 && head.header("content-type").filter(type -> type.startsWith(GrpcCall.CONTENT_TYPE)).isPresent();
+    try {
+      FROM_BROWSER.unless(head.header("origin").isEmpty());
+      if (!head.method().equals("POST")) {
+        return answerPlainly(head, outlet);
+      }
+      String path = head.path();
+      Method method = (isGrpc ? Method.ofGrpcPath(path) : Method.ofJsonPath(path)).orElseThrow(() -> refusalOf(path, isGrpc).exception());
+      var _ = recognise(head);
+      if (calls.get() >= settings.maxCalls()) {
+        throw gateway.refuse(method, EtcdError.TOO_MANY_REQUESTS);
+      }
+      PortCall call = isGrpc ? new GrpcCall(this, method, head, outlet) : new JsonCall(this, method, head, outlet);
+      calls.incrementAndGet();
+      return call;
+    } catch (EtcdException refused) {
+      var _ = isGrpc ? GrpcCall.refuse(outlet, refused.error()) : JsonCall.refuse(outlet, refused.error());
+      return Incoming.IGNORED;
+    }
+  }
+
+  /** New connections displace one until it has had a caller with a name. Returns the error for this caller if it has had none. */
+  Optional<EtcdError> recognise(Head head) {
+    Peer peer = head.peer();
+    try {
+      if (!peer.hasNamedCaller) {
+        gateway.requireName(head.metadata());
+        peer.hasNamedCaller = true;
+        peer.link.keepPlace();
+      }
+      return Optional.empty();
+    } catch (EtcdException nameless) {
+      return Optional.of(nameless.error());
+    }
+  }
+
+  void onCallClosed() {
+    calls.decrementAndGet();
+  }
+
+  private static EtcdError refusalOf(String path, boolean isGrpc) {
+    return isGrpc || path.startsWith("/v3/") ? Method.refusalOf(path)
+        : EtcdError.ofFlotilla(Code.NOT_FOUND, "this port has only etcd's API of version 3, below /v3/");
+  }
+
+  private Incoming answerPlainly(Head head, Outlet outlet) {
+    switch (head.method().equals("GET") ? head.path() : "") {
+      case "/version" -> JsonCall.respond(outlet, Code.OK, VERSIONS);
+      case "/livez" -> answerHealth(outlet, true);
+      case "/health", "/readyz" -> gateway.isHealthy().thenAccept(isHealthy -> head.peer().execute(() -> answerHealth(outlet, isHealthy)));
+      default -> throw (Method.ofJsonPath(head.path()).isPresent() ? EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "the method must be POST")
+          : refusalOf(head.path(), false)).exception();
+    }
+    return Incoming.IGNORED;
+  }
+
+  private static void answerHealth(Outlet outlet, boolean isHealthy) {
+    var _ = JsonCall.respond(outlet, isHealthy ? Code.OK : Code.UNAVAILABLE, "{\"health\":\"%s\"}".formatted(isHealthy));
+  }
+
+  void checkSize(long messageBytes) {
+    long grpcBytes = (long) settings.maxRequestBytes() + GRPC_SPARE_BYTES;
+    if (messageBytes > grpcBytes) {
+      throw EtcdError.messageTooLarge(messageBytes, grpcBytes).exception();
+    }
+    EtcdError.TOO_LARGE.unless(messageBytes <= settings.maxRequestBytes());
+  }
+
+  Record decode(Method method, byte[] message) {
+    checkSize(message.length);
+    return Protobuf.decode(method.request(), message, settings.maxElements());
+  }
+}

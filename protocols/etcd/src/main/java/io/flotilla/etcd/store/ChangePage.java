@@ -1,0 +1,57 @@
+package io.flotilla.etcd.store;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Makes one page of the log, for a watcher or for a gateway's feed. */
+final class ChangePage {
+  private final Versions versions;
+  private final EtcdQuery.ReadChanges query;
+  private final PageLimits limits;
+  private final List<Change> changes = new ArrayList<>();
+  private int visits;
+  private long bytes;
+
+  private ChangePage(Versions versions, EtcdQuery.ReadChanges query, PageLimits limits) {
+    this.versions = versions;
+    this.query = query;
+    this.limits = limits;
+  }
+
+  /** Empty if the store has no change at the position yet. */
+  static Optional<EtcdReply> answer(KeySpace space, EtcdQuery.ReadChanges query, PageLimits limits) {
+    if (query.from().isBefore(space.compaction().swept())) {
+      return Optional.of(new EtcdReply.Swept(space.compaction().floor()));
+    }
+    if (!query.from().isBefore(space.end())) {
+      return Optional.empty();
+    }
+    ChangePage page = new ChangePage(space.versions, query, limits);
+    Position next = space.versions.visitLog(query.from(), Position.after(Math.min(query.lastRevision(), space.revision())), page::take);
+    return Optional.of(new EtcdReply.Changes(page.changes, next));
+  }
+
+  private boolean take(Change change) {
+    if (visits++ == limits.visits()) {
+      return false;
+    }
+    Entry entry = change.entry();
+    EtcdQuery.Wanted wanted = query.wanted();
+    if (!query.keys().contains(entry.key()) || !(entry.exists() ? wanted.puts() : wanted.deletions())) {
+      return true;
+    }
+    Optional<Entry> previous = change.previous().filter(_ -> wanted.previous()).flatMap(replaced -> before(entry.modRevision(), replaced));
+    bytes += entry.sizeBytes(wanted.values()) + previous.map(replaced -> replaced.sizeBytes(true)).orElse(0L);
+    boolean fits = bytes <= limits.pageBytes();
+    if (!fits && !changes.isEmpty()) {
+      return false;
+    }
+    return changes.add(new Change(wanted.values() ? versions.withValue(entry) : entry, previous.filter(_ -> fits).map(versions::withValue)));
+  }
+
+  /** Nested transactions can put a key and then delete it. As in etcd, the previous value is that of the earlier revision. */
+  private Optional<Entry> before(long revision, Entry replaced) {
+    return Optional.of(replaced.modRevision() < revision ? replaced : versions.find(replaced.key(), Position.startOf(revision))).filter(Entry::exists);
+  }
+}

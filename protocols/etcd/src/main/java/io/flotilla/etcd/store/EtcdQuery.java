@@ -1,0 +1,88 @@
+package io.flotilla.etcd.store;
+
+import io.flotilla.codec.RecordCodec;
+
+/**
+ * The queries of the group. A query that names a position has the same reply at every replica. It waits at a replica that has not reached
+ * the position.
+ */
+public sealed interface EtcdQuery {
+  RecordCodec<EtcdQuery> CODEC = RecordCodec.of(EtcdQuery.class);
+
+  record GetState() implements EtcdQuery {}
+
+  record GetMembers() implements EtcdQuery {}
+
+  /** Decides the conditions of a transaction that changes nothing. */
+  record Evaluate(Transaction transaction, Bounds bounds) implements EtcdQuery {}
+
+  /** Asks for the changes of some keys, from a position up to a revision. It waits until there is a change of any key. */
+  record ReadChanges(KeySpan keys, Position from, long lastRevision, Wanted wanted) implements EtcdQuery {}
+
+  /** Which changes, and what of them. */
+  record Wanted(boolean puts, boolean deletions, boolean values, boolean previous) {
+    public static final Wanted KEYS = new Wanted(true, true, false, false);
+  }
+
+  /** Asks for leases with higher ids, as unsigned numbers. The list is empty after the last one. */
+  record ListLeases(long after) implements EtcdQuery {}
+
+  /** Asks for a lease's keys from this one on. The list is empty after the last one. */
+  record ListLeaseKeys(long lease, byte[] from) implements EtcdQuery {}
+
+  /** At which point of the history a scan reads. */
+  sealed interface Moment {}
+
+  /** For the first page. It fails below the floor. 0 stands for the latest revision. */
+  record AtRevision(long revision) implements Moment {}
+
+  /** For all other pages. It fails only once the sweep has passed the position. */
+  record AtPosition(Position position) implements Moment {}
+
+  /** Bounds that include their revision. 0 stands for none. */
+  record Filter(long minMod, long maxMod, long minCreate, long maxCreate) {
+    public static final Filter NONE = new Filter(0, 0, 0, 0);
+
+    boolean admits(Entry entry) {
+      return isWithin(entry.modRevision(), minMod, maxMod) && isWithin(entry.version().createRevision(), minCreate, maxCreate);
+    }
+
+    private static boolean isWithin(long revision, long min, long max) {
+      return revision >= min && (max == 0 || revision <= max);
+    }
+  }
+
+  /**
+   * Asks for a page of keys.
+   *
+   * @param limit the most entries to return
+   * @param countsAll whether to go on counting keys after the limit
+   */
+  record Scan(KeySpan keys, Moment moment, Filter filter, long limit, boolean withValues, boolean countsAll) implements EtcdQuery {
+    /** Asks for all keys of the span, with their values. */
+    public static Scan of(KeySpan keys, Moment moment) {
+      return new Scan(keys, moment, Filter.NONE, Long.MAX_VALUE, true, false);
+    }
+
+    /** The same question for other keys, at the position of the first page. */
+    public Scan continuedIn(KeySpan rest, Position at) {
+      return new Scan(rest, new AtPosition(at), filter, limit, withValues, countsAll);
+    }
+
+    public Scan withFilter(Filter other) {
+      return new Scan(keys, moment, other, limit, withValues, countsAll);
+    }
+
+    public Scan withLimit(long entries) {
+      return new Scan(keys, moment, filter, entries, withValues, countsAll);
+    }
+
+    public Scan withValues(boolean areWanted) {
+      return new Scan(keys, moment, filter, limit, areWanted, countsAll);
+    }
+
+    public Scan countingAll(boolean counts) {
+      return new Scan(keys, moment, filter, limit, withValues, counts);
+    }
+  }
+}

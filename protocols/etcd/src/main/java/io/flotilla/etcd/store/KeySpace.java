@@ -1,0 +1,140 @@
+package io.flotilla.etcd.store;
+
+import io.flotilla.raft.machine.layers.LayeredRecords;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The keys with their history, and the leases. Changes belong to the next revision, until {@link #endRevision}. */
+final class KeySpace {
+  final LayeredRecords<byte[]> rows = new LayeredRecords<>(new RowForm());
+  final Versions versions = new Versions(rows);
+  final Leases leases = new Leases(rows);
+
+  /** An empty store is at revision 1. */
+  private Position end = Position.after(1);
+  private Usage usage = Usage.NONE;
+  private Compaction compaction = Compaction.NONE;
+  private long timeMillis;
+
+  long revision() {
+    return end.revision() - 1;
+  }
+
+  /** The position of the next change. */
+  Position end() {
+    return end;
+  }
+
+  Usage usage() {
+    return usage;
+  }
+
+  Compaction compaction() {
+    return compaction;
+  }
+
+  void use(Compaction next) {
+    compaction = next;
+  }
+
+  /** The group's time at the latest command. */
+  long timeMillis() {
+    return timeMillis;
+  }
+
+  void setTime(long millis) {
+    timeMillis = millis;
+  }
+
+  void restore(long revision, Usage stored) {
+    end = Position.after(revision);
+    usage = stored;
+  }
+
+  // Keys
+
+  Entry find(byte[] key) {
+    return versions.find(key, end);
+  }
+
+  /** {@code previous} is what {@link #find} returns for the key. The lease must exist, unless it is 0. */
+  void put(Entry previous, byte[] value, long lease) {
+    long createRevision = previous.exists() ? previous.version().createRevision() : end.revision();
+    append(previous, new Version(createRevision, previous.version().number() + 1, lease, value.length), value);
+  }
+
+  void delete(Entry previous) {
+    append(previous, Version.DELETED, Entry.NO_VALUE);
+  }
+
+  private void append(Entry previous, Version version, byte[] value) {
+    Entry entry = new Entry(previous.key(), end, version, value);
+    versions.append(entry, previous);
+    leases.move(entry.key(), previous.version().lease(), version.lease());
+    usage = usage.with(entry, previous);
+    end = end.plus(1);
+  }
+
+  /** A request that has changed nothing takes no revision. */
+  void endRevision() {
+    if (end.number() > 0) {
+      end = Position.after(end.revision());
+    }
+  }
+
+  /** Deletes the lease and all its keys, in one revision. */
+  void endLease(long id) {
+    leases.keysOf(id).forEach(key -> delete(find(key)));
+    leases.remove(id);
+    endRevision();
+  }
+
+  // The history
+
+  /** Sweeps up to this many changes that are due. Returns the bytes that it has freed. */
+  long sweep(int maxChanges) {
+    if (!compaction.isSweepDue()) {
+      return 0;
+    }
+    List<Change> changes = new ArrayList<>();
+    Position next = versions.visitLog(compaction.swept(), Position.startOf(compaction.sweepLimit()),
+        change -> changes.size() < maxChanges && changes.add(change));
+    long freedBytes = 0;
+    for (Change change : changes) {
+      freedBytes += versions.sweep(change);
+    }
+    usage = usage.without(freedBytes);
+    compaction = compaction.withSwept(next);
+    return freedBytes;
+  }
+
+  /** Skips the revisions up to this one, and compacts the history at once. */
+  void raiseTo(long revision) {
+    if (revision > revision()) {
+      end = Position.after(revision);
+      compaction = compaction.raisedTo(revision, timeMillis, 0);
+    }
+  }
+
+  // Imports
+
+  /** Drops all keys, their history and all leases. */
+  void clear() {
+    rows.clear(Rows.ALL);
+    leases.all().forEach(lease -> leases.remove(lease.id()));
+    usage = Usage.NONE;
+  }
+
+  /** Adds a key that the store does not have, without a change in the log. */
+  void load(Entry entry) {
+    versions.store(entry);
+    leases.move(entry.key(), 0, entry.version().lease());
+    usage = usage.with(entry, Entry.absent(entry.key()));
+  }
+
+  /** Continues at a higher revision. All reads and watchers below it are compacted. */
+  void jumpTo(long revision) {
+    end = Position.after(revision);
+    compaction = Compaction.at(revision);
+  }
+}

@@ -1,0 +1,70 @@
+package io.flotilla.etcd.store;
+
+import io.flotilla.codec.RecordCodec;
+import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.persistence.SnapshotFiles;
+import io.flotilla.raft.machine.SnapshotParts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Everything that the group replicates, and its snapshot. */
+record MachineState(KeySpace space, Loader loader, Sessions sessions, SortedMap<String, String> members) {
+  private static final RecordCodec<Part> PARTS = RecordCodec.of(Part.class);
+
+  /** A snapshot has the rows, unless they are in its files, then the leases, and then the rest. */
+  sealed interface Part {}
+
+  record RowPart(byte[] key, byte[] row) implements Part {}
+
+  record LeasePart(Lease lease) implements Part {}
+
+  record LastPart(boolean hasFiles, long revision, long timeMillis, Usage usage, Compaction compaction, Import latestImport,
+      List<Sessions.Session> sessions, SortedMap<String, String> members) implements Part {}
+
+  static MachineState empty() {
+    KeySpace space = new KeySpace();
+    return new MachineState(space, new Loader(space), new Sessions(), new TreeMap<>());
+  }
+
+  SnapshotContent snapshot() {
+    SnapshotParts<Part> parts = new SnapshotParts<>(PARTS);
+    if (!space.rows.isOnDisk()) {
+      parts.addAll(space.rows.allInMemory(), RowPart::new);
+    }
+    return parts.addAll(space.leases.view(), (_, lease) -> new LeasePart(lease))
+        .endWith(new LastPart(space.rows.isOnDisk(), space.revision(), space.timeMillis(), space.usage(), space.compaction(),
+            loader.current(), sessions.all(), new TreeMap<>(members)));
+  }
+
+  /** Fills an empty state. */
+  void read(InputStream content, Optional<SnapshotFiles> files) throws IOException {
+    SnapshotParts.Reader<Part> parts = new SnapshotParts.Reader<>(PARTS, content);
+    while (true) {
+      switch (parts.next()) {
+        case RowPart(byte[] key, byte[] row) -> space.rows.put(key, row);
+        case LeasePart(Lease lease) -> space.leases.put(lease);
+        case LastPart last -> {
+          parts.verify("etcd's keys");
+          read(last, files);
+          return;
+        }
+      }
+    }
+  }
+
+  private void read(LastPart last, Optional<SnapshotFiles> files) throws IOException {
+    if (last.hasFiles()) {
+      space.rows.open(files.orElseThrow(() -> new IOException("the snapshot of etcd's keys lacks its files")).open());
+    }
+    space.restore(last.revision(), last.usage());
+    space.setTime(last.timeMillis());
+    space.use(last.compaction());
+    loader.restore(last.latestImport());
+    last.sessions().forEach(sessions::add);
+    members.putAll(last.members());
+  }
+}

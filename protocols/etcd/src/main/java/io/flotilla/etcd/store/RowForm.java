@@ -1,0 +1,41 @@
+package io.flotilla.etcd.store;
+
+import io.flotilla.raft.machine.layers.RecordForm;
+
+/** Rows in layers. They are plain bytes, in memory as on disk. */
+final class RowForm implements RecordForm<byte[]> {
+  /** No row has this very array. */
+  private static final byte[] MARKER = {};
+  /** Two array headers with their padding, and the slots in a leaf of the tree. */
+  private static final int OVERHEAD_BYTES = 56;
+
+  @Override
+  public byte[] marker() {
+    return MARKER;
+  }
+
+  @Override
+  public boolean isMarker(byte[] entry) {
+    return entry == MARKER;
+  }
+
+  @Override
+  public byte[] encode(byte[] row) {
+    return row;
+  }
+
+  @Override
+  public byte[] decode(byte[] stored) {
+    return stored;
+  }
+
+  @Override
+  public int dataBytes(byte[] row) {
+    return row.length;
+  }
+
+  @Override
+  public long memoryBytes(byte[] key, byte[] entry) {
+    return (long) OVERHEAD_BYTES + key.length + entry.length;
+  }
+}

@@ -1,0 +1,58 @@
+package io.flotilla.etcd.store;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/** All conditions see the keys before the transaction, also those of nested ones. Operations see the earlier operations. */
+public record Transaction(List<Condition> conditions, List<Operation> then, List<Operation> otherwise) implements Operation, Write {
+  /** The names and numbers of a condition or an operation in a command. */
+  private static final int STEP_BYTES = 32;
+
+  public static Transaction of(Operation operation) {
+    return new Transaction(List.of(), List.of(operation), List.of());
+  }
+
+  public static Transaction when(Condition condition, Operation operation) {
+    return new Transaction(List.of(condition), List.of(operation), List.of());
+  }
+
+  /** Whether the test holds for this transaction, or for an operation in any of its branches. */
+  public boolean has(Predicate<Operation> test) {
+    return test.test(this) || has(then, test) || has(otherwise, test);
+  }
+
+  private static boolean has(List<Operation> branch, Predicate<Operation> test) {
+    for (Operation operation : branch) {
+      if (operation instanceof Transaction nested ? nested.has(test) : test.test(operation)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public long sizeBytes() {
+    long bytes = STEP_BYTES + sizeOf(then) + sizeOf(otherwise);
+    for (Condition condition : conditions) {
+      bytes += STEP_BYTES + condition.keys().sizeBytes() + condition.value().length;
+    }
+    return bytes;
+  }
+
+  private static long sizeOf(List<Operation> branch) {
+    long bytes = 0;
+    for (Operation operation : branch) {
+      bytes += STEP_BYTES + switch (operation) {
+        case Operation.Put put -> (long) put.key().length + put.value().length;
+        case Operation.Delete(var keys) -> keys.sizeBytes();
+        case Operation.Read _ -> 0;
+        case Transaction nested -> nested.sizeBytes();
+      };
+    }
+    return bytes;
+  }
+
+  public boolean mayChangeKeys() {
+    return has(operation -> operation instanceof Operation.Put || operation instanceof Operation.Delete);
+  }
+}

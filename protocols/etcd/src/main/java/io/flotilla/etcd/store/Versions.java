@@ -1,0 +1,145 @@
+package io.flotilla.etcd.store;
+
+import io.flotilla.codec.MalformedException;
+import io.flotilla.codec.RecordCodec;
+import io.flotilla.persistence.CorruptedDataException;
+import io.flotilla.raft.machine.layers.LayeredRecords;
+import io.flotilla.raft.machine.layers.MergedScan;
+import io.flotilla.raft.machine.layers.RecordsView;
+import io.flotilla.raft.machine.layers.Span;
+import java.io.IOError;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** All changes that have not been swept. Only a request for a value reads one, so counts, compares and the sweep are cheap. */
+final class Versions {
+  private static final RecordCodec<Version> VERSION = RecordCodec.of(Version.class);
+  private static final RecordCodec<Logged> LOGGED = RecordCodec.of(Logged.class);
+
+  /** A row of the log. */
+  record Logged(byte[] key, Version version, Optional<Replaced> replaced) {}
+
+  record Replaced(Position position, Version version) {}
+
+  private final LayeredRecords<byte[]> rows;
+
+  Versions(LayeredRecords<byte[]> rows) {
+    this.rows = rows;
+  }
+
+  // Reading
+
+  /** The key's newest version before the position, which may be a deletion. */
+  Entry find(byte[] key, Position at) {
+    Span span = Rows.indexBefore(key, at);
+    try (RecordsView<byte[]> view = rows.readAndCache(span)) {
+      MergedScan<byte[]> scan = view.open(span, MergedScan.Direction.UP);
+      return scan.key() == null ? Entry.absent(key) : new Entry(key, Rows.positionInIndex(scan.key()), decode(VERSION, scan.record()));
+    }
+  }
+
+  /**
+   * Offers each key of the index to the visitor, as {@link #find} would return it. So the visitor can bound its work even among deleted
+   * keys. The other versions of a key cost no time.
+   *
+   * @return the key that the visitor has refused. Empty if it has taken all
+   */
+  Optional<byte[]> visit(KeySpan keys, Position at, Predicate<Entry> takes) {
+    if (keys.isEmpty()) {
+      return Optional.empty();
+    }
+    if (keys.isOneKey()) {
+      return takes.test(find(keys.start(), at)) ? Optional.empty() : Optional.of(keys.start());
+    }
+    Span span = Rows.index(keys);
+    try (RecordsView<byte[]> view = rows.readAndCache(span)) {
+      MergedScan<byte[]> scan = view.open(span, MergedScan.Direction.UP);
+      while (scan.key() != null) {
+        byte[] key = Rows.keyInIndex(scan.key());
+        if (!takes.test(passKey(scan, key, at))) {
+          return Optional.of(key);
+        }
+      }
+      return Optional.empty();
+    }
+  }
+
+  /** Moves the scan from the first row of this key to that of the next one. */
+  private static Entry passKey(MergedScan<byte[]> scan, byte[] key, Position at) {
+    if (!Rows.positionInIndex(scan.key()).isBefore(at)) {
+      Span earlier = Rows.indexBefore(key, at);
+      scan.skipTo(earlier.start());
+      if (scan.key() == null || !earlier.contains(scan.key())) {
+        return Entry.absent(key);
+      }
+    }
+    Entry entry = new Entry(key, Rows.positionInIndex(scan.key()), decode(VERSION, scan.record()));
+    scan.skipTo(Rows.afterIndex(key));
+    return entry;
+  }
+
+  Entry withValue(Entry entry) {
+    return entry.version().valueBytes() == 0 ? entry
+        : new Entry(entry.key(), entry.position(), entry.version(), rows.get(Rows.value(entry.position())));
+  }
+
+  /**
+   * Offers the changes from one position to before another to the visitor, in their order and without values.
+   *
+   * @return the position of the change that the visitor has refused, or else {@code to}
+   */
+  Position visitLog(Position from, Position to, Predicate<Change> takes) {
+    Span span = new Span(Rows.log(from), Rows.log(to));
+    try (RecordsView<byte[]> view = rows.read(span)) {
+      for (MergedScan<byte[]> scan = view.open(span, MergedScan.Direction.UP); scan.key() != null; scan.next()) {
+        Position position = Rows.positionInLog(scan.key());
+        Logged logged = decode(LOGGED, scan.record());
+        Optional<Entry> previous = logged.replaced().map(replaced -> new Entry(logged.key(), replaced.position(), replaced.version()));
+        if (!takes.test(new Change(new Entry(logged.key(), position, logged.version()), previous))) {
+          return position;
+        }
+      }
+      return to;
+    }
+  }
+
+  private static <T> T decode(RecordCodec<T> codec, byte[] row) {
+    try {
+      return codec.decode(row);
+    } catch (MalformedException malformed) {
+      throw new IOError(new CorruptedDataException("A row of etcd's keys is malformed: " + malformed.getMessage()));
+    }
+  }
+
+  // Writing
+
+  /** Adds a change. {@code previous} is what {@link #find} returns at its position. */
+  void append(Entry entry, Entry previous) {
+    store(entry);
+    Optional<Replaced> replaced = previous.exists() ? Optional.of(new Replaced(previous.position(), previous.version())) : Optional.empty();
+    rows.put(Rows.log(entry.position()), LOGGED.encode(new Logged(entry.key(), entry.version(), replaced)));
+  }
+
+  /** Adds a version without a change in the log. */
+  void store(Entry entry) {
+    rows.put(Rows.index(entry.key(), entry.position()), VERSION.encode(entry.version()));
+    if (entry.value().length > 0) {
+      rows.put(Rows.value(entry.position()), entry.value());
+    }
+  }
+
+  /** Removes what only a read before this change needs. Returns the bytes of the removed keys and values. */
+  long sweep(Change change) {
+    rows.remove(Rows.log(change.entry().position()));
+    long replacedBytes = change.previous().map(this::remove).orElse(0L);
+    return change.entry().exists() ? replacedBytes : replacedBytes + remove(change.entry());
+  }
+
+  private long remove(Entry entry) {
+    rows.remove(Rows.index(entry.key(), entry.position()));
+    if (entry.version().valueBytes() > 0) {
+      rows.remove(Rows.value(entry.position()));
+    }
+    return entry.dataBytes();
+  }
+}

@@ -1,0 +1,61 @@
+package io.flotilla.etcd.store;
+
+import io.flotilla.etcd.store.Outcome.Reason;
+
+/** Applies the writes of one command. */
+record Writes(KeySpace space, Bounds bounds) {
+  Outcome apply(Write write) {
+    return switch (write) {
+      case Transaction transaction -> Execution.run(transaction, space, bounds);
+      case Write.Compact compact   -> compact(compact);
+      case Write.Grant grant       -> grant(grant);
+      case Write.Revoke revoke     -> revoke(revoke);
+      case Write.Renew(long id)    -> renew(id);
+      case Write.Inspect(long id)  -> describe(id);
+    };
+  }
+
+  private Outcome compact(Write.Compact compact) {
+    if (compact.revision() <= space.compaction().floor()) {
+      return new Outcome.Refused(Reason.COMPACTED);
+    }
+    if (compact.revision() > space.revision()) {
+      return new Outcome.Refused(Reason.FUTURE_REVISION);
+    }
+    space.use(space.compaction().raisedTo(compact.revision(), space.timeMillis(), compact.delayMillis()));
+    return new Outcome.Accepted(space.revision());
+  }
+
+  private Outcome grant(Write.Grant grant) {
+    if (space.leases.find(grant.lease()).isPresent()) {
+      return new Outcome.Refused(Reason.LEASE_EXISTS);
+    }
+    if (space.leases.count() >= bounds.maxLeases()) {
+      return new Outcome.Refused(Reason.TOO_MANY_LEASES);
+    }
+    space.leases.put(new Lease(grant.lease(), grant.ttlSeconds(), 0, 0, 0).renewedAt(space.timeMillis()));
+    return new Outcome.Accepted(space.revision());
+  }
+
+  private Outcome revoke(Write.Revoke revoke) {
+    if (space.leases.find(revoke.lease()).isEmpty()) {
+      return new Outcome.Refused(Reason.LEASE_NOT_FOUND);
+    }
+    if (!space.leases.keysOf(revoke.lease()).stream().allMatch(key -> revoke.permitted().stream().anyMatch(span -> span.contains(key)))) {
+      return new Outcome.Refused(Reason.NOT_PERMITTED);
+    }
+    space.endLease(revoke.lease());
+    return new Outcome.Accepted(space.revision());
+  }
+
+  private Outcome renew(long id) {
+    space.leases.find(id).ifPresent(lease -> space.leases.put(lease.renewedAt(space.timeMillis())));
+    return describe(id);
+  }
+
+  private Outcome describe(long id) {
+    return space.leases.find(id)
+        .<Outcome>map(lease -> new Outcome.LeaseFound(space.revision(), lease.ttlSeconds(), Math.max(0, lease.deadlineMillis() - space.timeMillis())))
+        .orElse(new Outcome.LeaseMissing(space.revision()));
+  }
+}

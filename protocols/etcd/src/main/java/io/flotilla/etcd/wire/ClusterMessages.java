@@ -1,0 +1,35 @@
+package io.flotilla.etcd.wire;
+
+import java.util.List;
+import java.util.Optional;
+
+/** The messages of the services Cluster, Maintenance and Auth. Fields that Flotilla never sets are left out. */
+public final class ClusterMessages {
+  /** Kubernetes trusts progress requests only from 3.5.13 on, and Patroni parses each part as a number. */
+  public static final String VERSION = "3.6.0";
+
+  private ClusterMessages() {}
+
+  public enum AlarmAction { GET, ACTIVATE, DEACTIVATE, UNKNOWN }
+
+  public record MemberListRequest(@Field(1) boolean linearizable) {}
+
+  public record Member(@Field(value = 1, name = "ID") long id, @Field(2) String name,
+      @Field(value = 4, name = "clientURLs") List<String> clientUrls) {}
+
+  public record MemberListResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) List<Member> members) {}
+
+  public record AlarmRequest(@Field(1) AlarmAction action) {}
+
+  public record StatusResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) String version,
+      @Field(value = 3, name = "dbSize") long dbSize, @Field(4) long leader,
+      @Field(value = 5, name = "raftIndex") long raftIndex, @Field(value = 6, name = "raftTerm") long raftTerm,
+      @Field(value = 7, name = "raftAppliedIndex") long raftAppliedIndex, @Field(8) List<String> errors,
+      @Field(value = 9, name = "dbSizeInUse") long dbSizeInUse) {}
+
+  public record AuthenticateRequest(@Field(1) String name, @Field(2) String password) {}
+
+  public record AuthenticateResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) String token) {}
+
+  public record AuthStatusResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) boolean enabled) {}
+}

@@ -1,0 +1,77 @@
+package io.flotilla.etcd.wire;
+
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+
+/** How a call has failed. Clients compare the text, so the errors that etcd has too must keep its words. */
+public record EtcdError(Code code, String message) {
+  public static final EtcdError EMPTY_KEY = ofEtcd(Code.INVALID_ARGUMENT, "key is not provided");
+  public static final EtcdError KEY_NOT_FOUND = ofEtcd(Code.INVALID_ARGUMENT, "key not found");
+  public static final EtcdError VALUE_PROVIDED = ofEtcd(Code.INVALID_ARGUMENT, "value is provided");
+  public static final EtcdError LEASE_PROVIDED = ofEtcd(Code.INVALID_ARGUMENT, "lease is provided");
+  public static final EtcdError TOO_MANY_OPERATIONS = ofEtcd(Code.INVALID_ARGUMENT, "too many operations in txn request");
+  public static final EtcdError DUPLICATE_KEY = ofEtcd(Code.INVALID_ARGUMENT, "duplicate key given in txn request");
+  public static final EtcdError INVALID_SORT = ofEtcd(Code.INVALID_ARGUMENT, "invalid sort option");
+  public static final EtcdError TOO_LARGE = ofEtcd(Code.INVALID_ARGUMENT, "request is too large");
+  public static final EtcdError COMPACTED = ofEtcd(Code.OUT_OF_RANGE, "mvcc: required revision has been compacted");
+  public static final EtcdError FUTURE_REVISION = ofEtcd(Code.OUT_OF_RANGE, "mvcc: required revision is a future revision");
+  public static final EtcdError NO_SPACE = ofEtcd(Code.RESOURCE_EXHAUSTED, "mvcc: database space exceeded");
+  public static final EtcdError TOO_MANY_REQUESTS = ofEtcd(Code.RESOURCE_EXHAUSTED, "too many requests");
+  public static final EtcdError LEASE_NOT_FOUND = ofEtcd(Code.NOT_FOUND, "requested lease not found");
+  public static final EtcdError LEASE_EXISTS = ofEtcd(Code.FAILED_PRECONDITION, "lease already exists");
+  public static final EtcdError TTL_TOO_LARGE = ofEtcd(Code.OUT_OF_RANGE, "too large lease TTL");
+  public static final EtcdError NO_LEADER = ofEtcd(Code.UNAVAILABLE, "no leader");
+  public static final EtcdError TIMED_OUT = ofEtcd(Code.UNAVAILABLE, "request timed out");
+  public static final EtcdError STOPPED = ofEtcd(Code.UNAVAILABLE, "server stopped");
+  public static final EtcdError USER_EMPTY = ofEtcd(Code.INVALID_ARGUMENT, "user name is empty");
+  public static final EtcdError AUTHENTICATION_FAILED = ofEtcd(Code.INVALID_ARGUMENT, "authentication failed, invalid user ID or password");
+  public static final EtcdError AUTHENTICATION_OFF = ofEtcd(Code.FAILED_PRECONDITION, "authentication is not enabled");
+  public static final EtcdError INVALID_TOKEN = ofEtcd(Code.UNAUTHENTICATED, "invalid auth token");
+  public static final EtcdError PERMISSION_DENIED = ofEtcd(Code.PERMISSION_DENIED, "permission denied");
+  public static final EtcdError CANCELLED = new EtcdError(Code.CANCELLED, "context canceled");
+  public static final EtcdError DEADLINE_EXCEEDED = new EtcdError(Code.DEADLINE_EXCEEDED, "context deadline exceeded");
+  public static final EtcdError SESSION_EXPIRED = new EtcdError(Code.UNKNOWN, "mutex: session is expired");
+  public static final EtcdError NOT_ELECTED = new EtcdError(Code.UNKNOWN, "election: not leader");
+  public static final EtcdError NONE_ELECTED = new EtcdError(Code.UNKNOWN, "election: no leader");
+  public static final EtcdError LEADER_KEY_MISSING = new EtcdError(Code.UNKNOWN, "\"leader\" field must be provided");
+  public static final EtcdError BUG = ofFlotilla(Code.INTERNAL, "the request has failed, and may have been applied; the node's log has the cause");
+
+  private static EtcdError ofEtcd(Code code, String text) {
+    return new EtcdError(code, "etcdserver: " + text);
+  }
+
+  /** An error that etcd does not have. */
+  public static EtcdError ofFlotilla(Code code, String text) {
+    return new EtcdError(code, "flotilla: " + text);
+  }
+
+  public static EtcdError invalid(String text) {
+    return ofFlotilla(Code.INVALID_ARGUMENT, text);
+  }
+
+  public static EtcdError malformed(String reason) {
+    return new EtcdError(Code.INTERNAL, "grpc: error unmarshalling request: " + reason);
+  }
+
+  /** Kubernetes recognises this text, and reports an object that is too large. */
+  public static EtcdError messageTooLarge(long sizeBytes, long maxBytes) {
+    return new EtcdError(Code.RESOURCE_EXHAUSTED, "grpc: received message larger than max (%d vs. %d)".formatted(sizeBytes, maxBytes));
+  }
+
+  /** The error with which a future has failed. Empty if the failure is a bug. */
+  public static Optional<EtcdError> in(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof EtcdException refused ? Optional.of(refused.error()) : Optional.empty();
+  }
+
+  public EtcdException exception() {
+    return new EtcdException(this);
+  }
+
+  /** Throws this error unless the condition holds. */
+  public void unless(boolean holds) {
+    if (!holds) {
+      throw exception();
+    }
+  }
+}

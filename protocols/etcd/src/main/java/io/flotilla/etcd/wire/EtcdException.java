@@ -1,0 +1,17 @@
+package io.flotilla.etcd.wire;
+
+/** Ends a call with an error. It has no stack trace, because it is not a bug. */
+public final class EtcdException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final Code code;
+
+  EtcdException(EtcdError error) {
+    super(error.message(), null, false, false);
+    code = error.code();
+  }
+
+  public EtcdError error() {
+    return new EtcdError(code, getMessage());
+  }
+}

@@ -1,0 +1,106 @@
+package io.flotilla.etcd.wire;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Base64;
+import java.util.Deque;
+import java.util.Optional;
+
+/**
+ * Translates one message from Protobuf's bytes to JSON, piece by piece. So a list of a gigabyte needs only the memory of a page. A piece
+ * may end between any two fields, also inside a nested message. The values of a repeated field must follow each other.
+ */
+public final class JsonOutput {
+  /** A message whose end has not been reached. */
+  private static final class Open {
+    final Schema schema;
+    final long endOffset;
+    Optional<Schema.Slot> latest = Optional.empty();
+
+    Open(Class<?> type, long endOffset) {
+      this.schema = Schema.of(type);
+      this.endOffset = endOffset;
+    }
+  }
+
+  private final Deque<Open> open = new ArrayDeque<>();
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private long pieceOffset;
+
+  public JsonOutput(Class<?> type, long messageBytes) {
+    enter(type, messageBytes);
+  }
+
+  /** The text as a string of JSON. */
+  public static String quoted(String text) {
+    return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+  }
+
+  /** Returns the JSON that the next piece adds. */
+  public byte[] translate(byte[] piece) {
+    ByteBuffer in = ByteBuffer.wrap(piece);
+    leaveEnded(in);
+    while (in.hasRemaining()) {
+      Schema.Slot slot = open.getLast().schema.withNumber(ProtobufReader.readVarint(in) >>> Protobuf.TYPE_BITS).orElseThrow();
+      beginValue(open.getLast(), slot);
+      writeValue(slot, in);
+      leaveEnded(in);
+    }
+    pieceOffset += piece.length;
+    byte[] json = out.toByteArray();
+    out.reset();
+    return json;
+  }
+
+  private void beginValue(Open message, Schema.Slot slot) {
+    if (slot.isRepeated() && message.latest.filter(latest -> latest.number() == slot.number()).isPresent()) {
+      write(",");
+      return;
+    }
+    endField(message);
+    write((message.latest.isPresent() ? ",\"" : "\"") + slot.name() + (slot.isRepeated() ? "\":[" : "\":"));
+    message.latest = Optional.of(slot);
+  }
+
+  private void writeValue(Schema.Slot slot, ByteBuffer in) {
+    long number = ProtobufReader.readVarint(in);
+    switch (slot.kind()) {
+      case NUMBER -> write("\"" + number + "\"");
+      case FLAG -> write(Boolean.toString(number != 0));
+      case ENUM -> write("\"" + slot.constantOf(number) + "\"");
+      case TEXT -> write(quoted(new String(ProtobufReader.readBytes(in, number), UTF_8)));
+      case MESSAGE -> enter(slot.type(), pieceOffset + in.position() + number);
+      case BYTES -> {
+        out.write('"');
+        out.writeBytes(Base64.getEncoder().encode(ProtobufReader.readBytes(in, number)));
+        out.write('"');
+      }
+    }
+  }
+
+  private void enter(Class<?> type, long endOffset) {
+    open.add(new Open(type, endOffset));
+    write("{");
+  }
+
+  private void leaveEnded(ByteBuffer in) {
+    while (!open.isEmpty() && open.getLast().endOffset == pieceOffset + in.position()) {
+      endField(open.removeLast());
+      write("}");
+    }
+  }
+
+  private void endField(Open message) {
+    if (message.latest.filter(Schema.Slot::isRepeated).isPresent()) {
+      write("]");
+    }
+  }
+
+  private void write(String text) {
+    out.writeBytes(text.getBytes(UTF_8));
+  }
+}

@@ -1,0 +1,25 @@
+package io.flotilla.etcd.wire;
+
+import java.util.List;
+import java.util.Optional;
+
+/** The messages of the service Lease. Times are in seconds. */
+public final class LeaseMessages {
+  private LeaseMessages() {}
+
+  /** The request to revoke or renew a lease, and an entry in the list of leases. */
+  public record LeaseReference(@Field(value = 1, name = "ID") long id) {}
+
+  public record LeaseGrantRequest(@Field(value = 1, name = "TTL") long ttl, @Field(value = 2, name = "ID") long id) {}
+
+  /** The response to a grant and to a renewal. */
+  public record LeaseResponse(@Field(1) Optional<ResponseHeader> header, @Field(value = 2, name = "ID") long id,
+      @Field(value = 3, name = "TTL") long ttl) {}
+
+  public record LeaseTimeToLiveRequest(@Field(value = 1, name = "ID") long id, @Field(2) boolean keys) {}
+
+  public record LeaseTimeToLiveResponse(@Field(1) Optional<ResponseHeader> header, @Field(value = 2, name = "ID") long id,
+      @Field(value = 3, name = "TTL") long ttl, @Field(value = 4, name = "grantedTTL") long grantedTtl, @Field(5) List<byte[]> keys) {}
+
+  public record LeaseLeasesResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) List<LeaseReference> leases) {}
+}

@@ -1,0 +1,123 @@
+package io.flotilla.etcd.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.etcd.store.EtcdReply.Outcomes;
+import io.flotilla.etcd.store.EtcdReply.State;
+import io.flotilla.etcd.store.Outcome.Reason;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The limits and the order of the rows. The simulation and the comparison with a real etcd check the rest. */
+class EtcdMachineTest {
+  private static final Bounds BOUNDS = new Bounds(3, 100, 2);
+  private static final byte[] NONE = {};
+
+  private final EtcdMachine machine = new EtcdMachine(new PageLimits(1_000, 4));
+  private long index;
+
+  private EtcdReply apply(EtcdCommand command) {
+    return EtcdReply.CODEC.decodeTrusted(machine.apply(++index, 0, EtcdCommand.CODEC.encode(command)));
+  }
+
+  private Outcome write(Write write) {
+    return ((Outcomes) apply(new EtcdCommand.Batch(1, index + 1, BOUNDS, List.of(write)))).outcomes().getFirst();
+  }
+
+  private Outcome put(String key, int valueBytes, long lease) {
+    return write(Transaction.of(new Operation.Put(key.getBytes(UTF_8), new byte[valueBytes], lease)));
+  }
+
+  private EtcdReply ask(EtcdQuery query) {
+    return EtcdReply.CODEC.decodeTrusted(machine.query(EtcdQuery.CODEC.encode(query)).orElseThrow());
+  }
+
+  private void expectRefusal(Reason reason, Write write) {
+    State before = (State) ask(new EtcdQuery.GetState());
+
+    assertThat(write(write)).isEqualTo(new Outcome.Refused(reason));
+    assertThat(ask(new EtcdQuery.GetState())).usingRecursiveComparison().isEqualTo(before);
+  }
+
+  @Test
+  void aTransactionBeyondTheBoundsChangesNothing() {
+    Stream.of("a", "b", "c", "d").forEach(key -> put(key, 60, 0));
+    Operation put = new Operation.Put("x".getBytes(UTF_8), NONE, 0);
+    KeySpan firstTwo = new KeySpan(NONE, "c".getBytes(UTF_8));
+    List<Operation> copies = Stream.of("a", "b").<Operation>map(key -> new Operation.Put(key.getBytes(UTF_8), NONE, 0, true, false, false)).toList();
+
+    expectRefusal(Reason.TOO_MANY_KEYS, new Transaction(List.of(), List.of(put, new Operation.Delete(KeySpan.ALL)), List.of()));
+    expectRefusal(Reason.TOO_MANY_KEYS, Transaction.when(new Condition(firstTwo, Condition.Subject.VALUE, Condition.Relation.GREATER, 0, NONE), put));
+    expectRefusal(Reason.TOO_MANY_KEYS, new Transaction(List.of(), copies, List.of()));
+    assertThat(((Outcome.Executed) write(Transaction.of(new Operation.Delete(firstTwo)))).changes()).containsExactly(2);
+  }
+
+  @Test
+  void leasesAndTheirKeysAreLimited() {
+    Stream.of(1, 2).forEach(id -> write(new Write.Grant(id, 5)));
+    Stream.of("a", "b", "c").forEach(key -> put(key, 0, 1));
+
+    expectRefusal(Reason.TOO_MANY_LEASES, new Write.Grant(3, 5));
+    expectRefusal(Reason.TOO_MANY_KEYS, Transaction.of(new Operation.Put("d".getBytes(UTF_8), NONE, 1)));
+    expectRefusal(Reason.NOT_PERMITTED, new Write.Revoke(1, List.of(KeySpan.only("a".getBytes(UTF_8)))));
+    assertThat(put("c", 1, 1)).isInstanceOf(Outcome.Executed.class);
+  }
+
+  @Test
+  void aPutThatKeepsTheValueOfADeletedKeyIsRefused() {
+    put("a", 1, 0);
+    Operation keep = new Operation.Put("a".getBytes(UTF_8), NONE, 0, true, false, false);
+
+    expectRefusal(Reason.KEY_NOT_FOUND, new Transaction(List.of(), List.of(new Operation.Delete(KeySpan.ALL), keep), List.of()));
+  }
+
+  @Test
+  void aPageCountsKeysButNotTheirVersions() {
+    IntStream.range(0, 50).forEach(_ -> put("hot", 1, 0));
+    Stream.of("i", "j", "k", "l").forEach(key -> put(key, 1, 0));
+
+    EtcdReply.Scanned page = (EtcdReply.Scanned) ask(EtcdQuery.Scan.of(KeySpan.ALL, new EtcdQuery.AtRevision(25)));
+
+    assertThat(page.entries()).map(entry -> entry.version().number()).containsExactly(24L);
+    assertThat(page.next()).map(key -> new String(key, UTF_8)).contains("l");
+  }
+
+  @Test
+  void anImportRefusesKeysOutOfOrderAndEndsAKeyWhoseLeaseIsMissing() {
+    Saved a = new Saved.SavedEntry(new byte[] {'a'}, NONE, 1, 1, 1, 9);
+    Saved b = new Saved.SavedEntry(new byte[] {'b'}, NONE, 1, 1, 1, 0);
+    apply(new EtcdCommand.BeginImport(1, 1, ""));
+
+    assertThat(apply(new EtcdCommand.LoadPage(1, 0, List.of(b, a)))).isInstanceOf(EtcdReply.ImportRefused.class);
+    apply(new EtcdCommand.LoadPage(1, 0, List.of(a, b)));
+    assertThat(apply(new EtcdCommand.FinishImport(1, 3, 100))).isInstanceOf(EtcdReply.ImportRefused.class);
+    apply(new EtcdCommand.FinishImport(1, 2, 100));
+
+    State later = (State) EtcdReply.CODEC.decodeTrusted(machine.apply(++index, 1, machine.alarm().orElseThrow().command()));
+    assertThat(List.of(later.revision(), later.usage().keys(), later.leases())).containsExactly(101L, 1L, 0L);
+  }
+
+  @Test
+  void theIndexIsOrderedByKeyAndThenFromTheNewestPosition() {
+    RandomGenerator random = new SplittableRandom(1);
+    byte[] alphabet = {0, 1, (byte) 0xFE, (byte) 0xFF};
+    List<Entry> entries = Stream.generate(() -> {
+      byte[] key = new byte[1 + random.nextInt(3)];
+      IntStream.range(0, key.length).forEach(place -> key[place] = alphabet[random.nextInt(alphabet.length)]);
+      return new Entry(key, new Position(1L << random.nextInt(60), random.nextInt(300)), Version.DELETED);
+    }).limit(2_000).sorted(Comparator.comparing(Entry::key, Arrays::compareUnsigned).thenComparing(Entry::position, Comparator.reverseOrder())).toList();
+
+    List<byte[]> rows = entries.stream().map(entry -> Rows.index(entry.key(), entry.position())).toList();
+
+    assertThat(rows).isSortedAccordingTo(Arrays::compareUnsigned);
+    assertThat(rows).map(Rows::keyInIndex).containsExactlyElementsOf(entries.stream().map(Entry::key).toList());
+    assertThat(rows).map(Rows::positionInIndex).isEqualTo(entries.stream().map(Entry::position).toList());
+  }
+}
