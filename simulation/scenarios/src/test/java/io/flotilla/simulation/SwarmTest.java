@@ -38,9 +38,10 @@ class SwarmTest {
       "cluster", List.of("SWARM3", "SWARM4", "SWARM16", "SWARM18"),
       "files", List.of("SWARM14"),
       "zookeeper", List.of("SWARM11"),
+      "etcd", List.of("SWARM20"),
       "clients", List.of("SWARM10"),
       "tools", List.of("SWARM7", "SWARM8"));
-  private static final Set<String> WITHOUT_STORE = Set.of("SWARM1", "SWARM11", "SWARM14", "SWARM15", "SWARM17", "SWARM19");
+  private static final Set<String> WITHOUT_STORE = Set.of("SWARM1", "SWARM11", "SWARM14", "SWARM15", "SWARM17", "SWARM19", "SWARM20");
 
   /**
    * Seeds that once found a mistake in the product or in a law, in this order:
@@ -99,6 +100,13 @@ class SwarmTest {
   @Tag("zookeeper")
   Stream<DynamicTest> ofZooKeeper() {
     return furtherSeeds("zookeeper");
+  }
+
+  @TestFactory
+  @Tag("slow")
+  @Tag("etcd")
+  Stream<DynamicTest> ofEtcd() {
+    return furtherSeeds("etcd");
   }
 
   @TestFactory

@@ -73,6 +73,12 @@ class MutantsTest {
   }
 
   @TestFactory
+  @Tag("etcd")
+  Stream<DynamicTest> ofEtcd() throws IOException, InterruptedException {
+    return mutantsOf("etcd");
+  }
+
+  @TestFactory
   @Tag("clients")
   Stream<DynamicTest> ofClients() throws IOException, InterruptedException {
     return mutantsOf("clients");

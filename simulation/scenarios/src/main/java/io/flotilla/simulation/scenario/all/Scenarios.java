@@ -19,6 +19,7 @@ import io.flotilla.simulation.scenario.cluster.UpgradeScenarios;
 import io.flotilla.simulation.scenario.cluster.WitnessFailures;
 import io.flotilla.simulation.scenario.cluster.WitnessPlacement;
 import io.flotilla.simulation.scenario.coordination.CoordinationScenarios;
+import io.flotilla.simulation.scenario.etcd.EtcdScenarios;
 import io.flotilla.simulation.scenario.files.FileScenarios;
 import io.flotilla.simulation.scenario.kv.ExactlyOnceScenarios;
 import io.flotilla.simulation.scenario.kv.FullDiskScenarios;
@@ -80,7 +81,7 @@ public final class Scenarios {
       SpillScenarios.all(), ClusterSpillScenarios.all(),
       BackupScenarios.all(), RestoreScenarios.all(),
       List.of(AccessScenario.scenario(), Playground.scenario(), SalvageScenario.scenario()), AddScenarios.all(),
-      CacheScenarios.all(), ZooKeeperScenarios.all(), TableScenarios.all(), FileScenarios.all())
+      CacheScenarios.all(), ZooKeeperScenarios.all(), TableScenarios.all(), FileScenarios.all(), EtcdScenarios.all())
       .flatMap(List::stream).toList();
 
   private Scenarios() {}

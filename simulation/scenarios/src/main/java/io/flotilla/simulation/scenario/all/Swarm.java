@@ -13,6 +13,7 @@ import io.flotilla.simulation.scenario.cluster.PlacementSwarm;
 import io.flotilla.simulation.scenario.cluster.RecoverySwarm;
 import io.flotilla.simulation.scenario.cluster.ShardSwarm;
 import io.flotilla.simulation.scenario.coordination.CoordinationScenarios;
+import io.flotilla.simulation.scenario.etcd.EtcdScenarios;
 import io.flotilla.simulation.scenario.files.FileScenarios;
 import io.flotilla.simulation.scenario.raft.LostHalfScenarios;
 import io.flotilla.simulation.scenario.register.RegisterScenarios;
@@ -60,7 +61,7 @@ public final class Swarm {
         RangeSwarm.scenario(), TableScenarios.swarm(), FileScenarios.swarm(),
         new Scenario("SWARM15", "RaftWithWitness", Swarm::playWitness), WithWitness.swarm(),
         RegisterScenarios.swarm(), RecoverySwarm.scenario(),
-        new Scenario("SWARM19", "RaftWithLostNodes", Swarm::playLostNodes));
+        new Scenario("SWARM19", "RaftWithLostNodes", Swarm::playLostNodes), EtcdScenarios.swarm());
   }
 
   /** A Raft group with clients that propose and read. */

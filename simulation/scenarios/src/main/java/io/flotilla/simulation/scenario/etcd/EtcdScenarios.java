@@ -1,0 +1,29 @@
+package io.flotilla.simulation.scenario.etcd;
+
+import io.flotilla.simulation.scenario.Scenario;
+import java.util.List;
+
+/** The scenarios of etcd's API. */
+public final class EtcdScenarios {
+  private EtcdScenarios() {}
+
+  public static List<Scenario> all() {
+    return List.of(
+        new Scenario("ET1", "WritesThroughAnElection", KeyScenarios::writesThroughAnElection),
+        new Scenario("ET2", "ListDuringWrites", KeyScenarios::listDuringWrites),
+        new Scenario("ET3", "FullEtcdGroup", KeyScenarios::fullGroup),
+        new Scenario("ET4", "SlowWatchers", WatchScenarios::slowWatchers),
+        new Scenario("ET5", "ProgressRequests", WatchScenarios::progressRequests),
+        new Scenario("ET6", "WatchAtTheFloor", WatchScenarios::watchAtTheFloor),
+        new Scenario("ET7", "LargeRevisions", WatchScenarios::largeRevisions),
+        new Scenario("ET8", "WatchersAtACutOffNode", WatchScenarios::cutOffNode),
+        new Scenario("ET9", "LeasesThroughElections", LeaseScenarios::throughElections),
+        new Scenario("ET10", "QueueOfALock", LeaseScenarios::queueOfALock),
+        new Scenario("ET11", "EtcdBackupAndRestore", world -> new RestoreScenario(world).play()),
+        new Scenario("ET12", "ObserverOfAQuietElection", LeaseScenarios::observerOfAQuietElection));
+  }
+
+  public static Scenario swarm() {
+    return new Scenario("SWARM20", "Etcd", world -> new EtcdSwarm(world).play());
+  }
+}

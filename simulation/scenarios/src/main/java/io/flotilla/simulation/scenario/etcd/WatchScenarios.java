@@ -1,0 +1,130 @@
+package io.flotilla.simulation.scenario.etcd;
+
+import static io.flotilla.simulation.law.LawBroken.require;
+
+import io.flotilla.etcd.gateway.Gateway;
+import io.flotilla.etcd.store.KeySpan;
+import io.flotilla.etcd.wire.EtcdError;
+import io.flotilla.simulation.world.Node;
+import io.flotilla.simulation.world.World;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+
+/** The races in which etcd and its imitators have lost events, or have reported progress too early or never. */
+final class WatchScenarios {
+  private static final KeySpan A = KeySpan.only(Kv.bytes("a"));
+  private static final KeySpan B = KeySpan.only(Kv.bytes("b"));
+  private static final int LARGE_BYTES = 6_000;
+
+  private WatchScenarios() {}
+
+  /** Clients that read nothing fill the gateway's memory. Another one gets all its events meanwhile, and they get theirs later. */
+  static void slowWatchers(World world) {
+    EtcdStory story = new EtcdStory(world);
+    Node node = story.follower();
+    List<WatchClient> all = Stream.generate(() -> new WatchClient(story, node, false)).limit(5).toList();
+    all.forEach(client -> client.watch(KvClient.ALL, 0, false));
+    all.forEach(WatchClient::expectAllEvents);
+    all.stream().skip(1).forEach(client -> client.call().stall());
+    for (String key : List.of("a", "b", "c", "d")) {
+      story.expectSuccess(story.kv.put(story.leader(), key, 0, LARGE_BYTES));
+    }
+    story.put(story.leader(), "x", "y");
+    all.getFirst().expectAllEvents();
+    require(all.getFirst().errors().isEmpty(), EtcdStory.PROGRESS, "the stream of a client that reads has ended");
+    all.forEach(client -> client.call().resume());
+    all.forEach(WatchClient::expectAllEvents);
+    all.forEach(WatchClient::close);
+    story.expect(() -> story.gateway(node).status().equals(new Gateway.Status(0, 0)), "the gateway keeps a watcher or an answer");
+  }
+
+  /** Progress waits for a watcher that catches up and for one that starts in the future, and it comes even while writes never pause. */
+  static void progressRequests(World world) {
+    EtcdStory story = new EtcdStory(world);
+    Node node = story.follower();
+    story.put(node, "a", "b", "a", "a", "b", "a", "a", "a", "b");
+    WatchClient client = new WatchClient(story, node, false);
+    client.watch(A, 1, false);
+    client.expectProgress();
+
+    long answered = client.progressRevision();
+    client.watch(B, story.model.revision() + 3, false);
+    client.requestProgress();
+    story.advance(5_500); // Idle progress is due too.
+    story.put(node, "c", "c");
+    story.expect(() -> client.progressRevision() > answered, "a request for progress that has had to wait gets no answer");
+
+    WatchClient behind = new WatchClient(story, node, false);
+    behind.call().stall();
+    behind.watch(KvClient.ALL, 1, false);
+    story.advance(5_500);
+    behind.call().resume();
+    for (int round = 0; round < 5; round++) {
+      List<? extends CompletionStage<?>> writes = Stream.of("a", "b", "a").map(key -> story.kv.put(story.leader(), key, 0, 0)).toList();
+      client.expectProgress();
+      writes.forEach(story::await);
+    }
+    client.expectAllEvents();
+    behind.expectAllEvents();
+  }
+
+  /** A watcher at the floor gets the deletion at that revision, with the value that it has removed. One below the floor is told so. */
+  static void watchAtTheFloor(World world) {
+    EtcdStory story = new EtcdStory(world);
+    Node node = story.follower();
+    story.put(node, "a", "b", "a");
+    story.expectSuccess(story.kv.delete(node, A));
+    long floor = story.model.revision();
+    story.compactAll();
+    story.put(node, "a");
+    WatchClient client = new WatchClient(story, node, false);
+    WatchClient.Watched atFloor = client.watch(KvClient.ALL, floor, false);
+    WatchClient.Watched below = client.watch(KvClient.ALL, floor - 1, false);
+    client.expectAllEvents();
+    require(below.isCompacted() && !atFloor.isCompacted(), KvClient.TRUE_ERRORS, "the floor %d divides the watchers wrongly", floor);
+  }
+
+  /** A revision and a single event are larger than a page. A revision is divided only into fragments, and only on request. */
+  static void largeRevisions(World world) {
+    EtcdStory story = new EtcdStory(world);
+    Node node = story.follower();
+    WatchClient client = new WatchClient(story, node, false);
+    client.watch(KvClient.ALL, 0, false);
+    client.watch(KvClient.ALL, 0, true);
+    client.watch(KeySpan.only(Kv.bytes("h")), 0, true);
+    client.expectAllEvents();
+    for (String key : List.of("a", "a", "b", "c", "d", "e", "f", "g", "h")) {
+      story.expectSuccess(story.kv.put(node, key, 0, 50 + world.random().nextInt(300)));
+    }
+    story.put(node, "0");
+    long beforeDeletion = story.model.revision();
+    story.expectSuccess(story.kv.delete(node, KvClient.ALL));
+    story.put(node, "h");
+    client.watch(KvClient.ALL, beforeDeletion, false);
+    client.watch(KvClient.ALL, 1, false);
+    client.expectAllEvents();
+  }
+
+  /** A node loses the others, which write and compact. Its watchers learn that they are late, and never get a wrong answer. */
+  static void cutOffNode(World world) {
+    EtcdStory story = new EtcdStory(world);
+    Node node = story.leader();
+    Node other = story.follower();
+    WatchClient patient = new WatchClient(story, node, false);
+    WatchClient strict = new WatchClient(story, node, true);
+    WatchClient.Watched missed = patient.watch(A, 0, false);
+    strict.watch(A, 0, false);
+    Stream.of(patient, strict).forEach(WatchClient::expectAllEvents);
+    world.network().disconnect(node);
+    story.put(other, "a", "a", "b");
+    WatchClient late = new WatchClient(story, node, false);
+    late.watch(B, 0, false);
+    strict.expectAllEvents();
+    require(strict.errors().equals(List.of(EtcdError.NO_LEADER)), EtcdStory.PROGRESS, "a stream ends with %s", strict.errors());
+    story.compactAll();
+    world.network().reconnect(node);
+    story.expect(missed::isCompacted, "a watcher is not told that its events are gone");
+    late.expectAllEvents();
+  }
+}
