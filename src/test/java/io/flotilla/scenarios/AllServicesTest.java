@@ -11,6 +11,8 @@ import io.flotilla.client.Lock;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
+import io.flotilla.scenarios.etcd.EtcdCluster;
+import io.flotilla.scenarios.etcd.JsonClient;
 import io.flotilla.scenarios.files.FilesCluster;
 import io.flotilla.scenarios.zookeeper.ZooKeeperCluster;
 import java.io.IOException;
@@ -41,18 +43,21 @@ class AllServicesTest {
   private FilesCluster files;
   private LocalCluster nodes;
   private ZooKeeperCluster zooKeeper;
+  private EtcdCluster etcd;
   private Flotilla store;
   private Lock lock;
 
   @Test
   void noServiceLosesAnythingWithItsNode() throws Exception {
     int zooKeeperPort = LocalCluster.freePorts(5);
+    int etcdPort = LocalCluster.freePorts(5);
     try (FilesCluster started = FilesCluster.start(folder.resolve("cluster"), 3, "--zookeeper-port=" + zooKeeperPort,
-            LocalCluster.PATIENT, "flotilla.files.request-timeout=50 s");
+            "--etcd-port=" + etcdPort, EtcdCluster.PATIENT, LocalCluster.PATIENT, "flotilla.files.request-timeout=50 s");
         Flotilla client = Flotilla.at(started.nodes().urls().stream().map(URI::toString).toList()).timeout(LONGEST_TIMEOUT).connect()) {
       files = started;
       nodes = started.nodes();
       zooKeeper = new ZooKeeperCluster(nodes, zooKeeperPort);
+      etcd = new EtcdCluster(nodes, etcdPort);
       store = client;
       tour();
     }
@@ -99,6 +104,9 @@ class AllServicesTest {
     try (S3Client s3 = files.client(node)) {
       s3.putObject(request -> request.bucket(BUCKET).key("objects/" + word), RequestBody.fromString(word));
     }
+    try (JsonClient client = new JsonClient(etcd.url(node))) {
+      Await.until("etcd's key is written", () -> client.put(word, word));
+    }
     inSession(node, session -> {
       if (session.exists("/" + word, false) == null) {
         session.create("/" + word, word.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -113,6 +121,9 @@ class AllServicesTest {
     assertThat(read(node, "/v1/registers/" + word)).isEqualTo(word);
     assertThat(readObject(node, "objects/" + word)).isEqualTo(word);
     assertThat(inSession(node, session -> new String(session.getData("/" + word, false, null), UTF_8))).isEqualTo(word);
+    try (JsonClient client = new JsonClient(etcd.url(node))) {
+      assertThat(Await.value("etcd's key", () -> client.get(word))).isEqualTo(word);
+    }
   }
 
   /** Repeats the request while an election is in progress. */

@@ -1,0 +1,77 @@
+package io.flotilla.scenarios.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.etcd.wire.Method;
+import io.flotilla.scenarios.cluster.Await;
+import io.flotilla.scenarios.cluster.Cli;
+import io.flotilla.testing.Authority;
+import io.flotilla.tls.TlsSettings;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The port with TLS and access control, as etcdctl and curl use it. */
+@Tag("slow")
+@Tag("etcd")
+class EtcdAccessTest {
+  @Test
+  void eachNameGetsExactlyItsOwnKeys(@TempDir Path folder) throws Exception {
+    EtcdPrograms.assumeEtcd();
+    Authority authority = Authority.create(folder);
+    TlsSettings server = authority.issue("server", "localhost");
+    authority.issue("kube", "kube");
+    authority.issue("stranger", "stranger");
+    try (EtcdCluster cluster = EtcdCluster.start(folder.resolve("cluster"), 1, "flotilla.access=on",
+        "flotilla.etcd.tls.certificate=" + server.certificate(), "flotilla.etcd.tls.key=" + server.key(),
+        "flotilla.etcd.tls.client-ca=" + authority.certificate())) {
+      assertThat(cluster.flotilla("access add kube --write etcd://").status()).isZero();
+      String token = cluster.flotilla("access add shop --write etcd://shop/ --read etcd://config/ --write other/ --token").out().strip();
+
+      Cli.Result result = EtcdPrograms.script(folder, "https://localhost:" + cluster.port("n1"), """
+          export ETCDCTL_CACERT=%s
+          try() { "$@" 2>&1 | tail -n 1 | sed 's/.*etcdserver: //; s/)$//'; }
+          kube() { etcdctl --cert kube.pem --key kube.key "$@"; }
+          shop() { etcdctl --user shop:%s "$@"; }
+          until shop get shop/a > /dev/null 2>&1; do sleep 0.1; done
+          lease=$(kube lease grant 600 | cut -d ' ' -f 2)
+          try kube put config/a 1 --lease "$lease"
+          try shop put shop/a 2
+          try shop get config/a
+          for refused in 'put config/a 3' 'put other/a 3' 'get --prefix sho' 'del --from-key shop/' 'compact 2' 'lock l true' "lease revoke $lease"; do
+            try shop $refused
+          done | uniq -c
+          printf '\\n\\nput config/a 3\\n\\n' | try shop txn
+          shop watch --prefix '' 2>&1 | grep -c 'permission denied'
+          try etcdctl get config/a
+          try etcdctl --user kube:%<s get config/a
+          try etcdctl --cert stranger.pem --key stranger.key get config/a
+          post() { curl -s --cacert "$ETCDCTL_CACERT" "$@" "$ETCDCTL_ENDPOINTS/v3/kv/range" -d '{"key":"c2hvcC9h"}' | grep -o '"value[^}]*\\|invalid auth token' | uniq; }
+          post --http1.1 -H 'Authorization: %<s'
+          post --cert kube.pem --key kube.key
+          post -H 'Authorization: wrong'
+          """.formatted(authority.certificate(), token));
+
+      assertThat(result.out().lines().map(String::strip)).as(result.err()).containsExactly("OK", "OK", "1", "7 permission denied",
+          "permission denied", "1", "user name is empty", "authentication failed, invalid user ID or password", "permission denied",
+          "\"value\":\"Mg==\"", "\"value\":\"Mg==\"", "invalid auth token");
+    }
+  }
+
+  @Test
+  void aWatcherEndsWhenItsNameIsRemoved(@TempDir Path folder) throws Exception {
+    try (EtcdCluster cluster = EtcdCluster.start(folder.resolve("cluster"), 1, "flotilla.access=on");
+        GrpcClient grpc = new GrpcClient(cluster.port("n1"))) {
+      String token = cluster.flotilla("access add reader --read etcd:// --token").out().strip();
+      Await.until("the node knows the token", () -> grpc.call(Method.RANGE, "{'key':'YQ=='}", "token", token).has("header"));
+      GrpcClient.OpenCall stream = grpc.open(Method.WATCH, "token", token).send("{'create_request':{'key':'YQ=='}}");
+      assertThat(stream.next().has("canceled")).isFalse();
+      assertThat(grpc.call(Method.LEASE_GRANT, "{'TTL':5}", "token", token).toString()).contains("permission denied");
+
+      cluster.flotilla("access remove reader");
+
+      assertThat(stream.next().path("cancel_reason").asText()).isEqualTo("rpc error: code = Unauthenticated desc = etcdserver: invalid auth token");
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package io.flotilla.scenarios.etcd;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.flotilla.etcd.wire.Method;
+import io.flotilla.scenarios.cluster.Await;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.Base64;
+import java.util.Optional;
+
+/** A client of the JSON gateway. Its JSON has single quotes. */
+public final class JsonClient implements AutoCloseable {
+  private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final String url;
+
+  public JsonClient(String url) {
+    this.url = url;
+  }
+
+  /** {@code headers} has names and values. */
+  HttpResponse<String> post(String path, String json, String... headers) {
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path)).timeout(Await.LIMIT)
+        .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')));
+    return http.sendAsync((headers.length == 0 ? request : request.headers(headers)).build(), HttpResponse.BodyHandlers.ofString()).join();
+  }
+
+  /** The response, or the error with its status. */
+  JsonNode call(Method method, String json) {
+    HttpResponse<String> response = post(method.jsonPath(), json);
+    ObjectNode body = (ObjectNode) Messages.parse(response.body());
+    return response.statusCode() == 200 ? body : body.put("status", response.statusCode());
+  }
+
+  /** Returns whether it has succeeded. */
+  public boolean put(String key, String value) {
+    return call(Method.PUT, "{'key':'%s','value':'%s'}".formatted(Messages.base64(key), Messages.base64(value))).has("header");
+  }
+
+  /** Empty also after an error. */
+  public Optional<String> get(String key) {
+    JsonNode found = call(Method.RANGE, "{'key':'%s'}".formatted(Messages.base64(key))).path("kvs");
+    return found.valueStream().findFirst().map(kv -> new String(Base64.getDecoder().decode(kv.path("value").asText()), ISO_8859_1));
+  }
+
+  @Override
+  public void close() {
+    http.shutdownNow();
+  }
+}
