@@ -112,16 +112,21 @@ start_zookeeper_server() { # its number, the same command
 }
 
 # etcd keeps every version of a key. With its default quota of 2 GB, it would refuse writes during a long run on a fast machine.
+start_etcd_server() { # its number
+  "$ETCD" --name "e$1" --data-dir "$WORK/etcd$1" --log-level error --initial-cluster-state new \
+    --initial-cluster e1=http://127.0.0.1:27481,e2=http://127.0.0.1:27482,e3=http://127.0.0.1:27483 \
+    --listen-client-urls "http://127.0.0.1:2747$1" --advertise-client-urls "http://127.0.0.1:2747$1" \
+    --listen-peer-urls "http://127.0.0.1:2748$1" --initial-advertise-peer-urls "http://127.0.0.1:2748$1" \
+    --quota-backend-bytes 8000000000 > "$WORK/etcd$1.log" 2>&1 &
+  PEER_PIDS="$PEER_PIDS $!"
+  echo $! > "$WORK/etcd$1.pid"
+}
+
 start_etcd() {
-  local i members=""
-  for i in 1 2 3; do members="$members,e$i=http://127.0.0.1:2748$i"; done
+  local i
   for i in 1 2 3; do
     mkdir -m 700 "$WORK/etcd$i"
-    "$ETCD" --name "e$i" --data-dir "$WORK/etcd$i" --log-level error --initial-cluster "${members#,}" --initial-cluster-state new \
-      --listen-client-urls "http://127.0.0.1:2747$i" --advertise-client-urls "http://127.0.0.1:2747$i" \
-      --listen-peer-urls "http://127.0.0.1:2748$i" --initial-advertise-peer-urls "http://127.0.0.1:2748$i" \
-      --quota-backend-bytes 8000000000 > "$WORK/etcd$i.log" 2>&1 &
-    PEER_PIDS="$PEER_PIDS $!"
+    start_etcd_server "$i"
   done
   for _ in $(seq 100); do
     etcd_endpoints > /dev/null && return

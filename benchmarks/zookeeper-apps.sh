@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Functions for the scripts that run an application of ZooKeeper on Flotilla. They source lib.sh first.
+# Functions for the scripts that run an application of ZooKeeper or etcd on Flotilla. They source lib.sh first.
 
 ZOOKEEPER_PORT=$((FLOTILLA_PORT + 10))
 ENSEMBLE=127.0.0.1:$ZOOKEEPER_PORT,127.0.0.1:$((ZOOKEEPER_PORT + 1)),127.0.0.1:$((ZOOKEEPER_PORT + 2))
@@ -43,22 +43,23 @@ require_free_ports() { # how many, from APP_PORT upward
   done
 }
 
-start_ensemble() {
-  flotilla up --detach --nodes 3 --data "$DATA" --http-port "$FLOTILLA_PORT" --zookeeper --zookeeper-port "$ZOOKEEPER_PORT" > /dev/null
-  echo "Flotilla serves ZooKeeper's clients at $ENSEMBLE."
+start_ensemble() { # zookeeper or etcd
+  flotilla up --detach --nodes 3 --data "$DATA" --http-port "$FLOTILLA_PORT" "--$1" "--$1-port" "$ZOOKEEPER_PORT" > /dev/null
+  if [ "$1" = etcd ]; then GROUP=flotilla-etcd_1; else GROUP=zk_1; fi
+  echo "Flotilla serves the clients of $1 at $ENSEMBLE."
 }
 
 kill_and_wait() { # a process that the script has started, further processes
   { kill -9 "$@"; wait "$1" || true; } 2> /dev/null
 }
 
-tree_leader() { ask "$DATA" /v1/groups/zk_1 | grep -o '"leader":"[^"]*"' | json_field leader; }
+group_leader() { ask "$DATA" "/v1/groups/$GROUP" | grep -o '"leader":"[^"]*"' | json_field leader; }
 
-# Begins with the leader of the tree. Each node is restarted before the next one is killed.
+# Begins with the leader of the group. Each node is restarted before the next one is killed.
 kill_each_node() { # a command that runs while a node is dead, and gets its id
   local first id
-  await "the tree has a leader" tree_leader
-  first=$(tree_leader)
+  await "the group has a leader" group_leader
+  first=$(group_leader)
   for id in "$first" $(node_ids "$DATA" | grep -vx "$first"); do
     kill -9 "$(node_field "$DATA" "$id" pid)"
     "$1" "$id"
