@@ -149,6 +149,9 @@ class EtcdComparisonTest {
 
   private JsonNode compare(Method method, String json, boolean inJson) {
     JsonNode theirs = withoutChance(method, inJson ? theirJson.call(method, json) : first(theirGrpc, method, json));
+    if (theirs.path("status").asInt() == 412) {
+      ((ObjectNode) theirs).put("status", 400); // As since etcd 3.5.
+    }
     JsonNode ours = withoutChance(method, inJson ? ourJson.call(method, json) : first(ourGrpc, method, json));
     assertThat(ours).as("at revision %d, %s %s", revision, method, json).isEqualTo(theirs);
     revision = Math.max(revision, ours.path("header").path("revision").asLong());

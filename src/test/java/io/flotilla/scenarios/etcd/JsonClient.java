@@ -1,11 +1,16 @@
 package io.flotilla.scenarios.etcd;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.scenarios.cluster.Await;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -29,11 +34,21 @@ public final class JsonClient implements AutoCloseable {
     return http.sendAsync((headers.length == 0 ? request : request.headers(headers)).build(), HttpResponse.BodyHandlers.ofString()).join();
   }
 
-  /** The response, or the error with its status. */
+  /** The response, or the error with its status. The errors of etcd 3.4 have trailers, which {@link HttpClient} cannot read. */
   JsonNode call(Method method, String json) {
-    HttpResponse<String> response = post(method.jsonPath(), json);
-    ObjectNode body = (ObjectNode) Messages.parse(response.body());
-    return response.statusCode() == 200 ? body : body.put("status", response.statusCode());
+    try {
+      HttpURLConnection connection = (HttpURLConnection) URI.create(url + method.jsonPath()).toURL().openConnection();
+      connection.setReadTimeout((int) Await.LIMIT.toMillis());
+      connection.setDoOutput(true);
+      connection.getOutputStream().write(json.replace('\'', '"').getBytes(UTF_8));
+      int status = connection.getResponseCode();
+      try (InputStream input = status == 200 ? connection.getInputStream() : connection.getErrorStream()) {
+        ObjectNode body = (ObjectNode) Messages.parse(new String(input.readAllBytes(), UTF_8));
+        return status == 200 ? body : body.put("status", status);
+      }
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
   }
 
   /** Returns whether it has succeeded. */

@@ -61,6 +61,8 @@ final class JsonGateway implements AutoCloseable {
     if (response.statusCode() != HttpURLConnection.HTTP_OK) {
       try (InputStream body = response.body()) {
         throw failure("it answers %d, %s".formatted(response.statusCode(), reasonIn(body.readNBytes(MAX_ERROR_BYTES))));
+      } catch (IOException _) { // The errors of etcd 3.4 have trailers, which the JDK's client cannot read.
+        throw failure("it answers %d; its log has the reason. With authentication, check --etcd-user and its password".formatted(response.statusCode()));
       }
     }
     return JSON.createParser(response.body());
