@@ -12,7 +12,7 @@ final class Wakeup implements Feed.Listener {
   private final Call call;
   private final KeySpan keys;
   private final CompletableFuture<Void> woken = new CompletableFuture<>();
-  private final Consumer<Code> onEnd = _ -> close();
+  private final Consumer<Code> onEnd;
   private long quietRevision;
 
   /** {@code knownRevision} is one that the store has reached. */
@@ -20,6 +20,7 @@ final class Wakeup implements Feed.Listener {
     this.feed = feed;
     this.call = call;
     this.keys = keys;
+    onEnd = _ -> close();
     call.onEnd(onEnd);
     feed.add(this, knownRevision);
   }

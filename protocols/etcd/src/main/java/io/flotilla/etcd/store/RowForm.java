@@ -15,6 +15,7 @@ final class RowForm implements RecordForm<byte[]> {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality") // An empty row has the same bytes.
   public boolean isMarker(byte[] entry) {
     return entry == MARKER;
   }
