@@ -1,12 +1,16 @@
 import module java.base;
 import module java.net.http;
 
-/** Creates ConfigMaps of 1 KB in two Kubernetes. Arguments: the servers' certificate, a token, and the URLs of the two API servers. */
+/**
+ * Creates ConfigMaps of 1 KB in two Kubernetes. Arguments: the servers' certificate, a token, and the URLs of the two
+ * API servers.
+ */
 final class Creations {
   private static final int OUTSTANDING = 32;
   private static final Duration ROUND = Duration.ofSeconds(4);
   private static final Duration PRIME = Duration.ofSeconds(30);
-  private static final String MAP = "{\"metadata\":{\"name\":\"map-%d\"},\"data\":{\"text\":\"" + "x".repeat(1_000) + "\"}}";
+  private static final String MAP =
+      "{\"metadata\":{\"name\":\"map-%d\"},\"data\":{\"text\":\"" + "x".repeat(1_000) + "\"}}";
   private static final AtomicLong NAMES = new AtomicLong();
 
   static void main(String[] args) throws Exception {

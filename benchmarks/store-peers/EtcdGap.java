@@ -4,12 +4,18 @@ import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KV;
 
-/** Writes with jetcd, kills a server, and prints the longest gap in ms. Arguments: the URLs of the other servers, and the id of the process. */
+/**
+ * Writes with jetcd, kills a server, and prints the longest gap in ms. Arguments: the URLs of the other servers, and
+ * the id of the process.
+ */
 final class EtcdGap {
   private static final Duration BEFORE_KILL = Duration.ofSeconds(2);
   private static final Duration AFTER_KILL = Duration.ofSeconds(3);
   private static final Duration LIMIT = Duration.ofMinutes(1);
-  /** etcd drops a write that it has sent to a dead leader, and says so only after 7 s. An impatient client is its best form. */
+  /**
+   * etcd drops a write that it has sent to a dead leader, and says so only after 7 s. An impatient client is its best
+   * form.
+   */
   private static final Duration PATIENCE = Duration.ofMillis(100);
   private static final ByteSequence KEY = ByteSequence.from("gap".getBytes());
 

@@ -10,7 +10,8 @@ final class EtcdLoads {
   private static final Duration ROUND = Duration.ofSeconds(3);
   private static final Duration PRIME = Duration.ofSeconds(Long.getLong("prime", 100));
   private static final ByteSequence VALUE = ByteSequence.from(new byte[256]);
-  private static final List<ByteSequence> KEYS = IntStream.range(0, 1_000).mapToObj(i -> ByteSequence.from(("load-" + i).getBytes())).toList();
+  private static final List<ByteSequence> KEYS =
+      IntStream.range(0, 1_000).mapToObj(i -> ByteSequence.from(("load-" + i).getBytes())).toList();
 
   private enum Operation {
     PUT, GET;
@@ -24,7 +25,8 @@ final class EtcdLoads {
   }
 
   static void main(String[] args) throws Exception {
-    try (Client ourClient = Client.builder().endpoints(args[0]).build(); Client theirClient = Client.builder().endpoints(args[1]).build()) {
+    try (Client ourClient = Client.builder().endpoints(args[0]).build(); Client theirClient =
+        Client.builder().endpoints(args[1]).build()) {
       KV ours = ourClient.getKVClient();
       KV theirs = theirClient.getKVClient();
       prime(ours, PRIME);
@@ -42,7 +44,8 @@ final class EtcdLoads {
   private static void prime(KV kv, Duration duration) {
     for (int outstanding : List.of(MANY, 1, MANY, 1)) {
       for (Operation operation : Operation.values()) {
-        System.err.printf("  priming: %.0f %s a second%n", operation.rate(kv, outstanding, duration.dividedBy(8)), operation);
+        System.err.printf("  priming: %.0f %s a second%n", operation.rate(kv, outstanding, duration.dividedBy(8)),
+            operation);
       }
     }
   }

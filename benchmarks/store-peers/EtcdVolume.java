@@ -10,8 +10,8 @@ import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
 
 /**
- * The load of benchmarks/etcd-disk. A value has 10 KB of random bytes that follow from its key. The arguments are the nodes' URLs, separated
- * by commas, and one of these:
+ * The load of benchmarks/etcd-disk. A value has 10 KB of random bytes that follow from its key. The arguments are the
+ * nodes' URLs, separated by commas, and one of these:
  *
  * <pre>
  * fill FIRST END        writes the keys with these numbers
@@ -58,7 +58,8 @@ final class EtcdVolume {
       if (from % 100_000 == 0 && from > first) {
         System.err.printf("  %,d keys%n", from);
       }
-      Op[] puts = IntStream.range(from, Math.min(end, from + BATCH_KEYS)).mapToObj(i -> Op.put(key(i), value(i), PutOption.DEFAULT)).toArray(Op[]::new);
+      Op[] puts = IntStream.range(from, Math.min(end, from + BATCH_KEYS))
+          .mapToObj(i -> Op.put(key(i), value(i), PutOption.DEFAULT)).toArray(Op[]::new);
       return repeating(MAX_ATTEMPTS, () -> kv.txn().Then(puts).commit());
     });
   }
@@ -102,7 +103,8 @@ final class EtcdVolume {
   }
 
   private static void check(int number, KeyValue found) {
-    require(found.getKey().equals(key(number)) && found.getValue().equals(value(number)), "key %d is wrong".formatted(number));
+    require(found.getKey().equals(key(number)) && found.getValue().equals(value(number)),
+        "key %d is wrong".formatted(number));
   }
 
   private static void require(boolean holds, String otherwise) {

@@ -18,7 +18,8 @@ final class Outstanding {
     return loops.stream().mapToLong(CompletableFuture::join).sum();
   }
 
-  private static void loop(BooleanSupplier continues, Supplier<CompletionStage<?>> call, long calls, CompletableFuture<Long> result) {
+  private static void loop(BooleanSupplier continues, Supplier<CompletionStage<?>> call, long calls,
+      CompletableFuture<Long> result) {
     if (!continues.getAsBoolean()) {
       result.complete(calls);
       return;

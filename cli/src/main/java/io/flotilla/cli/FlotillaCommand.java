@@ -51,8 +51,10 @@ final class FlotillaCommand {
   private static final List<Class<?>> COMMANDS = List.of(UpCommand.class, DownCommand.class, StatusCommand.class, NodeCommand.class,
       UpgradeCommand.class, KvCommand.class, WatchCommand.class, LeaseCommand.class, LockCommand.class, GroupsCommand.class,
       NodesCommand.class, ShardsCommand.class, MovesCommand.class, BalanceCommand.class, TransactionsCommand.class, AccessCommand.class,
-      BackupCommand.class, RestoredCommand.class, RecoverCommand.class, ZkCommand.class, EtcdCommands.class, TablesCommand.class,
-      TableCommand.class, RegisterCommand.class, FilesCommand.class, MapReduceCommand.class, BenchCommand.class, SimulateCommand.class,
+      BackupCommand.class, RestoredCommand.class, RecoverCommand.class, ZkCommand.class, EtcdCommands.class,
+      TablesCommand.class,
+      TableCommand.class, RegisterCommand.class, FilesCommand.class, MapReduceCommand.class, BenchCommand.class,
+      SimulateCommand.class,
       CompletionCommand.class);
   private static final Set<String> BINARY_LABELS = Set.of("VALUE", "COLUMN=VALUE", "SUFFIX", "COMMAND", "TEXT");
 

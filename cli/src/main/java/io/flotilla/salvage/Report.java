@@ -64,8 +64,10 @@ final class Report {
     salvage.groups().forEach(group -> lines.add(ofGroup(group, fromReplicas)));
     salvage.lostGroups().forEach(group -> lines.add(group + ": no replica is left."));
     salvage.otherGroups().forEach(group -> lines.add(switch (group) {
-      case TreeClient.GROUP -> group + ": left out. To get ZooKeeper's tree from an earlier backup, run: flotilla backup restore --only-tree FILE";
-      case EtcdGroup.ID -> group + ": left out. To get etcd's keys from an earlier backup, run: flotilla backup restore --only-etcd FILE";
+      case TreeClient.GROUP -> group
+          + ": left out. To get ZooKeeper's tree from an earlier backup, run: flotilla backup restore --only-tree FILE";
+      case EtcdGroup.ID -> group
+          + ": left out. To get etcd's keys from an earlier backup, run: flotilla backup restore --only-etcd FILE";
       default -> "%s: left out, because a backup has no groups of the kind %s.".formatted(group, GroupKinds.of(group));
     }));
     for (Source source : salvage.sources()) {

@@ -59,6 +59,8 @@ public record BackupHeader(Instant time, String version, long revision, Optional
     boolean hasTree = format == FORMAT_WITH_TREE || line.has("zxid");
     return new BackupHeader(line.time("time"), line.text("version"), line.number("revision", 0, KeyLines.MAX_REVISION),
         hasTree ? OptionalLong.of(line.number("zxid", 0, SavedZnode.MAX_ZXID)) : OptionalLong.empty(),
-        format == FORMAT_WITH_ETCD ? OptionalLong.of(line.number("etcdRevision", 1, Saved.MAX_REVISION / 2)) : OptionalLong.empty());
+        format == FORMAT_WITH_ETCD
+        ? OptionalLong.of(line.number("etcdRevision", 1, Saved.MAX_REVISION / 2))
+        : OptionalLong.empty());
   }
 }

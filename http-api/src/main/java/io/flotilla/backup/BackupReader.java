@@ -87,7 +87,10 @@ public final class BackupReader implements Closeable {
     return Optional.of(znode);
   }
 
-  /** The next lease or key of etcd, after any unread znodes. Empty after the last one. They come before the store's keys. */
+  /**
+   * The next lease or key of etcd, after any unread znodes. Empty after the last one. They come before the store's
+   * keys.
+   */
   public Optional<Saved> nextOfEtcd() throws IOException {
     while (nextZnode().isPresent()) {
       // They are verified and counted.
@@ -101,7 +104,10 @@ public final class BackupReader implements Closeable {
     return Optional.of(saved);
   }
 
-  /** The next key, after any unread znodes and keys of etcd. Empty once the last line and the end of the input are verified. */
+  /**
+   * The next key, after any unread znodes and keys of etcd. Empty once the last line and the end of the input are
+   * verified.
+   */
   public Optional<SavedKey> next() throws IOException {
     if (summary.isPresent()) {
       return Optional.empty();

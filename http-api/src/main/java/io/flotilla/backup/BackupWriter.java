@@ -33,7 +33,10 @@ public final class BackupWriter implements AutoCloseable {
     add(line);
   }
 
-  /** Adds a lease or a key of etcd. The header must have their revision, and they must come between the znodes and the keys. */
+  /**
+   * Adds a lease or a key of etcd. The header must have their revision, and they must come between the znodes and the
+   * keys.
+   */
   public void write(Saved saved) throws IOException {
     add(EtcdLines.write(saved));
   }

@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The line of a lease or a key of etcd, in a backup or an import. Ids are strings, because many programs would round such numbers. */
+/**
+ * The line of a lease or a key of etcd, in a backup or an import. Ids are strings, because many programs would round
+ * such numbers.
+ */
 public final class EtcdLines {
   private static final String LEASE = "etcdLease";
   private static final String KEY = "etcdKey";
@@ -19,7 +22,8 @@ public final class EtcdLines {
       case Saved.SavedLease lease -> Fields.newObject().put(LEASE, Long.toString(lease.id()))
           .put("ttlSeconds", lease.ttlSeconds()).put("remainingMillis", lease.remainingMillis());
       case Saved.SavedEntry entry -> {
-        ObjectNode line = Fields.newObject().put(KEY, entry.key()).put("value", entry.value()).put("version", entry.version())
+        ObjectNode line = Fields.newObject().put(KEY, entry.key()).put("value", entry.value())
+            .put("version", entry.version())
             .put("createRevision", entry.createRevision()).put("modRevision", entry.modRevision());
         yield entry.lease() == 0 ? line : line.put("lease", Long.toString(entry.lease()));
       }
@@ -55,8 +59,8 @@ public final class EtcdLines {
 
   private static Saved entryOf(Fields line) throws BadFileException {
     line.allowOnly(KEY, "value", "version", "createRevision", "modRevision", "lease");
-    return new Saved.SavedEntry(line.base64(KEY), line.base64("value"), numberOf(line, "createRevision"), numberOf(line, "modRevision"),
-        numberOf(line, "version"), line.has("lease") ? idOf(line, "lease") : 0);
+    return new Saved.SavedEntry(line.base64(KEY), line.base64("value"), numberOf(line, "createRevision"),
+        numberOf(line, "modRevision"), numberOf(line, "version"), line.has("lease") ? idOf(line, "lease") : 0);
   }
 
   private static long numberOf(Fields line, String name) throws BadFileException {

@@ -8,7 +8,8 @@ public record EtcdTally(long keys, long leases, long bytes) {
 
   public EtcdTally plus(Saved saved) {
     return saved instanceof Saved.SavedEntry entry
-        ? new EtcdTally(keys + 1, leases, bytes + entry.key().length + entry.value().length) : new EtcdTally(keys, leases + 1, bytes);
+        ? new EtcdTally(keys + 1, leases, bytes + entry.key().length + entry.value().length)
+        : new EtcdTally(keys, leases + 1, bytes);
   }
 
   public long items() {

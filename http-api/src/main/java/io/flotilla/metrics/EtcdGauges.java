@@ -50,11 +50,13 @@ public final class EtcdGauges implements GaugeRefresh {
           gauge("keys", "keys that exist", each -> each.usage().keys()),
           gauge("leases", "leases that have not ended", State::leases),
           gauge("live.bytes", "the current keys and values", each -> each.usage().liveBytes()),
-          gauge("stored.bytes", "the keys and values of all versions that have not been swept", each -> each.usage().storedBytes()));
+          gauge("stored.bytes", "the keys and values of all versions that have not been swept",
+              each -> each.usage().storedBytes()));
     }
   }
 
   private Meter gauge(String name, String description, ToLongFunction<State> value) {
-    return Gauge.builder("flotilla.etcd." + name, () -> value.applyAsLong(latest.get())).description(description).register(registry);
+    return Gauge.builder("flotilla.etcd." + name, () -> value.applyAsLong(latest.get())).description(description)
+        .register(registry);
   }
 }

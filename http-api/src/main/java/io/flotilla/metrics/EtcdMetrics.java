@@ -41,8 +41,10 @@ public final class EtcdMetrics implements GatewayEvents {
   }
 
   private Timer timerOf(Method method) {
-    return Timer.builder("flotilla.etcd.requests").description("count and latency of calls, without streams and waits for locks")
-        .serviceLevelObjectives(Latencies.buckets()).tag("method", method.name().toLowerCase(Locale.ROOT)).register(registry);
+    return Timer.builder("flotilla.etcd.requests")
+        .description("count and latency of calls, without streams and waits for locks")
+        .serviceLevelObjectives(Latencies.buckets()).tag("method", method.name().toLowerCase(Locale.ROOT))
+        .register(registry);
   }
 
   private Counter counterOf(Code code) {
@@ -56,7 +58,8 @@ public final class EtcdMetrics implements GatewayEvents {
     gauge("calls", "open calls, including streams", () -> port.status().calls());
     gauge("watchers", "watchers of this node's clients", () -> gateway.status().watchers());
     gauge("request.bytes.in.flight", "memory of requests without an answer", () -> port.status().requestBytes());
-    gauge("answer.bytes.in.flight", "memory of answers and events that clients have not taken", () -> gateway.status().answerBytes());
+    gauge("answer.bytes.in.flight", "memory of answers and events that clients have not taken",
+        () -> gateway.status().answerBytes());
   }
 
   private void gauge(String name, String description, Supplier<Number> value) {

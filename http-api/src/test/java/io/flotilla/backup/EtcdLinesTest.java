@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class EtcdLinesTest {
   private static final List<Saved> ITEMS = List.of(new Saved.SavedLease(Long.MIN_VALUE, 60, 1_500),
-      new Saved.SavedEntry(new byte[] {0, -1}, new byte[0], 2, 5, 3, Long.MIN_VALUE), new Saved.SavedEntry(new byte[] {1}, new byte[] {7}, 4, 4, 1, 0));
+      new Saved.SavedEntry(new byte[] {0, -1}, new byte[0], 2, 5, 3, Long.MIN_VALUE),
+      new Saved.SavedEntry(new byte[] {1}, new byte[] {7}, 4, 4, 1, 0));
 
   @Test
   void aBackupKeepsEtcdsLeasesAndKeys() throws IOException {
@@ -30,7 +31,8 @@ class EtcdLinesTest {
     }
 
     try (BackupReader reader = BackupReader.open(new ByteArrayInputStream(file.toByteArray()))) {
-      assertThat(List.of(reader.nextOfEtcd().orElseThrow(), reader.nextOfEtcd().orElseThrow())).usingRecursiveComparison().isEqualTo(ITEMS.subList(0, 2));
+      assertThat(List.of(reader.nextOfEtcd().orElseThrow(), reader.nextOfEtcd().orElseThrow()))
+          .usingRecursiveComparison().isEqualTo(ITEMS.subList(0, 2));
       assertThat(reader.summary().etcd()).isEqualTo(new EtcdTally(2, 1, 4));
       assertThat(reader.header()).isEqualTo(header);
     }

@@ -156,7 +156,8 @@ final class TestServer implements AutoCloseable {
         new JobRoutes(jobs, SettingsReader.of(config).absolutePaths("flotilla.mapreduce.folders"), http.bodies()).routes(),
         new BrowseRoutes(new TreeClient(tree, new ClientTime(system, clock)), tree.directory, tree::ports, http.reads()).routes(),
         new EtcdRoutes(NO_GROUPS, directory, http.reads()).routes(),
-        new EtcdImportRoutes(NO_GROUPS, directory, EtcdSettings.maxRequestBytes(config), http.bodies(), Runnable::run).routes(),
+        new EtcdImportRoutes(NO_GROUPS, directory, EtcdSettings.maxRequestBytes(config), http.bodies(), Runnable::run)
+        .routes(),
         new FileStatusRoutes(Optional.empty(), http.reads()).routes(),
         new BucketRoutes(Optional.empty(), http.reads()).routes(),
         new AccessRoutes(access, new S3KeyClient(meta, access), settings, http.bodies()).routes(),

@@ -48,14 +48,16 @@ final class EtcdFrontend implements ServiceFrontend {
   @Override
   public List<Port> ports() {
     return settings.map(EtcdSettings::port).stream()
-        .map(port -> new Port("etcd's clients", EtcdSettings.BLOCK, port.host(), port.port(), Optional.of(EtcdSettings.TLS))).toList();
+        .map(port -> new Port("etcd's clients", EtcdSettings.BLOCK, port.host(), port.port(),
+            Optional.of(EtcdSettings.TLS))).toList();
   }
 
   @Override
   public Started start(NodeContext node, HttpContext http, MeterRegistry registry) {
     Executor blocking = node.system().dispatchers().lookup(DispatcherSelector.blocking());
     List<Route> routes = Stream.of(new EtcdRoutes(node.groups(), node.directory(), http.reads()).routes(),
-        new EtcdImportRoutes(node.groups(), node.directory(), maxRequestBytes, http.bodies(), blocking).routes()).flatMap(List::stream).toList();
+        new EtcdImportRoutes(node.groups(), node.directory(), maxRequestBytes, http.bodies(), blocking).routes())
+        .flatMap(List::stream).toList();
     List<Service> services = settings.map(on -> startWithPort(on, node, accessOf(node, http), registry))
         .orElseGet(() -> List.of(EtcdService.withoutGateway(node)));
     return new Started(services, routes, new EtcdGauges(registry, node.groups()));
@@ -70,7 +72,8 @@ final class EtcdFrontend implements ServiceFrontend {
     return Access.on(names::copy, InstantSource.system());
   }
 
-  private static List<Service> startWithPort(EtcdSettings settings, NodeContext node, Access access, MeterRegistry registry) {
+  private static List<Service> startWithPort(EtcdSettings settings, NodeContext node, Access access,
+      MeterRegistry registry) {
     EtcdMetrics metrics = new EtcdMetrics(registry);
     Gateway gateway = new Gateway(node, settings.gateway(), access, metrics);
     EtcdPort port = new EtcdPort(settings.port(), gateway);
@@ -80,6 +83,7 @@ final class EtcdFrontend implements ServiceFrontend {
   }
 
   private static String urlOf(PortSettings port, NodeContext node) {
-    return (port.tls().isPresent() ? "https://" : "http://") + AdvertisedAddresses.ofPort(port.host(), port.port(), node.self());
+    return (port.tls().isPresent() ? "https://" : "http://")
+        + AdvertisedAddresses.ofPort(port.host(), port.port(), node.self());
   }
 }

@@ -59,7 +59,8 @@ final class MessageSizes {
   static void checkEtcd(SettingsReader reader, int maxRequestBytes, RaftGroupSettings raft) {
     long aroundBytes = Bounds.MAX_KEY_BYTES + AROUND_RUN_BYTES;
     require(EtcdSettings.MAX_REQUEST_SIZE, maxRequestBytes, AROUND_RUN_BYTES, COMMAND, raft.maxCommandBytes());
-    require(EtcdSettings.MAX_REQUEST_SIZE, maxRequestBytes, aroundBytes + AROUND_MESSAGE_BYTES, FRAME, reader.size(FRAME, 1, Integer.MAX_VALUE));
+    require(EtcdSettings.MAX_REQUEST_SIZE, maxRequestBytes, aroundBytes + AROUND_MESSAGE_BYTES, FRAME,
+        reader.size(FRAME, 1, Integer.MAX_VALUE));
   }
 
   private static void require(String key, long bytes, long aroundBytes, String holderKey, long holderBytes) {

@@ -61,7 +61,10 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   private static final String REMOTING_HOST = "flotilla.remoting.host";
   private static final String ZONE = "flotilla.node.zone";
 
-  /** These ports would bring chunks, S3 secrets, znodes and etcd's keys to a witness. It ignores them, so all nodes can share one file. */
+  /**
+   * These ports would bring chunks, S3 secrets, znodes and etcd's keys to a witness. It ignores them, so all nodes can
+   * share one file.
+   */
   private static final Config OFF_ON_A_WITNESS =
       ConfigFactory.parseString("flotilla { files.enabled = off, zookeeper.port = 0, etcd.port = 0 }");
 

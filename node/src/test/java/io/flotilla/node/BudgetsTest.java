@@ -79,7 +79,8 @@ class BudgetsTest {
       }
     }
     // The manual asks for 384 MiB if a node has all three services.
-    return nodes.stream().filter(node -> node.limits().heapBytes() >= 384 * MIB || !(node.hasFiles() && node.hasZooKeeper() && node.hasEtcd()));
+    return nodes.stream().filter(node -> node.limits().heapBytes() >= 384 * MIB
+        || !(node.hasFiles() && node.hasZooKeeper() && node.hasEtcd()));
   }
 
   @ParameterizedTest
@@ -153,7 +154,8 @@ class BudgetsTest {
 
   /** The sizes of a connection, a call and a watcher are estimates from their objects and windows. */
   private static void addEtcd(Sum sum, EtcdSettings settings, boolean hasTls) {
-    sum.add(2 * settings.port().maxBytesInFlight() + settings.gateway().maxAnswerBytes(), settings.gateway().maxAnswerBytes() + NETTY_CHUNK_BYTES);
+    sum.add(2 * settings.port().maxBytesInFlight() + settings.gateway().maxAnswerBytes(),
+        settings.gateway().maxAnswerBytes() + NETTY_CHUNK_BYTES);
     sum.add(4 * KIB * settings.port().maxCalls() + 640L * settings.gateway().maxWatchers(), 0);
     sum.addConnections(settings.port().maxConnections(), (hasTls ? 80 : 20) * KIB, 16 * KIB, 1);
   }
@@ -178,13 +180,16 @@ class BudgetsTest {
 
   @Test
   void theManualStatesTheLimitsOfEtcdsPort() throws IOException {
-    List<EtcdSettings> both = Stream.of(512, 2048).map(heapMib -> new ProcessLimits(heapMib * MIB, (128 + heapMib / 2) * MIB, new OpenFiles(1 << 20)))
+    List<EtcdSettings> both = Stream.of(512, 2048)
+        .map(heapMib -> new ProcessLimits(heapMib * MIB, (128 + heapMib / 2) * MIB, new OpenFiles(1 << 20)))
         .map(limits -> EtcdFrontend.checked(new Node(limits, false, false, false, true).config(), limits)).toList();
     Stream<ToIntFunction<EtcdSettings>> figures =
-        Stream.of(etcd -> etcd.port().maxConnections(), etcd -> etcd.port().maxCalls(), etcd -> etcd.gateway().maxWatchers());
+        Stream.of(etcd -> etcd.port().maxConnections(), etcd -> etcd.port().maxCalls(),
+            etcd -> etcd.gateway().maxWatchers());
 
     assertThat(Files.readString(Path.of("../docs/etcd.md"))).contains(figures
-        .map(figure -> "| %s | %s |".formatted(count(figure.applyAsInt(both.getFirst())), count(figure.applyAsInt(both.getLast())))).toList());
+        .map(figure -> "| %s | %s |"
+            .formatted(count(figure.applyAsInt(both.getFirst())), count(figure.applyAsInt(both.getLast())))).toList());
   }
 
   private static String count(long number) {

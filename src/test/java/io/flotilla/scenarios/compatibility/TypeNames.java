@@ -8,8 +8,8 @@ import java.util.Arrays;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * The names of encoded types. They have no package, because no package is stored, and so a type may move. Those of etcd's store have a
- * prefix, because the key-value store has many of the same names.
+ * The names of encoded types. They have no package, because no package is stored, and so a type may move. Those of
+ * etcd's store have a prefix, because the key-value store has many of the same names.
  */
 final class TypeNames {
   private TypeNames() {}

@@ -53,9 +53,10 @@ class EtcdAccessTest {
           post -H 'Authorization: wrong'
           """.formatted(authority.certificate(), token));
 
-      assertThat(result.out().lines().map(String::strip)).as(result.err()).containsExactly("OK", "OK", "1", "7 permission denied",
-          "permission denied", "1", "user name is empty", "authentication failed, invalid user ID or password", "permission denied",
-          "\"value\":\"Mg==\"", "\"value\":\"Mg==\"", "invalid auth token");
+      assertThat(result.out().lines().map(String::strip)).as(result.err())
+          .containsExactly("OK", "OK", "1", "7 permission denied",
+          "permission denied", "1", "user name is empty", "authentication failed, invalid user ID or password",
+          "permission denied", "\"value\":\"Mg==\"", "\"value\":\"Mg==\"", "invalid auth token");
     }
   }
 
@@ -64,14 +65,16 @@ class EtcdAccessTest {
     try (EtcdCluster cluster = EtcdCluster.start(folder.resolve("cluster"), 1, "flotilla.access=on");
         GrpcClient grpc = new GrpcClient(cluster.port("n1"))) {
       String token = cluster.flotilla("access add reader --read etcd:// --token").out().strip();
-      Await.until("the node knows the token", () -> grpc.call(Method.RANGE, "{'key':'YQ=='}", "token", token).has("header"));
+      Await.until("the node knows the token",
+          () -> grpc.call(Method.RANGE, "{'key':'YQ=='}", "token", token).has("header"));
       GrpcClient.OpenCall stream = grpc.open(Method.WATCH, "token", token).send("{'create_request':{'key':'YQ=='}}");
       assertThat(stream.next().has("canceled")).isFalse();
       assertThat(grpc.call(Method.LEASE_GRANT, "{'TTL':5}", "token", token).toString()).contains("permission denied");
 
       cluster.flotilla("access remove reader");
 
-      assertThat(stream.next().path("cancel_reason").asText()).isEqualTo("rpc error: code = Unauthenticated desc = etcdserver: invalid auth token");
+      assertThat(stream.next().path("cancel_reason").asText())
+          .isEqualTo("rpc error: code = Unauthenticated desc = etcdserver: invalid auth token");
     }
   }
 }

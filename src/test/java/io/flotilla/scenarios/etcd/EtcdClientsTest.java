@@ -78,8 +78,10 @@ class EtcdClientsTest {
         etcdctl user list 2>&1 | tail -n 1
         """);
 
-    assertThat(result.out().lines().map(String::strip)).as(result.err()).containsExactly("OK", "keepalived with TTL(600)", "SUCCESS", "OK", "ctl/b",
-        "2", "ctl/b", "ctl/a", "revoked", "PUT ctl/a 1 PUT ctl/b 2 PUT ctl/a 3 DELETE ctl/b", "locked", "n1", "n2", "2", "3.6.0, false",
+    assertThat(result.out().lines().map(String::strip)).as(result.err())
+        .containsExactly("OK", "keepalived with TTL(600)", "SUCCESS", "OK", "ctl/b",
+        "2", "ctl/b", "ctl/a", "revoked", "PUT ctl/a 1 PUT ctl/b 2 PUT ctl/a 3 DELETE ctl/b", "locked", "n1", "n2", "2",
+        "3.6.0, false",
         "3.6.0, true", "Error: rpc error: code = Unimplemented desc = flotilla: this call is not offered; use 'flotilla access'");
   }
 
@@ -88,17 +90,21 @@ class EtcdClientsTest {
     KV kv = jetcd.getKVClient();
     long first = kv.put(bytes("j/a"), bytes("1")).get().getHeader().getRevision();
     List<String> events = new CopyOnWriteArrayList<>();
-    jetcd.getWatchClient().watch(bytes("j/"), WatchOption.builder().isPrefix(true).withRevision(first).withPrevKV(true).build(), response ->
-        response.getEvents().forEach(event -> events.add("%s %s %s>%s".formatted(event.getEventType(), event.getKeyValue().getKey(),
+    jetcd.getWatchClient().watch(bytes("j/"),
+        WatchOption.builder().isPrefix(true).withRevision(first).withPrevKV(true).build(), response ->
+        response.getEvents()
+            .forEach(event -> events.add("%s %s %s>%s".formatted(event.getEventType(), event.getKeyValue().getKey(),
             event.getPrevKV().getValue(), event.getKeyValue().getValue()))));
     long lease = jetcd.getLeaseClient().grant(8).get().getID();
 
     boolean hasHeld = kv.txn().If(new Cmp(bytes("j/a"), Cmp.Op.EQUAL, CmpTarget.modRevision(first)))
-        .Then(Op.put(bytes("j/a"), bytes("2"), PutOption.DEFAULT), Op.put(bytes("j/b"), bytes("3"), PutOption.builder().withLeaseId(lease).build()))
+        .Then(Op.put(bytes("j/a"), bytes("2"), PutOption.DEFAULT),
+            Op.put(bytes("j/b"), bytes("3"), PutOption.builder().withLeaseId(lease).build()))
         .commit().get().isSucceeded();
 
     assertThat(hasHeld).isTrue();
-    assertThat(kv.get(bytes("j/a"), GetOption.builder().withRevision(first).build()).get().getKvs().getFirst().getValue()).isEqualTo(bytes("1"));
+    assertThat(kv.get(bytes("j/a"), GetOption.builder().withRevision(first).build()).get().getKvs().getFirst()
+        .getValue()).isEqualTo(bytes("1"));
     Await.until("the lease has ended", () -> events.size() >= 4);
     assertThat(events).containsExactly("PUT j/a >1", "PUT j/a 1>2", "PUT j/b >3", "DELETE j/b 3>");
     assertThat(jetcd.getLeaseClient().timeToLive(lease, LeaseOption.DEFAULT).get().getTTL()).isEqualTo(-1);
@@ -111,9 +117,11 @@ class EtcdClientsTest {
     EtcdPrograms.assumeEtcd();
     long lease = jetcd.getLeaseClient().grant(600).get().getID();
     ByteSequence held = jetcd.getLockClient().lock(bytes("shared"), lease).get().getKey();
-    Process other = EtcdPrograms.shell(folder, cluster.urls(), "exec etcdctl lock --ttl 600 shared -- etcdctl get --print-value-only proof").start();
+    Process other = EtcdPrograms.shell(folder, cluster.urls(),
+        "exec etcdctl lock --ttl 600 shared -- etcdctl get --print-value-only proof").start();
     try {
-      Await.until("etcdctl waits", () -> jetcd.getKVClient().get(bytes("shared/"), GetOption.builder().isPrefix(true).build()).get().getCount() == 2);
+      Await.until("etcdctl waits", () ->
+          jetcd.getKVClient().get(bytes("shared/"), GetOption.builder().isPrefix(true).build()).get().getCount() == 2);
 
       jetcd.getKVClient().put(bytes("proof"), bytes("written under the lock")).get();
       jetcd.getLockClient().unlock(held).get();
@@ -127,7 +135,8 @@ class EtcdClientsTest {
   @Test
   void anObserverSeesEachLeaderAndEachOfItsValues() throws Exception {
     Election election = jetcd.getElectionClient();
-    LeaderKey first = election.campaign(bytes("e"), jetcd.getLeaseClient().grant(600).get().getID(), bytes("one")).get().getLeader();
+    LeaderKey first = election.campaign(bytes("e"), jetcd.getLeaseClient().grant(600).get().getID(), bytes("one")).get()
+        .getLeader();
     BlockingQueue<String> seen = new LinkedBlockingQueue<>();
     election.observe(bytes("e"), new Election.Listener() {
       @Override
@@ -146,7 +155,8 @@ class EtcdClientsTest {
       }
     });
     assertThat(seen.take()).isEqualTo("one");
-    CompletableFuture<?> second = election.campaign(bytes("e"), jetcd.getLeaseClient().grant(600).get().getID(), bytes("four"));
+    CompletableFuture<?> second =
+        election.campaign(bytes("e"), jetcd.getLeaseClient().grant(600).get().getID(), bytes("four"));
 
     election.proclaim(first, bytes("two")).get();
     election.proclaim(first, bytes("three")).get();

@@ -20,7 +20,8 @@ public record EtcdCluster(LocalCluster nodes, int firstPort) implements AutoClos
   /** Returns once the nodes are ready. {@code settings} are as for {@link LocalCluster#start}. */
   public static EtcdCluster start(Path folder, int size, String... settings) {
     int firstPort = LocalCluster.freePorts(size + 2);
-    String[] all = Stream.concat(Stream.of("--etcd-port=" + firstPort, PATIENT), Arrays.stream(settings)).toArray(String[]::new);
+    String[] all = Stream.concat(Stream.of("--etcd-port=" + firstPort, PATIENT), Arrays.stream(settings))
+        .toArray(String[]::new);
     return new EtcdCluster(LocalCluster.start(folder, size, all), firstPort);
   }
 

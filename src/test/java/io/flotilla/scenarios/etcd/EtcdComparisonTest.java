@@ -62,10 +62,13 @@ class EtcdComparisonTest {
       play(new RandomRequests(seed), seed);
     }
 
-    assertThat(outcomes).map(outcome -> outcome.replace("etcdserver: ", "")).contains("RANGE more", "TXN succeeded", "TXN", "DELETE_RANGE deleted",
+    assertThat(outcomes).map(outcome -> outcome.replace("etcdserver: ", ""))
+        .contains("RANGE more", "TXN succeeded", "TXN", "DELETE_RANGE deleted",
         "events", "compacted watcher", "key is not provided", "key not found", "value is provided", "lease is provided",
-        "duplicate key given in txn request", "too many operations in txn request", "mvcc: required revision has been compacted",
-        "mvcc: required revision is a future revision", "requested lease not found", "lease already exists", "too large lease TTL");
+        "duplicate key given in txn request", "too many operations in txn request",
+        "mvcc: required revision has been compacted",
+        "mvcc: required revision is a future revision", "requested lease not found", "lease already exists",
+        "too large lease TTL");
   }
 
   private void play(RandomRequests random, long seed) {
@@ -81,12 +84,15 @@ class EtcdComparisonTest {
       }
       if (changesWatchers) {
         List<Long> ids = ours.openIds();
-        String change = ids.size() < MAX_WATCHERS ? random.watch(revision, floor) : cancellationOf(random.anyOf(ids.subList(1, ids.size())));
+        String change = ids.size() < MAX_WATCHERS
+            ? random.watch(revision, floor)
+            : cancellationOf(random.anyOf(ids.subList(1, ids.size())));
         assertThat(ours.ask(change)).as("seed %d: %s", seed, change).isEqualTo(theirs.ask(change));
         compareEvents(ours, theirs, seed);
       }
       if (request.method() == Method.COMPACT) {
-        // etcd catches up with a new watcher within 100 ms, and ends it if a compaction comes first. Only an event proves that it has.
+        // etcd catches up with a new watcher within 100 ms, and ends it if a compaction comes first. Only an event
+        // proves that it has.
         ours.silentIds().forEach(id -> assertThat(ours.ask(cancellationOf(id))).isEqualTo(theirs.ask(cancellationOf(id))));
       }
       JsonNode _ = compare(request.method(), request.json(), random.oneIn(3));
@@ -124,7 +130,8 @@ class EtcdComparisonTest {
       compare(Method.LOCK, "{'name':'%s','lease':255}".formatted(name), inJson);
       compare(Method.UNLOCK, "{'key':'%s'}".formatted(key), inJson);
       compare(Method.LEADER, "{'name':'%s'}".formatted(name), inJson);
-      JsonNode leader = compare(Method.CAMPAIGN, "{'name':'%s','lease':255,'value':'MQ=='}".formatted(name), inJson).path("leader");
+      JsonNode leader = compare(Method.CAMPAIGN, "{'name':'%s','lease':255,'value':'MQ=='}".formatted(name), inJson)
+          .path("leader");
       compare(Method.PROCLAIM, "{'leader':%s,'value':'Mg=='}".formatted(leader), inJson);
       compare(Method.LEADER, "{'name':'%s'}".formatted(name), inJson);
       compare(Method.RESIGN, "{'leader':%s}".formatted(leader), inJson);
@@ -135,7 +142,8 @@ class EtcdComparisonTest {
     }
     compare(Method.LEASE_REVOKE, "{'ID':255}", false);
 
-    assertThat(outcomes).contains("LOCK", "CAMPAIGN", "election: no leader", "election: not leader", "etcdserver: authentication is not enabled");
+    assertThat(outcomes).contains("LOCK", "CAMPAIGN", "election: no leader", "election: not leader",
+        "etcdserver: authentication is not enabled");
   }
 
   @Test
@@ -144,7 +152,8 @@ class EtcdComparisonTest {
       compare(Method.PUT, "{'key':'YQ==','value':'%s'}".formatted(base64("v".repeat(valueBytes))), false);
     }
 
-    assertThat(outcomes).containsExactly("etcdserver: request is too large", "grpc: received message larger than max (2200008 vs. 2097152)");
+    assertThat(outcomes).containsExactly("etcdserver: request is too large",
+        "grpc: received message larger than max (2200008 vs. 2097152)");
   }
 
   private JsonNode compare(Method method, String json, boolean inJson) {
@@ -155,9 +164,12 @@ class EtcdComparisonTest {
     JsonNode ours = withoutChance(method, inJson ? ourJson.call(method, json) : first(ourGrpc, method, json));
     assertThat(ours).as("at revision %d, %s %s", revision, method, json).isEqualTo(theirs);
     revision = Math.max(revision, ours.path("header").path("revision").asLong());
-    floor = method == Method.COMPACT && ours.has("header") ? Messages.parse(json.replace('\'', '"')).path("revision").asLong() : floor;
+    floor = method == Method.COMPACT && ours.has("header")
+        ? Messages.parse(json.replace('\'', '"')).path("revision").asLong()
+        : floor;
     outcomes.add(ours.has("message") ? ours.path("message").asText()
-        : method + Stream.of("more", "succeeded", "deleted").filter(ours::has).map(field -> " " + field).collect(Collectors.joining()));
+        : method + Stream.of("more", "succeeded", "deleted").filter(ours::has).map(field -> " " + field)
+            .collect(Collectors.joining()));
     return ours;
   }
 

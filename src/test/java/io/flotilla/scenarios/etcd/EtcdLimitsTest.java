@@ -112,8 +112,10 @@ class EtcdLimitsTest {
     assertThat(json.post("/v3/kv/put", putOf("a", 3_000_000)).body()).contains("request is too large");
     assertThat(json.post("/v3/kv/txn", deep).body()).contains("too many operations in txn request");
     assertThat(grpc.call(Method.PUT, putOf("k".repeat(65_537), 1)).toString()).contains("request is too large");
-    assertThat(grpc.open(Method.TXN).send(HexFormat.of().parseHex("1200".repeat(500_000))).next().toString()).contains("too many operations");
-    assertThat(grpc.open(Method.PUT).send(new byte[] {0x0a, 0x7f}).next().path("code").asInt()).isEqualTo(Code.INTERNAL.number());
+    assertThat(grpc.open(Method.TXN).send(HexFormat.of().parseHex("1200".repeat(500_000))).next().toString())
+        .contains("too many operations");
+    assertThat(grpc.open(Method.PUT).send(new byte[] {0x0a, 0x7f}).next().path("code").asInt())
+        .isEqualTo(Code.INTERNAL.number());
     assertThat(revision()).isEqualTo(before);
   }
 
@@ -125,7 +127,8 @@ class EtcdLimitsTest {
     grpc.call(Method.PUT, putOf("w", 1));
 
     assertThat(responses.getLast().path("cancel_reason").asText()).endsWith("etcdserver: too many requests");
-    assertThat(Stream.generate(stream::next).limit(MAX_WATCHERS).map(event -> event.path("watch_id").asLong()).distinct()).hasSize(MAX_WATCHERS);
+    assertThat(Stream.generate(stream::next).limit(MAX_WATCHERS).map(event -> event.path("watch_id").asLong())
+        .distinct()).hasSize(MAX_WATCHERS);
   }
 
   @Test
@@ -155,7 +158,8 @@ class EtcdLimitsTest {
     List<GrpcClient.OpenCall> calls = Stream.generate(() -> grpc.open(Method.PUT).send(put)).limit(30).toList();
 
     assertThat(json.put("small", "1")).isTrue();
-    assertThat(calls.stream().map(call -> call.next().path("header").path("revision").asLong()).distinct()).hasSize(30).doesNotContain(0L);
+    assertThat(calls.stream().map(call -> call.next().path("header").path("revision").asLong()).distinct()).hasSize(30)
+        .doesNotContain(0L);
   }
 
   @Test
@@ -163,7 +167,8 @@ class EtcdLimitsTest {
     Stream.of(101, 102).forEach(id -> grpc.call(Method.LEASE_GRANT, "{'ID':%d,'TTL':600}".formatted(id)));
     grpc.call(Method.LOCK, "{'name':'%s','lease':101}".formatted(base64("held")));
 
-    HttpResponse<String> late = json.post("/v3/lock/lock", "{'name':'%s','lease':102}".formatted(base64("held")), "Grpc-Timeout", "500m");
+    HttpResponse<String> late =
+        json.post("/v3/lock/lock", "{'name':'%s','lease':102}".formatted(base64("held")), "Grpc-Timeout", "500m");
 
     assertThat(late.body()).contains("context deadline exceeded");
     Await.until("the key of the waiting client is gone", () -> json.get("held/66").isEmpty());
@@ -173,7 +178,8 @@ class EtcdLimitsTest {
   @Test
   void damagedBytesChangeNothing() throws IOException {
     String body = "{%s,'count_only':true}".formatted(ALL).replace('\'', '"');
-    byte[] http1 = "POST /v3/kv/range HTTP/1.1\r\nHost: a\r\nContent-Length: %d\r\n\r\n%s".formatted(body.length(), body).getBytes(UTF_8);
+    byte[] http1 = "POST /v3/kv/range HTTP/1.1\r\nHost: a\r\nContent-Length: %d\r\n\r\n%s"
+        .formatted(body.length(), body).getBytes(UTF_8);
     long before = revision();
     assertThat(exchange(http1)).contains("200 OK");
     assertThat(exchange(http2(Messages.encode(Method.RANGE, body)))).isNotEmpty();
@@ -194,14 +200,16 @@ class EtcdLimitsTest {
   /** The preface, empty settings, and one call with literal headers. */
   private static byte[] http2(byte[] message) {
     ByteArrayOutputStream headers = new ByteArrayOutputStream();
-    for (String text : List.of(":method", "POST", ":scheme", "http", ":path", Method.RANGE.grpcPath(), "content-type", "application/grpc")) {
+    for (String text : List.of(":method", "POST", ":scheme", "http", ":path", Method.RANGE.grpcPath(), "content-type",
+        "application/grpc")) {
       if (text.startsWith(":") || text.equals("content-type")) {
         headers.write(0);
       }
       headers.write(text.length());
       headers.writeBytes(text.getBytes(UTF_8));
     }
-    ByteBuffer out = ByteBuffer.allocate(512).put("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(UTF_8)).putInt(4).put((byte) 0).putInt(0);
+    ByteBuffer out = ByteBuffer.allocate(512).put("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(UTF_8)).putInt(4)
+        .put((byte) 0).putInt(0);
     out.putInt(headers.size() << 8 | 1).put((byte) 4).putInt(1).put(headers.toByteArray());
     out.putInt((message.length + 5) << 8).put((byte) 1).putInt(1).put((byte) 0).putInt(message.length).put(message);
     return Arrays.copyOf(out.array(), out.position());

@@ -26,7 +26,8 @@ class EtcdMoveTest {
   @Test
   void keysKeepTheirRevisionsAndLeases() throws Exception {
     try (RealEtcd etcd = new RealEtcd(folder); GrpcClient source = new GrpcClient(etcd.port);
-        EtcdCluster first = EtcdCluster.start(folder.resolve("first"), 1); GrpcClient imported = new GrpcClient(first.port("n1"))) {
+        EtcdCluster first = EtcdCluster.start(folder.resolve("first"), 1); GrpcClient imported =
+            new GrpcClient(first.port("n1"))) {
       fill(source);
       expectFailureWhileAClientWrites(etcd, source, first);
       JsonNode original = source.call(Method.RANGE, ALL);
@@ -36,7 +37,8 @@ class EtcdMoveTest {
       long revision = expectCopy(imported, original, original.path("header").path("revision").asLong());
       assertThat(first.flotilla("backup create all.gz").out()).contains("103 keys of etcd");
 
-      try (EtcdCluster second = EtcdCluster.start(folder.resolve("second"), 1); GrpcClient restored = new GrpcClient(second.port("n1"))) {
+      try (EtcdCluster second = EtcdCluster.start(folder.resolve("second"), 1); GrpcClient restored =
+          new GrpcClient(second.port("n1"))) {
         assertThat(second.flotilla("backup restore all.gz").out()).contains("103 keys of etcd");
         long afterRestore = expectCopy(restored, original, revision);
         assertThat(second.flotilla("restored").status()).isZero();
@@ -48,12 +50,14 @@ class EtcdMoveTest {
   private static void fill(GrpcClient etcd) {
     etcd.call(Method.LEASE_GRANT, "{'ID':7,'TTL':3600}");
     etcd.call(Method.LEASE_GRANT, "{'ID':8,'TTL':3600}");
-    IntStream.range(0, 150).forEach(number -> etcd.call(Method.PUT, "{'key':'%s','value':'MQ=='}".formatted(base64("k" + number % 100))));
+    IntStream.range(0, 150).forEach(number ->
+        etcd.call(Method.PUT, "{'key':'%s','value':'MQ=='}".formatted(base64("k" + number % 100))));
     etcd.call(Method.PUT, "{'key':'%s','lease':7}".formatted(base64("\0\377")));
     etcd.call(Method.PUT, "{'key':'%s','value':'%s'}".formatted(base64("large"), base64("v".repeat(1_500_000))));
   }
 
-  private static void expectFailureWhileAClientWrites(RealEtcd etcd, GrpcClient source, EtcdCluster cluster) throws Exception {
+  private static void expectFailureWhileAClientWrites(RealEtcd etcd, GrpcClient source, EtcdCluster cluster)
+      throws Exception {
     AtomicBoolean isDone = new AtomicBoolean();
     CompletableFuture<?> writer = CompletableFuture.runAsync(() -> {
       while (!isDone.get()) {
@@ -76,7 +80,8 @@ class EtcdMoveTest {
     JsonNode lease = copy.call(Method.LEASE_TIME_TO_LIVE, "{'ID':7,'keys':true}");
     assertThat(lease.path("TTL").asLong()).isBetween(3_000L, 3_600L);
     assertThat(lease.path("keys")).map(JsonNode::asText).containsExactly(base64("\0\377"));
-    GrpcClient.OpenCall stream = copy.open(Method.WATCH).send("{'create_request':{'key':'YQ==','start_revision':%d}}".formatted(formerRevision + 1));
+    GrpcClient.OpenCall stream =
+        copy.open(Method.WATCH).send("{'create_request':{'key':'YQ==','start_revision':%d}}".formatted(formerRevision + 1));
     long revision = stream.next().path("header").path("revision").asLong();
     assertThat(stream.next().path("compact_revision").asLong()).isEqualTo(revision).isGreaterThan(formerRevision + 1);
     return revision;

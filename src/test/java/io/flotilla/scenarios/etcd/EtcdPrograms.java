@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Runs etcd's and Kubernetes' own programs. A test is skipped without them, unless a variable says that they are required. */
+/**
+ * Runs etcd's and Kubernetes' own programs. A test is skipped without them, unless a variable says that they are
+ * required.
+ */
 final class EtcdPrograms {
   private EtcdPrograms() {}
 
@@ -30,7 +33,8 @@ final class EtcdPrograms {
 
   static ProcessBuilder shell(Path folder, String endpoints, String script) {
     ProcessBuilder bash = new ProcessBuilder("bash", "-c", script).directory(folder.toFile());
-    bash.environment().putAll(Map.of("ETCDCTL_ENDPOINTS", endpoints, "ETCDCTL_COMMAND_TIMEOUT", "60s", "ETCDCTL_DIAL_TIMEOUT", "60s"));
+    bash.environment().putAll(Map.of("ETCDCTL_ENDPOINTS", endpoints, "ETCDCTL_COMMAND_TIMEOUT", "60s",
+        "ETCDCTL_DIAL_TIMEOUT", "60s"));
     return bash;
   }
 }

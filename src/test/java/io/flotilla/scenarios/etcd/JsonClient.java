@@ -31,10 +31,14 @@ public final class JsonClient implements AutoCloseable {
   HttpResponse<String> post(String path, String json, String... headers) {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path)).timeout(Await.LIMIT)
         .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')));
-    return http.sendAsync((headers.length == 0 ? request : request.headers(headers)).build(), HttpResponse.BodyHandlers.ofString()).join();
+    return http.sendAsync((headers.length == 0 ? request : request.headers(headers)).build(),
+        HttpResponse.BodyHandlers.ofString()).join();
   }
 
-  /** The response, or the error with its status. The errors of etcd 3.4 have trailers, which {@link HttpClient} cannot read. */
+  /**
+   * The response, or the error with its status. The errors of etcd 3.4 have trailers, which {@link HttpClient} cannot
+   * read.
+   */
   JsonNode call(Method method, String json) {
     try {
       HttpURLConnection connection = (HttpURLConnection) URI.create(url + method.jsonPath()).toURL().openConnection();
@@ -53,13 +57,15 @@ public final class JsonClient implements AutoCloseable {
 
   /** Returns whether it has succeeded. */
   public boolean put(String key, String value) {
-    return call(Method.PUT, "{'key':'%s','value':'%s'}".formatted(Messages.base64(key), Messages.base64(value))).has("header");
+    return call(Method.PUT, "{'key':'%s','value':'%s'}".formatted(Messages.base64(key), Messages.base64(value)))
+        .has("header");
   }
 
   /** Empty also after an error. */
   public Optional<String> get(String key) {
     JsonNode found = call(Method.RANGE, "{'key':'%s'}".formatted(Messages.base64(key))).path("kvs");
-    return found.valueStream().findFirst().map(kv -> new String(Base64.getDecoder().decode(kv.path("value").asText()), ISO_8859_1));
+    return found.valueStream().findFirst()
+        .map(kv -> new String(Base64.getDecoder().decode(kv.path("value").asText()), ISO_8859_1));
   }
 
   @Override

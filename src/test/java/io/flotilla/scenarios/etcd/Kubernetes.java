@@ -41,15 +41,19 @@ final class Kubernetes implements AutoCloseable {
         {'apiVersion':'v1','kind':'Config','current-context':'c','contexts':[{'name':'c','context':{'cluster':'c','user':'u'}}],
         'clusters':[{'name':'c','cluster':{'server':'https://localhost:%d','certificate-authority':'%s'}}],
         'users':[{'name':'u','user':{'token':'%s'}}]}""".formatted(port, authority.certificate(), TOKEN).replace('\'', '"'));
-    http = HttpClient.newBuilder().sslContext(new TlsFiles(new TlsSettings("", "", authority.certificate(), false)).context()).build();
+    http = HttpClient.newBuilder()
+        .sslContext(new TlsFiles(new TlsSettings("", "", authority.certificate(), false)).context()).build();
   }
 
   /** Returns once the server is ready. It compacts every few seconds. */
   void start(String etcdUrls) throws IOException {
-    run("kube-apiserver", "--etcd-servers=" + etcdUrls, "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1", "--secure-port=" + port,
+    run("kube-apiserver", "--etcd-servers=" + etcdUrls, "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1",
+        "--secure-port=" + port,
         "--endpoint-reconciler-type=none", "--tls-cert-file=" + tls.certificate(), "--tls-private-key-file=" + tls.key(),
-        "--service-account-key-file=accounts.key", "--service-account-signing-key-file=accounts.key", "--service-account-issuer=test",
-        "--service-cluster-ip-range=10.0.0.0/24", "--token-auth-file=tokens.csv", "--authorization-mode=RBAC", "--etcd-compaction-interval=20s");
+        "--service-account-key-file=accounts.key", "--service-account-signing-key-file=accounts.key",
+        "--service-account-issuer=test",
+        "--service-cluster-ip-range=10.0.0.0/24", "--token-auth-file=tokens.csv", "--authorization-mode=RBAC",
+        "--etcd-compaction-interval=20s");
     Await.until("the API server is ready", () -> send("GET", "/readyz", "").statusCode() == 200);
     run("kube-controller-manager", "--kubeconfig=kubeconfig", "--secure-port=0", "--leader-elect=false",
         "--controllers=deployment,replicaset,serviceaccount,garbagecollector");
@@ -67,7 +71,8 @@ final class Kubernetes implements AutoCloseable {
 
   HttpResponse<String> send(String method, String path, String body) throws IOException, InterruptedException {
     return http.send(request(path).header("Content-Type", method.equals("PATCH") ? "application/merge-patch+json" : "application/json")
-        .timeout(Await.LIMIT).method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'))).build(), HttpResponse.BodyHandlers.ofString());
+        .timeout(Await.LIMIT).method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'))).build(),
+            HttpResponse.BodyHandlers.ofString());
   }
 
   /** Repeats a request until it has succeeded. A creation whose answer was lost then meets its own object. */
@@ -90,7 +95,8 @@ final class Kubernetes implements AutoCloseable {
   }
 
   private HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(URI.create("https://localhost:" + port + path)).header("Authorization", "Bearer " + TOKEN);
+    return HttpRequest.newBuilder(URI.create("https://localhost:" + port + path))
+        .header("Authorization", "Bearer " + TOKEN);
   }
 
   @Override

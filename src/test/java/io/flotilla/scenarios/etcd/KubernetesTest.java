@@ -57,7 +57,8 @@ class KubernetesTest {
 
   private List<String> awaitPods(int count) {
     return Await.value(count + " pods", () -> Optional.of(kubernetes.complete("GET", "/api/v1/namespaces/default/pods", "").path("items"))
-        .filter(items -> items.size() == count)).valueStream().map(pod -> pod.path("metadata").path("uid").asText()).toList();
+        .filter(items -> items.size() == count)).valueStream().map(pod -> pod.path("metadata").path("uid").asText())
+            .toList();
   }
 
   /** Returns the names of the objects that it has created. */
@@ -77,8 +78,10 @@ class KubernetesTest {
       cluster.nodes().restart(victim);
       cluster.nodes().awaitReady(cluster.nodes().ids());
     }
-    Await.until("the watch has all changes", () -> events.size() >= 2 * names.size() || events.toString().contains("ERROR"));
-    assertThat(events).map(event -> event.path("type").asText() + " " + event.path("object").path("metadata").path("name").asText())
+    Await.until("the watch has all changes",
+        () -> events.size() >= 2 * names.size() || events.toString().contains("ERROR"));
+    assertThat(events).map(event ->
+        event.path("type").asText() + " " + event.path("object").path("metadata").path("name").asText())
         .containsExactlyElementsOf(names.stream().flatMap(name -> Stream.of("ADDED " + name, "MODIFIED " + name)).toList());
     return names;
   }

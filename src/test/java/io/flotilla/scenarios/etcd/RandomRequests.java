@@ -10,11 +10,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Seeded requests in JSON, of which some are wrong on purpose. They use at most twelve keys, because etcd keeps equal entries in their order
- * only in so short a list.
+ * Seeded requests in JSON, of which some are wrong on purpose. They use at most twelve keys, because etcd keeps equal
+ * entries in their order only in so short a list.
  */
 final class RandomRequests {
-  private static final List<String> KEYS = List.of("\0", "a", "a\0", "a\0b", "a/", "a/x", "a/y", "ab", "b", "c", "\377", "\377\377");
+  private static final List<String> KEYS =
+      List.of("\0", "a", "a\0", "a\0b", "a/", "a/x", "a/y", "ab", "b", "c", "\377", "\377\377");
   private static final List<String> VALUES = List.of("", "\0", "1", "2", "10", "\377", "v".repeat(300));
   private static final List<Long> LEASES = List.of(1L, 2L, -3L, Long.MAX_VALUE);
 
@@ -31,10 +32,13 @@ final class RandomRequests {
     revision = currentRevision;
     return switch (random.nextInt(40)) {
       case 0 -> new Request(Method.COMPACT, object("'revision':" + (nearRevision() - 5), maybe(2, "'physical':true")));
-      case 1, 2 -> new Request(Method.LEASE_GRANT, object("'ID':" + anyOf(LEASES), "'TTL':" + anyOf(List.of(3_600L, 7_200L, 9_000_000_001L))));
+      case 1, 2 -> new Request(Method.LEASE_GRANT,
+          object("'ID':" + anyOf(LEASES), "'TTL':" + anyOf(List.of(3_600L, 7_200L, 9_000_000_001L))));
       case 3 -> new Request(Method.LEASE_REVOKE, object("'ID':" + anyOf(LEASES)));
       case 4 -> new Request(Method.LEASE_TIME_TO_LIVE, object("'ID':" + anyOf(LEASES), maybe(2, "'keys':true")));
-      case 5 -> random.nextBoolean() ? new Request(Method.LEASE_LEASES, "{}") : new Request(Method.LEASE_KEEP_ALIVE, object("'ID':" + anyOf(LEASES)));
+      case 5 -> random.nextBoolean()
+          ? new Request(Method.LEASE_LEASES, "{}")
+          : new Request(Method.LEASE_KEEP_ALIVE, object("'ID':" + anyOf(LEASES)));
       case 6, 7 -> new Request(Method.DELETE_RANGE, deletion());
       case 8, 9, 10, 11, 12, 13, 14, 15, 16, 17 -> new Request(Method.TXN, transaction(0));
       case 18, 19, 20, 21, 22, 23, 24, 25, 26, 27 -> new Request(Method.RANGE, range());
@@ -46,9 +50,10 @@ final class RandomRequests {
   String watch(long currentRevision, long floor) {
     revision = currentRevision;
     long start = random.nextBoolean() ? 0 : Math.clamp(nearRevision() - random.nextInt(20), 1, revision + 1);
-    return "{'create_request':%s}".formatted(object(keys(), "'start_revision':" + (start == floor ? 0 : start), maybe(2, "'prev_kv':true"),
-        maybe(5, "'filters':['%s']".formatted(anyOf(List.of("NOPUT", "NODELETE")))), maybe(4, "'watch_id':" + random.nextInt(1_000_000, 1_000_004)),
-        maybe(3, "'fragment':true")));
+    return "{'create_request':%s}"
+        .formatted(object(keys(), "'start_revision':" + (start == floor ? 0 : start), maybe(2, "'prev_kv':true"),
+        maybe(5, "'filters':['%s']".formatted(anyOf(List.of("NOPUT", "NODELETE")))),
+        maybe(4, "'watch_id':" + random.nextInt(1_000_000, 1_000_004)), maybe(3, "'fragment':true")));
   }
 
   boolean oneIn(int chances) {
@@ -64,16 +69,20 @@ final class RandomRequests {
     String order = anyOf(List.of("NONE", "NONE", "ASCEND", "DESCEND"));
     String target = oneIn(2) ? "KEY" : anyOf(List.of("VERSION", "CREATE", "MOD", "VALUE"));
     boolean mayHaveLimit = !order.equals("NONE") || target.equals("KEY");
-    return object(keys(), mayHaveLimit ? maybe(2, "'limit':" + random.nextInt(-1, 5)) : "", maybe(3, "'revision':" + nearRevision()),
-        "'sort_order':'%s','sort_target':'%s'".formatted(order, target), maybe(5, "'keys_only':true"), maybe(8, "'count_only':true"),
-        maybe(8, "'serializable':true"), maybe(8, "'min_mod_revision':" + nearRevision()), maybe(8, "'max_mod_revision':" + nearRevision()),
+    return object(keys(), mayHaveLimit ? maybe(2, "'limit':" + random.nextInt(-1, 5)) : "",
+        maybe(3, "'revision':" + nearRevision()),
+        "'sort_order':'%s','sort_target':'%s'".formatted(order, target), maybe(5, "'keys_only':true"),
+        maybe(8, "'count_only':true"),
+        maybe(8, "'serializable':true"), maybe(8, "'min_mod_revision':" + nearRevision()),
+        maybe(8, "'max_mod_revision':" + nearRevision()),
         maybe(8, "'min_create_revision':" + nearRevision()), maybe(8, "'max_create_revision':" + nearRevision()));
   }
 
   private String put() {
     boolean ignoresValue = oneIn(12);
     return object(key(), ignoresValue && !oneIn(5) ? "" : "'value':'%s'".formatted(Messages.base64(anyOf(VALUES))),
-        maybe(5, "'lease':" + anyOf(LEASES)), maybe(2, "'prev_kv':true"), ignoresValue ? "'ignore_value':true" : "", maybe(12, "'ignore_lease':true"));
+        maybe(5, "'lease':" + anyOf(LEASES)), maybe(2, "'prev_kv':true"), ignoresValue ? "'ignore_value':true" : "",
+        maybe(12, "'ignore_lease':true"));
   }
 
   private String deletion() {
@@ -85,13 +94,16 @@ final class RandomRequests {
   }
 
   private String branch(int depth) {
-    return oneIn(200) ? Collections.nCopies(random.nextInt(126, 131), "{'request_range':{'key':'YQ=='}}").toString() : list(3, () -> operation(depth));
+    return oneIn(200)
+        ? Collections.nCopies(random.nextInt(126, 131), "{'request_range':{'key':'YQ=='}}").toString()
+        : list(3, () -> operation(depth));
   }
 
   private String operation(int depth) {
     return switch (random.nextInt(depth < 2 ? 8 : 7)) {
       case 0, 1, 2 -> "{'request_put':%s}".formatted(put());
-      case 3 -> oneIn(30) ? "{}" : "{'request_delete_range':%s}".formatted(object(key(), maybe(2, "'prev_kv':true"), maybe(3, "'range_end':'Yg=='")));
+      case 3 -> oneIn(30) ? "{}" : "{'request_delete_range':%s}"
+          .formatted(object(key(), maybe(2, "'prev_kv':true"), maybe(3, "'range_end':'Yg=='")));
       case 4, 5, 6 -> "{'request_range':%s}".formatted(range());
       default -> "{'request_txn':%s}".formatted(transaction(depth + 1));
     };
@@ -105,7 +117,8 @@ final class RandomRequests {
       case 3 -> "'target':'VALUE','value':'%s'".formatted(Messages.base64(anyOf(VALUES)));
       default -> "'target':'LEASE','lease':" + (oneIn(2) ? 0 : anyOf(LEASES));
     };
-    return object(oneIn(4) ? keys() : key(), "'result':'%s'".formatted(anyOf(List.of("EQUAL", "GREATER", "LESS", "NOT_EQUAL"))), operand);
+    return object(oneIn(4) ? keys() : key(),
+        "'result':'%s'".formatted(anyOf(List.of("EQUAL", "GREATER", "LESS", "NOT_EQUAL"))), operand);
   }
 
   private String key() {

@@ -15,7 +15,8 @@ final class RealEtcd implements AutoCloseable {
     String peers = "http://127.0.0.1:" + (port + 1);
     process = new ProcessBuilder("etcd", "--data-dir", folder.resolve("etcd").toString(), "--listen-client-urls", url(),
         "--advertise-client-urls", url(), "--listen-peer-urls", peers, "--initial-advertise-peer-urls", peers,
-        "--initial-cluster", "default=" + peers).redirectErrorStream(true).redirectOutput(folder.resolve("etcd.log").toFile()).start();
+        "--initial-cluster", "default=" + peers).redirectErrorStream(true)
+        .redirectOutput(folder.resolve("etcd.log").toFile()).start();
     Await.until("etcd answers", () -> EtcdPrograms.script(folder, url(), "etcdctl get a").status() == 0);
   }
 

@@ -16,7 +16,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** One stream of watchers, with all that each of them has received. Servers may join revisions into responses in different ways. */
+/**
+ * One stream of watchers, with all that each of them has received. Servers may join revisions into responses in
+ * different ways.
+ */
 final class WatchTranscript {
   private final GrpcClient.OpenCall call;
   private final SortedMap<Long, List<JsonNode>> received = new TreeMap<>();
@@ -30,10 +33,14 @@ final class WatchTranscript {
   /** Sends a creation or a cancellation, and returns its response. */
   JsonNode ask(String request) {
     call.send(request);
-    return readUntil(response -> response.has("created") || (response.has("canceled") && !response.has("compact_revision")));
+    return readUntil(response -> response.has("created")
+        || (response.has("canceled") && !response.has("compact_revision")));
   }
 
-  /** Reads until the server promises that no event up to the revision is missing. The stream must have a watcher that stays. */
+  /**
+   * Reads until the server promises that no event up to the revision is missing. The stream must have a watcher that
+   * stays.
+   */
   void readUpTo(long revision) {
     long promised = 0;
     while (promised < revision) {
@@ -63,7 +70,9 @@ final class WatchTranscript {
   private void take(JsonNode response) {
     assertThat(response.has("header")).as("%s", response).isTrue();
     long id = response.path("watch_id").asLong();
-    List<JsonNode> items = response.has("compact_revision") ? List.of(response) : response.path("events").valueStream().toList();
+    List<JsonNode> items = response.has("compact_revision")
+        ? List.of(response)
+        : response.path("events").valueStream().toList();
     items.forEach(item -> received.computeIfAbsent(id, _ -> new ArrayList<>()).add(item));
     boolean _ = response.has("canceled") ? open.remove(id) : response.has("created") && open.add(id);
     boolean _ = items.isEmpty() ? response.has("canceled") && heard.remove(id) : heard.add(id);

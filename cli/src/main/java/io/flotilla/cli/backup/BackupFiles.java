@@ -35,7 +35,8 @@ public final class BackupFiles {
   }
 
   static String describe(BackupSummary summary, boolean withTree, boolean withEtcd) {
-    return "%s (%s)%s%s and %s, from %s".formatted(Quantities.count(summary.keys(), "key"), Quantities.bytes(summary.bytes()),
+    return "%s (%s)%s%s and %s, from %s"
+        .formatted(Quantities.count(summary.keys(), "key"), Quantities.bytes(summary.bytes()),
         withTree ? ", " + describeTree(summary) : "", withEtcd ? ", " + describeEtcd(summary) : "",
         Quantities.count(summary.names(), "name"), timeOf(summary));
   }
@@ -45,7 +46,8 @@ public final class BackupFiles {
   }
 
   static String describeEtcd(BackupSummary summary) {
-    return "%s of etcd (%s)".formatted(Quantities.count(summary.etcd().keys(), "key"), Quantities.bytes(summary.etcd().bytes()));
+    return "%s of etcd (%s)"
+        .formatted(Quantities.count(summary.etcd().keys(), "key"), Quantities.bytes(summary.etcd().bytes()));
   }
 
   static Instant timeOf(BackupSummary summary) {

@@ -16,7 +16,8 @@ import java.util.function.Consumer;
 /** Restores etcd's keys from a verified backup that has them. */
 record EtcdRestore(RemoteEtcd store, Path file, BackupSummary backup, Consumer<String> notes) {
   /**
-   * Loads the keys, runs the step, and only then opens their store. So if the cluster refuses either, it has no part of the backup.
+   * Loads the keys, runs the step, and only then opens their store. So if the cluster refuses either, it has no part of
+   * the backup.
    *
    * @param mayContinue whether only the step runs if an earlier run has restored the keys
    */
@@ -41,6 +42,7 @@ record EtcdRestore(RemoteEtcd store, Path file, BackupSummary backup, Consumer<S
 
   /** A jump alone would give the same revisions again if one backup is restored twice. */
   private long unusedRevision() {
-    return Math.max(backup.header().etcdRevision().orElseThrow() + EtcdUpload.REVISION_JUMP, ShardAdmin.unusedRevision(Instant.now()));
+    return Math.max(backup.header().etcdRevision().orElseThrow() + EtcdUpload.REVISION_JUMP,
+        ShardAdmin.unusedRevision(Instant.now()));
   }
 }

@@ -76,7 +76,8 @@ final class RestoreCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "--only-tree cannot be combined with --without-tree or --tokens.");
     }
     if (onlyEtcd && (withoutEtcd || withTokens || onlyTree)) {
-      throw new ParameterException(spec.commandLine(), "--only-etcd cannot be combined with --without-etcd, --only-tree or --tokens.");
+      throw new ParameterException(spec.commandLine(),
+          "--only-etcd cannot be combined with --without-etcd, --only-tree or --tokens.");
     }
     if (InputFile.isStandardInput(file) || (Files.exists(file) && !Files.isRegularFile(file))) {
       throw new CommandFailedException(InputFile.nameOf(file) + " must be a regular file, because it is read twice");
@@ -104,7 +105,9 @@ final class RestoreCommand implements Callable<Integer> {
     TreeRestore.Step<Optional<Restores.Begun>> continuation =
         () -> outline.keys() > 0 ? Optional.of(begin.run()) : cluster.resume(outline).map(this::announce);
     BackupSummary summary = backup.summary();
-    TreeRestore.Step<Restores.Begun> withTree = restoresTree(summary) ? () -> treeOf(summary).around(begin, continuation) : begin;
+    TreeRestore.Step<Restores.Begun> withTree = restoresTree(summary)
+        ? () -> treeOf(summary).around(begin, continuation)
+        : begin;
     return Interruption.reaching(() -> restoresEtcd(summary) ? etcdOf(summary).around(withTree, true) : withTree.run());
   }
 

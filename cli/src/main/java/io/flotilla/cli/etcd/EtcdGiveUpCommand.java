@@ -11,7 +11,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** {@code flotilla etcd give-up}. */
-@Command(name = "give-up", description = "Ends an unfinished import or restore of etcd's keys, so that clients are served again. Needs admin.")
+@Command(name = "give-up", description =
+    "Ends an unfinished import or restore of etcd's keys, so that clients are served again. Needs admin.")
 final class EtcdGiveUpCommand implements Callable<Integer> {
   @Spec
   private CommandSpec spec;
@@ -27,7 +28,8 @@ final class EtcdGiveUpCommand implements Callable<Integer> {
       throw new CommandFailedException("another import has just begun; repeat this command to end it");
     }
     spec.commandLine().getOut().println(state.isLoading()
-        ? "Dropped %s. The store is open, and empty.".formatted(Quantities.count(state.keys(), "key")) : "No import is in progress.");
+        ? "Dropped %s. The store is open, and empty.".formatted(Quantities.count(state.keys(), "key"))
+        : "No import is in progress.");
     return 0;
   }
 }

@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code flotilla etcd import}. */
-@Command(name = "import", description = "Copies the keys and leases of a running etcd into the cluster, which must have none. Needs admin.",
+@Command(name = "import", description =
+    "Copies the keys and leases of a running etcd into the cluster, which must have none. Needs admin.",
     footer = {"", "Stop etcd's clients first: the import fails if they change a key. It keeps revisions, versions and leases, and drops the "
         + "history, users and roles. It only reads etcd. The cluster serves no client of etcd until it ends. If it is stopped, repeat it."})
 final class EtcdImportCommand implements Callable<Integer> {
@@ -39,7 +40,8 @@ final class EtcdImportCommand implements Callable<Integer> {
   @Parameters(paramLabel = "URL", description = "a client URL of etcd, such as http://127.0.0.1:2379")
   private String source;
 
-  @Option(names = "--etcd-cacert", paramLabel = "FILE", description = "PEM file of the certificates to trust for etcd's HTTPS")
+  @Option(names = "--etcd-cacert", paramLabel = "FILE",
+      description = "PEM file of the certificates to trust for etcd's HTTPS")
   private String authorities = "";
 
   @Option(names = "--etcd-cert", paramLabel = "FILE", description = "PEM file of a client certificate for etcd")
@@ -48,7 +50,8 @@ final class EtcdImportCommand implements Callable<Integer> {
   @Option(names = "--etcd-key", paramLabel = "FILE", description = "PEM file of the key of --etcd-cert")
   private String key = "";
 
-  @Option(names = "--etcd-user", paramLabel = "NAME", description = "a user of etcd who may read all keys; $" + PASSWORD + " has the password")
+  @Option(names = "--etcd-user", paramLabel = "NAME",
+      description = "a user of etcd who may read all keys; $" + PASSWORD + " has the password")
   private Optional<String> user = Optional.empty();
 
   @Option(names = "--json", description = "print JSON")
@@ -58,7 +61,8 @@ final class EtcdImportCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     URI url = url();
     Optional<JsonGateway.Login> login = user.map(name -> new JsonGateway.Login(name,
-        Optional.ofNullable(System.getenv(PASSWORD)).orElseThrow(() -> wrongUse("--etcd-user needs the variable " + PASSWORD))));
+        Optional.ofNullable(System.getenv(PASSWORD))
+        .orElseThrow(() -> wrongUse("--etcd-user needs the variable " + PASSWORD))));
     try (JsonGateway gateway = new JsonGateway(url, tlsFor(url))) {
       return Interruption.reaching(() -> run(gateway, login));
     }
@@ -103,7 +107,8 @@ final class EtcdImportCommand implements Callable<Integer> {
       throw wrongUse("--etcd-cert and --etcd-key must be given together, and the options of TLS need a URL with https");
     }
     try {
-      return Optional.of(new TlsFiles(new TlsSettings(expanded(certificate), expanded(key), expanded(authorities), false)).context());
+      return Optional.of(new TlsFiles(new TlsSettings(expanded(certificate), expanded(key), expanded(authorities),
+          false)).context());
     } catch (IllegalArgumentException unusable) {
       throw wrongUse(unusable.getMessage());
     }
@@ -119,7 +124,8 @@ final class EtcdImportCommand implements Callable<Integer> {
 
   private void print(EtcdTally tally, long revision) {
     spec.commandLine().getOut().println(json
-        ? JSON.createObjectNode().put("keys", tally.keys()).put("leases", tally.leases()).put("bytes", tally.bytes()).put("revision", revision)
+        ? JSON.createObjectNode().put("keys", tally.keys()).put("leases", tally.leases()).put("bytes", tally.bytes())
+            .put("revision", revision)
         : "Imported %s. The store continues at revision %s.".formatted(EtcdUpload.describe(tally), revision));
   }
 }

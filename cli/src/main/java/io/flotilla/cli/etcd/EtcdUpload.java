@@ -58,7 +58,9 @@ public final class EtcdUpload implements AutoCloseable {
     Optional<String> problem = saved.problem().or(() -> Optional.of("it has %d bytes, but flotilla.etcd.max-request-size allows only %d"
         .formatted(saved.sizeBytes(), begun.maxPageBytes())).filter(_ -> saved.sizeBytes() > begun.maxPageBytes()));
     if (problem.isPresent()) {
-      String name = saved instanceof Saved.SavedEntry entry ? "the key " + Fields.quoted(new String(entry.key(), UTF_8)) : "a lease";
+      String name = saved instanceof Saved.SavedEntry entry
+          ? "the key " + Fields.quoted(new String(entry.key(), UTF_8))
+          : "a lease";
       throw new CommandFailedException("%s cannot be loaded: %s".formatted(name, problem.get()));
     }
     if (pageBytes > 0 && pageBytes + saved.sizeBytes() > Math.min(PAGE_BYTES, begun.maxPageBytes())) {
@@ -85,7 +87,8 @@ public final class EtcdUpload implements AutoCloseable {
 
   /** Such as "2 keys (14 B) and 1 lease". */
   public static String describe(EtcdTally tally) {
-    return "%s (%s) and %s".formatted(Quantities.count(tally.keys(), "key"), Quantities.bytes(tally.bytes()), Quantities.count(tally.leases(), "lease"));
+    return "%s (%s) and %s".formatted(Quantities.count(tally.keys(), "key"), Quantities.bytes(tally.bytes()),
+        Quantities.count(tally.leases(), "lease"));
   }
 
   @Override

@@ -42,7 +42,8 @@ final class JsonGateway implements AutoCloseable {
   }
 
   void logIn(Login login) throws IOException {
-    token = Optional.of(call("auth/authenticate", Map.of("name", login.name(), "password", login.password())).path("token").asText());
+    token = Optional.of(call("auth/authenticate", Map.of("name", login.name(), "password", login.password()))
+        .path("token").asText());
   }
 
   /** Returns one response. Byte arrays in the request become base64. */
@@ -62,7 +63,8 @@ final class JsonGateway implements AutoCloseable {
       try (InputStream body = response.body()) {
         throw failure("it answers %d, %s".formatted(response.statusCode(), reasonIn(body.readNBytes(MAX_ERROR_BYTES))));
       } catch (IOException _) { // The errors of etcd 3.4 have trailers, which the JDK's client cannot read.
-        throw failure("it answers %d; its log has the reason. With authentication, check --etcd-user and its password".formatted(response.statusCode()));
+        throw failure("it answers %d; its log has the reason. With authentication, check --etcd-user and its password"
+            .formatted(response.statusCode()));
       }
     }
     return JSON.createParser(response.body());
@@ -87,7 +89,9 @@ final class JsonGateway implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("stopped");
     } catch (IOException unreachable) {
-      throw failure(unreachable instanceof ConnectException ? "it refuses the connection, or its host is unknown" : unreachable.getMessage());
+      throw failure(unreachable instanceof ConnectException
+          ? "it refuses the connection, or its host is unknown"
+          : unreachable.getMessage());
     }
   }
 

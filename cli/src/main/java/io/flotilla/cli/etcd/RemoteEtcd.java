@@ -26,7 +26,8 @@ public final class RemoteEtcd {
   private final PrintWriter err;
 
   /** The latest import, and what the store has now. */
-  public record ImportState(long attempt, String source, String phase, long revision, long keys, long leases, long maxPageBytes) {
+  public record ImportState(long attempt, String source, String phase, long revision, long keys, long leases,
+      long maxPageBytes) {
     boolean isLoading() {
       return phase.equals("loading");
     }
@@ -79,7 +80,8 @@ public final class RemoteEtcd {
   }
 
   ImportState finish(long attempt, long items, long revision) throws IOException {
-    return stateOf(nodes.send(Request.json("POST", "%s/%s/finish".formatted(PATH, attempt), Map.of("items", items, "revision", revision))));
+    return stateOf(nodes.send(Request.json("POST", "%s/%s/finish".formatted(PATH, attempt),
+        Map.of("items", items, "revision", revision))));
   }
 
   /** Returns false if another import has taken over. */
@@ -90,6 +92,7 @@ public final class RemoteEtcd {
   private static ImportState stateOf(Endpoints.Answer answer) throws IOException {
     JsonNode state = Endpoints.ok(answer);
     return new ImportState(state.path("attempt").asLong(), state.path("source").asText(), state.path("phase").asText(),
-        state.path("revision").asLong(), state.path("keys").asLong(), state.path("leases").asLong(), state.path("maxPageBytes").asLong());
+        state.path("revision").asLong(), state.path("keys").asLong(), state.path("leases").asLong(),
+        state.path("maxPageBytes").asLong());
   }
 }

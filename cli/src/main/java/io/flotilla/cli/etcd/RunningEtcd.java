@@ -68,16 +68,19 @@ final class RunningEtcd implements EtcdUpload.Source {
     JsonNode lease = etcd.call("lease/timetolive", Map.of("ID", Long.toString(id)));
     long ttlSeconds = lease.path("grantedTTL").asLong();
     if (ttlSeconds > 0) {
-      page.add(new Saved.SavedLease(id, ttlSeconds, TimeUnit.SECONDS.toMillis(Math.clamp(lease.path("TTL").asLong(), 0, ttlSeconds))));
+      page.add(new Saved.SavedLease(id, ttlSeconds,
+          TimeUnit.SECONDS.toMillis(Math.clamp(lease.path("TTL").asLong(), 0, ttlSeconds))));
     }
   }
 
   private void readKeys(byte[] from) throws IOException {
-    JsonNode range = etcd.call("kv/range", Map.of("key", from, "range_end", ZERO, "revision", Long.toString(revision), "limit", pageKeys));
+    JsonNode range = etcd.call("kv/range",
+        Map.of("key", from, "range_end", ZERO, "revision", Long.toString(revision), "limit", pageKeys));
     long bytes = 1;
     nextKey = Optional.empty();
     for (JsonNode kv : range.path("kvs")) {
-      Saved.SavedEntry entry = new Saved.SavedEntry(bytesOf(kv, "key"), bytesOf(kv, "value"), kv.path("create_revision").asLong(),
+      Saved.SavedEntry entry =
+          new Saved.SavedEntry(bytesOf(kv, "key"), bytesOf(kv, "value"), kv.path("create_revision").asLong(),
           kv.path("mod_revision").asLong(), kv.path("version").asLong(), kv.path("lease").asLong());
       page.add(entry);
       bytes += entry.sizeBytes();
@@ -96,13 +99,15 @@ final class RunningEtcd implements EtcdUpload.Source {
     if (latest == revision) {
       return;
     }
-    Map<String, ?> watch = Map.of("key", ZERO, "range_end", ZERO, "start_revision", Long.toString(revision + 1), "prev_kv", true);
+    Map<String, ?> watch = Map.of("key", ZERO, "range_end", ZERO, "start_revision", Long.toString(revision + 1),
+        "prev_kv", true);
     try (JsonParser responses = etcd.open("watch", Map.of("create_request", watch))) {
       for (long seen = revision; seen < latest;) {
         JsonNode result = etcd.next(responses).path("result");
         boolean isUnchanged = !result.path("canceled").asBoolean();
         for (JsonNode event : result.path("events")) {
-          isUnchanged &= event.path("type").asText().equals("DELETE") && hasEnded(event.path("prev_kv").path("lease").asText("0"));
+          isUnchanged &= event.path("type").asText().equals("DELETE")
+              && hasEnded(event.path("prev_kv").path("lease").asText("0"));
           seen = event.path("kv").path("mod_revision").asLong();
         }
         if (!isUnchanged) {

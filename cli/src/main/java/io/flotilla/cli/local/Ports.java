@@ -47,7 +47,10 @@ final class Ports {
     return ports;
   }
 
-  /** A real ZooKeeper, etcd or MinIO often has the usual port. The plan must not remember that port, or each later start would fail too. */
+  /**
+   * A real ZooKeeper, etcd or MinIO often has the usual port. The plan must not remember that port, or each later start
+   * would fail too.
+   */
   static void requireFree(Choice choice, Path folder, ClusterPlan plan, List<ClusterPlan.Node> nodes, List<LocalNode> running) {
     List<Integer> own = running.stream().flatMap(node -> node.entry().ports().values().stream()).toList();
     for (ClusterPlan.Node node : nodes) {

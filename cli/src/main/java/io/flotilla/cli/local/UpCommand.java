@@ -257,7 +257,8 @@ public final class UpCommand implements Callable<Integer> {
   private static void requireLevelOfEtcd(Path folder, ClusterPlan plan) throws IOException {
     if (FirstLevel.staysBelow(EtcdService.LEVEL, folder, plan)) {
       throw new CommandFailedException(("etcd's API needs level %d, but the cluster in %s has a lower one. Nothing was changed. Start it "
-          + "without --etcd, and run 'upgrade finish'. Then run 'down' and 'up --etcd'.").formatted(EtcdService.LEVEL, folder));
+          + "without --etcd, and run 'upgrade finish'. Then run 'down' and 'up --etcd'.")
+              .formatted(EtcdService.LEVEL, folder));
     }
   }
 
@@ -308,7 +309,8 @@ public final class UpCommand implements Callable<Integer> {
 
   /** Empty if no node has the port. */
   private static Optional<String> addressesOf(List<LocalNode> all, Function<NodesFile.Entry, String> address) {
-    return all.stream().sorted(Comparator.comparing(LocalNode::id)).map(LocalNode::entry).map(address).filter(each -> !each.isEmpty())
+    return all.stream().sorted(Comparator.comparing(LocalNode::id)).map(LocalNode::entry).map(address)
+        .filter(each -> !each.isEmpty())
         .reduce((earlier, next) -> earlier + "," + next);
   }
 

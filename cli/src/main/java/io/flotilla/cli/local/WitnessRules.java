@@ -31,7 +31,8 @@ final class WitnessRules {
       require(dataNodes == DATA_ZONES || !zones.isEmpty(),
           "--witness with %d data nodes needs --zones, such as a,b,c: a witness only decides between two zones", dataNodes);
       before.ifPresent(earlier -> requireSameZones(earlier, plan, removed));
-      require(!FirstLevel.staysBelow(Level.FIRST + 1, folder, plan), "A witness needs level 2, but the cluster in %s is at level 1. Nothing was "
+      require(!FirstLevel.staysBelow(Level.FIRST + 1, folder, plan),
+          "A witness needs level 2, but the cluster in %s is at level 1. Nothing was "
           + "changed. Start it without --witness, and run 'upgrade finish'. Then run 'up --witness'.", folder);
     }
   }

@@ -78,7 +78,8 @@ final class ServiceList {
 
   /** The level that the cluster must have for one of the {@link #wantedGroups}. */
   int levelOf(String groupId) {
-    return services.stream().filter(service -> service.wantedGroups().contains(groupId)).findFirst().orElseThrow().levelOfGroups();
+    return services.stream().filter(service -> service.wantedGroups().contains(groupId)).findFirst().orElseThrow()
+        .levelOfGroups();
   }
 
   /** Returns the obstacle to the removal of the group, if there is one. */

@@ -70,7 +70,10 @@ public final class BackupRoutes {
     this.blocking = blocking;
   }
 
-  /** Refuses a request until the node has the list of groups. Otherwise a backup would lack the groups that the node does not know. */
+  /**
+   * Refuses a request until the node has the list of groups. Otherwise a backup would lack the groups that the node
+   * does not know.
+   */
   public static Set<String> groupIdsIn(ClusterDirectory directory) {
     ClusterView view = directory.latest();
     if (view.version() <= 0) {
@@ -88,7 +91,8 @@ public final class BackupRoutes {
     boolean hasTree = !isTrue(query, "without-tree") && groupIds.get().stream().anyMatch(this::isTree);
     boolean hasEtcd = !isTrue(query, "without-etcd") && groupIds.get().contains(EtcdGroup.ID);
     List<String> lacking = groupIds.get().stream()
-        .filter(id -> GroupKinds.isOfService(id) && !isTree(id) && !id.equals(NamespaceClient.GROUP) && !id.equals(EtcdGroup.ID)).toList();
+        .filter(id -> GroupKinds.isOfService(id) && !isTree(id) && !id.equals(NamespaceClient.GROUP)
+            && !id.equals(EtcdGroup.ID)).toList();
     if (!isTrue(query, "keys-only") && !lacking.isEmpty()) {
       throw Problem.of(Problem.Kind.CONFLICT, ("a backup cannot contain the state of %s; to save the keys and names without it, "
           + "add --keys-only, or keys-only=true in a URL").formatted(String.join(", ", lacking))).refused();
@@ -99,8 +103,11 @@ public final class BackupRoutes {
       // The body would never be read, so the backup would block others for a minute.
       return leftOut().thenApply(leftOut -> fileOf(Pieces.NONE, leftOut));
     }
-    CompletionStage<Optional<EtcdBackup>> ofEtcd = hasEtcd ? beginEtcd().thenApply(Optional::of) : CompletableFuture.completedFuture(Optional.empty());
-    return leftOut().thenCombine(ofEtcd, (leftOut, begun) -> new Parts(hasTree, begun, leftOut)).thenCompose(parts -> begin(owner, parts))
+    CompletionStage<Optional<EtcdBackup>> ofEtcd = hasEtcd
+        ? beginEtcd().thenApply(Optional::of)
+        : CompletableFuture.completedFuture(Optional.empty());
+    return leftOut().thenCombine(ofEtcd, (leftOut, begun) -> new Parts(hasTree, begun, leftOut))
+        .thenCompose(parts -> begin(owner, parts))
         .whenComplete((response, _) -> {
           if (response == null || response.status() != HttpURLConnection.HTTP_OK) {
             var _ = ofEtcd.thenAccept(begun -> begun.ifPresent(EtcdBackup::end));
@@ -111,9 +118,11 @@ public final class BackupRoutes {
   private CompletionStage<EtcdBackup> beginEtcd() {
     return EtcdBackup.begin(etcd, UUID.randomUUID().getLeastSignificantBits(), System::nanoTime).handle((begun, failure) -> {
       if (failure != null) {
-        throw Problem.unavailable("the group %s has not answered in time%s".formatted(EtcdGroup.ID, WITHOUT_ETCD), 1).refused();
+        throw Problem.unavailable("the group %s has not answered in time%s".formatted(EtcdGroup.ID, WITHOUT_ETCD), 1)
+            .refused();
       }
-      return begun.orElseThrow(() -> Problem.of(Problem.Kind.CONFLICT, "an import of etcd's keys is in progress" + WITHOUT_ETCD).refused());
+      return begun.orElseThrow(() ->
+          Problem.of(Problem.Kind.CONFLICT, "an import of etcd's keys is in progress" + WITHOUT_ETCD).refused());
     });
   }
 
@@ -138,7 +147,9 @@ public final class BackupRoutes {
 
   private CompletionStage<Response> begin(UUID owner, Parts parts) {
     return AdminAnswers.show(access.read(), names -> BackupAnswers.of(Answer.after(backups.begin(owner), keys ->
-        parts.hasTree() ? withTree(keys, parts, names) : new Answer.Done<>(streamOf(keys, Optional.empty(), parts, names)).now()),
+        parts.hasTree()
+            ? withTree(keys, parts, names)
+            : new Answer.Done<>(streamOf(keys, Optional.empty(), parts, names)).now()),
         stream -> fileOf(stream, parts.leftOut())));
   }
 

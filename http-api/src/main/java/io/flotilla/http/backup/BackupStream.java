@@ -44,7 +44,8 @@ final class BackupStream implements Pieces {
   /** What the file needs next. */
   private enum Part { FIRST_ZNODES, ZNODES, ETCD, KEYS, NOTHING }
 
-  BackupStream(Backup backup, Optional<Tree> tree, Optional<EtcdBackup> etcd, BackupHeader header, AccessList names, Executor blocking) {
+  BackupStream(Backup backup, Optional<Tree> tree, Optional<EtcdBackup> etcd, BackupHeader header, AccessList names,
+      Executor blocking) {
     this.backup = backup;
     this.tree = tree;
     this.etcd = etcd;
@@ -100,7 +101,8 @@ final class BackupStream implements Pieces {
 
   private synchronized Optional<byte[]> onEtcd(List<? extends Saved> page, Throwable failure) {
     if (failure != null) {
-      throw new FailedException("The backup has failed in etcd's keys: " + EtcdError.in(failure).map(EtcdError::message).orElseGet(failure::toString));
+      throw new FailedException("The backup has failed in etcd's keys: "
+          + EtcdError.in(failure).map(EtcdError::message).orElseGet(failure::toString));
     }
     if (isEnded) {
       return Optional.empty();

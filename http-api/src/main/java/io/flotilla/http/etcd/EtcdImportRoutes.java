@@ -27,7 +27,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
-/** The steps that load etcd's keys, and the one that follows a return to copies of the data folders. Each may be repeated, on any node. */
+/**
+ * The steps that load etcd's keys, and the one that follows a return to copies of the data folders. Each may be
+ * repeated, on any node.
+ */
 public final class EtcdImportRoutes {
   private static final String PATH = "/v1/etcd/import";
   private static final Duration LIMIT = Duration.ofSeconds(15);
@@ -38,7 +41,8 @@ public final class EtcdImportRoutes {
   private static final int BODY_FACTOR = 4;
 
   /** {@code keys} and {@code leases} are those of the store, which must have none before an import. */
-  record Document(long attempt, String source, String phase, long items, long revision, long keys, long leases, long maxPageBytes) {}
+  record Document(long attempt, String source, String phase, long items, long revision, long keys, long leases,
+      long maxPageBytes) {}
 
   private final EtcdGroup group;
   private final ClusterDirectory directory;
@@ -47,7 +51,8 @@ public final class EtcdImportRoutes {
   private final Executor blocking;
 
   /** {@code blocking} parses the pages. */
-  public EtcdImportRoutes(GroupClient groups, ClusterDirectory directory, int maxRequestBytes, Bodies bodies, Executor blocking) {
+  public EtcdImportRoutes(GroupClient groups, ClusterDirectory directory, int maxRequestBytes, Bodies bodies,
+      Executor blocking) {
     group = new EtcdGroup(groups, LIMIT);
     this.directory = directory;
     maxPageBytes = (long) maxRequestBytes + AROUND_ITEM_BYTES;
@@ -98,7 +103,8 @@ public final class EtcdImportRoutes {
     }
     long bytes = page.stream().mapToLong(Saved::sizeBytes).sum();
     if (bytes > maxPageBytes) {
-      throw Problem.of(Problem.Kind.TOO_LARGE, "the items of the page take %d bytes: must take at most %d".formatted(bytes, maxPageBytes)).refused();
+      throw Problem.of(Problem.Kind.TOO_LARGE,
+          "the items of the page take %d bytes: must take at most %d".formatted(bytes, maxPageBytes)).refused();
     }
     return page;
   }
@@ -106,7 +112,8 @@ public final class EtcdImportRoutes {
   private CompletionStage<Response> finish(Call call) {
     long attempt = attemptOf(call);
     return bodies.readObject(call, List.of("items", "revision"),
-        body -> send(call, new EtcdCommand.FinishImport(attempt, body.number("items"), body.number("revision", 0, Saved.MAX_REVISION))));
+        body -> send(call, new EtcdCommand.FinishImport(attempt, body.number("items"),
+            body.number("revision", 0, Saved.MAX_REVISION))));
   }
 
   private CompletionStage<Response> giveUp(Call call) {
@@ -122,7 +129,8 @@ public final class EtcdImportRoutes {
   private static long attemptOf(Call call) {
     String attempt = call.text("attempt");
     if (!attempt.matches("[1-9][0-9]{0,17}")) {
-      throw Problem.badRequest("attempt: must be a positive number with at most 18 digits, not '%s'".formatted(attempt)).refused();
+      throw Problem.badRequest("attempt: must be a positive number with at most 18 digits, not '%s'".formatted(attempt))
+          .refused();
     }
     return Long.parseLong(attempt);
   }
@@ -131,12 +139,13 @@ public final class EtcdImportRoutes {
     GroupAnswers.requireGroup(directory);
     return GroupAnswers.orProblem(call, group.send(step, step instanceof EtcdCommand.LoadPage).thenApply(reply ->
         reply instanceof ImportRefused(String reason)
-            ? Answers.problem(Problem.of(Problem.Kind.CONFLICT, "the store of etcd's keys refuses the step: " + reason)) : responseOf((State) reply)));
+            ? Answers.problem(Problem.of(Problem.Kind.CONFLICT, "the store of etcd's keys refuses the step: " + reason))
+            : responseOf((State) reply)));
   }
 
   private Response responseOf(State state) {
     Import latest = state.latestImport();
-    return Answers.json(new Document(latest.attempt(), latest.source(), latest.phase().name().toLowerCase(Locale.ROOT), latest.loaded(),
-        state.revision(), state.usage().keys(), state.leases(), maxPageBytes));
+    return Answers.json(new Document(latest.attempt(), latest.source(), latest.phase().name().toLowerCase(Locale.ROOT),
+        latest.loaded(), state.revision(), state.usage().keys(), state.leases(), maxPageBytes));
   }
 }

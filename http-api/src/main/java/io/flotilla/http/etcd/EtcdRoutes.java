@@ -39,11 +39,12 @@ public final class EtcdRoutes {
   private static final int MAX_ITEMS = 1_000;
   private static final EtcdQuery.Moment NOW = new AtRevision(0);
 
-  record Summary(SortedMap<String, String> members, long revision, long compactedRevision, long keys, long leases, long liveBytes,
-      long storedBytes, boolean closed) {}
+  record Summary(SortedMap<String, String> members, long revision, long compactedRevision, long keys, long leases,
+      long liveBytes, long storedBytes, boolean closed) {}
 
   /** A key may have any bytes. So {@code id} has them in base64 for URLs, and {@code key} is only for people. */
-  record Item(String key, String id, int size, long version, long createRevision, long modRevision, Optional<String> lease) {}
+  record Item(String key, String id, int size, long version, long createRevision, long modRevision,
+      Optional<String> lease) {}
 
   record Page(long revision, List<Item> keys, Optional<String> next) {}
 
@@ -67,29 +68,37 @@ public final class EtcdRoutes {
   private CompletionStage<Response> summary(Call call) {
     call.query();
     GroupAnswers.requireGroup(directory);
-    return GroupAnswers.orProblem(call, group.state(Kind.QUERY).thenCombine(group.ask(new GetMembers(), Kind.QUERY), (state, members) ->
-        Answers.json(new Summary(((Members) members).in(directory.latest().addresses().keySet()), state.revision(), Math.max(0, state.floor()),
-            state.usage().keys(), state.leases(), state.usage().liveBytes(), state.usage().storedBytes(), state.latestImport().isLoading()))));
+    return GroupAnswers.orProblem(call,
+        group.state(Kind.QUERY).thenCombine(group.ask(new GetMembers(), Kind.QUERY), (state, members) ->
+        Answers.json(new Summary(((Members) members).in(directory.latest().addresses().keySet()), state.revision(),
+            Math.max(0, state.floor()),
+            state.usage().keys(), state.leases(), state.usage().liveBytes(), state.usage().storedBytes(),
+            state.latestImport().isLoading()))));
   }
 
   private CompletionStage<Response> keys(Call call) {
     QueryParameters query = call.query("prefix", "start", "limit");
     KeySpan all = KeySpan.ofPrefix(query.string("prefix").orElse("").getBytes(UTF_8));
-    KeySpan rest = keyIn(query, "start").filter(start -> Arrays.compareUnsigned(start, all.start()) > 0).map(all::from).orElse(all);
+    KeySpan rest = keyIn(query, "start").filter(start -> Arrays.compareUnsigned(start, all.start()) > 0).map(all::from)
+        .orElse(all);
     Scan scan = Scan.of(rest, NOW).withValues(false).withLimit(query.number("limit", 1, MAX_ITEMS).orElse(DEFAULT_ITEMS));
     return read(call, scan, page -> Answers.json(
-        new Page(page.revision(), page.entries().stream().map(EtcdRoutes::itemOf).toList(), page.next().map(EtcdRoutes::idOf))));
+        new Page(page.revision(), page.entries().stream().map(EtcdRoutes::itemOf).toList(),
+            page.next().map(EtcdRoutes::idOf))));
   }
 
   private CompletionStage<Response> value(Call call) {
-    byte[] key = keyIn(call.query("id"), "id").orElseThrow(() -> Problem.badRequest("query parameter id: must be given").refused());
+    byte[] key = keyIn(call.query("id"), "id")
+        .orElseThrow(() -> Problem.badRequest("query parameter id: must be given").refused());
     return read(call, Scan.of(KeySpan.only(key), NOW), page -> page.entries().isEmpty()
-        ? Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, "the key does not exist")) : Answers.value(page.entries().getFirst().value()));
+        ? Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, "the key does not exist"))
+        : Answers.value(page.entries().getFirst().value()));
   }
 
   private CompletionStage<Response> read(Call call, Scan scan, Function<Scanned, Response> answer) {
     GroupAnswers.requireGroup(directory);
-    return GroupAnswers.orProblem(call, group.ask(scan, Kind.QUERY).thenApply(page -> reads.counted(answer.apply((Scanned) page))));
+    return GroupAnswers.orProblem(call,
+        group.ask(scan, Kind.QUERY).thenApply(page -> reads.counted(answer.apply((Scanned) page))));
   }
 
   private static Optional<byte[]> keyIn(QueryParameters query, String name) {
@@ -102,7 +111,8 @@ public final class EtcdRoutes {
 
   private static Item itemOf(Entry entry) {
     Version version = entry.version();
-    return new Item(new String(entry.key(), UTF_8), idOf(entry.key()), version.valueBytes(), version.number(), version.createRevision(),
+    return new Item(new String(entry.key(), UTF_8), idOf(entry.key()), version.valueBytes(), version.number(),
+        version.createRevision(),
         entry.modRevision(), Optional.of(version.lease()).filter(id -> id != 0).map(id -> Long.toString(id, 16)));
   }
 

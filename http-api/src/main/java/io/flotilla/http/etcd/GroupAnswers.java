@@ -20,20 +20,25 @@ final class GroupAnswers {
   /** Refuses the request in a cluster without the group. A node that has just started does not know yet. */
   static void requireGroup(ClusterDirectory directory) {
     if (!BackupRoutes.groupIdsIn(directory).contains(EtcdGroup.ID)) {
-      throw Problem.of(Problem.Kind.NOT_FOUND, "the cluster has no keys of etcd; a node creates their group if flotilla.etcd.port is set").refused();
+      throw Problem.of(Problem.Kind.NOT_FOUND,
+          "the cluster has no keys of etcd; a node creates their group if flotilla.etcd.port is set").refused();
     }
   }
 
   static CompletionStage<Response> orProblem(Call call, CompletionStage<Response> response) {
     return response.exceptionallyCompose(failure -> EtcdError.in(failure)
-        .<CompletionStage<Response>>map(error -> completedFuture(Answers.problem(problemOf(call, error)))).orElseGet(() -> failedFuture(failure)));
+        .<CompletionStage<Response>>map(error -> completedFuture(Answers.problem(problemOf(call, error))))
+        .orElseGet(() -> failedFuture(failure)));
   }
 
   private static Problem problemOf(Call call, EtcdError error) {
     if (error.equals(EtcdError.NO_SPACE)) {
-      return Problem.of(Problem.Kind.CONFLICT, "the group %s is full; its nodes need more free disk space, or a larger heap".formatted(EtcdGroup.ID));
+      return Problem.of(Problem.Kind.CONFLICT,
+          "the group %s is full; its nodes need more free disk space, or a larger heap".formatted(EtcdGroup.ID));
     }
     String detail = "the group %s cannot answer (%s)".formatted(EtcdGroup.ID, error.message());
-    return call.isRead() || error.equals(EtcdError.TOO_MANY_REQUESTS) ? Problem.unavailable(detail, 1) : Problem.outcomeUnknown(detail);
+    return call.isRead() || error.equals(EtcdError.TOO_MANY_REQUESTS)
+        ? Problem.unavailable(detail, 1)
+        : Problem.outcomeUnknown(detail);
   }
 }

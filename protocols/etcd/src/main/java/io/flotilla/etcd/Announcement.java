@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Stores the URL of a node's port in the group, once after each start. So the list of members also has the nodes that are down. A node
- * without the port removes its URL. Thread-safe.
+ * Stores the URL of a node's port in the group, once after each start. So the list of members also has the nodes that
+ * are down. A node without the port removes its URL. Thread-safe.
  */
 final class Announcement {
   private static final Duration LIMIT = Duration.ofSeconds(5);
@@ -51,7 +51,8 @@ final class Announcement {
   private void sendAfterPause() {
     var _ = node.time().after(ClientTime.RETRY_PAUSE).thenRun(() -> {
       if (!isDone && node.directory().latest().members().containsKey(EtcdGroup.ID)) {
-        var _ = new EtcdGroup(node.groups(), LIMIT).send(command, false).whenComplete((_, failure) -> onEnded(failure == null));
+        var _ = new EtcdGroup(node.groups(), LIMIT).send(command, false)
+            .whenComplete((_, failure) -> onEnded(failure == null));
       }
     });
   }

@@ -16,7 +16,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 
-/** The group of etcd's keys, and a node's gateway to it. It uses only its {@link NodeContext}, so it runs on real and on simulated nodes. */
+/**
+ * The group of etcd's keys, and a node's gateway to it. It uses only its {@link NodeContext}, so it runs on real and on
+ * simulated nodes.
+ */
 public final class EtcdService implements Service {
   /** Release 1.0.0 does not start with a replica of this group, so the group must wait until no node can go back. */
   public static final int LEVEL = 3;
@@ -58,7 +61,9 @@ public final class EtcdService implements Service {
 
   @Override
   public List<String> whyNotReady() {
-    return gateway.isEmpty() || announcement.isDone() ? List.of() : List.of("%s does not list this node's port yet".formatted(EtcdGroup.ID));
+    return gateway.isEmpty() || announcement.isDone()
+        ? List.of()
+        : List.of("%s does not list this node's port yet".formatted(EtcdGroup.ID));
   }
 
   @Override

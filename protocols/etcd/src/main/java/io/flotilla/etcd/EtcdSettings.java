@@ -68,12 +68,15 @@ public record EtcdSettings(PortSettings port, GatewaySettings gateway, Optional<
     int maxOperations = block.integer("max-txn-operations", 1, MAX_OPERATIONS);
     long leastBytes = (long) MIN_REQUESTS_IN_FLIGHT * maxRequestBytes(root);
     long fittingBytes = Math.min(limits.heapBytes() / HEAP_SHARE, limits.directBytes() / DIRECT_SHARE);
-    long inFlightBytes = block.isAuto(IN_FLIGHT) ? Math.max(leastBytes, fittingBytes) : block.size(IN_FLIGHT, leastBytes, Integer.MAX_VALUE);
+    long inFlightBytes = block.isAuto(IN_FLIGHT)
+        ? Math.max(leastBytes, fittingBytes)
+        : block.size(IN_FLIGHT, leastBytes, Integer.MAX_VALUE);
     PortSettings port = new PortSettings(block.text("host"), block.integer("port", 1, SettingsReader.MAX_PORT),
         maxConnections(block, countedBytes / (tls.isPresent() ? TLS_FACTOR : 1), maxFiles),
         count(block, "max-calls", countedBytes / HEAP_BYTES_PER_CALL),
         maxRequestBytes(root), LISTS_IN_A_REQUEST * maxOperations, inFlightBytes, tls);
-    GatewaySettings gateway = new GatewaySettings(block.duration("request-timeout", Duration.ofSeconds(1), Duration.ofMinutes(1)),
+    GatewaySettings gateway =
+        new GatewaySettings(block.duration("request-timeout", Duration.ofSeconds(1), Duration.ofMinutes(1)),
         maxOperations, count(block, "max-watchers", countedBytes / HEAP_BYTES_PER_WATCHER), 2 * inFlightBytes, SWEEP_DELAY,
         Optional.of(block.duration("retention", Duration.ZERO, Duration.ofDays(365))).filter(Duration::isPositive));
     return new EtcdSettings(port, gateway, AdvertisedUrl.read(SettingsReader.of(root), ADVERTISED_URL));
@@ -82,7 +85,8 @@ public record EtcdSettings(PortSettings port, GatewaySettings gateway, Optional<
   private static int maxConnections(SettingsReader block, long heapBytes, int maxFiles) {
     int wanted = count(block, "max-connections", heapBytes / HEAP_BYTES_PER_CONNECTION);
     if (wanted > maxFiles) {
-      LOG.warn("The limit of open files (ulimit -n) allows only {} connections of etcd's clients, instead of {}", maxFiles, wanted);
+      LOG.warn("The limit of open files (ulimit -n) allows only {} connections of etcd's clients, instead of {}",
+          maxFiles, wanted);
     }
     return Math.min(wanted, maxFiles);
   }

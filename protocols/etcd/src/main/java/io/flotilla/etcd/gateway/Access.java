@@ -30,7 +30,9 @@ public final class Access {
     static final Rights ALL = new Rights(List.of(KeySpan.ALL), List.of(KeySpan.ALL));
 
     private static Rights of(Permissions permissions) {
-      return permissions.admin() ? ALL : new Rights(spansOf(Stream.concat(permissions.read().stream(), permissions.write().stream())),
+      return permissions.admin()
+          ? ALL
+          : new Rights(spansOf(Stream.concat(permissions.read().stream(), permissions.write().stream())),
           spansOf(permissions.write().stream()));
     }
 
@@ -85,13 +87,17 @@ public final class Access {
       return Rights.ALL;
     }
     AccessList list = list();
-    String name = metadata.token().isPresent() ? nameOf(metadata.token().get(), list).orElseThrow(EtcdError.INVALID_TOKEN::exception)
+    String name = metadata.token().isPresent()
+        ? nameOf(metadata.token().get(), list).orElseThrow(EtcdError.INVALID_TOKEN::exception)
         : metadata.certificateName().orElseThrow(EtcdError.USER_EMPTY::exception);
     EtcdError.PERMISSION_DENIED.unless(list.names().containsKey(name));
     return Rights.of(list.names().get(name));
   }
 
-  /** The password is one of the name's tokens. It also serves as the token of the later calls, so every node accepts those. */
+  /**
+   * The password is one of the name's tokens. It also serves as the token of the later calls, so every node accepts
+   * those.
+   */
   String authenticate(String name, String password) {
     EtcdError.AUTHENTICATION_OFF.unless(isOn());
     EtcdError.AUTHENTICATION_FAILED.unless(nameOf(password, list()).equals(Optional.of(name)));

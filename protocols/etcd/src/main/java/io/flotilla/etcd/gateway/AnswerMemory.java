@@ -75,7 +75,8 @@ final class AnswerMemory {
     if (!isFull()) {
       return;
     }
-    List<Call> stalled = calls.stream().filter(call -> call.heldBytes() > 0 && nowNanos - call.progressNanos() >= STALL.toNanos())
+    List<Call> stalled = calls.stream()
+        .filter(call -> call.heldBytes() > 0 && nowNanos - call.progressNanos() >= STALL.toNanos())
         .sorted(Comparator.comparingLong(call -> call.progressNanos() - nowNanos)).toList();
     for (Call call : stalled) {
       if (heldBytes > maxBytes / 2) {

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** A response, or some of its fields. Its size is known, but parts of it may be read only when the client can take them. Immutable. */
+/**
+ * A response, or some of its fields. Its size is known, but parts of it may be read only when the client can take them.
+ * Immutable.
+ */
 final class Body {
   static final Body EMPTY = new Body(List.of());
 

@@ -14,7 +14,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** One call of a client, from its first request to its end. It sends the responses in their order, and counts the memory that they take. */
+/**
+ * One call of a client, from its first request to its end. It sends the responses in their order, and counts the memory
+ * that they take.
+ */
 final class Call {
   /** So small an answer is sent without any waiting or counting. The limit of calls bounds their memory. */
   static final int SMALL_BYTES = 4 * 1024;
@@ -76,7 +79,8 @@ final class Call {
         fail(loop.errorOf(failure));
       }
       if (isEnded) {
-        loop.execute(() -> done.complete(null)); // The waiting steps now fail at once, and thousands would overflow the stack.
+        // The waiting steps now fail at once, and thousands would overflow the stack.
+        loop.execute(() -> done.complete(null));
       } else {
         done.complete(null);
       }

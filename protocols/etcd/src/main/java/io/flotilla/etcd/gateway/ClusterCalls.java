@@ -34,7 +34,8 @@ import java.util.stream.Stream;
 /** The services Cluster, Maintenance and Auth. As in etcd, most of their calls are answered even without a majority. */
 final class ClusterCalls {
   private static final Duration STATUS_LIMIT = Duration.ofMillis(500);
-  private static final EtcdError NO_ALARMS = EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "there are no alarms that could be raised");
+  private static final EtcdError NO_ALARMS =
+      EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "there are no alarms that could be raised");
 
   private final GatewayContext context;
   private final NodeContext node;
@@ -49,7 +50,8 @@ final class ClusterCalls {
     return context.pages.ask(new GetMembers(), request.linearizable() ? Kind.QUERY : Kind.STALE_QUERY).thenApply(reply -> {
       Members known = (Members) reply;
       List<Member> members = known.in(node.directory().latest().addresses().keySet()).entrySet().stream()
-          .map(member -> new Member(GatewayContext.memberIdOf(member.getKey()), member.getKey(), List.of(member.getValue()))).toList();
+          .map(member -> new Member(GatewayContext.memberIdOf(member.getKey()), member.getKey(),
+              List.of(member.getValue()))).toList();
       return Body.of(new MemberListResponse(context.header(known.revision()), members));
     });
   }
@@ -61,7 +63,8 @@ final class ClusterCalls {
       long sizeBytes = state.usage().storedBytes();
       return Body.of(new StatusResponse(context.header(state.revision()), ClusterMessages.VERSION, sizeBytes, leader,
           replica.map(ReplicaStatus::commitIndex).orElse(0L), replica.map(ReplicaStatus::term).orElse(0L),
-          replica.map(ReplicaStatus::lastApplied).orElse(0L), leader == 0 ? List.of(EtcdError.NO_LEADER.message()) : List.of(), sizeBytes));
+          replica.map(ReplicaStatus::lastApplied).orElse(0L),
+          leader == 0 ? List.of(EtcdError.NO_LEADER.message()) : List.of(), sizeBytes));
     });
   }
 
@@ -73,7 +76,8 @@ final class ClusterCalls {
     return context.loop.adopt(Asks.gather(asked.flatMap(member -> view.addressOf(member).stream()).map(address ->
             Asks.<RaftPeer.Command, ReplicaStatus>maybeAsk(node.system(), node.actors().replica(address, EtcdGroup.ID),
                 RaftPeer.GetStatus::new, STATUS_LIMIT))))
-        .thenApply(answers -> answers.stream().flatMap(Optional::stream).max(Comparator.comparingLong(ReplicaStatus::term)));
+        .thenApply(answers ->
+            answers.stream().flatMap(Optional::stream).max(Comparator.comparingLong(ReplicaStatus::term)));
   }
 
   CompletionStage<Body> alarm(Call call, AlarmRequest request) {

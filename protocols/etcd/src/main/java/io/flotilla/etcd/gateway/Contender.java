@@ -21,8 +21,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * One client in the queue of a lock or an election. Its key is the name, a slash and its lease in hexadecimal, and the key that was created
- * first owns the lock. The recipe of etcd's Go client has the same keys, so both kinds of clients exclude each other.
+ * One client in the queue of a lock or an election. Its key is the name, a slash and its lease in hexadecimal, and the
+ * key that was created first owns the lock. The recipe of etcd's Go client has the same keys, so both kinds of clients
+ * exclude each other.
  */
 final class Contender {
   static final Comparator<Entry> BY_CREATION = Comparator.comparingLong(entry -> entry.version().createRevision());
@@ -60,7 +61,8 @@ final class Contender {
   }
 
   /**
-   * Joins the queue, unless the lease is already in it, and waits for the turn. Returns the store's revision at that moment.
+   * Joins the queue, unless the lease is already in it, and waits for the turn. Returns the store's revision at that
+   * moment.
    *
    * @param value empty for a lock, whose key keeps its value
    */
@@ -68,7 +70,8 @@ final class Contender {
     Operation put = new Operation.Put(key, value.orElseGet(() -> new byte[0]), lease);
     return context.execute(call, Transaction.when(Condition.createdAt(key, 0), put)).thenCompose(joined -> {
       if (!joined.hasHeld()) {
-        return rejoin(value).thenCompose(_ -> awaitTurn()).whenComplete((_, failure) -> leaveIf(failure != null && hasWaited));
+        return rejoin(value).thenCompose(_ -> awaitTurn())
+            .whenComplete((_, failure) -> leaveIf(failure != null && hasWaited));
       }
       createRevision = joined.revision();
       return completedFuture(joined).thenCompose(_ -> awaitTurn()).whenComplete((_, failure) -> leaveIf(failure != null));
@@ -81,7 +84,8 @@ final class Contender {
       Entry own = found.entries().getFirst();
       createRevision = own.version().createRevision();
       return value.filter(wanted -> !Arrays.equals(wanted, own.value()))
-          .map(wanted -> context.execute(call, whileInQueue(new Operation.Put(key, wanted, lease)))).orElseGet(() -> completedFuture(null));
+          .map(wanted -> context.execute(call, whileInQueue(new Operation.Put(key, wanted, lease))))
+          .orElseGet(() -> completedFuture(null));
     });
   }
 
@@ -102,7 +106,9 @@ final class Contender {
     return listings.first(call, upToOwn, BY_CREATION.reversed(), 2).thenCompose(last -> {
       List<Entry> entries = last.entries();
       EtcdError.SESSION_EXPIRED.unless(!entries.isEmpty() && Arrays.equals(entries.getFirst().key(), key));
-      return entries.size() == 1 ? completedFuture(last.revision()) : awaitChange(entries.getLast(), last.revision()).thenCompose(_ -> awaitTurn());
+      return entries.size() == 1
+          ? completedFuture(last.revision())
+          : awaitChange(entries.getLast(), last.revision()).thenCompose(_ -> awaitTurn());
     });
   }
 

@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Reads a watcher's next page of the log, and sends its complete revisions as one response. A revision that is larger than a page is read
- * twice: once for its size, and once at the client's pace.
+ * Reads a watcher's next page of the log, and sends its complete revisions as one response. A revision that is larger
+ * than a page is read twice: once for its size, and once at the client's pace.
  */
 final class Delivery {
   private final GatewayContext context;
@@ -67,7 +67,8 @@ final class Delivery {
     long revision = page.completeRevision();
     List<Change> complete = page.changes().stream().filter(change -> change.entry().modRevision() <= revision).toList();
     return complete.isEmpty() ? completedFuture(null)
-        : encode(complete).thenCompose(events -> call.sendIf(() -> !watcher.isEnded, responseOf(revision, false).plus(Body.of(events))));
+        : encode(complete).thenCompose(events ->
+            call.sendIf(() -> !watcher.isEnded, responseOf(revision, false).plus(Body.of(events))));
   }
 
   private Body responseOf(long revision, boolean isFragment) {
@@ -81,7 +82,9 @@ final class Delivery {
   private CompletionStage<Void> sendLargeRevision() {
     return measure().thenCompose(_ -> {
       position = Position.startOf(firstRevision);
-      return unsentBytes == 0 ? completedFuture(null) : call.inTurn(() -> watcher.isEnded ? completedFuture(null) : writeLargeRevision());
+      return unsentBytes == 0
+          ? completedFuture(null)
+          : call.inTurn(() -> watcher.isEnded ? completedFuture(null) : writeLargeRevision());
     });
   }
 
@@ -96,7 +99,8 @@ final class Delivery {
   private CompletionStage<Void> writeLargeRevision() {
     CompletionStage<Void> written = watcher.request.fragment() ? writeFragments()
         : call.write(responseOf(firstRevision, false).plus(Body.later(unsentBytes, this::nextPage)));
-    return written.exceptionallyCompose(failure -> failedFuture(EtcdError.in(failure).isPresent() ? EtcdError.TIMED_OUT.exception() : failure));
+    return written.exceptionallyCompose(failure ->
+        failedFuture(EtcdError.in(failure).isPresent() ? EtcdError.TIMED_OUT.exception() : failure));
   }
 
   /** No other response may come between the fragments, because the Go client joins them by their order. */
@@ -104,7 +108,9 @@ final class Delivery {
     return nextPage().thenCompose(events -> {
       unsentBytes -= events.length;
       CompletionStage<Void> written =
-          events.length == 0 ? completedFuture(null) : call.write(responseOf(firstRevision, unsentBytes > 0).plus(Body.of(events)));
+          events.length == 0
+              ? completedFuture(null)
+              : call.write(responseOf(firstRevision, unsentBytes > 0).plus(Body.of(events)));
       return written.thenCompose(_ -> unsentBytes == 0 ? completedFuture(null) : writeFragments());
     });
   }
@@ -129,7 +135,8 @@ final class Delivery {
     Entry entry = changes.getFirst().entry();
     long bytes = entry.heldBytes();
     call.hold(bytes);
-    return context.pages.scan(call, Scan.of(KeySpan.only(entry.key()), new AtPosition(Position.startOf(entry.modRevision()))), false)
+    return context.pages.scan(call,
+        Scan.of(KeySpan.only(entry.key()), new AtPosition(Position.startOf(entry.modRevision()))), false)
         .whenComplete((_, _) -> call.release(bytes)).thenApply(before -> {
           List<Change> whole = new ArrayList<>(changes);
           whole.set(0, new Change(entry, before.entries().stream().findFirst()));

@@ -86,7 +86,8 @@ final class Dispatcher {
       case PUT, DELETE_RANGE  -> kv.write(call, request).thenCompose(call::finish);
       case TXN                -> kv.txn(call, (TxnRequest) request).thenCompose(call::finish);
       case COMPACT            -> kv.compact(call, (CompactionRequest) request).thenCompose(call::finish);
-      case WATCH              -> streams.computeIfAbsent(call, _ -> new WatchStream(context, call, watchers)).onRequest(request);
+      case WATCH              ->
+          streams.computeIfAbsent(call, _ -> new WatchStream(context, call, watchers)).onRequest(request);
       case LEASE_GRANT        -> leases.grant(call, (LeaseGrantRequest) request).thenCompose(call::finish);
       case LEASE_REVOKE       -> leases.revoke(call, (LeaseReference) request).thenCompose(call::finish);
       case LEASE_KEEP_ALIVE   -> streams.computeIfAbsent(call, leases::keepAlive).onRequest(request);
@@ -132,7 +133,8 @@ final class Dispatcher {
   }
 
   private static boolean isLate(Call call, long nowNanos) {
-    return call.metadata.timeout().filter(timeout -> Duration.ofNanos(nowNanos - call.beganNanos).compareTo(timeout) > 0).isPresent();
+    return call.metadata.timeout()
+        .filter(timeout -> Duration.ofNanos(nowNanos - call.beganNanos).compareTo(timeout) > 0).isPresent();
   }
 
   private static boolean needsLeader(Call call) {

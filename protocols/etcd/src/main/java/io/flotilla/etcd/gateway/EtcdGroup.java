@@ -17,7 +17,10 @@ import io.flotilla.etcd.wire.EtcdException;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
-/** Sends commands and queries to the group. A result fails with an {@link EtcdException} if there is no reply, or a refusal. Thread-safe. */
+/**
+ * Sends commands and queries to the group. A result fails with an {@link EtcdException} if there is no reply, or a
+ * refusal. Thread-safe.
+ */
 public record EtcdGroup(GroupClient groups, Duration limit) {
   /** An application's own state machine may be called etcd, but its name cannot begin like this one. */
   public static final String ID = "flotilla-etcd_1";
@@ -31,7 +34,8 @@ public record EtcdGroup(GroupClient groups, Duration limit) {
 
   /** {@code addsData} is false for a command that a full group must accept. */
   public CompletionStage<EtcdReply> send(EtcdCommand command, boolean addsData) {
-    return send(addsData ? GroupRequest.Kind.COMMAND : GroupRequest.Kind.RECLAIMING_COMMAND, EtcdCommand.CODEC.encode(command), false);
+    return send(addsData ? GroupRequest.Kind.COMMAND : GroupRequest.Kind.RECLAIMING_COMMAND,
+        EtcdCommand.CODEC.encode(command), false);
   }
 
   public CompletionStage<EtcdReply> ask(EtcdQuery query, GroupRequest.Kind kind) {

@@ -22,14 +22,18 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Follows the group's log for all watchers of a gateway, while there are any. It reads only the keys of the changes, and wakes the
- * listeners that they concern. Only committed pages move its position. So at a node that is behind or cut off, it is late but never wrong.
+ * Follows the group's log for all watchers of a gateway, while there are any. It reads only the keys of the changes,
+ * and wakes the listeners that they concern. Only committed pages move its position. So at a node that is behind or cut
+ * off, it is late but never wrong.
  */
 final class Feed {
   interface Listener {
     KeySpan keys();
 
-    /** One of the keys may have changed in these revisions. None has changed between the previous call and the first of them. */
+    /**
+     * One of the keys may have changed in these revisions. None has changed between the previous call and the first of
+     * them.
+     */
     void onChanged(long firstRevision, long lastRevision);
   }
 
@@ -61,7 +65,8 @@ final class Feed {
   void add(Listener listener, long knownRevision) {
     all.add(listener);
     KeySpan keys = listener.keys();
-    (keys.isOneKey() ? byKey.computeIfAbsent(ByteBuffer.wrap(keys.start()), _ -> new LinkedHashSet<>()) : ofRanges).add(listener);
+    (keys.isOneKey() ? byKey.computeIfAbsent(ByteBuffer.wrap(keys.start()), _ -> new LinkedHashSet<>()) : ofRanges)
+        .add(listener);
     if (!isReading) {
       position = Position.after(knownRevision);
       read();
@@ -71,10 +76,14 @@ final class Feed {
   void remove(Listener listener) {
     all.remove(listener);
     ofRanges.remove(listener);
-    byKey.computeIfPresent(ByteBuffer.wrap(listener.keys().start()), (_, those) -> those.remove(listener) && those.isEmpty() ? null : those);
+    byKey.computeIfPresent(ByteBuffer.wrap(listener.keys().start()),
+        (_, those) -> those.remove(listener) && those.isEmpty() ? null : those);
   }
 
-  /** Runs the action once the listeners have been told of a page: of the current one if a listener asks, and otherwise of the next. */
+  /**
+   * Runs the action once the listeners have been told of a page: of the current one if a listener asks, and otherwise
+   * of the next.
+   */
   void afterNextPage(Runnable action) {
     afterNextPage.add(action);
   }

@@ -33,7 +33,10 @@ public final class Gateway {
       context.loop.execute(() -> dispatcher.onEndOfRequests(call));
     }
 
-    /** The client has gone, or the port has refused a request. The call ends with this error, unless it has already ended. */
+    /**
+     * The client has gone, or the port has refused a request. The call ends with this error, unless it has already
+     * ended.
+     */
     public void fail(EtcdError error) {
       context.loop.execute(() -> call.fail(error));
     }
@@ -69,14 +72,18 @@ public final class Gateway {
 
   /** Whether the group's leader answers, and serves clients. */
   public CompletionStage<Boolean> isHealthy() {
-    return context.pages.state(GroupRequest.Kind.QUERY).handle((state, failure) -> failure == null && !state.latestImport().isLoading());
+    return context.pages.state(GroupRequest.Kind.QUERY)
+        .handle((state, failure) -> failure == null && !state.latestImport().isLoading());
   }
 
   public Status status() {
     return new Status(dispatcher.watchers(), context.memory.heldBytes());
   }
 
-  /** Refuses new calls, and ends those that may wait. Their clients continue at other nodes. The result completes when all have ended. */
+  /**
+   * Refuses new calls, and ends those that may wait. Their clients continue at other nodes. The result completes when
+   * all have ended.
+   */
   public CompletionStage<Void> stop() {
     CompletableFuture<Void> stopped = new CompletableFuture<>();
     context.loop.execute(() -> dispatcher.stop(stopped));

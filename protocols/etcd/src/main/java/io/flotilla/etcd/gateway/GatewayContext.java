@@ -18,7 +18,10 @@ import java.util.random.RandomGenerator;
 
 /** What the services of one gateway share. */
 final class GatewayContext {
-  /** The state machine knows no term. Patroni leaves a node whose term is lower than one it has seen, so all headers have the same. */
+  /**
+   * The state machine knows no term. Patroni leaves a node whose term is lower than one it has seen, so all headers
+   * have the same.
+   */
   private static final long TERM = 1;
 
   final NodeContext node;

@@ -9,5 +9,5 @@ import java.util.Optional;
  * @param sweepDelay how long reads in progress can go on after a compaction
  * @param retention empty if only clients compact the history
  */
-public record GatewaySettings(Duration requestTimeout, int maxOperations, int maxWatchers, long maxAnswerBytes, Duration sweepDelay,
-    Optional<Duration> retention) {}
+public record GatewaySettings(Duration requestTimeout, int maxOperations, int maxWatchers, long maxAnswerBytes,
+    Duration sweepDelay, Optional<Duration> retention) {}

@@ -12,7 +12,8 @@ final class KeyValues {
 
   static KeyValue of(Entry entry) {
     Version version = entry.version();
-    return new KeyValue(entry.key(), version.createRevision(), entry.modRevision(), version.number(), entry.value(), version.lease());
+    return new KeyValue(entry.key(), version.createRevision(), entry.modRevision(), version.number(), entry.value(),
+        version.lease());
   }
 
   static byte[] encode(int field, List<Entry> entries) {

@@ -63,6 +63,7 @@ final class KvCalls {
   private CompletionStage<Body> awaitSweep(Call call, long revision) {
     call.requireOpen();
     return context.pages.state(GroupRequest.Kind.QUERY).thenCompose(state -> state.sweptBelow() >= revision
-        ? completedFuture(context.done(state.revision())) : context.loop.after(SWEEP_POLL).thenCompose(_ -> awaitSweep(call, revision)));
+        ? completedFuture(context.done(state.revision()))
+        : context.loop.after(SWEEP_POLL).thenCompose(_ -> awaitSweep(call, revision)));
   }
 }

@@ -4,7 +4,10 @@ import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.etcd.wire.EtcdError;
 import java.time.Duration;
 
-/** Finds out that the node has lost the group's leader. A query outlasts an ordinary election, so that does not count. Nor does overload. */
+/**
+ * Finds out that the node has lost the group's leader. A query outlasts an ordinary election, so that does not count.
+ * Nor does overload.
+ */
 final class LeaderCheck {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 

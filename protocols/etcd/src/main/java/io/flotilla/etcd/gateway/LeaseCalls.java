@@ -63,7 +63,8 @@ final class LeaseCalls {
         context.rightsOf(call).requireAnyWrite();
         long id = ((LeaseReference) request).id();
         CompletionStage<LeaseResponse> renewed = context.write(call, new Write.Renew(id)).thenApply(outcome ->
-            outcome instanceof Outcome.LeaseFound found ? new LeaseResponse(context.header(found.revision()), id, found.ttlSeconds())
+            outcome instanceof Outcome.LeaseFound found
+                ? new LeaseResponse(context.header(found.revision()), id, found.ttlSeconds())
                 : new LeaseResponse(context.header(((Outcome.LeaseMissing) outcome).revision()), id, 0));
         return call.inTurn(() -> renewed.thenCompose(response -> call.write(Body.of(response))));
       }
@@ -83,8 +84,11 @@ final class LeaseCalls {
         return completedFuture(Body.of(new LeaseTimeToLiveResponse(header, request.id(), UNKNOWN_TTL, 0, List.of())));
       }
       long remainingSeconds = TimeUnit.MILLISECONDS.toSeconds(remainingMillis);
-      Body times = Body.of(new LeaseTimeToLiveResponse(context.header(revision), request.id(), remainingSeconds, ttlSeconds, List.of()));
-      return request.keys() ? addKeys(call, rights, new ListLeaseKeys(request.id(), new byte[0]), times) : completedFuture(times);
+      Body times = Body.of(new LeaseTimeToLiveResponse(context.header(revision), request.id(), remainingSeconds,
+          ttlSeconds, List.of()));
+      return request.keys()
+          ? addKeys(call, rights, new ListLeaseKeys(request.id(), new byte[0]), times)
+          : completedFuture(times);
     });
   }
 

@@ -29,14 +29,18 @@ final class Listings {
   CompletionStage<Listing> range(Call call, RangeRequest request, Moment moment) {
     long limit = request.countOnly() ? 0 : request.limit() > 0 ? request.limit() : Long.MAX_VALUE;
     Scan scan = Scan.of(KeySpan.of(request.key(), request.rangeEnd()), moment).withValues(!request.keysOnly())
-        .withFilter(new Filter(request.minModRevision(), request.maxModRevision(), request.minCreateRevision(), request.maxCreateRevision()));
+        .withFilter(new Filter(request.minModRevision(), request.maxModRevision(), request.minCreateRevision(),
+            request.maxCreateRevision()));
     boolean isInKeyOrder = request.sortTarget() == SortTarget.KEY && request.sortOrder() != SortOrder.DESCEND;
     if (isInKeyOrder || request.countOnly()) {
-      return new StreamedRange(context.pages, call, counts, scan.withLimit(limit), RangeResponse.KVS, request.serializable()).list();
+      return new StreamedRange(context.pages, call, counts, scan.withLimit(limit), RangeResponse.KVS,
+          request.serializable()).list();
     }
     Scan all = scan.withValues(scan.withValues() || request.sortTarget() == SortTarget.VALUE);
     return new SortedRange(context, call, orderOf(request), limit, request.serializable()).collect(all).thenApply(sorted -> {
-      List<Entry> entries = request.keysOnly() ? sorted.entries().stream().map(Entry::withoutValue).toList() : sorted.entries();
+      List<Entry> entries = request.keysOnly()
+          ? sorted.entries().stream().map(Entry::withoutValue).toList()
+          : sorted.entries();
       Body keys = Body.of(KeyValues.encode(RangeResponse.KVS, entries));
       call.hold(keys.readyBytes());
       return new Listing(sorted.revision(), sorted.keys(), sorted.matching() > entries.size(), keys);
@@ -45,7 +49,8 @@ final class Listings {
 
   /** All keys of the span with their values, as the values of this field. */
   CompletionStage<Body> all(Call call, KeySpan keys, Position at, int field) {
-    return new StreamedRange(context.pages, call, counts, Scan.of(keys, new AtPosition(at)), field, false).list().thenApply(Listing::keys);
+    return new StreamedRange(context.pages, call, counts, Scan.of(keys, new AtPosition(at)), field, false).list()
+        .thenApply(Listing::keys);
   }
 
   /** The first entries in this order. */

@@ -38,17 +38,21 @@ final class LockCalls {
 
   CompletionStage<Body> lock(Call call, LockRequest request) {
     return contender(call, request.name(), request.lease()).thenCompose(contender -> contender.acquire(Optional.empty())
-        .thenApply(revision -> Body.of(new LockResponse(context.header(revision), contender.leaderKey(request.name()).key()))));
+        .thenApply(revision ->
+            Body.of(new LockResponse(context.header(revision), contender.leaderKey(request.name()).key()))));
   }
 
   CompletionStage<Body> campaign(Call call, CampaignRequest request) {
     return contender(call, request.name(), request.lease()).thenCompose(contender -> contender.acquire(Optional.of(request.value()))
-        .thenApply(revision -> Body.of(new CampaignResponse(context.header(revision), Optional.of(contender.leaderKey(request.name()))))));
+        .thenApply(revision ->
+            Body.of(new CampaignResponse(context.header(revision), Optional.of(contender.leaderKey(request.name()))))));
   }
 
   private CompletionStage<Contender> contender(Call call, byte[] name, long lease) {
     context.rightsOf(call).requireWrite(Contender.queueOf(name));
-    CompletionStage<Long> id = lease == 0 ? leases.create(call, DEFAULT_LEASE).thenApply(LeaseResponse::id) : completedFuture(lease);
+    CompletionStage<Long> id = lease == 0
+        ? leases.create(call, DEFAULT_LEASE).thenApply(LeaseResponse::id)
+        : completedFuture(lease);
     return id.thenApply(known -> new Contender(context, listings, call, name, known));
   }
 

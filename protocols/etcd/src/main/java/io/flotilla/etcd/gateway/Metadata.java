@@ -9,6 +9,7 @@ import java.util.Optional;
  * @param certificateName the common name in the client's certificate
  * @param requiresLeader whether the call must fail if the node has lost the group's leader
  */
-public record Metadata(Optional<String> token, Optional<String> certificateName, boolean requiresLeader, Optional<Duration> timeout) {
+public record Metadata(Optional<String> token, Optional<String> certificateName, boolean requiresLeader,
+    Optional<Duration> timeout) {
   public static final Metadata NONE = new Metadata(Optional.empty(), Optional.empty(), false, Optional.empty());
 }

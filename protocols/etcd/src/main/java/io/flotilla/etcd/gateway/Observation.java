@@ -86,7 +86,8 @@ final class Observation {
       EtcdError.COMPACTED.unless(reply instanceof Changes);
       Changes page = (Changes) reply;
       long last = Math.max(revision + 1, page.completeRevision());
-      LongStream changed = page.changes().stream().mapToLong(change -> change.entry().modRevision()).filter(each -> each < last);
+      LongStream changed = page.changes().stream().mapToLong(change -> change.entry().modRevision())
+          .filter(each -> each < last);
       CompletionStage<Void> done = completedFuture(null);
       for (long each : LongStream.concat(changed, LongStream.of(last)).distinct().toArray()) {
         done = done.thenCompose(_ -> read(new AtPosition(Position.after(each)))).thenCompose(this::sendIfNew);
@@ -111,6 +112,7 @@ final class Observation {
   }
 
   private Body responseOf(Scanned found) {
-    return Body.of(new LeaderResponse(context.header(found.at().revision() - 1), Optional.of(KeyValues.of(found.entries().getFirst()))));
+    return Body.of(new LeaderResponse(context.header(found.at().revision() - 1),
+        Optional.of(KeyValues.of(found.entries().getFirst()))));
   }
 }

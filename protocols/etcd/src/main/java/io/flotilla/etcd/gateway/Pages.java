@@ -24,7 +24,10 @@ import java.util.function.Supplier;
 
 /** Reads pages for calls, within the {@link AnswerMemory}. */
 final class Pages {
-  /** A page at a position is the same at any leader, old or new. So it needs no round of messages, and depends on no clock. */
+  /**
+   * A page at a position is the same at any leader, old or new. So it needs no round of messages, and depends on no
+   * clock.
+   */
   private static final Kind AT_POSITION = Kind.LEASE_QUERY;
 
   private final EtcdGroup group;
@@ -76,20 +79,26 @@ final class Pages {
     });
   }
 
-  /** A large page that finds no room is dropped, and is read again in its turn. So slow clients never delay a small answer. */
+  /**
+   * A large page that finds no room is dropped, and is read again in its turn. So slow clients never delay a small
+   * answer.
+   */
   private CompletionStage<EtcdReply> withinMemory(Call call, Supplier<CompletionStage<EtcdReply>> query) {
     Supplier<CompletionStage<EtcdReply>> read = () -> {
       call.requireOpen();
       return query.get();
     };
-    return read.get().thenCompose(page -> memory.hasRoom() || sizeOf(page) <= Call.SMALL_BYTES ? completedFuture(page) : memory.inTurn(read));
+    return read.get().thenCompose(page -> memory.hasRoom() || sizeOf(page) <= Call.SMALL_BYTES
+        ? completedFuture(page)
+        : memory.inTurn(read));
   }
 
   private static long sizeOf(EtcdReply page) {
     return switch (page) {
       case Scanned scanned -> scanned.entries().stream().mapToLong(Entry::heldBytes).sum();
       case Changes changes ->
-          changes.changes().stream().mapToLong(change -> change.entry().heldBytes() + change.previous().map(Entry::heldBytes).orElse(0L)).sum();
+          changes.changes().stream()
+              .mapToLong(change -> change.entry().heldBytes() + change.previous().map(Entry::heldBytes).orElse(0L)).sum();
       case KeyPage(var keys) -> keys.stream().mapToLong(key -> key.length).sum();
       case LeasePage leases -> (long) Long.BYTES * leases.leases().size();
       default -> 0;

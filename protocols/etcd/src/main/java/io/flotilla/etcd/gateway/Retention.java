@@ -5,7 +5,10 @@ import io.flotilla.etcd.store.Write;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Compacts the history for clients that never do. It notes the revision, and compacts to it once the retention time has passed. */
+/**
+ * Compacts the history for clients that never do. It notes the revision, and compacts to it once the retention time has
+ * passed.
+ */
 final class Retention {
   private record Noted(long revision, long nanos) {}
 
@@ -25,7 +28,8 @@ final class Retention {
     isAsking = true;
     context.loop.ignoreErrors(context.pages.state(GroupRequest.Kind.QUERY).whenComplete((_, _) -> isAsking = false).thenAccept(state -> {
       noted.filter(last -> last.revision() > state.floor())
-          .ifPresent(last -> context.writeInBackground(new Write.Compact(last.revision(), context.settings.sweepDelay().toMillis())));
+          .ifPresent(last ->
+              context.writeInBackground(new Write.Compact(last.revision(), context.settings.sweepDelay().toMillis())));
       noted = Optional.of(new Noted(state.revision(), context.loop.nanos()));
     }));
   }

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Collects the first entries of a range in another order than that of its keys. It keeps no more entries than the limit. */
+/**
+ * Collects the first entries of a range in another order than that of its keys. It keeps no more entries than the
+ * limit.
+ */
 final class SortedRange {
   private final GatewayContext context;
   private final Call call;
@@ -59,10 +62,12 @@ final class SortedRange {
     long maxBytes = context.settings.maxAnswerBytes() / 2;
     if (call.heldBytes() > maxBytes) {
       throw EtcdError.ofFlotilla(Code.RESOURCE_EXHAUSTED,
-          "sorted ranges may have at most %d bytes; set a limit, or ask for the order of the keys".formatted(maxBytes)).exception();
+          "sorted ranges may have at most %d bytes; set a limit, or ask for the order of the keys".formatted(maxBytes))
+          .exception();
     }
     return page.next().isEmpty() ? completedFuture(null) : context.pages
-        .scan(call, scan.continuedIn(scan.keys().from(page.next().get()), page.at()), maybeStale).thenCompose(next -> add(scan, next));
+        .scan(call, scan.continuedIn(scan.keys().from(page.next().get()), page.at()), maybeStale)
+        .thenCompose(next -> add(scan, next));
   }
 
   private static long sizeOf(List<Entry> some) {

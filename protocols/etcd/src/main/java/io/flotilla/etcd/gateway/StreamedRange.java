@@ -12,8 +12,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
 /**
- * One range in the order of its keys. gRPC puts the length of a message first. So a first pass over the index finds the count and the
- * size, and a second one reads the values at the client's pace. A range that fits into one page needs only one query.
+ * One range in the order of its keys. gRPC puts the length of a message first. So a first pass over the index finds the
+ * count and the size, and a second one reads the values at the client's pace. A range that fits into one page needs
+ * only one query.
  */
 final class StreamedRange {
   /** A transaction with many ranges keeps their first pages only up to this size. */
@@ -75,7 +76,8 @@ final class StreamedRange {
     if (page.next().isEmpty() || (taken == scan.limit() && knownCount.isPresent())) {
       return completedFuture(null);
     }
-    Scan rest = scan.continuedIn(scan.keys().from(page.next().get()), page.at()).withLimit(scan.limit() - taken).withValues(false);
+    Scan rest = scan.continuedIn(scan.keys().from(page.next().get()), page.at()).withLimit(scan.limit() - taken)
+        .withValues(false);
     return pages.scan(call, rest, maybeStale).thenCompose(next -> survey(next, false));
   }
 

@@ -68,7 +68,9 @@ final class Transactions {
   private static List<Operation> branchOf(List<RequestOp> branch, int maxOperations) {
     List<Operation> operations = new ArrayList<>();
     for (RequestOp operation : branch) {
-      operations.add(operation.request() instanceof PutRequest put ? putOf(put, false) : operationOf(operation.request(), maxOperations));
+      operations.add(operation.request() instanceof PutRequest put
+          ? putOf(put, false)
+          : operationOf(operation.request(), maxOperations));
     }
     return operations;
   }

@@ -24,7 +24,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
 
-/** Makes the response to a transaction that has run. The group's reply has no values, so this class reads them at each operation's position. */
+/**
+ * Makes the response to a transaction that has run. The group's reply has no values, so this class reads them at each
+ * operation's position.
+ */
 final class TxnAnswer {
   private final Listings listings;
   private final Call call;
@@ -92,7 +95,8 @@ final class TxnAnswer {
       case PutRequest put -> previous(put.prevKv(), KeySpan.only(put.key()), before, PutResponse.PREV_KV)
           .thenApply(Body.of(new PutResponse(header, Optional.empty()))::plus);
       case DeleteRangeRequest deletion ->
-          previous(deletion.prevKv() && changed > 0, KeySpan.of(deletion.key(), deletion.rangeEnd()), before, DeleteRangeResponse.PREV_KVS)
+          previous(deletion.prevKv() && changed > 0, KeySpan.of(deletion.key(), deletion.rangeEnd()), before,
+              DeleteRangeResponse.PREV_KVS)
               .thenApply(Body.of(new DeleteRangeResponse(header, changed, List.of()))::plus);
       default -> {
         RangeRequest range = (RangeRequest) request;

@@ -30,7 +30,10 @@ final class Wakeup implements Feed.Listener {
     return woken;
   }
 
-  /** The feed has found no change of the keys since this object was created, and up to this revision. 0 unless the feed has woken it. */
+  /**
+   * The feed has found no change of the keys since this object was created, and up to this revision. 0 unless the feed
+   * has woken it.
+   */
   long quietRevision() {
     return quietRevision;
   }

@@ -27,7 +27,10 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
-/** The watchers of one call. Its requests are answered in their order, because the Go client matches the responses by position. */
+/**
+ * The watchers of one call. Its requests are answered in their order, because the Go client matches the responses by
+ * position.
+ */
 final class WatchStream implements RequestStream {
   private static final int MAX_DELIVERIES = 32;
   private static final Duration IDLE_INTERVAL = Duration.ofSeconds(5);
@@ -35,8 +38,10 @@ final class WatchStream implements RequestStream {
   /** One answer serves all open requests for progress, but a request that came during that answer needs a newer one. */
   private static final int MAX_PROGRESS_REQUESTS = 2;
   private static final EtcdError EMPTY_RANGE = new EtcdError(Code.UNKNOWN, "mvcc: watcher range is empty");
-  private static final EtcdError DUPLICATE_ID = new EtcdError(Code.UNKNOWN, "mvcc: duplicate watch ID provided on the WatchStream");
-  private static final EtcdError INVALID = EtcdError.invalid("a watcher must have known filters, and an id that is not negative");
+  private static final EtcdError DUPLICATE_ID =
+      new EtcdError(Code.UNKNOWN, "mvcc: duplicate watch ID provided on the WatchStream");
+  private static final EtcdError INVALID =
+      EtcdError.invalid("a watcher must have known filters, and an id that is not negative");
 
   private final GatewayContext context;
   private final Feed feed;
@@ -49,7 +54,10 @@ final class WatchStream implements RequestStream {
   private long nextId;
   private int deliveries;
   private int progressRequests;
-  /** The revision that the next answer to a progress request will have. No watcher passes it meanwhile, so all of them can reach it. */
+  /**
+   * The revision that the next answer to a progress request will have. No watcher passes it meanwhile, so all of them
+   * can reach it.
+   */
   private long progressTarget = NO_TARGET;
   private long idleNanos;
 
@@ -96,7 +104,8 @@ final class WatchStream implements RequestStream {
       return;
     }
     long start = request.startRevision() == 0 ? now.revision() + 1 : Math.max(1, request.startRevision());
-    Watcher watcher = new Watcher(request.watchId() == 0 ? unusedId() : request.watchId(), request, keys, start, this::onBehind);
+    Watcher watcher = new Watcher(request.watchId() == 0 ? unusedId() : request.watchId(), request, keys, start,
+        this::onBehind);
     watchers.put(watcher.id, watcher);
     send(WatchResponse.ofCreation(context.header(now.revision()), watcher.id));
     if (start < now.floor()) {
@@ -112,7 +121,9 @@ final class WatchStream implements RequestStream {
   private static String reasonOf(EtcdError error) {
     String code = Arrays.stream(error.code().name().split("_"))
         .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT)).collect(Collectors.joining());
-    return error.code() == Code.UNKNOWN ? error.message() : "rpc error: code = %s desc = %s".formatted(code, error.message());
+    return error.code() == Code.UNKNOWN
+        ? error.message()
+        : "rpc error: code = %s desc = %s".formatted(code, error.message());
   }
 
   private long unusedId() {
@@ -159,7 +170,8 @@ final class WatchStream implements RequestStream {
   private void advance() {
     maybeAnswerProgressRequest();
     long horizon = progressTarget == NO_TARGET ? feed.revision() : progressTarget;
-    behind.stream().filter(watcher -> !watcher.isDelivering && watcher.nextRevision <= horizon).limit(MAX_DELIVERIES - deliveries).toList()
+    behind.stream().filter(watcher -> !watcher.isDelivering && watcher.nextRevision <= horizon)
+        .limit(MAX_DELIVERIES - deliveries).toList()
         .forEach(watcher -> deliver(watcher, Math.min(horizon, watcher.wokenRevision)));
     if (!behind.isEmpty() || progressRequests > 0) {
       feed.afterNextPage(advance);
@@ -209,7 +221,10 @@ final class WatchStream implements RequestStream {
     advance();
   }
 
-  /** A request stays open until every watcher has had its events up to one revision, and none has had later ones or starts later. */
+  /**
+   * A request stays open until every watcher has had its events up to one revision, and none has had later ones or
+   * starts later.
+   */
   private void maybeAnswerProgressRequest() {
     while (progressRequests > 0 && !watchers.isEmpty()) {
       long promised = watchers.values().stream().mapToLong(watcher -> watcher.promisedRevision).max().orElseThrow();

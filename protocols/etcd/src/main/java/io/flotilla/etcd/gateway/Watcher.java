@@ -14,7 +14,10 @@ final class Watcher implements Feed.Listener {
   private final KeySpan keys;
   private final Consumer<Watcher> onBehind;
 
-  /** The first revision that the client may lack. While the watcher is not behind, the feed has moved it on without changing this. */
+  /**
+   * The first revision that the client may lack. While the watcher is not behind, the feed has moved it on without
+   * changing this.
+   */
   long nextRevision;
   /** The last revision that may have an event, as far as the feed has read. */
   long wokenRevision;
@@ -30,7 +33,8 @@ final class Watcher implements Feed.Listener {
     this.request = request;
     this.keys = keys;
     this.onBehind = onBehind;
-    wanted = new Wanted(!request.filters().contains(FilterType.NOPUT), !request.filters().contains(FilterType.NODELETE), true, request.prevKv());
+    wanted = new Wanted(!request.filters().contains(FilterType.NOPUT), !request.filters().contains(FilterType.NODELETE),
+        true, request.prevKv());
     nextRevision = startRevision;
     promisedRevision = startRevision - 1;
   }

@@ -17,8 +17,8 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Sends waiting writes together, each at most once. A lane is a session of the group with one batch in progress. The router repeats that
- * batch through an election, and the session recognises the copies.
+ * Sends waiting writes together, each at most once. A lane is a session of the group with one batch in progress. The
+ * router repeats that batch through an election, and the session recognises the copies.
  */
 final class WriteLanes {
   private static final int LANES = 4;
@@ -90,9 +90,11 @@ final class WriteLanes {
   }
 
   private void send(Lane lane, List<Waiting> batch) {
-    EtcdCommand command = new EtcdCommand.Batch(lane.session(), lane.sequence(), Bounds.USUAL, batch.stream().map(Waiting::write).toList());
+    EtcdCommand command = new EtcdCommand.Batch(lane.session(), lane.sequence(), Bounds.USUAL,
+        batch.stream().map(Waiting::write).toList());
     var _ = loop.adopt(group.send(command, addsData)).whenComplete((reply, failure) -> {
-      boolean isOverloaded = failure != null && EtcdError.in(failure).filter(EtcdError.TOO_MANY_REQUESTS::equals).isPresent();
+      boolean isOverloaded = failure != null
+          && EtcdError.in(failure).filter(EtcdError.TOO_MANY_REQUESTS::equals).isPresent();
       if (isOverloaded && loop.nanos() - batch.getFirst().deadlineNanos() < 0) {
         loop.ignoreErrors(loop.after(OVERLOAD_PAUSE).thenRun(() -> send(lane, batch)));
         return;
@@ -101,7 +103,9 @@ final class WriteLanes {
       flushSoon();
       for (int i = 0; i < batch.size(); i++) {
         CompletableFuture<Outcome> outcome = batch.get(i).outcome();
-        boolean _ = failure == null ? outcome.complete(((Outcomes) reply).outcomes().get(i)) : outcome.completeExceptionally(failure);
+        boolean _ = failure == null
+            ? outcome.complete(((Outcomes) reply).outcomes().get(i))
+            : outcome.completeExceptionally(failure);
       }
     });
   }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Refuses a branch that puts a key twice, or puts and deletes it. It refuses exactly what etcd refuses: that overlooks a deletion without an
- * end, and one in a later nested transaction. The store runs those in their order.
+ * Refuses a branch that puts a key twice, or puts and deletes it. It refuses exactly what etcd refuses: that overlooks
+ * a deletion without an end, and one in a later nested transaction. The store runs those in their order.
  */
 final class WrittenKeys {
   private final Set<ByteBuffer> puts = new HashSet<>();

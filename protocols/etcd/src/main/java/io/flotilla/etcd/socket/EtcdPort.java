@@ -50,7 +50,8 @@ public final class EtcdPort implements Service {
     server = listen(settings, new TcpServer.Protocol() {
       @Override
       public void configure(ServerBootstrap bootstrap) {
-        bootstrap.childOption(ChannelOption.SO_KEEPALIVE, true); // A client may be silent for days, so only this finds a dead one.
+        // A client may be silent for days, so only this finds a dead one.
+        bootstrap.childOption(ChannelOption.SO_KEEPALIVE, true);
       }
 
       @Override
@@ -60,16 +61,20 @@ public final class EtcdPort implements Service {
         return link.closed();
       }
     });
-    LOG.info("Serving etcd's clients at {}:{}{}", settings.host(), settings.port(), settings.tls().isPresent() ? " with TLS" : "");
+    LOG.info("Serving etcd's clients at {}:{}{}", settings.host(), settings.port(),
+        settings.tls().isPresent() ? " with TLS" : "");
   }
 
   private static TcpServer listen(PortSettings settings, TcpServer.Protocol protocol) {
-    Optional<ServerTls> tls = settings.tls().map(files -> new ServerTls(new TlsFiles(files), !files.authorities().isEmpty(), PROTOCOLS));
-    ConnectionLimit limit = new ConnectionLimit("flotilla.etcd.max-connections", settings::maxConnections, System::nanoTime);
+    Optional<ServerTls> tls =
+        settings.tls().map(files -> new ServerTls(new TlsFiles(files), !files.authorities().isEmpty(), PROTOCOLS));
+    ConnectionLimit limit = new ConnectionLimit("flotilla.etcd.max-connections", settings::maxConnections,
+        System::nanoTime);
     InetSocketAddress address = new InetSocketAddress(settings.host(), settings.port());
     int threads = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, MAX_THREADS);
     try {
-      return new TcpServer(new TcpServer.Setup("flotilla-etcd-port", threads, address, BACKLOG, tls, Optional.of(limit)), protocol);
+      return new TcpServer(new TcpServer.Setup("flotilla-etcd-port", threads, address, BACKLOG, tls,
+          Optional.of(limit)), protocol);
     } catch (IOException unusable) {
       throw new IllegalArgumentException("port %d of %s, for etcd's clients, cannot be used: %s"
           .formatted(settings.port(), settings.host(), unusable.getMessage()), unusable);

@@ -14,12 +14,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** One call in gRPC. Each message has a prefix: a byte that says whether it is compressed, and four bytes with its length. */
+/**
+ * One call in gRPC. Each message has a prefix: a byte that says whether it is compressed, and four bytes with its
+ * length.
+ */
 final class GrpcCall extends PortCall {
   static final String CONTENT_TYPE = "application/grpc";
 
   private static final int PREFIX_BYTES = 5;
-  /** Beyond this, a stream's further requests wait in the client. So one that does not read its responses cannot fill the memory. */
+  /**
+   * Beyond this, a stream's further requests wait in the client. So one that does not read its responses cannot fill
+   * the memory.
+   */
   private static final int MAX_UNANSWERED = 256;
   private static final Map<String, String> SUCCESS = Map.of("grpc-status", "0");
   private static final EtcdError COMPRESSED = EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "messages must not be compressed");
@@ -125,7 +131,9 @@ final class GrpcCall extends PortCall {
       hasBegun = true;
       outlet.begin(CONTENT_TYPE);
     }
-    byte[] prefix = piece.isFirst() ? ByteBuffer.allocate(PREFIX_BYTES).put((byte) 0).putInt((int) piece.messageBytes()).array() : new byte[0];
+    byte[] prefix = piece.isFirst()
+        ? ByteBuffer.allocate(PREFIX_BYTES).put((byte) 0).putInt((int) piece.messageBytes()).array()
+        : new byte[0];
     CompletionStage<Void> written = outlet.write(Unpooled.wrappedBuffer(prefix, piece.bytes()));
     if (piece.endsCall()) {
       outlet.end(SUCCESS);

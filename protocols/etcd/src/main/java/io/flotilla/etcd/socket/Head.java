@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
  */
 record Head(String method, String path, Function<String, CharSequence> headers, Peer peer) {
   private static final Pattern TIMEOUT = Pattern.compile("[0-9]{1,8}[HMSmun]");
-  private static final Map<Character, ChronoUnit> UNITS = Map.of('H', ChronoUnit.HOURS, 'M', ChronoUnit.MINUTES, 'S', ChronoUnit.SECONDS,
+  private static final Map<Character, ChronoUnit> UNITS =
+      Map.of('H', ChronoUnit.HOURS, 'M', ChronoUnit.MINUTES, 'S', ChronoUnit.SECONDS,
       'm', ChronoUnit.MILLIS, 'u', ChronoUnit.MICROS, 'n', ChronoUnit.NANOS);
   private static final String BEARER = "Bearer ";
 
@@ -28,7 +29,8 @@ record Head(String method, String path, Function<String, CharSequence> headers, 
   Metadata metadata() {
     Optional<String> token = header("token").or(() -> header("authorization")).filter(value -> !value.isEmpty())
         .map(value -> value.startsWith(BEARER) ? value.substring(BEARER.length()) : value);
-    boolean requiresLeader = header("hasleader").or(() -> header("grpc-metadata-hasleader")).filter("true"::equals).isPresent();
+    boolean requiresLeader =
+        header("hasleader").or(() -> header("grpc-metadata-hasleader")).filter("true"::equals).isPresent();
     return new Metadata(token, peer.certificateName, requiresLeader, header("grpc-timeout").map(Head::timeoutOf));
   }
 

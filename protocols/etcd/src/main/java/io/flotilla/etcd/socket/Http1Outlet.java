@@ -7,16 +7,19 @@ import io.flotilla.port.ResponseHead;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.handler.codec.http.HttpRequest;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** One request of HTTP/1.1, with its response. A client of HTTP/1.0 knows no chunks, so the end of its connection ends a long response. */
+/**
+ * One request of HTTP/1.1, with its response. A client of HTTP/1.0 knows no chunks, so the end of its connection ends a
+ * long response.
+ */
 final class Http1Outlet implements Outlet {
   private static final byte[] LINE_END = "\r\n".getBytes(ISO_8859_1);
   private static final byte[] LAST_CHUNK = "0\r\n\r\n".getBytes(ISO_8859_1);

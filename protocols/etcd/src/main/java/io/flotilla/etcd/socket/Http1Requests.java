@@ -12,9 +12,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.util.ReferenceCountUtil;
-import io.netty.handler.codec.http.HttpRequest;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -101,7 +101,10 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
     });
   }
 
-  /** A close with unread bytes would reset the connection, and the client could lose the response. So the client closes first. */
+  /**
+   * A close with unread bytes would reset the connection, and the client could lose the response. So the client closes
+   * first.
+   */
   private void onAnswered(boolean keepsAlive) {
     endCurrent();
     if (isStopping) {

@@ -93,7 +93,8 @@ final class Http2Outlet implements Outlet {
   }
 
   private ChannelFuture writeHeaders(Http2Headers headers, boolean isLast) {
-    return isOpen() ? sent(connection.encoder().writeHeaders(context, stream.id(), headers, 0, isLast, context.newPromise()), isLast)
+    return isOpen() ? sent(connection.encoder()
+        .writeHeaders(context, stream.id(), headers, 0, isLast, context.newPromise()), isLast)
         : context.newSucceededFuture();
   }
 

@@ -20,12 +20,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** A connection of HTTP/2. Netty answers the pings, however often they come, and also while a stream's requests must wait. */
+/**
+ * A connection of HTTP/2. Netty answers the pings, however often they come, and also while a stream's requests must
+ * wait.
+ */
 final class Http2Streams extends Http2ConnectionHandler {
   private static final int MAX_HEADER_BYTES = 16 * 1024;
   /** Only the windows of streams slow a client down. So a stream that waits holds up no other. */
   private static final int CONNECTION_WINDOW_BYTES = 4 << 20;
-  /** The Go client resets each stream that it cancels. Netty's default of 200 in 30 s would close the connections of a busy one. */
+  /**
+   * The Go client resets each stream that it cancels. Netty's default of 200 in 30 s would close the connections of a
+   * busy one.
+   */
   private static final int MAX_RESETS_PER_SECOND = 20_000;
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
@@ -33,7 +39,8 @@ final class Http2Streams extends Http2ConnectionHandler {
   private final Requests requests;
   private final Map<Integer, Http2Outlet> streams = new HashMap<>();
 
-  private Http2Streams(Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings, Peer peer, Requests requests) {
+  private Http2Streams(Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings,
+      Peer peer, Requests requests) {
     super(decoder, encoder, settings);
     this.peer = peer;
     this.requests = requests;
@@ -55,9 +62,11 @@ final class Http2Streams extends Http2ConnectionHandler {
     Http2Streams create() {
       Http2Connection connection = new DefaultHttp2Connection(true);
       connection.local().flowController(
-          new DefaultHttp2LocalFlowController(connection, DefaultHttp2LocalFlowController.DEFAULT_WINDOW_UPDATE_RATIO, true));
+          new DefaultHttp2LocalFlowController(connection,
+              DefaultHttp2LocalFlowController.DEFAULT_WINDOW_UPDATE_RATIO, true));
       connection(connection);
-      initialSettings(new Http2Settings().maxConcurrentStreams(requests.settings().maxCalls()).maxHeaderListSize(MAX_HEADER_BYTES));
+      initialSettings(new Http2Settings().maxConcurrentStreams(requests.settings().maxCalls())
+          .maxHeaderListSize(MAX_HEADER_BYTES));
       decoderEnforceMaxRstFramesPerWindow(MAX_RESETS_PER_SECOND, 1);
       encoderEnforceMaxRstFramesPerWindow(MAX_RESETS_PER_SECOND, 1);
       return build();
@@ -99,12 +108,14 @@ final class Http2Streams extends Http2ConnectionHandler {
 
   private final class Frames extends Http2EventAdapter {
     @Override
-    public void onHeadersRead(ChannelHandlerContext context, int id, Http2Headers headers, int padding, boolean endsStream) {
+    public void onHeadersRead(ChannelHandlerContext context, int id, Http2Headers headers, int padding,
+        boolean endsStream) {
       if (!streams.containsKey(id)) {
         Http2Outlet outlet = new Http2Outlet(Http2Streams.this, context, connection().stream(id), peer);
         streams.put(id, outlet);
         String path = Objects.toString(headers.path(), "").replaceFirst("\\?.*", "");
-        outlet.connect(requests.open(new Head(Objects.toString(headers.method(), ""), path, headers::get, peer), outlet, true));
+        outlet.connect(requests.open(new Head(Objects.toString(headers.method(), ""), path, headers::get, peer),
+            outlet, true));
       }
       if (endsStream && streams.containsKey(id)) {
         streams.get(id).incoming().onEnd();
@@ -112,8 +123,8 @@ final class Http2Streams extends Http2ConnectionHandler {
     }
 
     @Override
-    public void onHeadersRead(ChannelHandlerContext context, int id, Http2Headers headers, int dependency, short weight, boolean isExclusive,
-        int padding, boolean endsStream) {
+    public void onHeadersRead(ChannelHandlerContext context, int id, Http2Headers headers, int dependency, short weight,
+        boolean isExclusive, int padding, boolean endsStream) {
       onHeadersRead(context, id, headers, padding, endsStream);
     }
 

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** One call of the JSON gateway. Its whole body is read first. The responses of a stream are lines of {@code {"result":…}}. */
+/**
+ * One call of the JSON gateway. Its whole body is read first. The responses of a stream are lines of
+ * {@code {"result":…}}.
+ */
 final class JsonCall extends PortCall {
   private static final String CONTENT_TYPE = "application/json";
   private static final int MAX_STREAM_REQUESTS = 256;
@@ -37,7 +40,8 @@ final class JsonCall extends PortCall {
   JsonCall(Requests requests, Method method, Head head, Outlet outlet) {
     super(requests, method, head, outlet);
     maxBytes = (long) BODY_FACTOR * requests.settings().maxRequestBytes();
-    expectedBytes = head.header("content-length").filter(length -> length.matches("[0-9]{1,18}")).map(Long::parseLong).orElse(maxBytes);
+    expectedBytes = head.header("content-length").filter(length -> length.matches("[0-9]{1,18}")).map(Long::parseLong)
+        .orElse(maxBytes);
     EtcdError.TOO_LARGE.unless(expectedBytes <= maxBytes);
     if (head.header("content-encoding").filter(encoding -> !encoding.equals("identity")).isPresent()) {
       throw EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "the body must not be compressed").exception();
@@ -50,7 +54,8 @@ final class JsonCall extends PortCall {
 
   static CompletionStage<Void> refuse(Outlet outlet, EtcdError error) {
     return respond(outlet, error.code(),
-        "{\"error\":%1$s,\"code\":%2$s,\"message\":%1$s}".formatted(JsonOutput.quoted(error.message()), error.code().number()));
+        "{\"error\":%1$s,\"code\":%2$s,\"message\":%1$s}"
+        .formatted(JsonOutput.quoted(error.message()), error.code().number()));
   }
 
   // Requests
@@ -88,9 +93,11 @@ final class JsonCall extends PortCall {
     isPassed = true;
     byte[] json = ByteBufUtil.getBytes(body);
     body = Unpooled.EMPTY_BUFFER;
-    List<byte[]> messages = JsonInput.toProtobuf(method.request(), json, method.hasManyRequests() ? MAX_STREAM_REQUESTS : 1);
+    List<byte[]> messages = JsonInput.toProtobuf(method.request(), json,
+        method.hasManyRequests() ? MAX_STREAM_REQUESTS : 1);
     boolean isEmpty = messages.isEmpty() && !method.hasManyRequests();
-    var _ = pass((isEmpty ? List.of(NOTHING) : messages).stream().map(bytes -> requests.decode(method, bytes)).toList(), json.length);
+    var _ = pass((isEmpty ? List.of(NOTHING) : messages).stream().map(bytes -> requests.decode(method, bytes)).toList(),
+        json.length);
     if (method.hasManyRequests()) {
       exchange.endRequests();
     }
@@ -110,7 +117,8 @@ final class JsonCall extends PortCall {
     maybeBegin();
     boolean isLine = method.hasManyResponses();
     CompletionStage<Void> written = outlet.write(
-        Unpooled.wrappedBuffer(isLine && piece.isFirst() ? BEFORE_RESULT : NOTHING, json, isLine && piece.isLast() ? AFTER_RESULT : NOTHING));
+        Unpooled.wrappedBuffer(isLine && piece.isFirst() ? BEFORE_RESULT : NOTHING, json,
+            isLine && piece.isLast() ? AFTER_RESULT : NOTHING));
     if (piece.endsCall()) {
       outlet.end(Map.of());
     }
@@ -127,7 +135,9 @@ final class JsonCall extends PortCall {
   @Override
   void writeEnd(Optional<EtcdError> error) {
     if (error.isPresent() && !hasBegun) {
-      var _ = method.hasManyResponses() ? respond(outlet, error.get().code(), lineOf(error.get())) : refuse(outlet, error.get());
+      var _ = method.hasManyResponses()
+          ? respond(outlet, error.get().code(), lineOf(error.get()))
+          : refuse(outlet, error.get());
       return;
     }
     maybeBegin();

@@ -14,9 +14,15 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** What a call has in common in gRPC and in JSON: it stands between an {@link Outlet} and the gateway, and changes threads for both. */
+/**
+ * What a call has in common in gRPC and in JSON: it stands between an {@link Outlet} and the gateway, and changes
+ * threads for both.
+ */
 abstract class PortCall implements Incoming, Sink {
-  /** An error can follow so few unsent bytes. More of them are dropped, because the gateway no longer counts their memory. */
+  /**
+   * An error can follow so few unsent bytes. More of them are dropped, because the gateway no longer counts their
+   * memory.
+   */
   private static final int MAX_UNSENT_AT_ERROR = 4 * 1024;
   private static final EtcdError TOO_SLOW = EtcdError.ofFlotilla(Code.DEADLINE_EXCEEDED,
       "a request must arrive completely within %d s".formatted(Requests.ARRIVAL_LIMIT.toSeconds()));
@@ -71,7 +77,10 @@ abstract class PortCall implements Incoming, Sink {
     }
   }
 
-  /** Reserves the memory for the arriving request at the first call. Once there is room, {@link #readRequests} runs again. */
+  /**
+   * Reserves the memory for the arriving request at the first call. Once there is room, {@link #readRequests} runs
+   * again.
+   */
   final boolean isAdmitted(long requestBytes) {
     if (arriving.isEmpty()) {
       arriving = Optional.of(requests.memory().take(requestBytes, () -> peer.execute(this::maybeRead)));

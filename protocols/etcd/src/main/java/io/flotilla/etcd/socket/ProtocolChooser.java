@@ -15,7 +15,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells HTTP/2 from HTTP/1.1 by the first bytes, with TLS too. Then it puts the handler of that protocol in its own place. */
+/**
+ * Tells HTTP/2 from HTTP/1.1 by the first bytes, with TLS too. Then it puts the handler of that protocol in its own
+ * place.
+ */
 final class ProtocolChooser extends ByteToMessageDecoder {
   private static final String HTTP2_START = "PRI ";
 
@@ -33,7 +36,8 @@ final class ProtocolChooser extends ByteToMessageDecoder {
     if (in.readableBytes() >= HTTP2_START.length()) {
       boolean isHttp2 = in.toString(in.readerIndex(), HTTP2_START.length(), ISO_8859_1).equals(HTTP2_START);
       Peer peer = new Peer(link, link.tlsSession().flatMap(CommonName::of));
-      context.pipeline().addLast(isHttp2 ? Http2Streams.create(peer, requests) : new Http1Requests(peer, requests), new Ending(link));
+      context.pipeline().addLast(isHttp2 ? Http2Streams.create(peer, requests) : new Http1Requests(peer, requests),
+          new Ending(link));
       context.pipeline().remove(this);
     }
   }
@@ -62,7 +66,8 @@ final class ProtocolChooser extends ByteToMessageDecoder {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-      boolean isOfClient = failure instanceof IOException || failure instanceof DecoderException || failure instanceof Http2Exception;
+      boolean isOfClient = failure instanceof IOException || failure instanceof DecoderException
+          || failure instanceof Http2Exception;
       LOG.atLevel(isOfClient ? org.slf4j.event.Level.DEBUG : org.slf4j.event.Level.ERROR).setCause(failure)
           .log("The connection of {} has failed", link.peer());
       link.closeNow();

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.SequencedSet;
 
 /**
- * Bounds the memory of the requests that have no answer yet. A large request waits for room, and its client is slowed down meanwhile. Small
- * ones have a part of their own, so they never wait behind it. Thread-safe.
+ * Bounds the memory of the requests that have no answer yet. A large request waits for room, and its client is slowed
+ * down meanwhile. Small ones have a part of their own, so they never wait behind it. Thread-safe.
  */
 final class RequestMemory {
   /** What a client may send before it notices that nothing is read. */
@@ -48,12 +48,18 @@ final class RequestMemory {
   private long smallBytes;
   private long largeBytes;
 
-  /** {@code maxBytes} is for the large requests. The small ones get half as much again, and so do the first bytes of those that wait. */
+  /**
+   * {@code maxBytes} is for the large requests. The small ones get half as much again, and so do the first bytes of
+   * those that wait.
+   */
   RequestMemory(long maxBytes) {
     this.maxBytes = maxBytes;
   }
 
-  /** {@code onAdmitted} runs on any thread, and only if the share has had to wait. Throws if there is not even room to wait. */
+  /**
+   * {@code onAdmitted} runs on any thread, and only if the share has had to wait. Throws if there is not even room to
+   * wait.
+   */
   synchronized Share take(long requestBytes, Runnable onAdmitted) {
     Share share = new Share(requestBytes + OVERHEAD_BYTES, onAdmitted);
     if (requestBytes <= SMALL_BYTES) {

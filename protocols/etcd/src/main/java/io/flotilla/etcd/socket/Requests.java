@@ -18,9 +18,11 @@ final class Requests {
 
   /** etcd lets gRPC receive this much more than a request may have, and has another error beyond that. */
   private static final int GRPC_SPARE_BYTES = 512 * 1024;
-  private static final String VERSIONS = "{\"etcdserver\":\"%1$s\",\"etcdcluster\":\"%1$s\"}".formatted(ClusterMessages.VERSION);
+  private static final String VERSIONS =
+      "{\"etcdserver\":\"%1$s\",\"etcdcluster\":\"%1$s\"}".formatted(ClusterMessages.VERSION);
   /** Any page could otherwise post to a port on loopback. */
-  private static final EtcdError FROM_BROWSER = EtcdError.ofFlotilla(Code.PERMISSION_DENIED, "requests of web pages are refused");
+  private static final EtcdError FROM_BROWSER =
+      EtcdError.ofFlotilla(Code.PERMISSION_DENIED, "requests of web pages are refused");
 
   private final PortSettings settings;
   private final Gateway gateway;
@@ -51,14 +53,16 @@ final class Requests {
 
   /** Only HTTP/2 can carry gRPC. */
   Incoming open(Head head, Outlet outlet, boolean isHttp2) {
-    boolean isGrpc = isHttp2 && head.header("content-type").filter(type -> type.startsWith(GrpcCall.CONTENT_TYPE)).isPresent();
+    boolean isGrpc = isHttp2
+        && head.header("content-type").filter(type -> type.startsWith(GrpcCall.CONTENT_TYPE)).isPresent();
     try {
       FROM_BROWSER.unless(head.header("origin").isEmpty());
       if (!head.method().equals("POST")) {
         return answerPlainly(head, outlet);
       }
       String path = head.path();
-      Method method = (isGrpc ? Method.ofGrpcPath(path) : Method.ofJsonPath(path)).orElseThrow(() -> refusalOf(path, isGrpc).exception());
+      Method method = (isGrpc ? Method.ofGrpcPath(path) : Method.ofJsonPath(path))
+          .orElseThrow(() -> refusalOf(path, isGrpc).exception());
       var _ = recognise(head);
       if (calls.get() >= settings.maxCalls()) {
         throw gateway.refuse(method, EtcdError.TOO_MANY_REQUESTS);
@@ -72,7 +76,10 @@ final class Requests {
     }
   }
 
-  /** New connections displace one until it has had a caller with a name. Returns the error for this caller if it has had none. */
+  /**
+   * New connections displace one until it has had a caller with a name. Returns the error for this caller if it has had
+   * none.
+   */
   Optional<EtcdError> recognise(Head head) {
     Peer peer = head.peer();
     try {
@@ -100,8 +107,10 @@ final class Requests {
     switch (head.method().equals("GET") ? head.path() : "") {
       case "/version" -> JsonCall.respond(outlet, Code.OK, VERSIONS);
       case "/livez" -> answerHealth(outlet, true);
-      case "/health", "/readyz" -> gateway.isHealthy().thenAccept(isHealthy -> head.peer().execute(() -> answerHealth(outlet, isHealthy)));
-      default -> throw (Method.ofJsonPath(head.path()).isPresent() ? EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "the method must be POST")
+      case "/health", "/readyz" ->
+          gateway.isHealthy().thenAccept(isHealthy -> head.peer().execute(() -> answerHealth(outlet, isHealthy)));
+      default -> throw (Method.ofJsonPath(head.path()).isPresent()
+          ? EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "the method must be POST")
           : refusalOf(head.path(), false)).exception();
     }
     return Incoming.IGNORED;

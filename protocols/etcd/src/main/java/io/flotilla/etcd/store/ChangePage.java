@@ -28,7 +28,8 @@ final class ChangePage {
       return Optional.empty();
     }
     ChangePage page = new ChangePage(space.versions, query, limits);
-    Position next = space.versions.visitLog(query.from(), Position.after(Math.min(query.lastRevision(), space.revision())), page::take);
+    Position next = space.versions.visitLog(query.from(),
+        Position.after(Math.min(query.lastRevision(), space.revision())), page::take);
     return Optional.of(new EtcdReply.Changes(page.changes, next));
   }
 
@@ -41,17 +42,24 @@ final class ChangePage {
     if (!query.keys().contains(entry.key()) || !(entry.exists() ? wanted.puts() : wanted.deletions())) {
       return true;
     }
-    Optional<Entry> previous = change.previous().filter(_ -> wanted.previous()).flatMap(replaced -> before(entry.modRevision(), replaced));
+    Optional<Entry> previous =
+        change.previous().filter(_ -> wanted.previous()).flatMap(replaced -> before(entry.modRevision(), replaced));
     bytes += entry.sizeBytes(wanted.values()) + previous.map(replaced -> replaced.sizeBytes(true)).orElse(0L);
     boolean fits = bytes <= limits.pageBytes();
     if (!fits && !changes.isEmpty()) {
       return false;
     }
-    return changes.add(new Change(wanted.values() ? versions.withValue(entry) : entry, previous.filter(_ -> fits).map(versions::withValue)));
+    return changes.add(new Change(wanted.values() ? versions.withValue(entry) : entry,
+        previous.filter(_ -> fits).map(versions::withValue)));
   }
 
-  /** Nested transactions can put a key and then delete it. As in etcd, the previous value is that of the earlier revision. */
+  /**
+   * Nested transactions can put a key and then delete it. As in etcd, the previous value is that of the earlier
+   * revision.
+   */
   private Optional<Entry> before(long revision, Entry replaced) {
-    return Optional.of(replaced.modRevision() < revision ? replaced : versions.find(replaced.key(), Position.startOf(revision))).filter(Entry::exists);
+    return Optional.of(replaced.modRevision() < revision
+        ? replaced
+        : versions.find(replaced.key(), Position.startOf(revision))).filter(Entry::exists);
   }
 }

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How far the history is compacted. A compaction only raises the floor. The sweep follows later, so that reads in progress can finish.
- * Times are those of the group.
+ * How far the history is compacted. A compaction only raises the floor. The sweep follows later, so that reads in
+ * progress can finish. Times are those of the group.
  *
  * @param floor new reads and watchers below this revision fail. As in etcd, it is -1 before the first compaction
  * @param waiting an earlier or the current floor, which the sweep may not reach yet
@@ -29,7 +29,8 @@ record Compaction(long floor, Optional<Waiting> waiting, long sweepBelow, Positi
 
   /** A floor that waits keeps its time. Otherwise frequent compactions would put the sweep off forever. */
   Compaction raisedTo(long revision, long timeMillis, long delayMillis) {
-    Waiting next = waiting.filter(_ -> delayMillis > 0).map(earlier -> new Waiting(earlier.floor(), earlier.dueMillis(), delayMillis))
+    Waiting next = waiting.filter(_ -> delayMillis > 0)
+        .map(earlier -> new Waiting(earlier.floor(), earlier.dueMillis(), delayMillis))
         .orElse(new Waiting(revision, timeMillis + delayMillis, delayMillis));
     return new Compaction(revision, Optional.of(next), sweepBelow, swept, holds);
   }
@@ -38,7 +39,8 @@ record Compaction(long floor, Optional<Waiting> waiting, long sweepBelow, Positi
   Compaction advancedTo(long timeMillis) {
     return waiting.filter(due -> due.dueMillis() <= timeMillis).map(due -> {
       Optional<Waiting> next =
-          Optional.of(new Waiting(floor, timeMillis + due.delayMillis(), due.delayMillis())).filter(_ -> floor > due.floor());
+          Optional.of(new Waiting(floor, timeMillis + due.delayMillis(), due.delayMillis()))
+              .filter(_ -> floor > due.floor());
       return new Compaction(floor, next, due.floor(), swept, holds);
     }).orElse(this);
   }
@@ -49,7 +51,8 @@ record Compaction(long floor, Optional<Waiting> waiting, long sweepBelow, Positi
 
   /** A hold that is renewed keeps its revision. */
   Compaction holding(Hold hold) {
-    long revision = holds.stream().filter(held -> held.id() == hold.id()).mapToLong(Hold::revision).findAny().orElse(hold.revision());
+    long revision = holds.stream().filter(held -> held.id() == hold.id()).mapToLong(Hold::revision).findAny()
+        .orElse(hold.revision());
     Stream<Hold> others = holds.stream().filter(held -> held.id() != hold.id());
     return withHolds(Stream.concat(others, Stream.of(new Hold(hold.id(), revision, hold.untilMillis()))));
   }

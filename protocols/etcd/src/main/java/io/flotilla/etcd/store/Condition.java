@@ -3,8 +3,8 @@ package io.flotilla.etcd.store;
 import java.util.Arrays;
 
 /**
- * A compare of a transaction. It must hold for each key of the span. If there is none, it is made with a version, revisions and a lease of
- * 0, and a compare of values fails.
+ * A compare of a transaction. It must hold for each key of the span. If there is none, it is made with a version,
+ * revisions and a lease of 0, and a compare of values fails.
  *
  * @param number the operand, unless the subject is the value
  */

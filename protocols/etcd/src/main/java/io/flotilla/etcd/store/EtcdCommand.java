@@ -7,16 +7,25 @@ import java.util.List;
 public sealed interface EtcdCommand {
   RecordCodec<EtcdCommand> CODEC = RecordCodec.of(EtcdCommand.class);
 
-  /** Writes that were waiting at a gateway. A session has one batch in progress, so each batch confirms the reply to the one before. */
+  /**
+   * Writes that were waiting at a gateway. A session has one batch in progress, so each batch confirms the reply to the
+   * one before.
+   */
   record Batch(long session, long sequence, Bounds bounds, List<Write> writes) implements EtcdCommand {}
 
   /** The alarm. It ends the leases that are due, and sweeps up to this many changes. */
   record Expire(int maxChanges) implements EtcdCommand {}
 
-  /** The revision in the first reply stays readable for this time. The same id renews the hold, or ends it with a time of 0. */
+  /**
+   * The revision in the first reply stays readable for this time. The same id renews the hold, or ends it with a time
+   * of 0.
+   */
   record HoldSweep(long id, long millis) implements EtcdCommand {}
 
-  /** After copies of the data folders were put back: continues at this revision, if it is higher, and compacts all earlier ones. */
+  /**
+   * After copies of the data folders were put back: continues at this revision, if it is higher, and compacts all
+   * earlier ones.
+   */
   record RaiseRevision(long revision) implements EtcdCommand {}
 
   /** Sets the URL of a node's port. It is empty if the node has none. */

@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The state machine of etcd's keys. Its commands are {@link EtcdCommand}s, its queries {@link EtcdQuery}s, and both get {@link EtcdReply}s. */
+/**
+ * The state machine of etcd's keys. Its commands are {@link EtcdCommand}s, its queries {@link EtcdQuery}s, and both get
+ * {@link EtcdReply}s.
+ */
 public final class EtcdMachine implements StateMachine {
   /** Only entries save the group's time, so a restart of all nodes loses the time since the last one. */
   private static final long SAVE_TIME_MILLIS = 10_000;
@@ -60,7 +63,8 @@ public final class EtcdMachine implements StateMachine {
       }
       case EtcdCommand.Expire(int maxChanges) -> expire(space, maxChanges);
       case EtcdCommand.HoldSweep(long id, long millis) ->
-          space.use(space.compaction().holding(new Compaction.Hold(id, space.revision(), timeMillis + millis)).withoutHoldsEndedAt(timeMillis));
+          space.use(space.compaction().holding(new Compaction.Hold(id, space.revision(), timeMillis + millis))
+              .withoutHoldsEndedAt(timeMillis));
       case EtcdCommand.RaiseRevision(long revision) -> space.raiseTo(revision);
       case EtcdCommand.Announce(String node, String url) -> announce(node, url);
       case EtcdCommand.ImportStep step -> refusal = state.loader().apply(step);
@@ -107,7 +111,8 @@ public final class EtcdMachine implements StateMachine {
   @Override
   public Optional<Alarm> alarm() {
     KeySpace space = state.space();
-    long dueMillis = Math.min(space.compaction().dueMillis(), space.leases.nextToEnd().map(Lease::deadlineMillis).orElse(Long.MAX_VALUE));
+    long dueMillis = Math.min(space.compaction().dueMillis(),
+        space.leases.nextToEnd().map(Lease::deadlineMillis).orElse(Long.MAX_VALUE));
     return dueMillis == Long.MAX_VALUE || isClosed() ? Optional.empty()
         : Optional.of(new Alarm(Math.min(dueMillis, space.timeMillis() + SAVE_TIME_MILLIS), alarmCommand));
   }
@@ -155,13 +160,14 @@ public final class EtcdMachine implements StateMachine {
 
   private EtcdReply describe() {
     KeySpace space = state.space();
-    return new EtcdReply.State(space.revision(), space.compaction().floor(), space.compaction().swept().revision(), space.usage(),
-        space.leases.count(), state.loader().current());
+    return new EtcdReply.State(space.revision(), space.compaction().floor(), space.compaction().swept().revision(),
+        space.usage(), space.leases.count(), state.loader().current());
   }
 
   private EtcdReply listLeases(KeySpace space, long after) {
     return new EtcdReply.LeasePage(space.revision(), space.leases.after(after, limits.visits()).stream()
-        .map(lease -> new Saved.SavedLease(lease.id(), lease.ttlSeconds(), Math.max(0, lease.deadlineMillis() - space.timeMillis()))).toList());
+        .map(lease -> new Saved.SavedLease(lease.id(), lease.ttlSeconds(),
+            Math.max(0, lease.deadlineMillis() - space.timeMillis()))).toList());
   }
 
   // Snapshots

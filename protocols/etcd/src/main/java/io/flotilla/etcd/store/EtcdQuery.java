@@ -3,8 +3,8 @@ package io.flotilla.etcd.store;
 import io.flotilla.codec.RecordCodec;
 
 /**
- * The queries of the group. A query that names a position has the same reply at every replica. It waits at a replica that has not reached
- * the position.
+ * The queries of the group. A query that names a position has the same reply at every replica. It waits at a replica
+ * that has not reached the position.
  */
 public sealed interface EtcdQuery {
   RecordCodec<EtcdQuery> CODEC = RecordCodec.of(EtcdQuery.class);
@@ -44,7 +44,8 @@ public sealed interface EtcdQuery {
     public static final Filter NONE = new Filter(0, 0, 0, 0);
 
     boolean admits(Entry entry) {
-      return isWithin(entry.modRevision(), minMod, maxMod) && isWithin(entry.version().createRevision(), minCreate, maxCreate);
+      return isWithin(entry.modRevision(), minMod, maxMod)
+          && isWithin(entry.version().createRevision(), minCreate, maxCreate);
     }
 
     private static boolean isWithin(long revision, long min, long max) {
@@ -58,7 +59,8 @@ public sealed interface EtcdQuery {
    * @param limit the most entries to return
    * @param countsAll whether to go on counting keys after the limit
    */
-  record Scan(KeySpan keys, Moment moment, Filter filter, long limit, boolean withValues, boolean countsAll) implements EtcdQuery {
+  record Scan(KeySpan keys, Moment moment, Filter filter, long limit, boolean withValues, boolean countsAll)
+      implements EtcdQuery {
     /** Asks for all keys of the span, with their values. */
     public static Scan of(KeySpan keys, Moment moment) {
       return new Scan(keys, moment, Filter.NONE, Long.MAX_VALUE, true, false);

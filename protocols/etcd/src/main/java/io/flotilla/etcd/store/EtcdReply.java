@@ -8,15 +8,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The replies to commands and queries. */
-public sealed interface EtcdReply permits Outcome, EtcdReply.Outcomes, EtcdReply.State, EtcdReply.Members, EtcdReply.Scanned,
-    EtcdReply.Changes, EtcdReply.Swept, EtcdReply.LeasePage, EtcdReply.KeyPage, EtcdReply.ImportRefused, EtcdReply.Malformed {
+public sealed interface EtcdReply permits Outcome, EtcdReply.Outcomes, EtcdReply.State, EtcdReply.Members,
+    EtcdReply.Scanned,
+    EtcdReply.Changes, EtcdReply.Swept, EtcdReply.LeasePage, EtcdReply.KeyPage, EtcdReply.ImportRefused,
+    EtcdReply.Malformed {
   RecordCodec<EtcdReply> CODEC = RecordCodec.of(EtcdReply.class);
 
   /** One for each write of a batch. There are none for a batch that a later one of its session has overtaken. */
   record Outcomes(List<Outcome> outcomes) implements EtcdReply {}
 
   /** {@code sweptBelow}: the sweep has removed what only reads below this revision need. */
-  record State(long revision, long floor, long sweptBelow, Usage usage, long leases, Import latestImport) implements EtcdReply {}
+  record State(long revision, long floor, long sweptBelow, Usage usage, long leases, Import latestImport)
+      implements EtcdReply {}
 
   /** The URLs of the ports, by node. */
   record Members(long revision, SortedMap<String, String> urls) implements EtcdReply {
@@ -36,7 +39,8 @@ public sealed interface EtcdReply permits Outcome, EtcdReply.Outcomes, EtcdReply
    * @param matching how many of them the filter admits
    * @param next the key at which the next page begins
    */
-  record Scanned(long revision, Position at, List<Entry> entries, long keys, long matching, Optional<byte[]> next) implements EtcdReply {}
+  record Scanned(long revision, Position at, List<Entry> entries, long keys, long matching, Optional<byte[]> next)
+      implements EtcdReply {}
 
   /**
    * A page of the log. The first change lacks its previous version if both would be too large together.

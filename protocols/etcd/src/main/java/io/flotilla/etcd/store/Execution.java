@@ -61,7 +61,8 @@ final class Execution {
   /** A value of another length is not equal. So a small condition does not make the store load a large value. */
   private boolean holdsForValue(Condition condition, Entry entry) {
     boolean differs = !condition.ordersValues() && entry.version().valueBytes() != condition.value().length;
-    return differs ? condition.relation() == Condition.Relation.NOT_EQUAL : condition.holdsFor(space.versions.withValue(entry));
+    return differs ? condition.relation() == Condition.Relation.NOT_EQUAL
+        : condition.holdsFor(space.versions.withValue(entry));
   }
 
   // Checks
@@ -87,7 +88,8 @@ final class Execution {
     }
     Entry current = space.find(put.key());
     boolean _ = spendOn(current, put.keepsValue());
-    boolean isDeleted = earlier.stream().anyMatch(operation -> operation instanceof Operation.Delete(var span) && span.contains(put.key()));
+    boolean isDeleted = earlier.stream()
+        .anyMatch(operation -> operation instanceof Operation.Delete(var span) && span.contains(put.key()));
     return current.exists() && !isDeleted ? Optional.empty() : Optional.of(Reason.KEY_NOT_FOUND);
   }
 
@@ -103,7 +105,9 @@ final class Execution {
     Lease grown = lease.get().counting(put.key(), 1);
     leases.put(grown.id(), grown);
     boolean fits = grown.keys() <= bounds.maxKeys() && grown.keyBytes() <= bounds.maxBytes();
-    return fits || space.find(put.key()).version().lease() == grown.id() ? Optional.empty() : Optional.of(Reason.TOO_MANY_KEYS);
+    return fits || space.find(put.key()).version().lease() == grown.id()
+        ? Optional.empty()
+        : Optional.of(Reason.TOO_MANY_KEYS);
   }
 
   private Optional<Reason> checkReads() {
@@ -145,7 +149,8 @@ final class Execution {
   }
 
   private boolean isWithinBounds() {
-    return keys <= bounds.maxKeys() && bytes <= bounds.maxBytes() && visits <= (long) VISITS_FOR_EACH_KEY * bounds.maxKeys();
+    return keys <= bounds.maxKeys() && bytes <= bounds.maxBytes()
+        && visits <= (long) VISITS_FOR_EACH_KEY * bounds.maxKeys();
   }
 
   // Writes

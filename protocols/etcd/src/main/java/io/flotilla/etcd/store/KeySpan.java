@@ -44,7 +44,8 @@ public record KeySpan(byte[] start, byte[] end) {
   }
 
   public boolean isOneKey() {
-    return end.length == start.length + 1 && end[start.length] == 0 && Arrays.equals(start, 0, start.length, end, 0, start.length);
+    return end.length == start.length + 1 && end[start.length] == 0
+        && Arrays.equals(start, 0, start.length, end, 0, start.length);
   }
 
   public boolean contains(byte[] key) {

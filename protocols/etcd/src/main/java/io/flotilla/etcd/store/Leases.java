@@ -21,7 +21,8 @@ final class Leases {
 
   private final LayeredRecords<byte[]> rows;
   private final CopyOnWriteTree<Lease> byId = new CopyOnWriteTree<>();
-  private final NavigableSet<Lease> byDeadline = new TreeSet<>(Comparator.comparingLong(Lease::deadlineMillis).thenComparingLong(Lease::id));
+  private final NavigableSet<Lease> byDeadline =
+      new TreeSet<>(Comparator.comparingLong(Lease::deadlineMillis).thenComparingLong(Lease::id));
 
   Leases(LayeredRecords<byte[]> rows) {
     this.rows = rows;

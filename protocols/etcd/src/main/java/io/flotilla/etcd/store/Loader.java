@@ -41,7 +41,8 @@ final class Loader {
   /** It takes a revision, so a late copy of an earlier beginning no longer fits. */
   private Optional<String> begin(EtcdCommand.BeginImport begin) {
     if (!current.isLoading() && (space.usage().keys() > 0 || space.leases.count() > 0)) {
-      return Optional.of("it has %d keys and %d leases, but must have none".formatted(space.usage().keys(), space.leases.count()));
+      return Optional.of("it has %d keys and %d leases, but must have none"
+          .formatted(space.usage().keys(), space.leases.count()));
     }
     if (begin.revision() != space.revision()) {
       return Optional.of("it has changed since revision " + begin.revision());
@@ -72,7 +73,8 @@ final class Loader {
       boolean isInOrder = saved instanceof Saved.SavedEntry entry
           ? Arrays.compareUnsigned(state.lastKey(), entry.key()) < 0 : state.lastKey().length == 0;
       if (saved.problem().isPresent() || !isInOrder || state.loaded() == Integer.MAX_VALUE) {
-        return saved.problem().or(() -> Optional.of("the leases must come first, and then at most 2 billion keys in ascending order"));
+        return saved.problem()
+            .or(() -> Optional.of("the leases must come first, and then at most 2 billion keys in ascending order"));
       }
       state = state.with(saved);
     }
@@ -82,13 +84,15 @@ final class Loader {
   /** Until the store opens, the deadline of a lease is the time that it has left. */
   private void load(Saved saved) {
     switch (saved) {
-      case Saved.SavedLease(long id, long ttlSeconds, long remainingMillis) -> space.leases.put(new Lease(id, ttlSeconds, remainingMillis, 0, 0));
+      case Saved.SavedLease(long id, long ttlSeconds, long remainingMillis) ->
+          space.leases.put(new Lease(id, ttlSeconds, remainingMillis, 0, 0));
       case Saved.SavedEntry entry -> {
         if (entry.lease() != 0 && space.leases.find(entry.lease()).isEmpty()) {
           space.leases.put(new Lease(entry.lease(), ENDED_TTL_SECONDS, 0, 0, 0));
         }
         Version version = new Version(entry.createRevision(), entry.version(), entry.lease(), entry.value().length);
-        space.load(new Entry(entry.key(), new Position(entry.modRevision(), (int) current.loaded()), version, entry.value()));
+        space.load(new Entry(entry.key(), new Position(entry.modRevision(), (int) current.loaded()), version,
+            entry.value()));
       }
     }
     current = current.with(saved);

@@ -36,8 +36,8 @@ record MachineState(KeySpace space, Loader loader, Sessions sessions, SortedMap<
       parts.addAll(space.rows.allInMemory(), RowPart::new);
     }
     return parts.addAll(space.leases.view(), (_, lease) -> new LeasePart(lease))
-        .endWith(new LastPart(space.rows.isOnDisk(), space.revision(), space.timeMillis(), space.usage(), space.compaction(),
-            loader.current(), sessions.all(), new TreeMap<>(members)));
+        .endWith(new LastPart(space.rows.isOnDisk(), space.revision(), space.timeMillis(), space.usage(),
+            space.compaction(), loader.current(), sessions.all(), new TreeMap<>(members)));
   }
 
   /** Fills an empty state. */

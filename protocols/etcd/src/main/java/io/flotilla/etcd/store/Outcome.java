@@ -31,5 +31,6 @@ public sealed interface Outcome extends EtcdReply {
   /** Nothing has changed. A query can have this reply too. */
   record Refused(Reason reason) implements Outcome {}
 
-  enum Reason { KEY_NOT_FOUND, LEASE_NOT_FOUND, LEASE_EXISTS, COMPACTED, FUTURE_REVISION, TOO_MANY_KEYS, TOO_MANY_LEASES, NOT_PERMITTED, CLOSED }
+  enum Reason { KEY_NOT_FOUND, LEASE_NOT_FOUND, LEASE_EXISTS, COMPACTED, FUTURE_REVISION, TOO_MANY_KEYS,
+      TOO_MANY_LEASES, NOT_PERMITTED, CLOSED }
 }

@@ -14,7 +14,8 @@ import java.util.Arrays;
  * v POSITION             the value of a change, unless it is empty
  * </pre>
  *
- * In the index, a 255 follows each zero byte of a key. Otherwise the rows of {@code a} could sort after those of {@code a\0}.
+ * In the index, a 255 follows each zero byte of a key. Otherwise the rows of {@code a} could sort after those of
+ * {@code a\0}.
  */
 final class Rows {
   static final Span ALL = new Span(new byte[0], new byte[] {'z'});
@@ -40,7 +41,8 @@ final class Rows {
   }
 
   static Span index(KeySpan keys) {
-    return new Span(indexOf(keys.start(), 0).array(), keys.hasEnd() ? indexOf(keys.end(), 0).array() : new byte[] {INDEX + 1});
+    return new Span(indexOf(keys.start(), 0).array(),
+        keys.hasEnd() ? indexOf(keys.end(), 0).array() : new byte[] {INDEX + 1});
   }
 
   /** The lowest bytes above all rows of the key. */

@@ -11,10 +11,12 @@ public sealed interface Saved {
   record SavedLease(long id, long ttlSeconds, long remainingMillis) implements Saved {}
 
   /** If its lease is not among the saved ones, that lease has ended, and the key ends as soon as the store opens. */
-  record SavedEntry(byte[] key, byte[] value, long createRevision, long modRevision, long version, long lease) implements Saved {
+  record SavedEntry(byte[] key, byte[] value, long createRevision, long modRevision, long version, long lease)
+      implements Saved {
     public static SavedEntry of(Entry entry) {
       Version version = entry.version();
-      return new SavedEntry(entry.key(), entry.value(), version.createRevision(), entry.modRevision(), version.number(), version.lease());
+      return new SavedEntry(entry.key(), entry.value(), version.createRevision(), entry.modRevision(), version.number(),
+          version.lease());
     }
   }
 
@@ -29,7 +31,9 @@ public sealed interface Saved {
       case SavedLease(long id, long ttlSeconds, long remainingMillis) -> {
         boolean isValid = id != 0 && ttlSeconds > 0 && ttlSeconds <= Bounds.MAX_TTL_SECONDS
             && remainingMillis >= 0 && remainingMillis <= Duration.ofSeconds(ttlSeconds).toMillis();
-        yield isValid ? Optional.empty() : Optional.of("a lease must have an id, a positive TTL, and at most that time left");
+        yield isValid
+            ? Optional.empty()
+            : Optional.of("a lease must have an id, a positive TTL, and at most that time left");
       }
       case SavedEntry entry when entry.key().length == 0 || entry.key().length > Bounds.MAX_KEY_BYTES ->
           Optional.of("a key must have from 1 to %d bytes".formatted(Bounds.MAX_KEY_BYTES));

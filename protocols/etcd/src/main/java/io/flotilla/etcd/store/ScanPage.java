@@ -26,11 +26,14 @@ final class ScanPage {
     ScanPage page = new ScanPage(space.versions, scan, limits);
     return switch (scan.moment()) {
       case EtcdQuery.AtRevision(long revision) when revision <= 0 -> Optional.of(page.read(space, space.end()));
-      case EtcdQuery.AtRevision(long revision) -> Execution.refusalOfRead(revision, space).<EtcdReply>map(Outcome.Refused::new)
+      case EtcdQuery.AtRevision(long revision) ->
+          Execution.refusalOfRead(revision, space).<EtcdReply>map(Outcome.Refused::new)
           .or(() -> Optional.of(page.read(space, Position.after(revision))));
       case EtcdQuery.AtPosition(var at) when space.end().isBefore(at) -> Optional.empty();
       case EtcdQuery.AtPosition(var at) ->
-          Optional.of(at.isBefore(space.compaction().swept()) ? new Outcome.Refused(Outcome.Reason.COMPACTED) : page.read(space, at));
+          Optional.of(at.isBefore(space.compaction().swept())
+              ? new Outcome.Refused(Outcome.Reason.COMPACTED)
+              : page.read(space, at));
     };
   }
 

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** All conditions see the keys before the transaction, also those of nested ones. Operations see the earlier operations. */
-public record Transaction(List<Condition> conditions, List<Operation> then, List<Operation> otherwise) implements Operation, Write {
+public record Transaction(List<Condition> conditions, List<Operation> then, List<Operation> otherwise)
+    implements Operation, Write {
   /** The names and numbers of a condition or an operation in a command. */
   private static final int STEP_BYTES = 32;
 

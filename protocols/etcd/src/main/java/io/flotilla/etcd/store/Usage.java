@@ -11,7 +11,8 @@ public record Usage(long keys, long liveBytes, long storedBytes) {
 
   Usage with(Entry entry, Entry previous) {
     return new Usage(keys + countOf(entry) - countOf(previous),
-        liveBytes + countOf(entry) * entry.dataBytes() - countOf(previous) * previous.dataBytes(), storedBytes + entry.dataBytes());
+        liveBytes + countOf(entry) * entry.dataBytes() - countOf(previous) * previous.dataBytes(),
+        storedBytes + entry.dataBytes());
   }
 
   Usage without(long sweptBytes) {

@@ -11,7 +11,10 @@ import java.io.IOError;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** All changes that have not been swept. Only a request for a value reads one, so counts, compares and the sweep are cheap. */
+/**
+ * All changes that have not been swept. Only a request for a value reads one, so counts, compares and the sweep are
+ * cheap.
+ */
 final class Versions {
   private static final RecordCodec<Version> VERSION = RecordCodec.of(Version.class);
   private static final RecordCodec<Logged> LOGGED = RecordCodec.of(Logged.class);
@@ -34,13 +37,15 @@ final class Versions {
     Span span = Rows.indexBefore(key, at);
     try (RecordsView<byte[]> view = rows.readAndCache(span)) {
       MergedScan<byte[]> scan = view.open(span, MergedScan.Direction.UP);
-      return scan.key() == null ? Entry.absent(key) : new Entry(key, Rows.positionInIndex(scan.key()), decode(VERSION, scan.record()));
+      return scan.key() == null
+          ? Entry.absent(key)
+          : new Entry(key, Rows.positionInIndex(scan.key()), decode(VERSION, scan.record()));
     }
   }
 
   /**
-   * Offers each key of the index to the visitor, as {@link #find} would return it. So the visitor can bound its work even among deleted
-   * keys. The other versions of a key cost no time.
+   * Offers each key of the index to the visitor, as {@link #find} would return it. So the visitor can bound its work
+   * even among deleted keys. The other versions of a key cost no time.
    *
    * @return the key that the visitor has refused. Empty if it has taken all
    */
@@ -94,7 +99,8 @@ final class Versions {
       for (MergedScan<byte[]> scan = view.open(span, MergedScan.Direction.UP); scan.key() != null; scan.next()) {
         Position position = Rows.positionInLog(scan.key());
         Logged logged = decode(LOGGED, scan.record());
-        Optional<Entry> previous = logged.replaced().map(replaced -> new Entry(logged.key(), replaced.position(), replaced.version()));
+        Optional<Entry> previous =
+            logged.replaced().map(replaced -> new Entry(logged.key(), replaced.position(), replaced.version()));
         if (!takes.test(new Change(new Entry(logged.key(), position, logged.version()), previous))) {
           return position;
         }
@@ -116,7 +122,9 @@ final class Versions {
   /** Adds a change. {@code previous} is what {@link #find} returns at its position. */
   void append(Entry entry, Entry previous) {
     store(entry);
-    Optional<Replaced> replaced = previous.exists() ? Optional.of(new Replaced(previous.position(), previous.version())) : Optional.empty();
+    Optional<Replaced> replaced = previous.exists()
+        ? Optional.of(new Replaced(previous.position(), previous.version()))
+        : Optional.empty();
     rows.put(Rows.log(entry.position()), LOGGED.encode(new Logged(entry.key(), entry.version(), replaced)));
   }
 

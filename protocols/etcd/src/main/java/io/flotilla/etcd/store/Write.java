@@ -4,7 +4,10 @@ import java.util.List;
 
 /** What a gateway asks the group to do for one request. The result is an {@link Outcome}. */
 public sealed interface Write permits Transaction, Write.Compact, Write.Grant, Write.Revoke, Write.Renew, Write.Inspect {
-  /** Raises the floor. The sweep follows after the delay, or after up to twice that time if an earlier floor still waits. */
+  /**
+   * Raises the floor. The sweep follows after the delay, or after up to twice that time if an earlier floor still
+   * waits.
+   */
   record Compact(long revision, long delayMillis) implements Write {}
 
   record Grant(long lease, long ttlSeconds) implements Write {}
@@ -24,10 +27,14 @@ public sealed interface Write permits Transaction, Write.Compact, Write.Grant, W
 
   /** Whether a full group must refuse it. */
   default boolean addsData() {
-    return this instanceof Grant || (this instanceof Transaction transaction && transaction.has(Operation.Put.class::isInstance));
+    return this instanceof Grant
+        || (this instanceof Transaction transaction && transaction.has(Operation.Put.class::isInstance));
   }
 
-  /** Whether its work is limited only by the {@link Bounds}, and not by its own size. Such a write gets a command of its own. */
+  /**
+   * Whether its work is limited only by the {@link Bounds}, and not by its own size. Such a write gets a command of its
+   * own.
+   */
   default boolean isHeavy() {
     return this instanceof Revoke || (this instanceof Transaction transaction && transaction.has(operation -> switch (operation) {
       case Operation.Put put -> put.keepsValue();

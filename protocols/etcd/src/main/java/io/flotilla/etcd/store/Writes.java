@@ -55,7 +55,8 @@ record Writes(KeySpace space, Bounds bounds) {
 
   private Outcome describe(long id) {
     return space.leases.find(id)
-        .<Outcome>map(lease -> new Outcome.LeaseFound(space.revision(), lease.ttlSeconds(), Math.max(0, lease.deadlineMillis() - space.timeMillis())))
+        .<Outcome>map(lease -> new Outcome.LeaseFound(space.revision(), lease.ttlSeconds(),
+            Math.max(0, lease.deadlineMillis() - space.timeMillis())))
         .orElse(new Outcome.LeaseMissing(space.revision()));
   }
 }

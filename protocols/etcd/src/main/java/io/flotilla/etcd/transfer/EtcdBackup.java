@@ -23,8 +23,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
 /**
- * Reads all leases, and all keys as of one revision, while clients write. It holds back the sweep as long as its pages are taken, so a
- * compaction does no harm. Only one page may be in progress. A result fails with an {@link EtcdException} if the group does not answer.
+ * Reads all leases, and all keys as of one revision, while clients write. It holds back the sweep as long as its pages
+ * are taken, so a compaction does no harm. Only one page may be in progress. A result fails with an
+ * {@link EtcdException} if the group does not answer.
  */
 public final class EtcdBackup {
   /** So a backup whose reader has died frees the history after this time. */
@@ -52,7 +53,9 @@ public final class EtcdBackup {
   /** Empty if the store is closed for an import. {@code id} must differ from that of each other backup. */
   public static CompletionStage<Optional<EtcdBackup>> begin(EtcdGroup group, long id, LongSupplier nanos) {
     return hold(group, id, HOLD).thenApply(state ->
-        state.latestImport().isLoading() ? Optional.empty() : Optional.of(new EtcdBackup(group, nanos, id, state.revision())));
+        state.latestImport().isLoading()
+            ? Optional.empty()
+            : Optional.of(new EtcdBackup(group, nanos, id, state.revision())));
   }
 
   private static CompletionStage<State> hold(EtcdGroup group, long id, Duration duration) {
@@ -95,7 +98,9 @@ public final class EtcdBackup {
     return group.ask(Scan.of(keys, new AtPosition(Position.after(revision))), Kind.LEASE_QUERY).thenCompose(reply -> {
       Scanned page = (Scanned) reply;
       unread = page.next().map(keys::from);
-      return page.entries().isEmpty() ? nextPage() : completedFuture(page.entries().stream().map(Saved.SavedEntry::of).toList());
+      return page.entries().isEmpty()
+          ? nextPage()
+          : completedFuture(page.entries().stream().map(Saved.SavedEntry::of).toList());
     });
   }
 }

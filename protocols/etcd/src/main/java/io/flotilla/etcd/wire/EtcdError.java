@@ -24,7 +24,8 @@ public record EtcdError(Code code, String message) {
   public static final EtcdError TIMED_OUT = ofEtcd(Code.UNAVAILABLE, "request timed out");
   public static final EtcdError STOPPED = ofEtcd(Code.UNAVAILABLE, "server stopped");
   public static final EtcdError USER_EMPTY = ofEtcd(Code.INVALID_ARGUMENT, "user name is empty");
-  public static final EtcdError AUTHENTICATION_FAILED = ofEtcd(Code.INVALID_ARGUMENT, "authentication failed, invalid user ID or password");
+  public static final EtcdError AUTHENTICATION_FAILED =
+      ofEtcd(Code.INVALID_ARGUMENT, "authentication failed, invalid user ID or password");
   public static final EtcdError AUTHENTICATION_OFF = ofEtcd(Code.FAILED_PRECONDITION, "authentication is not enabled");
   public static final EtcdError INVALID_TOKEN = ofEtcd(Code.UNAUTHENTICATED, "invalid auth token");
   public static final EtcdError PERMISSION_DENIED = ofEtcd(Code.PERMISSION_DENIED, "permission denied");
@@ -34,7 +35,8 @@ public record EtcdError(Code code, String message) {
   public static final EtcdError NOT_ELECTED = new EtcdError(Code.UNKNOWN, "election: not leader");
   public static final EtcdError NONE_ELECTED = new EtcdError(Code.UNKNOWN, "election: no leader");
   public static final EtcdError LEADER_KEY_MISSING = new EtcdError(Code.UNKNOWN, "\"leader\" field must be provided");
-  public static final EtcdError BUG = ofFlotilla(Code.INTERNAL, "the request has failed, and may have been applied; the node's log has the cause");
+  public static final EtcdError BUG =
+      ofFlotilla(Code.INTERNAL, "the request has failed, and may have been applied; the node's log has the cause");
 
   private static EtcdError ofEtcd(Code code, String text) {
     return new EtcdError(code, "etcdserver: " + text);
@@ -55,7 +57,8 @@ public record EtcdError(Code code, String message) {
 
   /** Kubernetes recognises this text, and reports an object that is too large. */
   public static EtcdError messageTooLarge(long sizeBytes, long maxBytes) {
-    return new EtcdError(Code.RESOURCE_EXHAUSTED, "grpc: received message larger than max (%d vs. %d)".formatted(sizeBytes, maxBytes));
+    return new EtcdError(Code.RESOURCE_EXHAUSTED,
+        "grpc: received message larger than max (%d vs. %d)".formatted(sizeBytes, maxBytes));
   }
 
   /** The error with which a future has failed. Empty if the failure is a bug. */

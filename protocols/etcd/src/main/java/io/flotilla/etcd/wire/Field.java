@@ -6,8 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A component of a message. Its type is {@code long}, {@code boolean}, {@code byte[]}, {@code String}, an enum, an {@code Optional} of a
- * message, or a {@code List} of any of these. An enum's numbers are its ordinals, and its last constant stands for all unknown numbers.
+ * A component of a message. Its type is {@code long}, {@code boolean}, {@code byte[]}, {@code String}, an enum, an
+ * {@code Optional} of a message, or a {@code List} of any of these. An enum's numbers are its ordinals, and its last
+ * constant stands for all unknown numbers.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

@@ -20,7 +20,8 @@ public final class JsonInput {
   private static final JsonFactory JSON = new JsonFactory();
   private static final Pattern INTEGER = Pattern.compile("-?[0-9]{1,20}");
   /** Parts of the library's messages that only make sense to a Java programmer. */
-  private static final Pattern INTERNALS = Pattern.compile(", from `[^`]*`| \\(start marker at .*| \\(maybe .*|: enable `.*", Pattern.DOTALL);
+  private static final Pattern INTERNALS =
+      Pattern.compile(", from `[^`]*`| \\(start marker at .*| \\(maybe .*|: enable `.*", Pattern.DOTALL);
 
   private final JsonParser json;
 
@@ -44,7 +45,8 @@ public final class JsonInput {
       }
       return messages;
     } catch (JsonProcessingException malformed) {
-      throw EtcdError.invalid("malformed JSON: " + INTERNALS.matcher(malformed.getOriginalMessage()).replaceAll("")).exception();
+      throw EtcdError.invalid("malformed JSON: " + INTERNALS.matcher(malformed.getOriginalMessage()).replaceAll(""))
+          .exception();
     } catch (IOException malformed) { // The library reports malformed UTF-32 in this way.
       throw EtcdError.invalid("malformed JSON: " + malformed.getMessage()).exception();
     }
@@ -86,7 +88,8 @@ public final class JsonInput {
 
   private long number(Schema.Slot slot) throws IOException {
     String text = json.getValueAsString("");
-    require(INTEGER.matcher(text).matches() && new BigInteger(text).bitLength() < Long.SIZE, slot.name(), "a whole number of 64 bits");
+    require(INTEGER.matcher(text).matches() && new BigInteger(text).bitLength() < Long.SIZE, slot.name(),
+        "a whole number of 64 bits");
     return Long.parseLong(text);
   }
 

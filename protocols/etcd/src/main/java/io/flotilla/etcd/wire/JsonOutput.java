@@ -11,8 +11,9 @@ import java.util.Deque;
 import java.util.Optional;
 
 /**
- * Translates one message from Protobuf's bytes to JSON, piece by piece. So a list of a gigabyte needs only the memory of a page. A piece
- * may end between any two fields, also inside a nested message. The values of a repeated field must follow each other.
+ * Translates one message from Protobuf's bytes to JSON, piece by piece. So a list of a gigabyte needs only the memory
+ * of a page. A piece may end between any two fields, also inside a nested message. The values of a repeated field must
+ * follow each other.
  */
 public final class JsonOutput {
   /** A message whose end has not been reached. */
@@ -45,7 +46,8 @@ public final class JsonOutput {
     ByteBuffer in = ByteBuffer.wrap(piece);
     leaveEnded(in);
     while (in.hasRemaining()) {
-      Schema.Slot slot = open.getLast().schema.withNumber(ProtobufReader.readVarint(in) >>> Protobuf.TYPE_BITS).orElseThrow();
+      Schema.Slot slot = open.getLast().schema.withNumber(ProtobufReader.readVarint(in) >>> Protobuf.TYPE_BITS)
+          .orElseThrow();
       beginValue(open.getLast(), slot);
       writeValue(slot, in);
       leaveEnded(in);

@@ -22,8 +22,8 @@ public final class KvMessages {
       @Field(10) long minModRevision, @Field(11) long maxModRevision,
       @Field(12) long minCreateRevision, @Field(13) long maxCreateRevision) {}
 
-  public record RangeResponse(@Field(1) Optional<ResponseHeader> header, @Field(KVS) List<KeyValue> kvs, @Field(3) boolean more,
-      @Field(4) long count) {
+  public record RangeResponse(@Field(1) Optional<ResponseHeader> header, @Field(KVS) List<KeyValue> kvs,
+      @Field(3) boolean more, @Field(4) long count) {
     public static final int KVS = 2;
   }
 
@@ -43,8 +43,8 @@ public final class KvMessages {
 
   /** The target chooses which of the five operands counts. */
   public record Compare(@Field(1) CompareResult result, @Field(2) CompareTarget target, @Field(3) byte[] key,
-      @Field(4) long version, @Field(5) long createRevision, @Field(6) long modRevision, @Field(7) byte[] value, @Field(8) long lease,
-      @Field(64) byte[] rangeEnd) {}
+      @Field(4) long version, @Field(5) long createRevision, @Field(6) long modRevision, @Field(7) byte[] value,
+      @Field(8) long lease, @Field(64) byte[] rangeEnd) {}
 
   /** Exactly one of the fields must be present. */
   public record RequestOp(@Field(1) Optional<RangeRequest> requestRange, @Field(2) Optional<PutRequest> requestPut,
@@ -60,7 +60,8 @@ public final class KvMessages {
 
     /** The one request. Like etcd, it reports a missing one as a missing key. */
     public Record request() {
-      List<Record> present = Stream.of(requestRange, requestPut, requestDeleteRange, requestTxn).<Record>flatMap(Optional::stream).toList();
+      List<Record> present =
+          Stream.of(requestRange, requestPut, requestDeleteRange, requestTxn).<Record>flatMap(Optional::stream).toList();
       EtcdError.KEY_NOT_FOUND.unless(!present.isEmpty());
       if (present.size() > 1) {
         throw EtcdError.invalid("an operation of a transaction must have only one request").exception();
@@ -69,15 +70,18 @@ public final class KvMessages {
     }
   }
 
-  public record ResponseOp(@Field(RANGE) Optional<RangeResponse> responseRange, @Field(PUT) Optional<PutResponse> responsePut,
-      @Field(DELETE_RANGE) Optional<DeleteRangeResponse> responseDeleteRange, @Field(TXN) Optional<TxnResponse> responseTxn) {
+  public record ResponseOp(@Field(RANGE) Optional<RangeResponse> responseRange,
+      @Field(PUT) Optional<PutResponse> responsePut,
+      @Field(DELETE_RANGE) Optional<DeleteRangeResponse> responseDeleteRange,
+          @Field(TXN) Optional<TxnResponse> responseTxn) {
     public static final int RANGE = 1;
     public static final int PUT = 2;
     public static final int DELETE_RANGE = 3;
     public static final int TXN = 4;
   }
 
-  public record TxnRequest(@Field(1) List<Compare> compare, @Field(2) List<RequestOp> success, @Field(3) List<RequestOp> failure) {}
+  public record TxnRequest(@Field(1) List<Compare> compare, @Field(2) List<RequestOp> success,
+      @Field(3) List<RequestOp> failure) {}
 
   public record TxnResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) boolean succeeded,
       @Field(RESPONSES) List<ResponseOp> responses) {

@@ -19,7 +19,8 @@ public final class LeaseMessages {
   public record LeaseTimeToLiveRequest(@Field(value = 1, name = "ID") long id, @Field(2) boolean keys) {}
 
   public record LeaseTimeToLiveResponse(@Field(1) Optional<ResponseHeader> header, @Field(value = 2, name = "ID") long id,
-      @Field(value = 3, name = "TTL") long ttl, @Field(value = 4, name = "grantedTTL") long grantedTtl, @Field(5) List<byte[]> keys) {}
+      @Field(value = 3, name = "TTL") long ttl, @Field(value = 4, name = "grantedTTL") long grantedTtl,
+      @Field(5) List<byte[]> keys) {}
 
   public record LeaseLeasesResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) List<LeaseReference> leases) {}
 }

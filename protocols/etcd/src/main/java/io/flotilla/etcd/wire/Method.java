@@ -1,6 +1,5 @@
 package io.flotilla.etcd.wire;
 
-import io.flotilla.etcd.wire.LockMessages.LockRequest;
 import io.flotilla.etcd.wire.ClusterMessages.AlarmRequest;
 import io.flotilla.etcd.wire.ClusterMessages.AuthStatusResponse;
 import io.flotilla.etcd.wire.ClusterMessages.AuthenticateRequest;
@@ -27,6 +26,7 @@ import io.flotilla.etcd.wire.LockMessages.CampaignRequest;
 import io.flotilla.etcd.wire.LockMessages.CampaignResponse;
 import io.flotilla.etcd.wire.LockMessages.LeaderRequest;
 import io.flotilla.etcd.wire.LockMessages.LeaderResponse;
+import io.flotilla.etcd.wire.LockMessages.LockRequest;
 import io.flotilla.etcd.wire.LockMessages.LockResponse;
 import io.flotilla.etcd.wire.LockMessages.ProclaimRequest;
 import io.flotilla.etcd.wire.LockMessages.ResignRequest;
@@ -52,7 +52,8 @@ public enum Method {
   LEASE_GRANT("etcdserverpb.Lease/LeaseGrant", "lease/grant", LeaseGrantRequest.class, LeaseResponse.class),
   LEASE_REVOKE("etcdserverpb.Lease/LeaseRevoke", "lease/revoke", LeaseReference.class, Done.class),
   LEASE_KEEP_ALIVE("etcdserverpb.Lease/LeaseKeepAlive", "lease/keepalive", LeaseReference.class, LeaseResponse.class),
-  LEASE_TIME_TO_LIVE("etcdserverpb.Lease/LeaseTimeToLive", "lease/timetolive", LeaseTimeToLiveRequest.class, LeaseTimeToLiveResponse.class),
+  LEASE_TIME_TO_LIVE("etcdserverpb.Lease/LeaseTimeToLive", "lease/timetolive", LeaseTimeToLiveRequest.class,
+      LeaseTimeToLiveResponse.class),
   LEASE_LEASES("etcdserverpb.Lease/LeaseLeases", "lease/leases", Empty.class, LeaseLeasesResponse.class),
   LOCK("v3lockpb.Lock/Lock", "lock/lock", LockRequest.class, LockResponse.class),
   UNLOCK("v3lockpb.Lock/Unlock", "lock/unlock", UnlockRequest.class, Done.class),
@@ -65,7 +66,8 @@ public enum Method {
   STATUS("etcdserverpb.Maintenance/Status", "maintenance/status", Empty.class, StatusResponse.class),
   ALARM("etcdserverpb.Maintenance/Alarm", "maintenance/alarm", AlarmRequest.class, Done.class),
   DEFRAGMENT("etcdserverpb.Maintenance/Defragment", "maintenance/defragment", Empty.class, Done.class),
-  AUTHENTICATE("etcdserverpb.Auth/Authenticate", "auth/authenticate", AuthenticateRequest.class, AuthenticateResponse.class),
+  AUTHENTICATE("etcdserverpb.Auth/Authenticate", "auth/authenticate", AuthenticateRequest.class,
+      AuthenticateResponse.class),
   AUTH_STATUS("etcdserverpb.Auth/AuthStatus", "auth/status", Empty.class, AuthStatusResponse.class);
 
   private static final Map<String, Method> BY_GRPC_PATH = byPath(Method::grpcPath);
@@ -99,7 +101,8 @@ public enum Method {
   /** The answer to any other path. It names Flotilla's command if there is one. */
   public static EtcdError refusalOf(String path) {
     String lower = path.toLowerCase(Locale.ROOT);
-    String advice = Stream.of(Map.entry("auth", "access"), Map.entry("member", "nodes"), Map.entry("snapshot", "backup create"),
+    String advice = Stream.of(Map.entry("auth", "access"), Map.entry("member", "nodes"),
+        Map.entry("snapshot", "backup create"),
             Map.entry("leader", "groups"), Map.entry("downgrade", "upgrade"))
         .filter(subject -> lower.contains(subject.getKey())).findFirst()
         .map(subject -> "; use 'flotilla %s'".formatted(subject.getValue())).orElse("");

@@ -29,7 +29,8 @@ final class ProtobufReader {
       long number = tag >>> Protobuf.TYPE_BITS;
       int wireType = (int) (tag & TYPE_MASK);
       require(number > 0, "a field has the number 0");
-      schema.withNumber(number).ifPresentOrElse(slot -> readField(slot, wireType, in, components, depth), () -> skip(wireType, in));
+      schema.withNumber(number)
+          .ifPresentOrElse(slot -> readField(slot, wireType, in, components, depth), () -> skip(wireType, in));
     }
     return schema.create(components);
   }

@@ -96,7 +96,9 @@ final class Schema {
     Field field = component.getAnnotation(Field.class);
     Class<?> type = component.getGenericType() instanceof ParameterizedType generic
         ? (Class<?>) generic.getActualTypeArguments()[0] : component.getType();
-    String name = field.name().isEmpty() ? component.getName().replaceAll("(?=[A-Z])", "_").toLowerCase(Locale.ROOT) : field.name();
+    String name = field.name().isEmpty()
+        ? component.getName().replaceAll("(?=[A-Z])", "_").toLowerCase(Locale.ROOT)
+        : field.name();
     MethodHandle accessor = MethodHandles.publicLookup().unreflect(component.getAccessor())
         .asType(MethodType.methodType(Object.class, Object.class));
     return new Slot(index, field.value(), name, kindOf(type), component.getType() == List.class, type,

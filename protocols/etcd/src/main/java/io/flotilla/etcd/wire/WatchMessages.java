@@ -15,12 +15,12 @@ public final class WatchMessages {
   public enum EventType { PUT, DELETE, UNKNOWN }
 
   /** One of the fields is present. */
-  public record WatchRequest(@Field(1) Optional<WatchCreateRequest> createRequest, @Field(2) Optional<WatchCancelRequest> cancelRequest,
-      @Field(3) Optional<Empty> progressRequest) {}
+  public record WatchRequest(@Field(1) Optional<WatchCreateRequest> createRequest,
+      @Field(2) Optional<WatchCancelRequest> cancelRequest, @Field(3) Optional<Empty> progressRequest) {}
 
   public record WatchCreateRequest(@Field(1) byte[] key, @Field(2) byte[] rangeEnd, @Field(3) long startRevision,
-      @Field(4) boolean progressNotify, @Field(5) List<FilterType> filters, @Field(6) boolean prevKv, @Field(7) long watchId,
-      @Field(8) boolean fragment) {}
+      @Field(4) boolean progressNotify, @Field(5) List<FilterType> filters, @Field(6) boolean prevKv,
+      @Field(7) long watchId, @Field(8) boolean fragment) {}
 
   public record WatchCancelRequest(@Field(1) long watchId) {}
 
@@ -48,7 +48,8 @@ public final class WatchMessages {
     }
 
     /** Without events, it promises that none is missing up to the header's revision. */
-    public static WatchResponse ofEvents(Optional<ResponseHeader> header, long watchId, List<Event> events, boolean isFragment) {
+    public static WatchResponse ofEvents(Optional<ResponseHeader> header, long watchId, List<Event> events,
+        boolean isFragment) {
       return new WatchResponse(header, watchId, false, false, 0, "", isFragment, events);
     }
   }

@@ -22,7 +22,8 @@ class RequestMemoryTest {
     RequestMemory.Share second = take("second", 200_000);
     RequestMemory.Share third = take("third", 20_000);
     RequestMemory.Share small = take("small", 100);
-    assertThat(Stream.of(first, second, third, small)).map(RequestMemory.Share::isAdmitted).containsExactly(true, false, false, true);
+    assertThat(Stream.of(first, second, third, small)).map(RequestMemory.Share::isAdmitted)
+        .containsExactly(true, false, false, true);
 
     first.release();
 

@@ -51,10 +51,13 @@ class EtcdMachineTest {
     Stream.of("a", "b", "c", "d").forEach(key -> put(key, 60, 0));
     Operation put = new Operation.Put("x".getBytes(UTF_8), NONE, 0);
     KeySpan firstTwo = new KeySpan(NONE, "c".getBytes(UTF_8));
-    List<Operation> copies = Stream.of("a", "b").<Operation>map(key -> new Operation.Put(key.getBytes(UTF_8), NONE, 0, true, false, false)).toList();
+    List<Operation> copies = Stream.of("a", "b")
+        .<Operation>map(key -> new Operation.Put(key.getBytes(UTF_8), NONE, 0, true, false, false)).toList();
 
-    expectRefusal(Reason.TOO_MANY_KEYS, new Transaction(List.of(), List.of(put, new Operation.Delete(KeySpan.ALL)), List.of()));
-    expectRefusal(Reason.TOO_MANY_KEYS, Transaction.when(new Condition(firstTwo, Condition.Subject.VALUE, Condition.Relation.GREATER, 0, NONE), put));
+    expectRefusal(Reason.TOO_MANY_KEYS,
+        new Transaction(List.of(), List.of(put, new Operation.Delete(KeySpan.ALL)), List.of()));
+    expectRefusal(Reason.TOO_MANY_KEYS,
+        Transaction.when(new Condition(firstTwo, Condition.Subject.VALUE, Condition.Relation.GREATER, 0, NONE), put));
     expectRefusal(Reason.TOO_MANY_KEYS, new Transaction(List.of(), copies, List.of()));
     assertThat(((Outcome.Executed) write(Transaction.of(new Operation.Delete(firstTwo)))).changes()).containsExactly(2);
   }
@@ -75,7 +78,8 @@ class EtcdMachineTest {
     put("a", 1, 0);
     Operation keep = new Operation.Put("a".getBytes(UTF_8), NONE, 0, true, false, false);
 
-    expectRefusal(Reason.KEY_NOT_FOUND, new Transaction(List.of(), List.of(new Operation.Delete(KeySpan.ALL), keep), List.of()));
+    expectRefusal(Reason.KEY_NOT_FOUND,
+        new Transaction(List.of(), List.of(new Operation.Delete(KeySpan.ALL), keep), List.of()));
   }
 
   @Test
@@ -112,7 +116,8 @@ class EtcdMachineTest {
       byte[] key = new byte[1 + random.nextInt(3)];
       IntStream.range(0, key.length).forEach(place -> key[place] = alphabet[random.nextInt(alphabet.length)]);
       return new Entry(key, new Position(1L << random.nextInt(60), random.nextInt(300)), Version.DELETED);
-    }).limit(2_000).sorted(Comparator.comparing(Entry::key, Arrays::compareUnsigned).thenComparing(Entry::position, Comparator.reverseOrder())).toList();
+    }).limit(2_000).sorted(Comparator.comparing(Entry::key, Arrays::compareUnsigned)
+        .thenComparing(Entry::position, Comparator.reverseOrder())).toList();
 
     List<byte[]> rows = entries.stream().map(entry -> Rows.index(entry.key(), entry.position())).toList();
 

@@ -57,7 +57,8 @@ class CodecTest {
       for (int damage = 0; damage < 5; damage++) {
         expectOnlyAnError(Code.INTERNAL, () -> Protobuf.decode(type, damaged(bytes), Integer.MAX_VALUE));
         expectOnlyAnError(Code.INVALID_ARGUMENT,
-            () -> JsonInput.toProtobuf(type, damaged(json), 1).forEach(message -> Protobuf.decode(type, message, Integer.MAX_VALUE)));
+            () -> JsonInput.toProtobuf(type, damaged(json), 1)
+            .forEach(message -> Protobuf.decode(type, message, Integer.MAX_VALUE)));
       }
     }
   }
@@ -76,14 +77,16 @@ class CodecTest {
     byte[] range = Protobuf.encode(new RangeResponse(Optional.empty(), List.of(), true, 2));
     byte[] page = Protobuf.encodeField(RangeResponse.KVS, List.of(kv));
     long rangeBytes = range.length + 2L * page.length;
-    List<byte[]> pieces = List.of(Protobuf.fieldHead(TxnResponse.RESPONSES, Protobuf.fieldBytes(ResponseOp.RANGE, rangeBytes)),
+    List<byte[]> pieces = List.of(Protobuf.fieldHead(TxnResponse.RESPONSES,
+        Protobuf.fieldBytes(ResponseOp.RANGE, rangeBytes)),
         Protobuf.fieldHead(ResponseOp.RANGE, rangeBytes), range, page, new byte[0], page);
     JsonOutput output = new JsonOutput(TxnResponse.class, pieces.stream().mapToInt(piece -> piece.length).sum());
 
     String json = pieces.stream().map(piece -> new String(output.translate(piece), UTF_8)).collect(Collectors.joining());
 
     String ofKey = "{'key':'YQ==','create_revision':'1','mod_revision':'2','version':'3','value':'/w=='}";
-    assertThat(json.replace('"', '\'')).isEqualTo("{'responses':[{'response_range':{'more':true,'count':'2','kvs':[%s,%<s]}}]}".formatted(ofKey));
+    assertThat(json.replace('"', '\''))
+        .isEqualTo("{'responses':[{'response_range':{'more':true,'count':'2','kvs':[%s,%<s]}}]}".formatted(ofKey));
   }
 
   @ParameterizedTest
@@ -99,8 +102,10 @@ class CodecTest {
   void unknownFieldsAreSkippedAndPackedOnesAreRead() {
     byte[] bytes = HexFormat.of().parseHex("7801" + "790102030405060708" + "7a0100" + "7d01020304" + "2a020001" + "2805");
 
-    assertThat(Protobuf.decode(WatchCreateRequest.class, bytes, 3).filters()).containsExactly(FilterType.NOPUT, FilterType.NODELETE, FilterType.UNKNOWN);
-    assertThatThrownBy(() -> Protobuf.decode(WatchCreateRequest.class, bytes, 2)).hasMessageContaining("too many operations");
+    assertThat(Protobuf.decode(WatchCreateRequest.class, bytes, 3).filters())
+        .containsExactly(FilterType.NOPUT, FilterType.NODELETE, FilterType.UNKNOWN);
+    assertThatThrownBy(() -> Protobuf.decode(WatchCreateRequest.class, bytes, 2))
+        .hasMessageContaining("too many operations");
   }
 
   private Record anyMessage(Class<?> type, int depth) {
@@ -108,7 +113,8 @@ class CodecTest {
     Object[] components = schema.newComponents();
     for (Schema.Slot slot : schema.slots()) {
       if (random.nextInt(3 + depth) < 2) {
-        components[slot.index()] = slot.isRepeated() ? Stream.generate(() -> anyValue(slot, depth)).limit(random.nextInt(3)).toList()
+        components[slot.index()] = slot.isRepeated()
+            ? Stream.generate(() -> anyValue(slot, depth)).limit(random.nextInt(3)).toList()
             : slot.kind() == Schema.Kind.MESSAGE ? Optional.of(anyValue(slot, depth)) : anyValue(slot, depth);
       }
     }

@@ -69,8 +69,8 @@ final class EtcdStory {
     kv = new KvClient(this);
     cluster = ClusterSimulation.of(world, NODES, 0).config(config).with(node -> startService(node, limits));
     world.nodes().forEach(Node::start);
-    expect(() -> cluster.leader(EtcdGroup.ID).isPresent() && nodes().stream().allMatch(node -> cluster.whyNotReady(node.id()).isEmpty()),
-        "etcd's keys get no group");
+    expect(() -> cluster.leader(EtcdGroup.ID).isPresent()
+        && nodes().stream().allMatch(node -> cluster.whyNotReady(node.id()).isEmpty()), "etcd's keys get no group");
   }
 
   /** A bug must not hide behind the error that its client gets. */
@@ -92,7 +92,8 @@ final class EtcdStory {
       @Override
       public Map<String, MachineFactory> kinds() {
         Map<String, MachineFactory> kinds = new TreeMap<>(service.kinds());
-        kinds.replaceAll((_, real) -> (group, generation) -> new ObservedStore(real.create(group, generation), world, model, replicas));
+        kinds.replaceAll((_, real) -> (group, generation) ->
+            new ObservedStore(real.create(group, generation), world, model, replicas));
         return kinds;
       }
 

@@ -15,8 +15,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
 /**
- * Clients send random calls about a few keys, and watch them. Meanwhile nodes fail, clocks drift, clients stall, the history is compacted,
- * and old commands arrive again. Afterwards each watcher must get its events, and nothing may be left over.
+ * Clients send random calls about a few keys, and watch them. Meanwhile nodes fail, clocks drift, clients stall, the
+ * history is compacted, and old commands arrive again. Afterwards each watcher must get its events, and nothing may be
+ * left over.
  */
 final class EtcdSwarm {
   private static final Duration CHAOS = Duration.ofSeconds(4);
@@ -38,7 +39,8 @@ final class EtcdSwarm {
   EtcdSwarm(World world) {
     this.world = world;
     random = world.newRandom();
-    String config = "flotilla.raft { snapshot-after-entries = %d, retain-log-size = %d }".formatted(10 + random.nextInt(100), random.nextInt(2) * 100_000);
+    String config = "flotilla.raft { snapshot-after-entries = %d, retain-log-size = %d }"
+        .formatted(10 + random.nextInt(100), random.nextInt(2) * 100_000);
     story = new EtcdStory(world, random.nextInt(4) > 0 ? EtcdStory.SMALL_PAGES : PageLimits.USUAL, config);
     leases = new LeaseClient(story);
   }
@@ -75,7 +77,8 @@ final class EtcdSwarm {
     streams.forEach(WatchClient::expectAllEvents);
     streams.forEach(WatchClient::close);
     story.kv.checkRefusedWrites();
-    story.expect(() -> story.nodes().stream().allMatch(node -> story.gateway(node).status().equals(new Gateway.Status(0, 0))),
+    story.expect(() -> story.nodes().stream()
+        .allMatch(node -> story.gateway(node).status().equals(new Gateway.Status(0, 0))),
         "a gateway keeps a watcher or an answer of a call that has ended");
   }
 
@@ -94,10 +97,12 @@ final class EtcdSwarm {
     return switch (random.nextInt(12)) {
       case 0, 1, 2, 3 -> kv.put(node, anyOf(KEYS), 0, random.nextInt(4) == 0 ? 200 : 0);
       case 4 -> kv.delete(node, anyOf(SPANS));
-      case 5, 6 -> kv.swap(node, "a", story.model.now().stream().filter(each -> each.key().equals("a")).mapToLong(Kv::modRevision).sum(), "b");
+      case 5, 6 -> kv.swap(node, "a",
+          story.model.now().stream().filter(each -> each.key().equals("a")).mapToLong(Kv::modRevision).sum(), "b");
       case 7 -> kv.list(node, 1 + random.nextInt(3));
       case 8 -> kv.compact(node, recentRevision());
-      default -> kv.range(node, KvClient.rangeOf(anyOf(SPANS), random.nextBoolean() ? 0 : recentRevision(), random.nextInt(3), random.nextInt(4) == 0));
+      default -> kv.range(node, KvClient.rangeOf(anyOf(SPANS), random.nextBoolean() ? 0 : recentRevision(),
+          random.nextInt(3), random.nextInt(4) == 0));
     };
   }
 
@@ -114,7 +119,8 @@ final class EtcdSwarm {
 
   private void disturb(WatchClient stream) {
     switch (random.nextInt(10)) {
-      case 0, 1 -> stream.watch(anyOf(SPANS), random.nextBoolean() ? 0 : recentRevision() + random.nextInt(4), random.nextBoolean());
+      case 0, 1 -> stream.watch(anyOf(SPANS), random.nextBoolean() ? 0 : recentRevision() + random.nextInt(4),
+          random.nextBoolean());
       case 2, 3, 4 -> stream.requestProgress();
       case 5 -> stream.cancelOldest();
       case 6 -> stream.call().cancel();

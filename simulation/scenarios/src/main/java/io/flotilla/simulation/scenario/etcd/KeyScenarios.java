@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 final class KeyScenarios {
   private KeyScenarios() {}
 
-  /** The leader dies while writes are on their way. Each must succeed once, also when all commands arrive again after a restart. */
+  /**
+   * The leader dies while writes are on their way. Each must succeed once, also when all commands arrive again after a
+   * restart.
+   */
   static void writesThroughAnElection(World world) {
     EtcdStory story = new EtcdStory(world, EtcdStory.SMALL_PAGES, "flotilla.raft.snapshot-after-entries = 3");
     Node leader = story.leader();
@@ -40,7 +43,10 @@ final class KeyScenarios {
     story.expectSuccess(story.kv.swap(follower, "a", story.model.revision(), "b"));
   }
 
-  /** A list in pages and a slow reader each see one revision, although writes and a compaction pass them. Then the sweep frees the history. */
+  /**
+   * A list in pages and a slow reader each see one revision, although writes and a compaction pass them. Then the sweep
+   * frees the history.
+   */
   static void listDuringWrites(World world) {
     EtcdStory story = new EtcdStory(world);
     Node node = story.follower();
@@ -58,7 +64,8 @@ final class KeyScenarios {
     story.expectSuccess(story.kv.delete(node, KeySpan.ofPrefix(Kv.bytes("g"))));
     story.put(node, "z");
     story.expectSuccess(story.kv.compact(node, story.model.revision()));
-    story.expectError(story.kv.range(node, KvClient.rangeOf(KvClient.ALL, story.model.revision() - 1, 0, false)), EtcdError.COMPACTED);
+    story.expectError(story.kv.range(node, KvClient.rangeOf(KvClient.ALL, story.model.revision() - 1, 0, false)),
+        EtcdError.COMPACTED);
     story.advance(200);
     slow.resume();
     require(story.await(slow.ended()).isEmpty(), EtcdStory.PROGRESS, "a compaction has ended a read in progress");

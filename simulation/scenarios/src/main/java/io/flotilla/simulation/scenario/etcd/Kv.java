@@ -15,7 +15,8 @@ record Kv(String key, String value, long createRevision, long modRevision, long 
 
   static Kv of(Entry entry) {
     Version version = entry.version();
-    return new Kv(text(entry.key()), text(entry.value()), version.createRevision(), entry.modRevision(), version.number(), version.lease());
+    return new Kv(text(entry.key()), text(entry.value()), version.createRevision(), entry.modRevision(),
+        version.number(), version.lease());
   }
 
   static String text(byte[] bytes) {

@@ -61,8 +61,8 @@ final class KvClient {
   }
 
   static RangeRequest rangeOf(KeySpan keys, long revision, long limit, boolean isSerializable) {
-    return new RangeRequest(keys.start(), rangeEndOf(keys), limit, revision, SortOrder.NONE, SortTarget.KEY, isSerializable, false, false,
-        0, 0, 0, 0);
+    return new RangeRequest(keys.start(), rangeEndOf(keys), limit, revision, SortOrder.NONE, SortTarget.KEY,
+        isSerializable, false, false, 0, 0, 0, 0);
   }
 
   static long revisionOf(Optional<ResponseHeader> header) {
@@ -78,11 +78,13 @@ final class KvClient {
       answer.response().ifPresent(response -> {
         long revision = revisionOf(response.header());
         boolean isCurrent = revision >= sentRevision && (request.revision() == 0 || request.revision() >= sentFloor);
-        world.check(isCurrent || request.serializable(), LINEARIZABILITY, "a read at %d after %d has the revision %d, with the floor %d",
+        world.check(isCurrent || request.serializable(), LINEARIZABILITY,
+            "a read at %d after %d has the revision %d, with the floor %d",
             request.revision(), sentRevision, revision, sentFloor);
         checkRange(request, response, request.revision() == 0 ? revision : request.revision());
       });
-      boolean mayBeCompacted = request.serializable() || model.floor() > (request.revision() == 0 ? sentRevision : request.revision());
+      boolean mayBeCompacted = request.serializable()
+          || model.floor() > (request.revision() == 0 ? sentRevision : request.revision());
       world.check(mayBeCompacted || !answer.error().equals(Optional.of(EtcdError.COMPACTED)), TRUE_ERRORS,
           "revision %d is reported as compacted, but the floor is %d", request.revision(), model.floor());
     });
@@ -91,9 +93,10 @@ final class KvClient {
   void checkRange(RangeRequest request, RangeResponse response, long revision) {
     List<Kv> all = model.at(revision, KeySpan.of(request.key(), request.rangeEnd()));
     List<Kv> expected = all.stream().limit(request.limit() == 0 ? all.size() : request.limit()).toList();
-    boolean isExact = kvsOf(response.kvs()).equals(expected) && response.count() == all.size() && response.more() == (expected.size() < all.size());
-    world.check(isExact, EXACT_RANGES, "at revision %d, a range has %s of %d, but the model has %s", revision, kvsOf(response.kvs()),
-        response.count(), all);
+    boolean isExact = kvsOf(response.kvs()).equals(expected) && response.count() == all.size()
+        && response.more() == (expected.size() < all.size());
+    world.check(isExact, EXACT_RANGES, "at revision %d, a range has %s of %d, but the model has %s", revision,
+        kvsOf(response.kvs()), response.count(), all);
   }
 
   /** Lists all keys in pages of one revision, as Kubernetes does. The result says whether it has got to the end. */
@@ -103,7 +106,8 @@ final class KvClient {
 
   private CompletableFuture<Boolean> listFrom(Node node, KeySpan keys, long revision, int limit) {
     return range(node, rangeOf(keys, revision, limit, false)).thenCompose(answer -> answer.response().filter(RangeResponse::more)
-        .map(page -> listFrom(node, keys.after(page.kvs().getLast().key()), revision == 0 ? revisionOf(page.header()) : revision, limit))
+        .map(page -> listFrom(node, keys.after(page.kvs().getLast().key()),
+            revision == 0 ? revisionOf(page.header()) : revision, limit))
         .orElseGet(() -> completedFuture(answer.response().isPresent())));
   }
 
@@ -128,29 +132,35 @@ final class KvClient {
   private void checkPut(PutRequest put, PutResponse response) {
     long revision = revisionOf(response.header());
     Optional<Long> written = model.revisionOf(Kv.text(put.value()));
-    world.check(written.equals(Optional.of(revision)), LINEARIZABILITY, "a put has the revision %d, but in the model %s", revision, written);
+    world.check(written.equals(Optional.of(revision)), LINEARIZABILITY,
+        "a put has the revision %d, but in the model %s", revision, written);
     checkPrevious(KeySpan.only(put.key()), revision, response.prevKv().stream().toList());
   }
 
   private void checkPrevious(KeySpan keys, long revision, List<KeyValue> previous) {
     List<Kv> expected = model.at(revision - 1, keys);
-    world.check(kvsOf(previous).equals(expected), EXACT_RANGES, "revision %d has replaced %s, but in the model %s", revision, kvsOf(previous), expected);
+    world.check(kvsOf(previous).equals(expected), EXACT_RANGES, "revision %d has replaced %s, but in the model %s",
+        revision, kvsOf(previous), expected);
   }
 
   CompletableFuture<Answer<DeleteRangeResponse>> delete(Node node, KeySpan keys) {
-    return story.call(node, Method.DELETE_RANGE, new DeleteRangeRequest(keys.start(), rangeEndOf(keys), true), DeleteRangeResponse.class)
+    return story.call(node, Method.DELETE_RANGE, new DeleteRangeRequest(keys.start(), rangeEndOf(keys), true),
+        DeleteRangeResponse.class)
         .whenComplete((answer, _) -> answer.response().ifPresent(response ->
             checkPrevious(keys, revisionOf(response.header()) + (response.deleted() == 0 ? 1 : 0), response.prevKvs())));
   }
 
-  /** If the first key has this revision, puts it, reads all keys, and puts the second key. Otherwise reads the first key. */
+  /**
+   * If the first key has this revision, puts it, reads all keys, and puts the second key. Otherwise reads the first
+   * key.
+   */
   CompletableFuture<Answer<TxnResponse>> swap(Node node, String key, long modRevision, String secondKey) {
     PutRequest put = putOf(key, 0, 0);
     RangeRequest between = rangeOf(ALL, 0, 0, false);
     RangeRequest otherwise = rangeOf(KeySpan.only(put.key()), 0, 0, false);
     Compare compare = new Compare(CompareResult.EQUAL, CompareTarget.MOD, put.key(), 0, 0, modRevision, NONE, 0, NONE);
-    TxnRequest txn = new TxnRequest(List.of(compare), Stream.of(put, between, putOf(secondKey, 0, 0)).map(RequestOp::of).toList(),
-        List.of(RequestOp.of(otherwise)));
+    TxnRequest txn = new TxnRequest(List.of(compare),
+        Stream.of(put, between, putOf(secondKey, 0, 0)).map(RequestOp::of).toList(), List.of(RequestOp.of(otherwise)));
     return story.call(node, Method.TXN, txn, TxnResponse.class).whenComplete((answer, _) -> answer.response().ifPresent(response -> {
       long revision = revisionOf(response.header());
       if (response.succeeded()) {
@@ -166,8 +176,8 @@ final class KvClient {
   private void checkBetween(RangeResponse response, long revision, String laterKey) {
     List<Kv> expected = Stream.concat(model.at(revision, ALL).stream().filter(kv -> !kv.key().equals(laterKey)),
         model.at(revision - 1, KeySpan.only(Kv.bytes(laterKey))).stream()).sorted(Comparator.comparing(Kv::key)).toList();
-    world.check(kvsOf(response.kvs()).equals(expected), EXACT_RANGES, "within revision %d, a range has %s instead of %s", revision,
-        kvsOf(response.kvs()), expected);
+    world.check(kvsOf(response.kvs()).equals(expected), EXACT_RANGES,
+        "within revision %d, a range has %s instead of %s", revision, kvsOf(response.kvs()), expected);
   }
 
   CompletableFuture<Answer<Done>> compact(Node node, long revision) {
@@ -176,6 +186,7 @@ final class KvClient {
 
   /** Call this at the end of a run. */
   void checkRefusedWrites() {
-    refused.forEach(value -> world.check(model.revisionOf(value).isEmpty(), TRUE_ERRORS, "%.12s was refused, but is written", value));
+    refused.forEach(value ->
+        world.check(model.revisionOf(value).isEmpty(), TRUE_ERRORS, "%.12s was refused, but is written", value));
   }
 }

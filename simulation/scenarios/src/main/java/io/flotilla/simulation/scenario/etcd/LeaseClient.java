@@ -28,7 +28,8 @@ record LeaseClient(EtcdStory story) {
   CompletableFuture<Answer<LeaseResponse>> grant(Node node, long id, long seconds) {
     long sentNanos = story.world.nowNanos();
     return story.call(node, Method.LEASE_GRANT, new LeaseGrantRequest(seconds, id), LeaseResponse.class)
-        .whenComplete((answer, _) -> answer.response().ifPresent(granted -> story.model.onPromised(id, sentNanos, granted.ttl())));
+        .whenComplete((answer, _) ->
+            answer.response().ifPresent(granted -> story.model.onPromised(id, sentNanos, granted.ttl())));
   }
 
   /** The result has the TTL, which is 0 if the lease has ended. It is empty after an error. */
@@ -52,7 +53,8 @@ record LeaseClient(EtcdStory story) {
     SimulatedCall<LockResponse> call = story.open(node, Method.LOCK, Metadata.NONE, LockResponse.class, response -> {
       List<Kv> queue = story.model.at(KvClient.revisionOf(response.header()), LOCK_KEYS);
       Optional<String> first = queue.stream().min(Comparator.comparingLong(Kv::createRevision)).map(Kv::key);
-      story.world.check(first.equals(Optional.of(Kv.text(response.key()))), ONE_HOLDER, "%s gets the lock in %s", Kv.text(response.key()), queue);
+      story.world.check(first.equals(Optional.of(Kv.text(response.key()))), ONE_HOLDER, "%s gets the lock in %s",
+          Kv.text(response.key()), queue);
     });
     call.send(new LockRequest(Kv.bytes("lock"), lease));
     return call;

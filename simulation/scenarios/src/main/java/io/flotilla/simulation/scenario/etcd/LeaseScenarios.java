@@ -25,7 +25,10 @@ final class LeaseScenarios {
 
   private LeaseScenarios() {}
 
-  /** Leaders stall, one after another. A lease that is renewed survives, and no election gives a silent one its whole time again. */
+  /**
+   * Leaders stall, one after another. A lease that is renewed survives, and no election gives a silent one its whole
+   * time again.
+   */
   static void throughElections(World world) {
     EtcdStory story = new EtcdStory(world);
     LeaseClient leases = new LeaseClient(story);
@@ -35,17 +38,23 @@ final class LeaseScenarios {
     story.expectSuccess(story.kv.put(story.leader(), "b", 2, 0));
     for (int election = 0; election < ELECTIONS; election++) {
       story.advance(2_500);
-      require(story.await(leases.renew(story.leader(), 1)).equals(Optional.of(TTL_SECONDS)), ModelStore.NO_EARLY_EXPIRY, "the lease is gone");
+      require(story.await(leases.renew(story.leader(), 1)).equals(Optional.of(TTL_SECONDS)), ModelStore.NO_EARLY_EXPIRY,
+          "the lease is gone");
       Node stalled = story.leader();
       stalled.pause();
-      story.expect(() -> story.cluster.leader(EtcdGroup.ID).filter(id -> !id.equals(stalled.id())).isPresent(), "no other node leads");
+      story.expect(() -> story.cluster.leader(EtcdGroup.ID).filter(id -> !id.equals(stalled.id())).isPresent(),
+          "no other node leads");
       stalled.resume();
     }
-    require(story.model.leases().equals(Set.of(1L)), LeaseClient.SILENT_ONES_END, "the leases are %s", story.model.leases());
+    require(story.model.leases().equals(Set.of(1L)), LeaseClient.SILENT_ONES_END, "the leases are %s",
+        story.model.leases());
     leases.expectAllToEnd(Duration.ofSeconds(TTL_SECONDS + 1));
   }
 
-  /** Of those who wait for a lock, one gives up and one loses its lease. The last one gets it, after the holder and not before. */
+  /**
+   * Of those who wait for a lock, one gives up and one loses its lease. The last one gets it, after the holder and not
+   * before.
+   */
   static void queueOfALock(World world) {
     EtcdStory story = new EtcdStory(world);
     LeaseClient leases = new LeaseClient(story);
@@ -61,7 +70,8 @@ final class LeaseScenarios {
     story.advance(200);
     story.expectSuccess(leases.revoke(story.leader(), 3));
     story.expectSuccess(leases.revoke(story.leader(), 1));
-    require(story.await(queue.get(2).ended()).equals(Optional.of(EtcdError.SESSION_EXPIRED)), LeaseClient.ONE_HOLDER, "an ended lease waits on");
+    require(story.await(queue.get(2).ended()).equals(Optional.of(EtcdError.SESSION_EXPIRED)), LeaseClient.ONE_HOLDER,
+        "an ended lease waits on");
     require(story.await(queue.get(3).ended()).isEmpty(), EtcdStory.PROGRESS, "the last client does not get the lock");
 
     story.expectSuccess(leases.grant(story.leader(), 5, 60));
@@ -82,7 +92,8 @@ final class LeaseScenarios {
     Node node = story.follower();
     story.put(node, "vote/1", "vote/2", "vote/3");
     List<String> leaders = new ArrayList<>();
-    story.open(node, Method.OBSERVE, Metadata.NONE, LeaderResponse.class, response -> leaders.add(Kv.text(response.kv().orElseThrow().key())))
+    story.open(node, Method.OBSERVE, Metadata.NONE, LeaderResponse.class,
+        response -> leaders.add(Kv.text(response.kv().orElseThrow().key())))
         .send(new LeaderRequest(Kv.bytes("vote")));
     for (String leader : List.of("vote/1", "vote/2")) {
       story.expect(() -> leaders.contains(leader), "the observer does not get " + leader);

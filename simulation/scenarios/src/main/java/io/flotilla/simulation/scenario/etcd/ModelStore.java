@@ -62,7 +62,8 @@ final class ModelStore {
 
   List<Kv> at(long wanted, KeySpan keys) {
     SortedMap<String, Kv> found = new TreeMap<>();
-    log.stream().map(Logged::kv).filter(kv -> kv.modRevision() <= wanted && kv.isIn(keys)).forEach(kv -> found.put(kv.key(), kv));
+    log.stream().map(Logged::kv).filter(kv -> kv.modRevision() <= wanted && kv.isIn(keys))
+        .forEach(kv -> found.put(kv.key(), kv));
     return found.values().stream().filter(kv -> kv.version() > 0).toList();
   }
 
@@ -71,7 +72,8 @@ final class ModelStore {
   }
 
   List<Logged> changes(KeySpan keys, long firstRevision, long lastRevision) {
-    return log.stream().filter(change -> change.kv().modRevision() >= firstRevision && change.kv().modRevision() <= lastRevision)
+    return log.stream().filter(change -> change.kv().modRevision() >= firstRevision
+        && change.kv().modRevision() <= lastRevision)
         .filter(change -> change.kv().isIn(keys)).toList();
   }
 
@@ -102,7 +104,8 @@ final class ModelStore {
         ttlSeconds.put(lease, seconds);
         deadlineMillis.put(lease, timeMillis + seconds * 1000);
       }
-      case Write.Renew(long lease) -> deadlineMillis.computeIfPresent(lease, (_, _) -> timeMillis + ttlSeconds.get(lease) * 1000);
+      case Write.Renew(long lease) ->
+          deadlineMillis.computeIfPresent(lease, (_, _) -> timeMillis + ttlSeconds.get(lease) * 1000);
       case Write.Revoke(long lease, _) -> end(lease);
       case Write.Inspect _ -> { }
     }
@@ -110,10 +113,12 @@ final class ModelStore {
 
   /** The alarm has run, and has left these leases. */
   void onExpired(Set<Long> alive) {
-    List<Long> ended = leases().stream().filter(lease -> !alive.contains(lease)).sorted(Comparator.comparing(deadlineMillis::get)).toList();
+    List<Long> ended = leases().stream().filter(lease -> !alive.contains(lease))
+        .sorted(Comparator.comparing(deadlineMillis::get)).toList();
     for (long lease : ended) {
       long earlyNanos = promisedNanos.getOrDefault(lease, 0L) - world.nowNanos();
-      world.check(earlyNanos <= 0, NO_EARLY_EXPIRY, "the lease %d ends %d ns before the time that its client relies on", lease, earlyNanos);
+      world.check(earlyNanos <= 0, NO_EARLY_EXPIRY, "the lease %d ends %d ns before the time that its client relies on",
+          lease, earlyNanos);
       end(lease);
     }
   }
@@ -128,7 +133,9 @@ final class ModelStore {
 
   /** The clients of the simulation nest no transactions, and compare only revisions of single keys. */
   private void run(Transaction transaction) {
-    List<Operation> branch = transaction.conditions().stream().allMatch(this::holds) ? transaction.then() : transaction.otherwise();
+    List<Operation> branch = transaction.conditions().stream().allMatch(this::holds)
+        ? transaction.then()
+        : transaction.otherwise();
     if (branch.stream().anyMatch(operation -> operation instanceof Operation.Put put && put.lease() != 0 && !leases().contains(put.lease()))) {
       return;
     }
@@ -144,13 +151,17 @@ final class ModelStore {
 
   private boolean holds(Condition condition) {
     Optional<Kv> kv = Optional.ofNullable(current.get(Kv.text(condition.keys().start())));
-    return condition.number() == kv.map(condition.subject() == Condition.Subject.MOD_REVISION ? Kv::modRevision : Kv::createRevision).orElse(0L);
+    return condition.number() == kv.map(condition.subject() == Condition.Subject.MOD_REVISION
+        ? Kv::modRevision
+        : Kv::createRevision).orElse(0L);
   }
 
   private void put(String key, String value, long lease) {
     Optional<Kv> previous = Optional.ofNullable(current.get(key));
-    Kv kv = new Kv(key, value, previous.map(Kv::createRevision).orElse(revision + 1), revision + 1, previous.map(Kv::version).orElse(0L) + 1, lease);
-    world.check(value.isEmpty() || revisionsByValue.put(value, kv.modRevision()) == null, AT_MOST_ONCE, "%s is written twice", kv);
+    Kv kv = new Kv(key, value, previous.map(Kv::createRevision).orElse(revision + 1), revision + 1,
+        previous.map(Kv::version).orElse(0L) + 1, lease);
+    world.check(value.isEmpty() || revisionsByValue.put(value, kv.modRevision()) == null, AT_MOST_ONCE,
+        "%s is written twice", kv);
     current.put(key, kv);
     log.add(new Logged(kv, previous));
     hasChanged = true;

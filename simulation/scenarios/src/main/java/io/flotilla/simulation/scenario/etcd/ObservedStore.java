@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A replica's store. The first replica that applies a command shows it to the model. Now and then, each compares all it has. */
+/**
+ * A replica's store. The first replica that applies a command shows it to the model. Now and then, each compares all it
+ * has.
+ */
 final class ObservedStore extends ObservedMachine {
   static final String EQUAL_STORES = "Equal stores";
   private static final int COMPARED_EVERY = 4;
@@ -37,7 +40,8 @@ final class ObservedStore extends ObservedMachine {
     private boolean hasImport;
   }
 
-  private record Content(List<Long> numbers, Usage usage, List<Kv> keys, List<Saved.SavedLease> leases, Optional<Long> alarmMillis) {}
+  private record Content(List<Long> numbers, Usage usage, List<Kv> keys, List<Saved.SavedLease> leases,
+      Optional<Long> alarmMillis) {}
 
   private final World world;
   private final ModelStore model;
@@ -80,13 +84,14 @@ final class ObservedStore extends ObservedMachine {
     }
     long revision = state().revision();
     world.check(revision == model.revision() && keys().equals(model.now()), ModelStore.MODEL,
-        "after %s, the store has revision %d and %s, but the model %d and %s", command, revision, keys(), model.revision(), model.now());
+        "after %s, the store has revision %d and %s, but the model %d and %s", command, revision, keys(),
+        model.revision(), model.now());
   }
 
   private Content content() {
     State state = state();
-    return new Content(List.of(state.revision(), state.floor(), state.sweptBelow(), state.latestImport().loaded()), state.usage(), keys(),
-        leases(), alarm().map(StateMachine.Alarm::timeMillis));
+    return new Content(List.of(state.revision(), state.floor(), state.sweptBelow(), state.latestImport().loaded()),
+        state.usage(), keys(), leases(), alarm().map(StateMachine.Alarm::timeMillis));
   }
 
   private State state() {
@@ -105,7 +110,8 @@ final class ObservedStore extends ObservedMachine {
 
   private List<Saved.SavedLease> leases() {
     List<Saved.SavedLease> leases = new ArrayList<>();
-    while (ask(new ListLeases(leases.isEmpty() ? 0 : leases.getLast().id())) instanceof LeasePage page && !page.leases().isEmpty()) {
+    while (ask(new ListLeases(leases.isEmpty() ? 0 : leases.getLast().id())) instanceof LeasePage page
+        && !page.leases().isEmpty()) {
       leases.addAll(page.leases());
     }
     return leases;

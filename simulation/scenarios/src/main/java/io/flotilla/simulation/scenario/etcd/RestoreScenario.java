@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A backup is read while the history is compacted. It is then loaded in place of the deleted keys, while a node crashes and each step
- * arrives twice. No client sees a part of it, and no watcher goes on as if nothing had happened.
+ * A backup is read while the history is compacted. It is then loaded in place of the deleted keys, while a node crashes
+ * and each step arrives twice. No client sees a part of it, and no watcher goes on as if nothing had happened.
  */
 final class RestoreScenario {
   private static final String WHOLE = "Whole imports";
@@ -47,7 +47,8 @@ final class RestoreScenario {
     story.put(story.leader(), "a", "b", "c", "d", "e", "f", "a");
     List<Kv> saved = story.model.now();
     List<List<Saved>> pages = backUpDuringCompaction();
-    require(send(new EtcdCommand.BeginImport(ATTEMPT, story.model.revision(), "")) instanceof ImportRefused, WHOLE, "an import drops keys");
+    require(send(new EtcdCommand.BeginImport(ATTEMPT, story.model.revision(), "")) instanceof ImportRefused, WHOLE,
+        "an import drops keys");
     story.expectSuccess(story.kv.delete(story.leader(), KvClient.ALL));
     story.expectSuccess(leases.revoke(story.leader(), 1));
     long lastRevision = story.model.revision();
@@ -56,8 +57,10 @@ final class RestoreScenario {
 
     load(pages, abandoned);
 
-    RangeResponse all = story.expectSuccess(story.call(story.leader(), Method.RANGE, KvClient.rangeOf(KvClient.ALL, 0, 0, false), RangeResponse.class));
-    require(all.kvs().stream().map(Kv::of).toList().equals(saved) && story.state().leases() == 1, WHOLE, "the restore differs from %s", saved);
+    RangeResponse all = story.expectSuccess(story.call(story.leader(), Method.RANGE,
+        KvClient.rangeOf(KvClient.ALL, 0, 0, false), RangeResponse.class));
+    require(all.kvs().stream().map(Kv::of).toList().equals(saved) && story.state().leases() == 1, WHOLE,
+        "the restore differs from %s", saved);
     expectWatcherToListAgain(lastRevision + JUMP / 2);
   }
 
@@ -68,7 +71,8 @@ final class RestoreScenario {
     world.advance(EtcdStory.SWEEP_DELAY.multipliedBy(3));
     List<List<Saved>> pages = new ArrayList<>();
     do {
-      Optional<List<Saved>> page = story.await(backup.nextPage().handle((items, _) -> Optional.ofNullable(items).map(List::<Saved>copyOf)));
+      Optional<List<Saved>> page =
+          story.await(backup.nextPage().handle((items, _) -> Optional.ofNullable(items).map(List::<Saved>copyOf)));
       require(page.isPresent(), WHOLE, "a compaction has ended the backup");
       pages.add(page.get());
     } while (!pages.getLast().isEmpty());
@@ -91,7 +95,8 @@ final class RestoreScenario {
       require(Stream.of(step, step).map(this::send).allMatch(State.class::isInstance), WHOLE, "a page is refused");
       send(abandoned);
       sent += pages.get(page).size();
-      boolean isClosed = story.await(story.call(story.leader(), Method.RANGE, KvClient.rangeOf(KvClient.ALL, 0, 0, false), RangeResponse.class))
+      boolean isClosed = story.await(story.call(story.leader(), Method.RANGE,
+          KvClient.rangeOf(KvClient.ALL, 0, 0, false), RangeResponse.class))
           .error().isPresent();
       require(isClosed, WHOLE, "a client reads during the import");
     }
@@ -102,10 +107,12 @@ final class RestoreScenario {
   /** The former cluster may have reached this revision after the backup. */
   private void expectWatcherToListAgain(long knownRevision) {
     List<WatchResponse> responses = new ArrayList<>();
-    SimulatedCall<WatchResponse> call = story.open(story.leader(), Method.WATCH, Metadata.NONE, WatchResponse.class, responses::add);
-    call.send(new WatchRequest(Optional.of(new WatchCreateRequest(new byte[1], new byte[1], knownRevision, false, List.of(), false, 0, false)),
-        Optional.empty(), Optional.empty()));
-    boolean isTold = world.kernel().until(() -> responses.stream().anyMatch(response -> response.compactRevision() > 0), Duration.ofSeconds(5));
+    SimulatedCall<WatchResponse> call =
+        story.open(story.leader(), Method.WATCH, Metadata.NONE, WatchResponse.class, responses::add);
+    call.send(new WatchRequest(Optional.of(new WatchCreateRequest(new byte[1], new byte[1], knownRevision, false,
+        List.of(), false, 0, false)), Optional.empty(), Optional.empty()));
+    boolean isTold = world.kernel()
+        .until(() -> responses.stream().anyMatch(response -> response.compactRevision() > 0), Duration.ofSeconds(5));
     require(isTold, "Rising revisions", "a watcher of the former cluster goes on at revision %d", knownRevision);
   }
 

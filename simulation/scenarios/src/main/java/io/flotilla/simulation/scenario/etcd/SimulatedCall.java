@@ -18,7 +18,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** One call of a client at a node's gateway. Each piece of a response takes a short random time to leave, unless the client has stalled. */
+/**
+ * One call of a client at a node's gateway. Each piece of a response takes a short random time to leave, unless the
+ * client has stalled.
+ */
 final class SimulatedCall<R> implements Sink {
   private static final int LONGEST_WRITE_MICROS = 2_000;
 
@@ -79,7 +82,8 @@ final class SimulatedCall<R> implements Sink {
     if (ended.isDone()) {
       return;
     }
-    world.check(piece.offset() == message.size(), "Whole responses", "a piece at %d follows %d bytes", piece.offset(), message.size());
+    world.check(piece.offset() == message.size(), "Whole responses", "a piece at %d follows %d bytes", piece.offset(),
+        message.size());
     message.writeBytes(piece.bytes());
     if (piece.isLast()) {
       R response = Protobuf.decode(type, message.toByteArray(), Integer.MAX_VALUE);

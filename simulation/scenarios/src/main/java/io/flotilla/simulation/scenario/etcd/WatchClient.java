@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** One stream of watchers. Like the Go client, it resumes at the next node after an error. It compares each response with the model. */
+/**
+ * One stream of watchers. Like the Go client, it resumes at the next node after an error. It compares each response
+ * with the model.
+ */
 final class WatchClient {
   static final String EXACT_EVENTS = "Exact events";
   static final String TRUE_PROGRESS = "True progress";
@@ -100,7 +103,8 @@ final class WatchClient {
     watched.fragments.clear();
     watched.sentRevision = model.revision();
     uncreated.add(watched);
-    call.send(new WatchRequest(Optional.of(new WatchCreateRequest(watched.keys.start(), KvClient.rangeEndOf(watched.keys), watched.nextRevision,
+    call.send(new WatchRequest(Optional.of(new WatchCreateRequest(watched.keys.start(),
+        KvClient.rangeEndOf(watched.keys), watched.nextRevision,
         true, List.of(), true, 0, watched.takesFragments)), Optional.empty(), Optional.empty()));
   }
 
@@ -129,7 +133,8 @@ final class WatchClient {
   private void onResponse(WatchResponse response) {
     long revision = KvClient.revisionOf(response.header());
     Optional<Watched> ofId = Optional.ofNullable(byId.get(response.watchId()));
-    boolean isInterleaved = byId.values().stream().anyMatch(other -> !other.fragments.isEmpty() && !ofId.equals(Optional.of(other)));
+    boolean isInterleaved = byId.values().stream()
+        .anyMatch(other -> !other.fragments.isEmpty() && !ofId.equals(Optional.of(other)));
     world.check(!isInterleaved, EXACT_EVENTS, "a response comes between the fragments of another watcher");
     if (response.created()) {
       onCreated(response.watchId(), uncreated.remove(), revision);
@@ -148,7 +153,8 @@ final class WatchClient {
   }
 
   private void onCreated(long id, Watched watched, long revision) {
-    world.check(revision >= watched.sentRevision, KvClient.LINEARIZABILITY, "a watch after revision %d is created at %d", watched.sentRevision, revision);
+    world.check(revision >= watched.sentRevision, KvClient.LINEARIZABILITY,
+        "a watch after revision %d is created at %d", watched.sentRevision, revision);
     byId.put(id, watched);
     watched.nextRevision = watched.nextRevision == 0 ? revision + 1 : watched.nextRevision;
   }
@@ -156,7 +162,8 @@ final class WatchClient {
   private void onEnded(Watched watched, long compactRevision) {
     watched.isCompacted = all.remove(watched);
     boolean isTrue = compactRevision > watched.nextRevision && compactRevision <= model.floor();
-    world.check(!watched.isCompacted || isTrue, KvClient.TRUE_ERRORS, "a watcher at %d ends as compacted to %d", watched.nextRevision, compactRevision);
+    world.check(!watched.isCompacted || isTrue, KvClient.TRUE_ERRORS, "a watcher at %d ends as compacted to %d",
+        watched.nextRevision, compactRevision);
   }
 
   private void onProgress(Watched watched, long revision) {
@@ -168,15 +175,18 @@ final class WatchClient {
 
   /** The events must be all changes up to the end of the last one's revision. */
   private void onEvents(Watched watched, WatchResponse response) {
-    world.check(watched.takesFragments || !response.fragment(), EXACT_EVENTS, "a watcher gets fragments that it has not asked for");
+    world.check(watched.takesFragments || !response.fragment(), EXACT_EVENTS,
+        "a watcher gets fragments that it has not asked for");
     watched.fragments.addAll(response.events());
     if (response.fragment()) {
       return;
     }
-    List<Logged> received = watched.fragments.stream().map(event -> new Logged(Kv.of(event.kv().orElseThrow()), event.prevKv().map(Kv::of))).toList();
+    List<Logged> received = watched.fragments.stream()
+        .map(event -> new Logged(Kv.of(event.kv().orElseThrow()), event.prevKv().map(Kv::of))).toList();
     long revision = received.getLast().kv().modRevision();
     List<Logged> expected = model.changes(watched.keys, watched.nextRevision, revision);
-    world.check(received.equals(expected), EXACT_EVENTS, "a watcher at %d gets %s instead of %s", watched.nextRevision, received, expected);
+    world.check(received.equals(expected), EXACT_EVENTS, "a watcher at %d gets %s instead of %s", watched.nextRevision,
+        received, expected);
     watched.fragments.clear();
     watched.nextRevision = revision + 1;
   }
@@ -184,7 +194,8 @@ final class WatchClient {
   // What scenarios expect
 
   boolean hasAllEvents() {
-    return uncreated.isEmpty() && all.stream().allMatch(watched -> model.changes(watched.keys, watched.nextRevision, Long.MAX_VALUE).isEmpty());
+    return uncreated.isEmpty()
+        && all.stream().allMatch(watched -> model.changes(watched.keys, watched.nextRevision, Long.MAX_VALUE).isEmpty());
   }
 
   void expectAllEvents() {

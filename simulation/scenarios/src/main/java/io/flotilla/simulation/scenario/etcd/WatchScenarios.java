@@ -19,7 +19,10 @@ final class WatchScenarios {
 
   private WatchScenarios() {}
 
-  /** Clients that read nothing fill the gateway's memory. Another one gets all its events meanwhile, and they get theirs later. */
+  /**
+   * Clients that read nothing fill the gateway's memory. Another one gets all its events meanwhile, and they get theirs
+   * later.
+   */
   static void slowWatchers(World world) {
     EtcdStory story = new EtcdStory(world);
     Node node = story.follower();
@@ -36,10 +39,14 @@ final class WatchScenarios {
     all.forEach(client -> client.call().resume());
     all.forEach(WatchClient::expectAllEvents);
     all.forEach(WatchClient::close);
-    story.expect(() -> story.gateway(node).status().equals(new Gateway.Status(0, 0)), "the gateway keeps a watcher or an answer");
+    story.expect(() -> story.gateway(node).status().equals(new Gateway.Status(0, 0)),
+        "the gateway keeps a watcher or an answer");
   }
 
-  /** Progress waits for a watcher that catches up and for one that starts in the future, and it comes even while writes never pause. */
+  /**
+   * Progress waits for a watcher that catches up and for one that starts in the future, and it comes even while writes
+   * never pause.
+   */
   static void progressRequests(World world) {
     EtcdStory story = new EtcdStory(world);
     Node node = story.follower();
@@ -61,7 +68,8 @@ final class WatchScenarios {
     story.advance(5_500);
     behind.call().resume();
     for (int round = 0; round < 5; round++) {
-      List<? extends CompletionStage<?>> writes = Stream.of("a", "b", "a").map(key -> story.kv.put(story.leader(), key, 0, 0)).toList();
+      List<? extends CompletionStage<?>> writes =
+          Stream.of("a", "b", "a").map(key -> story.kv.put(story.leader(), key, 0, 0)).toList();
       client.expectProgress();
       writes.forEach(story::await);
     }
@@ -69,7 +77,10 @@ final class WatchScenarios {
     behind.expectAllEvents();
   }
 
-  /** A watcher at the floor gets the deletion at that revision, with the value that it has removed. One below the floor is told so. */
+  /**
+   * A watcher at the floor gets the deletion at that revision, with the value that it has removed. One below the floor
+   * is told so.
+   */
   static void watchAtTheFloor(World world) {
     EtcdStory story = new EtcdStory(world);
     Node node = story.follower();
@@ -82,10 +93,14 @@ final class WatchScenarios {
     WatchClient.Watched atFloor = client.watch(KvClient.ALL, floor, false);
     WatchClient.Watched below = client.watch(KvClient.ALL, floor - 1, false);
     client.expectAllEvents();
-    require(below.isCompacted() && !atFloor.isCompacted(), KvClient.TRUE_ERRORS, "the floor %d divides the watchers wrongly", floor);
+    require(below.isCompacted() && !atFloor.isCompacted(), KvClient.TRUE_ERRORS,
+        "the floor %d divides the watchers wrongly", floor);
   }
 
-  /** A revision and a single event are larger than a page. A revision is divided only into fragments, and only on request. */
+  /**
+   * A revision and a single event are larger than a page. A revision is divided only into fragments, and only on
+   * request.
+   */
   static void largeRevisions(World world) {
     EtcdStory story = new EtcdStory(world);
     Node node = story.follower();
@@ -106,7 +121,10 @@ final class WatchScenarios {
     client.expectAllEvents();
   }
 
-  /** A node loses the others, which write and compact. Its watchers learn that they are late, and never get a wrong answer. */
+  /**
+   * A node loses the others, which write and compact. Its watchers learn that they are late, and never get a wrong
+   * answer.
+   */
   static void cutOffNode(World world) {
     EtcdStory story = new EtcdStory(world);
     Node node = story.leader();
@@ -121,7 +139,8 @@ final class WatchScenarios {
     WatchClient late = new WatchClient(story, node, false);
     late.watch(B, 0, false);
     strict.expectAllEvents();
-    require(strict.errors().equals(List.of(EtcdError.NO_LEADER)), EtcdStory.PROGRESS, "a stream ends with %s", strict.errors());
+    require(strict.errors().equals(List.of(EtcdError.NO_LEADER)), EtcdStory.PROGRESS, "a stream ends with %s",
+        strict.errors());
     story.compactAll();
     world.network().reconnect(node);
     story.expect(missed::isCompacted, "a watcher is not told that its events are gone");
