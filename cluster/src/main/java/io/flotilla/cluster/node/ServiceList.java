@@ -77,8 +77,8 @@ final class ServiceList {
   }
 
   /** The level that the cluster must have for one of the {@link #wantedGroups}. */
-  int levelOf(String groupId) {
-    return services.stream().filter(service -> service.wantedGroups().contains(groupId)).findFirst().orElseThrow()
+  int levelOf(String wantedId) {
+    return services.stream().filter(service -> service.wantedGroups().contains(wantedId)).findFirst().orElseThrow()
         .levelOfGroups();
   }
 
