@@ -3,6 +3,7 @@ import io
 import os
 import sys
 import unittest
+from datetime import datetime, timedelta, timezone
 from urllib.error import HTTPError
 from urllib.request import Request, urlopen
 
@@ -18,6 +19,17 @@ s3 = bucket.meta.client
 
 def read(key, **options):
     return bucket.Object(key).get(**options)["Body"].read()
+
+
+def post(form, content, **changes):
+    """Returns the body of the response, also that of a refusal."""
+    parts = [f'name="{name}"\r\n\r\n{value}' for name, value in {**form["fields"], **changes}.items()]
+    parts.append(f'name="file"; filename="a.txt"\r\n\r\n{content}')
+    body = "".join(f"--b\r\nContent-Disposition: form-data; {part}\r\n" for part in parts) + "--b--\r\n"
+    try:
+        return urlopen(Request(form["url"], body.encode(), {"Content-Type": "multipart/form-data; boundary=b"})).read()
+    except HTTPError as refusal:
+        return refusal.read()
 
 
 def tearDownModule():
@@ -68,6 +80,51 @@ class Tour(unittest.TestCase):
         with urlopen(url) as response:
             self.assertEqual((response.read(), response.headers["Content-Disposition"]), (b"1", "attachment; filename=a"))
         self.assertRaisesRegex(HTTPError, "403", urlopen, Request(url, method="DELETE"))
+
+    def test_forms(self):
+        signer = boto3.client("s3", endpoint_url=ENDPOINT, config=Config(signature_version="s3v4"))
+        tags = "<Tagging><TagSet><Tag><Key>k</Key><Value>v</Value></Tag></TagSet></Tagging>"
+        fields = {"Content-Type": "text/plain", "x-amz-meta-from": "form", "tagging": tags, "success_action_status": "201"}
+        conditions = [{name: value} for name, value in fields.items()] + [["content-length-range", 2, 5]]
+        form = signer.generate_presigned_post(BUCKET, "up/${filename}", fields, conditions)
+        self.assertIn(b"<Key>up/a.txt</Key>", post(form, "12345"))
+        stored = bucket.Object("up/a.txt")
+        self.assertEqual((stored.content_type, stored.metadata), ("text/plain", {"from": "form"}))
+        self.assertEqual(s3.get_object_tagging(Bucket=BUCKET, Key="up/a.txt")["TagSet"], [{"Key": "k", "Value": "v"}])
+        self.assertIn(b"EntityTooLarge", post(form, "123456"))
+        self.assertIn(b"EntityTooSmall", post(form, "1"))
+        self.assertIn(b"Policy Condition failed", post(form, "123", key="other"))
+        self.assertIn(b"Extra input fields", post(form, "123", acl="private"))
+        self.assertIn(b"SignatureDoesNotMatch", post(form, "123", policy="e30="))
+        self.assertIn(b"Policy expired", post(signer.generate_presigned_post(BUCKET, "a", ExpiresIn=-9), "123"))
+        self.assertEqual(read("up/a.txt"), b"12345")
+
+    def test_settings_come_back_as_they_were_set(self):
+        rules = [
+            {"ID": "a", "Prefix": "tmp/", "Status": "Disabled", "Expiration": {"Days": 3}},
+            {"ID": "b", "Filter": {"Tag": {"Key": "k", "Value": "v"}}, "Status": "Enabled",
+             "NoncurrentVersionExpiration": {"NoncurrentDays": 2, "NewerNoncurrentVersions": 5}}]
+        bucket.LifecycleConfiguration().put(LifecycleConfiguration={"Rules": rules})
+        self.assertEqual(bucket.LifecycleConfiguration().rules, rules)
+        cors = [{"AllowedOrigins": ["*"], "AllowedMethods": ["GET", "HEAD"], "MaxAgeSeconds": 5}]
+        bucket.Cors().put(CORSConfiguration={"CORSRules": cors})
+        self.assertEqual(bucket.Cors().cors_rules, cors)
+        bucket.Tagging().put(Tagging={"TagSet": [{"Key": "team", "Value": "ä"}]})
+        self.assertEqual(bucket.Tagging().tag_set, [{"Key": "team", "Value": "ä"}])
+        for setting in (bucket.LifecycleConfiguration(), bucket.Cors(), bucket.Tagging()):
+            setting.delete()
+            self.assertRaisesRegex(ClientError, "NoSuch", setting.load)
+
+    def test_versions_and_locks(self):
+        safe = boto3.resource("s3", endpoint_url=ENDPOINT).create_bucket(Bucket=BUCKET + "-safe", ObjectLockEnabledForBucket=True)
+        until = datetime.now(timezone.utc).replace(microsecond=0) + timedelta(days=1)
+        old = safe.put_object(Key="a", Body=b"old", ObjectLockMode="COMPLIANCE", ObjectLockRetainUntilDate=until).version_id
+        safe.upload_fileobj(io.BytesIO(bytes(9 << 20)), "a", {"ChecksumAlgorithm": "CRC32"})
+        parts = s3.get_object_attributes(Bucket=safe.name, Key="a", ObjectAttributes=["ObjectParts"])["ObjectParts"]
+        self.assertEqual([part["Size"] for part in parts["Parts"]], [8 << 20, 1 << 20])
+        safe.Object("a").delete()
+        self.assertEqual([error["VersionId"] for error in safe.object_versions.delete()[0]["Errors"]], [old])
+        self.assertEqual((safe.Versioning().status, safe.Object("a").object_lock_retain_until_date), ("Enabled", until))
 
 
 unittest.main()

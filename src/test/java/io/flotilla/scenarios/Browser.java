@@ -20,7 +20,7 @@ import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 
 /** A headless Chromium, used by keyboard. Without Chromium the tests are skipped, unless {@code FLOTILLA_REQUIRE_BROWSER} is set. */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
   /** Without these paths, Selenium would download a browser. */
   static final String MISSING = "needs chromium and chromedriver";
 
@@ -47,14 +47,14 @@ final class Browser implements AutoCloseable {
       }
       return clipped;""";
 
-  final ChromeDriver driver;
+  public final ChromeDriver driver;
 
   /** Whether the tests in a browser run. If they are required, they fail without one. */
   static boolean isWanted() {
     return (CHROMIUM.canExecute() && DRIVER.canExecute()) || System.getenv("FLOTILLA_REQUIRE_BROWSER") != null;
   }
 
-  Browser() {
+  public Browser() {
     assumeTrue(isWanted(), MISSING);
     ChromeOptions options = new ChromeOptions().setBinary(CHROMIUM).addArguments("--headless", "--hide-scrollbars", "--disable-gpu", "--disable-dev-shm-usage");
     if (System.getProperty("user.name").equals("root")) {
@@ -75,7 +75,7 @@ final class Browser implements AutoCloseable {
         .replaceAll("\\s+", " ");
   }
 
-  void awaitText(String wanted) {
+  public void awaitText(String wanted) {
     try {
       Await.until("the page shows '%s'".formatted(wanted), () -> text().contains(wanted));
     } catch (AssertionError missing) {

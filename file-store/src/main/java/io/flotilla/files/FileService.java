@@ -8,6 +8,7 @@ import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.files.chunk.ChunkServer;
 import io.flotilla.files.chunk.NodeStatus;
 import io.flotilla.files.namespace.NamespaceMachine;
+import io.flotilla.files.node.ClockReports;
 import io.flotilla.files.node.FileNode;
 import io.flotilla.files.node.FileSettings;
 import io.flotilla.files.node.NamespaceClient;
@@ -70,6 +71,7 @@ public final class FileService implements Service {
     node.platform().network().serve(new ChunkServer(node.chains(), admin::onProbe)::serve);
     node.repeat("announcement", node.presence()::refresh);
     node.repeat("renewal of pins", streams::renewPins);
+    node.repeat("report of the clock", new ClockReports(node)::maybeReport);
     node.repeat("round", reconciler::runOne);
     node.repeat("scrubbing", scrubber::maybeScrub);
     node.repeat("probing", () -> {

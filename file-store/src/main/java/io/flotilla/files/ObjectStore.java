@@ -7,18 +7,20 @@ import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Content;
 import io.flotilla.files.namespace.FolderName;
 import io.flotilla.files.namespace.Listing;
-import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.Stamp;
+import io.flotilla.files.namespace.StoreException;
 import io.flotilla.files.namespace.TableCommand;
 import io.flotilla.files.namespace.TableCommand.Deletion;
 import io.flotilla.files.namespace.TableCommand.PartTag;
 import io.flotilla.files.namespace.TableQuery;
 import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.namespace.UploadTraits;
 import io.flotilla.files.node.FileNode;
 import io.flotilla.files.node.NamespaceClient;
+import io.flotilla.files.rules.Traits;
 import io.flotilla.files.stream.Draft;
 import io.flotilla.files.stream.ObjectStream;
 import io.flotilla.files.stream.Streams;
@@ -30,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.CancellationException;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -50,21 +54,20 @@ public final class ObjectStore {
 
   private static final TableCommand.AppendLimits APPEND_LIMITS =
       new TableCommand.AppendLimits(10_000, UPLOAD_LIMITS.maxObjectBytes(), UPLOAD_LIMITS.maxPieces());
-  private static final TableCommand.Retention OUTCOMES = new TableCommand.Retention(Duration.ofHours(1), 20_000);
   private static final Pattern MD5 = Pattern.compile("[0-9a-f]{32}");
 
   private final FileNode node;
   private final Streams streams;
-  private final Optional<Attempt> attempt;
+  private final NamespaceCalls calls;
 
   ObjectStore(FileNode node, Streams streams) {
-    this(node, streams, Optional.empty());
+    this(streams, new NamespaceCalls(node, Optional.empty(), false));
   }
 
-  private ObjectStore(FileNode node, Streams streams, Optional<Attempt> attempt) {
-    this.node = node;
+  private ObjectStore(Streams streams, NamespaceCalls calls) {
+    this.node = calls.node();
     this.streams = streams;
-    this.attempt = attempt;
+    this.calls = calls;
   }
 
   /**
@@ -72,7 +75,20 @@ public final class ObjectStore {
    * has ended. For buckets and aborts, a retry also gets the success of the first attempt.
    */
   public ObjectStore during(Optional<Attempt> current) {
-    return new ObjectStore(node, streams, current);
+    return new ObjectStore(streams, new NamespaceCalls(node, current, calls.isOfStranger()));
+  }
+
+  /** The store for a caller without a permission. It answers only the queries that a policy makes public. Use it for nothing else. */
+  public ObjectStore asStranger() {
+    return new ObjectStore(streams, new NamespaceCalls(node, Optional.empty(), true));
+  }
+
+  public ObjectVersions versions() {
+    return new ObjectVersions(this, calls);
+  }
+
+  public BucketSettings settings() {
+    return new BucketSettings(calls);
   }
 
   /** The memory that all reads and drafts of this node share. */
@@ -83,24 +99,29 @@ public final class ObjectStore {
   // Buckets
 
   public void createBucket(String bucket) {
-    changeOnce(new TableCommand.CreateBucket(bucket, MAX_BUCKETS), "create " + bucket);
+    calls.changeOnce(new TableCommand.CreateBucket(bucket, MAX_BUCKETS), "create " + bucket);
+  }
+
+  /** The bucket has versioning and object lock. */
+  public void createLockBucket(String bucket) {
+    calls.changeOnce(new TableCommand.CreateLockBucket(new TableCommand.CreateBucket(bucket, MAX_BUCKETS)), "create " + bucket);
   }
 
   public void deleteBucket(String bucket) {
-    changeOnce(new TableCommand.DeleteBucket(bucket), "remove " + bucket);
+    calls.changeOnce(new TableCommand.DeleteBucket(bucket), "remove " + bucket);
   }
 
   public TableReply.Bucket bucket(String bucket) {
-    return namespace().ask(new TableQuery.GetBucket(bucket), TableReply.Bucket.class);
+    return calls.ask(new TableQuery.GetBucket(bucket), TableReply.Bucket.class);
   }
 
   public List<TableReply.Bucket> buckets() {
-    return namespace().ask(new TableQuery.ListBuckets(), TableReply.BucketList.class).buckets();
+    return calls.ask(new TableQuery.ListBuckets(), TableReply.BucketList.class).buckets();
   }
 
   /** Each page shows one moment. */
   public TableReply.ObjectPage list(Listing listing) {
-    return namespace().ask(new TableQuery.ListObjects(listing), TableReply.ObjectPage.class);
+    return calls.ask(new TableQuery.ListObjects(listing), TableReply.ObjectPage.class);
   }
 
   // Objects
@@ -110,10 +131,17 @@ public final class ObjectStore {
     return streams.write(Math.min(maxBytes, UPLOAD_LIMITS.maxObjectBytes()));
   }
 
-  public ObjectInfo put(ObjectName name, Draft draft, Optional<Checksum> checksum, SortedMap<String, String> headers,
+  public TableReply.Stored put(ObjectName name, Draft draft, Optional<Checksum> checksum, SortedMap<String, String> headers,
       Condition condition) {
-    return draft.name(checksum, content ->
-        write(new TableCommand.Put(name, withinLimit(name, content), headers, condition), "put " + name + content.etag()));
+    return put(name, draft, checksum, headers, condition, Traits.NONE);
+  }
+
+  public TableReply.Stored put(ObjectName name, Draft draft, Optional<Checksum> checksum, SortedMap<String, String> headers,
+      Condition condition, Traits traits) {
+    return draft.name(checksum, content -> {
+      TableCommand.Put put = new TableCommand.Put(name, withinLimit(name, content), headers, condition);
+      return write(traits.equals(Traits.NONE) ? put : new TableCommand.PutWithTraits(put, traits), "put " + name + content.etag());
+    });
   }
 
   private static Content withinLimit(ObjectName name, Content content) {
@@ -125,7 +153,7 @@ public final class ObjectStore {
 
   /** The current version. Begin to {@link #read} it within a few seconds. */
   public TableReply.Found find(ObjectName name) {
-    return namespace().ask(new TableQuery.GetObject(name), TableReply.Found.class);
+    return calls.ask(new TableQuery.GetObject(name), TableReply.Found.class);
   }
 
   /** The range must lie within the object. */
@@ -133,14 +161,15 @@ public final class ObjectStore {
     return streams.read(found, from, length);
   }
 
-  /** Moves no bytes. If the source is no longer as it was {@code found}, the refusal is {@link Refusal#SOURCE_CHANGED}. */
-  public ObjectInfo copy(ObjectName source, ObjectInfo found, ObjectName target, SortedMap<String, String> headers, Condition condition) {
-    return write(new TableCommand.Copy(source, found.version(), found.etag(), target, headers, condition), "copy " + source + target);
+  /** Moves no bytes. If the source is no longer as the command says, the refusal is {@link Refusal#SOURCE_CHANGED}. */
+  public TableReply.Stored copy(TableCommand.Copy copy, boolean isOfAnyVersion, Traits traits) {
+    boolean isPlain = !isOfAnyVersion && traits.equals(Traits.NONE);
+    return write(isPlain ? copy : new TableCommand.CopyWithTraits(copy, isOfAnyVersion, traits), "copy " + copy.source() + copy.target());
   }
 
-  /** Deletes up to 1,000 objects in one step. Returns for each why its condition does not hold. Without one, a missing key is no error. */
-  public List<Optional<Refusal>> delete(List<Deletion> deletions) {
-    return change(new TableCommand.Delete(deletions), "delete " + deletions, TableReply.Deleted.class).refusals();
+  /** Deletes up to 1,000 objects in one step. Without a condition, a missing key is no error. */
+  public List<TableReply.Removal> delete(List<Deletion> deletions) {
+    return calls.change(new TableCommand.Delete(deletions), "delete " + deletions, TableReply.Removed.class).removals();
   }
 
   /** The members of the object's chunks, by id. */
@@ -164,19 +193,38 @@ public final class ObjectStore {
 
   /** An object replaces the target. A folder's target must not exist. See {@link TableCommand.Rename}. */
   public void rename(ObjectName source, Condition ofSource, ObjectName target, Condition ofTarget, Optional<Stamp> stamp) {
-    change(new TableCommand.Rename(source, ofSource, target, ofTarget, stamp), "rename " + source + target, TableReply.Done.class);
+    calls.change(new TableCommand.Rename(source, ofSource, target, ofTarget, stamp), "rename " + source + target, TableReply.Done.class);
   }
 
   /** Copies a folder or bucket at one moment into a new folder, without moving bytes. Returns the number of objects. */
   public long snapshot(FolderName source, ObjectName target, Optional<Stamp> stamp) {
-    TableCommand begin = new TableCommand.BeginSnapshot(source, target, node.settings().snapshotLimits(), stamp);
+    TableCommand.SnapshotLimits limits = node.settings().snapshotLimits();
+    long maxBytes = node.settings().maySpill() && namespace().mayBeAtLevel3() ? Long.MAX_VALUE : limits.maxTableBytes();
+    TableCommand begin = new TableCommand.BeginSnapshot(source, target,
+        new TableCommand.SnapshotLimits(limits.namesPerStep(), maxBytes, limits.outcomeKeptFor()), stamp);
     return namespace().awaitSnapshot(namespace().execute(begin, TableReply.SnapshotState.class).id());
   }
 
   // Uploads in parts
 
-  public TableReply.UploadInfo createUpload(ObjectName name, SortedMap<String, String> headers) {
-    return namespace().execute(new TableCommand.CreateUpload(name, headers, node.settings().uploadLifetime()), TableReply.UploadInfo.class);
+  /** Below level 3, an object keeps no checksum of its parts. That is no reason to refuse, because SDKs ask for one by default. */
+  public TableReply.UploadInfo createUpload(ObjectName name, SortedMap<String, String> headers, UploadTraits traits) {
+    TableCommand.CreateUpload create = new TableCommand.CreateUpload(name, headers, node.settings().uploadLifetime());
+    Supplier<TableReply.UploadInfo> plain = () -> namespace().execute(create, TableReply.UploadInfo.class);
+    Supplier<TableReply.UploadInfo> withTraits =
+        () -> namespace().execute(new TableCommand.UploadWithTraits(create, traits), TableReply.UploadInfo.class);
+    if (traits.equals(UploadTraits.NONE)) {
+      return plain.get();
+    }
+    return traits.traits().equals(Traits.NONE) ? NamespaceCalls.orBelowLevel3(withTraits, plain) : withTraits.get();
+  }
+
+  public UploadTraits traitsOfUpload(ObjectName name, long uploadId) {
+    return NamespaceCalls.orBelowLevel3(() -> calls.ask(new TableQuery.GetUpload(name, uploadId), TableReply.FoundUpload.class).traits(),
+        () -> {
+          var _ = listParts(name, uploadId, 0, 0);
+          return UploadTraits.NONE;
+        });
   }
 
   public TableReply.PartInfo putPart(ObjectName name, long uploadId, int number, Draft draft, Optional<Checksum> checksum) {
@@ -185,8 +233,10 @@ public final class ObjectStore {
   }
 
   /** The ETags of the parts are without quotation marks. */
-  public ObjectInfo completeUpload(ObjectName name, long uploadId, List<PartTag> parts, Condition condition) {
-    return write(new TableCommand.CompleteUpload(name, uploadId, parts, etagOf(parts), condition, UPLOAD_LIMITS), "complete " + uploadId);
+  public TableReply.Stored completeUpload(ObjectName name, long uploadId, List<PartTag> parts, Optional<Checksum> checksum,
+      Condition condition) {
+    TableCommand.CompleteUpload complete = new TableCommand.CompleteUpload(name, uploadId, parts, etagOf(parts), condition, UPLOAD_LIMITS);
+    return write(checksum.isEmpty() ? complete : new TableCommand.CompleteWithChecksum(complete, checksum.get()), "complete " + uploadId);
   }
 
   /** As at AWS: the MD5 of the parts' MD5s, and their number. */
@@ -202,40 +252,23 @@ public final class ObjectStore {
   }
 
   public void abortUpload(ObjectName name, long uploadId) {
-    changeOnce(new TableCommand.AbortUpload(name, uploadId), "abort " + uploadId);
+    calls.changeOnce(new TableCommand.AbortUpload(name, uploadId), "abort " + uploadId);
   }
 
   public TableReply.PartPage listParts(ObjectName name, long uploadId, int afterNumber, int maxItems) {
-    return namespace().ask(new TableQuery.ListParts(name, uploadId, afterNumber, maxItems), TableReply.PartPage.class);
+    return calls.ask(new TableQuery.ListParts(name, uploadId, afterNumber, maxItems), TableReply.PartPage.class);
   }
 
   /** With {@code afterId}, the page begins with the later uploads of the key {@code listing.after}. */
   public TableReply.UploadPage listUploads(Listing listing, Optional<Long> afterId) {
-    return namespace().ask(new TableQuery.ListUploads(listing, afterId), TableReply.UploadPage.class);
+    return calls.ask(new TableQuery.ListUploads(listing, afterId), TableReply.UploadPage.class);
   }
 
-  private ObjectInfo write(TableCommand command, String request) {
-    return change(command, request, TableReply.Written.class).info();
+  private TableReply.Stored write(TableCommand command, String request) {
+    return calls.change(command, request, TableReply.Stored.class);
   }
 
-  /** Only a retry leaves its outcome, because one for each call would fill the namespace. {@code request} is equal in all attempts. */
-  private <R extends TableReply> R change(TableCommand command, String request, Class<R> replyType) {
-    return execute(command, request, attempt.filter(Attempt::isRetry).map(_ -> OUTCOMES), replyType);
-  }
-
-  /** For a rare call. Each attempt leaves its outcome. */
-  private void changeOnce(TableCommand command, String request) {
-    execute(command, request, Optional.of(OUTCOMES), TableReply.Done.class);
-  }
-
-  private <R extends TableReply> R execute(TableCommand command, String request, Optional<TableCommand.Retention> retention, Class<R> replyType) {
-    return attempt.isEmpty() ? namespace().execute(command, replyType)
-        : namespace().executeAttempt(new TableCommand.Attempted(attempt.get().about(request), retention, command), replyType);
-  }
-
-  /** A node that is not ready serves nothing. Its files may belong to another namespace. */
   private NamespaceClient namespace() {
-    var _ = node.presence().roster();
-    return node.namespace();
+    return calls.namespace();
   }
 }

@@ -81,11 +81,13 @@ abstract class BadInputCases extends BucketFixture {
 
   @Test
   void missingFeatures() throws IOException {
-    expect("501 NotImplemented", request("PUT", "/a?tagging"));
-    expect("501 NotImplemented", request("DELETE", "/a?tagging"));
+    expect("501 NotImplemented", request("PUT", "/a?acl"));
+    expect("501 NotImplemented", request("DELETE", "/a?acl"));
+    expect("501 NotImplemented", request("PUT", "?replication"));
+    expect("400 MalformedXML", request("PUT", "/a?tagging"));
     expect("501 NotImplemented", replace().header("x-amz-acl", "public-read"));
     expect("501 NotImplemented", replace().header("x-amz-server-side-encryption", "AES256"));
-    expect("501 NotImplemented", replace().header("x-amz-object-lock-mode", "COMPLIANCE"));
+    expect("400 InvalidArgument", replace().header("x-amz-object-lock-mode", "COMPLIANCE"));
     expect("501 NotImplemented", replace().header("If-None-Match", "\"etag\""));
     expect("400 InvalidArgument", request("DELETE", "/a?versionId=7"));
   }

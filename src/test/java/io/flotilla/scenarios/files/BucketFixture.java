@@ -3,6 +3,9 @@ package io.flotilla.scenarios.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -10,6 +13,8 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.core.ResponseBytes;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -69,6 +74,22 @@ abstract class BucketFixture {
   void snapshot(S3Client client, String prefix, String target) {
     client.copyObject(request -> request.sourceBucket(bucket).sourceKey(prefix).destinationBucket(bucket).destinationKey(target)
         .overrideConfiguration(more -> more.putRawQueryParameter("snapshot", "").putHeader("x-amz-client-token", bucket + "/" + target)));
+  }
+
+  void setVersioning(boolean isEnabled) {
+    s3.putBucketVersioning(request -> request.bucket(bucket).versioningConfiguration(state -> state.status(isEnabled ? "Enabled" : "Suspended")));
+  }
+
+  /** A client with a new key. The caller closes it. */
+  S3Client clientOf(String permissions) {
+    cluster.nodes().complete("n1", "PUT", "/v1/access/" + bucket, permissions);
+    try {
+      JsonNode created = cluster.nodes().expect(201, "POST", "/v1/access/" + bucket + "/s3-keys", "{}");
+      AwsCredentials key = AwsBasicCredentials.create(created.path("id").asText(), created.path("secret").asText());
+      return cluster.clientBuilder("n3").credentialsProvider(() -> key).build();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   RawRequest request(String method, String afterBucket) {

@@ -31,14 +31,23 @@ final class RawRequest {
   private boolean staysOpen;
 
   RawRequest(FilesCluster cluster, String method, String target) {
+    this(cluster, "n3", method, target);
+  }
+
+  RawRequest(FilesCluster cluster, String node, String method, String target) {
     this.target = target;
-    endpoint = cluster.endpoint("n3");
+    endpoint = cluster.endpoint(node);
     key = cluster.key();
     request = SdkHttpRequest.builder().method(SdkHttpMethod.fromValue(method)).uri(URI.create(endpoint + target));
   }
 
   RawRequest header(String name, Object value) {
     request.putHeader(name, value.toString());
+    return this;
+  }
+
+  RawRequest host(String name) {
+    request.host(name);
     return this;
   }
 

@@ -23,7 +23,7 @@ abstract class ReferenceCases extends BucketFixture {
   private static final String NONSENSE = "nonsense".repeat(9);
   private static final Set<MarshallLocation> LOCATIONS = Set.of(MarshallLocation.HEADER, MarshallLocation.QUERY_PARAM);
   private static final Set<String> STORED = Set.of("cache-control", "content-disposition", "content-encoding", "content-language",
-      "content-type", "expires", "x-amz-meta-");
+      "content-type", "expires", "x-amz-meta-", "x-amz-tagging");
   /** Nonsense meets these conditions, or counts as none. */
   private static final Map<String, String> FAILING_CONDITIONS = Map.of("if-none-match", "*", "range", "bytes=99-99",
       "if-modified-since", "Fri, 01 Jan 2100 00:00:00 GMT", "if-unmodified-since", "Thu, 01 Jan 1970 00:00:00 GMT");
@@ -46,7 +46,16 @@ abstract class ReferenceCases extends BucketFixture {
       "GetObjectAcl, GET, /B/a?acl, 200", "GetObjectTagging, GET, /B/a?tagging, 200", "RenameObject, PUT, /B/a?renameObject, 200",
       "CreateMultipartUpload, POST, /B/a?uploads, 200", "UploadPart, PUT, /B/a?uploadId=U&partNumber=1, 200",
       "UploadPartCopy, PUT, /B/a?uploadId=U&partNumber=1, 200", "ListParts, GET, /B/a?uploadId=U, 200",
-      "CompleteMultipartUpload, POST, /B/a?uploadId=U, 200", "AbortMultipartUpload, DELETE, /B/a?uploadId=U, 204"})
+      "CompleteMultipartUpload, POST, /B/a?uploadId=U, 200", "AbortMultipartUpload, DELETE, /B/a?uploadId=U, 204",
+      "PutBucketCors, PUT, /B?cors, 200", "DeleteBucketCors, DELETE, /B?cors, 204", "PutBucketPolicy, PUT, /B?policy, 204",
+      "DeleteBucketPolicy, DELETE, /B?policy, 204", "GetBucketPolicyStatus, GET, /B?policyStatus, 404",
+      "PutBucketTagging, PUT, /B?tagging, 204", "DeleteBucketTagging, DELETE, /B?tagging, 204",
+      "PutBucketLifecycleConfiguration, PUT, /B?lifecycle, 200", "DeleteBucketLifecycle, DELETE, /B?lifecycle, 204",
+      "PutBucketVersioning, PUT, /B?versioning, 200", "PutObjectLockConfiguration, PUT, /B?object-lock, 409",
+      "GetObjectLockConfiguration, GET, /B?object-lock, 404", "PutObjectTagging, PUT, /B/a?tagging, 200",
+      "DeleteObjectTagging, DELETE, /B/a?tagging, 204", "PutObjectRetention, PUT, /B/a?retention, 200",
+      "GetObjectRetention, GET, /B/a?retention, 400", "GetObjectLegalHold, GET, /B/a?legal-hold, 400",
+      "GetObjectAttributes, GET, /B/a?attributes, 200"})
   void eachHeaderAndParameterIsObeyedOrRefused(String call, String method, String pattern, int status) throws Exception {
     put("a", "old");
     put("source", "new");
@@ -97,6 +106,18 @@ abstract class ReferenceCases extends BucketFixture {
       case "DeleteObjects" -> request.body("<Delete><Object><Key>a</Key></Object></Delete>");
       case "CompleteMultipartUpload" -> request.body(
           "<CompleteMultipartUpload><Part><PartNumber>1</PartNumber><ETag>%s</ETag></Part></CompleteMultipartUpload>".formatted(partEtag));
+      case "PutBucketCors" -> request.body(
+          "<CORSConfiguration><CORSRule><AllowedOrigin>*</AllowedOrigin><AllowedMethod>GET</AllowedMethod></CORSRule></CORSConfiguration>");
+      case "PutBucketPolicy" -> request.body("""
+          {"Statement": {"Effect": "Allow", "Principal": "*", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::%s/*"}}""".formatted(bucket));
+      case "PutBucketTagging", "PutObjectTagging" -> request.body("<Tagging><TagSet/></Tagging>");
+      case "PutBucketLifecycleConfiguration" -> request.body("<LifecycleConfiguration><Rule><Filter/><Status>Disabled</Status>"
+          + "<Expiration><Days>1</Days></Expiration></Rule></LifecycleConfiguration>");
+      case "PutBucketVersioning" -> request.body("<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>");
+      case "PutObjectLockConfiguration" ->
+          request.body("<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled></ObjectLockConfiguration>");
+      case "PutObjectRetention" -> request.body("<Retention/>");
+      case "GetObjectAttributes" -> request.header("x-amz-object-attributes", "ETag");
       default -> request;
     };
   }
@@ -113,6 +134,9 @@ abstract class ReferenceCases extends BucketFixture {
     if (call.equals("CreateMultipartUpload")) {
       useUpload(response.replaceFirst("(?s).*<UploadId>(\\d+).*", "$1"));
       plain("CompleteMultipartUpload", "POST", "/" + bucket + "/a?uploadId=" + upload).send();
+    }
+    if (field.locationName().equals("x-amz-tagging")) {
+      return request("GET", "/a?tagging").body("").response().contains(NONSENSE);
     }
     String head = request("HEAD", "/a").body("").response().toLowerCase(Locale.ROOT);
     return head.lines().anyMatch(line -> line.startsWith(field.locationName().toLowerCase(Locale.ROOT)) && line.endsWith(NONSENSE));

@@ -11,11 +11,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The S3 interface on one cluster of three nodes, which all groups of cases share. */
+/** The S3 interface on one cluster of three nodes, which all groups of cases share. Its names soon spill to the disk. */
 @Tag("slow")
 @Tag("files")
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 class S3Test {
+  /** Browsers find each name below localhost on this machine. */
+  static final String DOMAIN = "s3.localhost";
+
   @TempDir
   static Path folder;
   private static FilesCluster shared;
@@ -23,7 +26,8 @@ class S3Test {
   @BeforeAll
   static void start() {
     shared = FilesCluster.start(folder.resolve("data"), 3, LocalCluster.PATIENT, "flotilla.files.s3.silence-timeout=8 s",
-        "flotilla.files.snapshot-step=5");
+        "flotilla.files.snapshot-step=5", "flotilla.files.lifecycle-day=500 ms", "flotilla.files.s3.domain=" + DOMAIN,
+        "flotilla.kv.records-in-memory=64 KiB");
   }
 
   @AfterAll
@@ -97,6 +101,34 @@ class S3Test {
   @Nested
   class Retries extends RetryCases {
     Retries() {
+      super(shared);
+    }
+  }
+
+  @Nested
+  class Versions extends VersionCases {
+    Versions() {
+      super(shared);
+    }
+  }
+
+  @Nested
+  class Locks extends LockCases {
+    Locks() {
+      super(shared);
+    }
+  }
+
+  @Nested
+  class PublicReading extends PublicCases {
+    PublicReading() {
+      super(shared);
+    }
+  }
+
+  @Nested
+  class Browsers extends BrowserCases {
+    Browsers() {
       super(shared);
     }
   }

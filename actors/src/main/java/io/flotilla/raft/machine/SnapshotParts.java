@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
@@ -33,14 +34,24 @@ public final class SnapshotParts<P> {
   }
 
   public <V> SnapshotParts<P> addAll(CopyOnWriteTree.View<V> view, BiFunction<byte[], V, P> partOf) {
-    trees.add(out -> CopyOnWriteTree.scan(view, (key, value) -> {
-      try {
-        write(out, partOf.apply(key, value));
-        return true;
-      } catch (IOException failure) {
-        throw new UncheckedIOException(failure);
+    return addAll(view, new byte[0], _ -> true, partOf);
+  }
+
+  /** The same for the entries from this key on, up to the first one that is not wanted. */
+  public <V> SnapshotParts<P> addAll(CopyOnWriteTree.View<V> view, byte[] from, Predicate<byte[]> isWanted,
+      BiFunction<byte[], V, P> partOf) {
+    trees.add(out -> CopyOnWriteTree.scan(view, from, (key, value) -> {
+      boolean continues = isWanted.test(key);
+      if (continues) {
+        writeUnchecked(out, partOf.apply(key, value));
       }
+      return continues;
     }));
+    return this;
+  }
+
+  public SnapshotParts<P> add(P part) {
+    trees.add(out -> writeUnchecked(out, part));
     return this;
   }
 
@@ -57,6 +68,14 @@ public final class SnapshotParts<P> {
       out.writeInt((int) checksum.getValue());
       out.flush();
     };
+  }
+
+  private void writeUnchecked(DataOutputStream out, P part) {
+    try {
+      write(out, part);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
   }
 
   private void write(DataOutputStream out, P part) throws IOException {

@@ -73,7 +73,7 @@ public interface StateMachine {
     return CommandCheck.NONE;
   }
 
-  /** For Flotilla's own store, which can keep its records on disk. Other state machines keep all their state in memory. */
+  /** For Flotilla's own services, which can keep their records on disk. Other state machines keep all their state in memory. */
   default Optional<Spilling> spilling() {
     return Optional.empty();
   }

@@ -5,9 +5,11 @@ import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Json;
 import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.files.StoreCalls.ListedObject;
+import io.flotilla.text.Printable;
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.Callable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,6 +27,9 @@ final class LsCommand implements Callable<Integer> {
   @Option(names = {"-r", "--recursive"}, description = "list the objects in all folders below the prefix")
   private boolean isRecursive;
 
+  @Option(names = "--versions", description = "list all versions and delete markers with their ids, the newest first. * marks the current ones")
+  private boolean showsVersions;
+
   @Option(names = "--json", description = "print one JSON object on each line, with exact keys and sizes")
   private boolean isJson;
 
@@ -36,13 +41,20 @@ final class LsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (showsVersions && prefix == null) {
+      throw new CommandLine.ParameterException(spec.commandLine(), "--versions needs a bucket");
+    }
     return options.run(store -> {
       if (prefix == null) {
         store.buckets().forEach(this::print);
-      } else if (store.list(prefix, isRecursive, this::print) == 0 && !prefix.key().isEmpty()) {
+      } else if (list(store) == 0 && !prefix.key().isEmpty()) {
         throw new CommandFailedException(prefix + ": no key begins with this prefix");
       }
     });
+  }
+
+  private long list(StoreCalls store) throws IOException, InterruptedException {
+    return showsVersions ? store.versions().list(prefix, isRecursive, this::print) : store.list(prefix, isRecursive, this::print);
   }
 
   private void print(StoreCalls.Listed row) {
@@ -55,6 +67,9 @@ final class LsCommand implements Callable<Integer> {
       case StoreCalls.ListedFolder _ -> "%32s  %s".formatted("folder", row.url());
       case ListedObject object ->
           "%s  %10s  %s".formatted(object.modified().truncatedTo(ChronoUnit.SECONDS), Quantities.bytes(object.size()), row.url());
+      case VersionCalls.ListedVersion version -> "%s  %10s  %-16s %s %s".formatted(version.modified().truncatedTo(ChronoUnit.SECONDS),
+          version.object().map(object -> Quantities.bytes(object.size())).orElse("deleted"), Printable.line(version.id()),
+          version.isCurrent() ? "*" : " ", row.url());
     };
   }
 
@@ -65,6 +80,9 @@ final class LsCommand implements Callable<Integer> {
       case StoreCalls.ListedFolder _ -> line.put("prefix", row.url().key());
       case ListedObject object -> line.put("key", row.url().key()).put("size", object.size())
           .put("modified", object.modified().toString()).put("etag", object.etag());
+      case VersionCalls.ListedVersion version -> version.object().map(LsCommand::jsonOf)
+          .orElseGet(() -> line.put("key", row.url().key()).put("modified", version.modified().toString()))
+          .put("version", version.id()).put("current", version.isCurrent()).put("deleteMarker", version.object().isEmpty());
     };
   }
 }

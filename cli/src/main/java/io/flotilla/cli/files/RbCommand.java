@@ -1,9 +1,12 @@
 package io.flotilla.cli.files;
 
 import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.ProgressDisplay;
+import io.flotilla.cli.common.Quantities;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,7 +20,7 @@ final class RbCommand implements Callable<Integer> {
   @Parameters(paramLabel = "s3://BUCKET", converter = S3Url.BucketConverter.class, description = "the bucket")
   private S3Url bucket;
 
-  @Option(names = "--force", description = "first delete all its objects")
+  @Option(names = "--force", description = "first delete all its objects and old versions, except locked ones")
   private boolean isForced;
 
   @Mixin
@@ -33,7 +36,9 @@ final class RbCommand implements Callable<Integer> {
 
   private void delete(StoreCalls store) throws IOException, InterruptedException {
     PrintWriter err = spec.commandLine().getErr();
-    if (isForced) {
+    if (isForced && !store.versions().status(bucket).isEmpty()) {
+      destroyVersions(store.versions(), err);
+    } else if (isForced) {
       RmCommand.deleteAll(store, store.objectsIn(bucket, err), err);
     }
     try {
@@ -45,5 +50,24 @@ final class RbCommand implements Callable<Integer> {
       throw refusal;
     }
     err.println("deleted " + bucket);
+  }
+
+  private void destroyVersions(VersionCalls versions, PrintWriter err) throws IOException, InterruptedException {
+    AtomicLong locked = new AtomicLong();
+    long count;
+    try (ProgressDisplay progress = new ProgressDisplay(err, "deleting", ProgressDisplay.Unit.KEYS, ProgressDisplay.UNKNOWN);
+        ParallelTasks tasks = new ParallelTasks(RmCommand.AT_ONCE)) {
+      count = versions.list(bucket, true, row -> {
+        if (row instanceof VersionCalls.ListedVersion version) {
+          tasks.start(() -> locked.addAndGet(versions.destroy(version.url(), version.id()) ? 0 : 1));
+          progress.advance(1);
+        }
+      });
+      tasks.awaitAll();
+    }
+    err.println("deleted " + Quantities.count(count - locked.get(), "version"));
+    if (locked.get() > 0) {
+      throw new CommandFailedException("%s stays, because object lock protects %s".formatted(bucket, Quantities.count(locked.get(), "version")));
+    }
   }
 }

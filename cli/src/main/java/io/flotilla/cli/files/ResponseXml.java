@@ -2,6 +2,7 @@ package io.flotilla.cli.files;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,9 +30,13 @@ record ResponseXml(Node element) {
     }
   }
 
-  Stream<ResponseXml> children(String name) {
+  Stream<ResponseXml> children(String... names) {
     return Stream.iterate(element.getFirstChild(), Objects::nonNull, Node::getNextSibling)
-        .filter(child -> child.getNodeName().equals(name)).map(ResponseXml::new);
+        .filter(child -> List.of(names).contains(child.getNodeName())).map(ResponseXml::new);
+  }
+
+  boolean is(String name) {
+    return element.getNodeName().equals(name);
   }
 
   /** The text of the first child with this name, or an empty text. */

@@ -17,9 +17,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code flotilla files rm}. */
-@Command(name = "rm", description = "Deletes an object, or all objects in a folder.")
+@Command(name = "rm", description = "Deletes an object, or all objects in a folder. A bucket with versioning keeps them as old versions.")
 final class RmCommand implements Callable<Integer> {
-  private static final int AT_ONCE = 32;
+  static final int AT_ONCE = 32;
 
   @Parameters(paramLabel = "s3://BUCKET/KEY", converter = S3Url.Converter.class, description = "the object or folder")
   private S3Url url;

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** The S3 calls that the commands use. */
 final class StoreCalls {
   /** A row of a listing. */
-  sealed interface Listed {
+  sealed interface Listed permits ListedObject, ListedFolder, ListedBucket, VersionCalls.ListedVersion {
     S3Url url();
   }
 
@@ -37,6 +37,10 @@ final class StoreCalls {
 
   ExtendedCalls extended(PrintWriter err) {
     return new ExtendedCalls(transport, err);
+  }
+
+  VersionCalls versions() {
+    return new VersionCalls(transport);
   }
 
   List<ListedBucket> buckets() throws IOException, InterruptedException {
@@ -178,11 +182,20 @@ final class StoreCalls {
   }
 
   private static List<Listed> rowsOf(ResponseXml page, S3Url prefix) {
-    boolean isEncoded = page.text("EncodingType").equals("url");
-    Function<String, S3Url> urlOf = key -> prefix.withKey(isEncoded ? URLDecoder.decode(key, StandardCharsets.UTF_8) : key);
+    Function<String, S3Url> urlOf = urlsOf(page, prefix);
     Stream<Listed> folders = page.children("CommonPrefixes").map(row -> new ListedFolder(urlOf.apply(row.text("Prefix"))));
-    Stream<Listed> objects = page.children("Contents").map(row -> new ListedObject(urlOf.apply(row.text("Key")),
-        Long.parseLong(row.text("Size")), Instant.parse(row.text("LastModified")), row.text("ETag").replace("\"", "")));
+    Stream<Listed> objects = page.children("Contents").map(row -> objectOf(row, urlOf));
     return Stream.concat(folders, objects).toList();
+  }
+
+  /** Reads the keys of this page. */
+  static Function<String, S3Url> urlsOf(ResponseXml page, S3Url prefix) {
+    boolean isEncoded = page.text("EncodingType").equals("url");
+    return key -> prefix.withKey(isEncoded ? URLDecoder.decode(key, StandardCharsets.UTF_8) : key);
+  }
+
+  static ListedObject objectOf(ResponseXml row, Function<String, S3Url> urlOf) {
+    return new ListedObject(urlOf.apply(row.text("Key")), Long.parseLong(row.text("Size")), Instant.parse(row.text("LastModified")),
+        row.text("ETag").replace("\"", ""));
   }
 }

@@ -7,6 +7,7 @@ import io.flotilla.cluster.machines.MachineCommand.Stamped;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.machine.CommandCheck;
+import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.raft.machine.UnknownEntryException;
 import java.io.DataInputStream;
@@ -166,6 +167,11 @@ public final class SessionMachine implements StateMachine {
     return machine.alarm().filter(own -> own.timeMillis() <= expiryMillis)
         .map(own -> new Alarm(own.timeMillis(), MachineCommand.CODEC.encode(new Alarmed(own.command()))))
         .or(() -> expiryMillis == Long.MAX_VALUE ? Optional.empty() : Optional.of(new Alarm(expiryMillis, FORGET_SESSIONS)));
+  }
+
+  @Override
+  public Optional<Spilling> spilling() {
+    return machine.spilling();
   }
 
   @Override

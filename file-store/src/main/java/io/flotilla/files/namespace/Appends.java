@@ -1,17 +1,21 @@
 package io.flotilla.files.namespace;
 
+import io.flotilla.files.namespace.Version.StoredVersion;
+import io.flotilla.files.rules.Traits;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Record append. A record's bytes are written like those of any object, so concurrent records land whole, and without padding. */
-record Appends(Names names, Chunks chunks, Buckets buckets) {
+record Appends(Buckets buckets, Versions versions, Settings settings, Chunks chunks) {
 
   TableReply append(TableCommand.Append append, Moment now) {
     long folder = buckets.folderToChange(append.name().bucket());
+    settings.refuseIfVersioned(folder, "an append");
     buckets.check(append.name(), append.condition());
-    StoredObject before = names.find(folder, append.name().key()).orElseGet(
+    Optional<StoredVersion> former = versions.current.find(folder, append.name().key());
+    StoredObject before = former.map(StoredVersion::object).orElseGet(
         () -> new StoredObject(new ObjectInfo(now.index(), 0, now.wallMillis(), "", Optional.empty(), append.headers()), List.of(), 0));
     long offset = before.info().sizeBytes();
     if (append.offset().orElse(offset) != offset) {
@@ -20,7 +24,8 @@ record Appends(Names names, Chunks chunks, Buckets buckets) {
     StoredObject after = extended(before, append.content(), now);
     checkLimits(append, after);
     chunks.name(append.content().pieces(), now);
-    names.put(folder, append.name().key(), after);
+    Traits traits = former.map(StoredVersion::traits).orElse(Traits.NONE);
+    versions.setCurrent(folder, append.name().key(), StoredVersion.plain(after).withTraits(traits));
     return new TableReply.Appended(offset, after.info().sizeBytes(), after.info().etag());
   }
 

@@ -1,5 +1,6 @@
 package io.flotilla.files.namespace;
 
+import io.flotilla.codec.RecordCodec;
 import io.flotilla.files.namespace.TableReply.Share;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -31,9 +32,14 @@ final class Chunks {
   record LivePiece(int length, int names, long heldUntilMillis) {}
 
   final Rows<Chunk> chunks = new Rows<>(_ -> CHUNK_BYTES, Chunk::openUntilMillis);
-  final Rows<LivePiece> pieces = new Rows<>(_ -> PIECE_BYTES, LivePiece::heldUntilMillis);
+  final Rows<LivePiece> pieces;
+  final ChunkChanges changes = new ChunkChanges();
   private final Map<List<String>, Share> byChain = new HashMap<>();
   long lastId;
+
+  Chunks(RowStore store) {
+    pieces = store.newRows('p', RecordCodec.of(LivePiece.class), _ -> PIECE_BYTES, LivePiece::heldUntilMillis);
+  }
 
   Optional<Chunk> find(long id) {
     return chunks.get(KeyBytes.of(id));
@@ -116,6 +122,7 @@ final class Chunks {
 
   void store(Chunk chunk) {
     byte[] key = KeyBytes.of(chunk.id());
+    changes.onChanged(chunk.id());
     boolean stays = chunk.isOpen() || chunk.liveBytes() > 0;
     if (stays) {
       count(chunk, 1);
@@ -137,6 +144,11 @@ final class Chunks {
     List<Chunk> page = chunks.page(KeyBytes.NONE, KeyBytes.of(id + 1), CHUNKS_PER_PAGE).stream().map(Rows.Row::value).toList();
     boolean hasMore = page.size() == CHUNKS_PER_PAGE;
     return new TableReply.ChunkPage(page, hasMore ? page.getLast().id() : lastId, hasMore);
+  }
+
+  TableReply changedAfter(long index) {
+    return new TableReply.ChangedChunks(changes.lastIndex(),
+        changes.after(index).map(ids -> ids.stream().map(id -> new TableReply.ChangedChunk(id, find(id))).toList()));
   }
 
   TableReply piecesOf(long id, int fromOffset) {

@@ -40,6 +40,16 @@ final class KeyBytes {
     return join(prefix, new byte[] {(byte) 0xFF});
   }
 
+  /** -1 if there is none. */
+  static int indexOfZero(byte[] key) {
+    for (int i = 0; i < key.length; i++) {
+      if (key[i] == 0) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
   static byte[] max(byte[] one, byte[] other) {
     return Arrays.compareUnsigned(one, other) >= 0 ? one : other;
   }

@@ -7,16 +7,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
- * The tree of names. A key is cut after each slash, and an entry's key is the id of its folder followed by one segment. So a walk
+ * A tree of names. A key is cut after each slash, and an entry's key is the id of its folder followed by one segment. So a walk
  * gives the byte order of whole keys: {@code a}, {@code a-b}, {@code a/x}, {@code a0}. The key {@code a/} is an object with an
  * empty name in the folder {@code a/}. A folder exists while it has entries.
  *
- * <p>Each method takes the id of a top folder, such as a bucket. Entries stay encoded, which halves their memory. No method is
- * recursive, because a key may have a thousand segments.
+ * <p>Each method takes the id of a top folder, such as a bucket. No method is recursive, because a key may have a thousand
+ * segments.
  */
-final class Names {
+final class Names<V> {
   private static final int ARRAY_BYTES = 16;
 
   /** {@code longestKeyBytes} is the longest rest of a key that was ever below the folder. So a rename need not read the keys. */
@@ -49,34 +50,60 @@ final class Names {
     }
   }
 
-  final Rows<byte[]> entries = new Rows<>(value -> ARRAY_BYTES + value.length, _ -> Rows.NEVER);
-  long lastFolderId;
-  long objects;
-  long objectBytes;
+  final Rows<byte[]> entries;
 
-  long newFolderId() {
-    return ++lastFolderId;
+  /** The number of entries in each folder. A search for the first one would pass over all deletions on the disk. */
+  private final Rows<Long> sizes;
+  private final FolderIds ids;
+  private final Function<V, byte[]> encode;
+  private final Function<byte[], V> decode;
+
+  Names(RowStore store, char ofEntries, char ofSizes, FolderIds ids, Function<V, byte[]> encode, Function<byte[], V> decode) {
+    this.entries = store.newBytes(ofEntries, value -> ARRAY_BYTES + value.length);
+    this.sizes = store.newRows(ofSizes, RecordCodec.of(Long.class));
+    this.ids = ids;
+    this.encode = encode;
+    this.decode = decode;
   }
 
   boolean isEmpty(long folder) {
-    return firstIn(folder).isEmpty();
+    return sizes.get(KeyBytes.of(folder)).isEmpty();
   }
 
-  Optional<StoredObject> find(long top, String key) {
-    return entries.get(walk(top, KeyBytes.of(key)).getLast().entryKey).map(StoredObject.CODEC::decodeTrusted);
+  Optional<V> find(long top, String key) {
+    return entries.count() == 0 ? Optional.empty() : entries.get(walk(top, KeyBytes.of(key)).getLast().entryKey).map(decode);
   }
 
-  /** Returns the object that had the name. */
-  Optional<StoredObject> put(long top, String key, StoredObject object) {
+  /** Returns the value that had the name. */
+  Optional<V> put(long top, String key, V value) {
     byte[] bytes = KeyBytes.of(key);
-    Step step = makeFolders(top, bytes, bytes.length, bytes.length);
-    objects++;
-    objectBytes += object.info().sizeBytes();
-    return entries.put(step.entryKey, StoredObject.CODEC.encode(object)).map(this::discount);
+    return putEntry(makeFolders(top, bytes, bytes.length, bytes.length).entryKey, encode.apply(value)).map(decode);
   }
 
-  Optional<StoredObject> remove(long top, String key) {
-    return removeLast(walk(top, KeyBytes.of(key))).map(this::discount);
+  Optional<V> remove(long top, String key) {
+    return removeLast(walk(top, KeyBytes.of(key))).map(decode);
+  }
+
+  Optional<byte[]> putEntry(byte[] entryKey, byte[] entry) {
+    Optional<byte[]> former = entries.put(entryKey, entry);
+    if (former.isEmpty()) {
+      resizeFolderOf(entryKey, 1);
+    }
+    return former;
+  }
+
+  private Optional<byte[]> removeEntry(byte[] entryKey) {
+    Optional<byte[]> former = entries.remove(entryKey);
+    if (former.isPresent()) {
+      resizeFolderOf(entryKey, -1);
+    }
+    return former;
+  }
+
+  private void resizeFolderOf(byte[] entryKey, int change) {
+    byte[] folder = Arrays.copyOf(entryKey, Long.BYTES);
+    long size = sizes.get(folder).orElse(0L) + change;
+    var _ = size == 0 ? sizes.remove(folder) : sizes.put(folder, size);
   }
 
   /** In this method and the next two, the path ends with a slash. */
@@ -94,7 +121,7 @@ final class Names {
   /** Gives a folder with entries a path that does not exist yet. */
   void link(long top, String path, Folder folder) {
     byte[] bytes = KeyBytes.of(path);
-    entries.put(makeFolders(top, bytes, bytes.length - 1, bytes.length + folder.longestKeyBytes).entryKey, Folder.CODEC.encode(folder));
+    putEntry(makeFolders(top, bytes, bytes.length - 1, bytes.length + folder.longestKeyBytes).entryKey, Folder.CODEC.encode(folder));
   }
 
   /** Prepares the folders within the first bytes of the path for a key of this length. Returns the step after them. */
@@ -102,9 +129,9 @@ final class Names {
     Step step = Step.of(top, path, 0);
     while (isFolder(step.entryKey) && step.end() <= folderBytes) {
       Optional<Folder> former = folderAt(step);
-      Folder folder = former.orElseGet(() -> new Folder(newFolderId(), 0)).withKeyOf(keyBytes - step.end());
+      Folder folder = former.orElseGet(() -> new Folder(ids.next(), 0)).withKeyOf(keyBytes - step.end());
       if (!former.equals(Optional.of(folder))) {
-        entries.put(step.entryKey, Folder.CODEC.encode(folder));
+        putEntry(step.entryKey, Folder.CODEC.encode(folder));
       }
       step = step.into(folder, path);
     }
@@ -113,22 +140,15 @@ final class Names {
 
   /** Also removes the folders that become empty. */
   private Optional<byte[]> removeLast(List<Step> steps) {
-    Optional<byte[]> former = entries.remove(steps.getLast().entryKey);
+    Optional<byte[]> former = removeEntry(steps.getLast().entryKey);
     for (int i = steps.size() - 1; i > 0 && isEmpty(steps.get(i).folder); i--) {
-      entries.remove(steps.get(i - 1).entryKey);
+      removeEntry(steps.get(i - 1).entryKey);
     }
     return former;
   }
 
-  private StoredObject discount(byte[] entry) {
-    StoredObject object = StoredObject.CODEC.decodeTrusted(entry);
-    objects--;
-    objectBytes -= object.info().sizeBytes();
-    return object;
-  }
-
   /** The first object whose key is not below this one, with its whole key. */
-  Optional<Row<StoredObject>> ceiling(long top, byte[] key) {
+  Optional<Row<V>> ceiling(long top, byte[] key) {
     boolean isDeepest = true;
     for (Step step : walk(top, key).reversed()) {
       byte[] from = isDeepest ? step.entryKey : KeyBytes.after(step.entryKey);
@@ -141,13 +161,13 @@ final class Names {
     return Optional.empty();
   }
 
-  private Row<StoredObject> firstObjectOf(Row<byte[]> start, byte[] path) {
+  private Row<V> firstObjectOf(Row<byte[]> start, byte[] path) {
     ByteArrayOutputStream key = new ByteArrayOutputStream();
     key.writeBytes(path);
     for (Row<byte[]> entry = start; ; entry = firstIn(Folder.CODEC.decodeTrusted(entry.value()).id).orElseThrow()) {
       key.write(entry.key(), Long.BYTES, entry.key().length - Long.BYTES);
       if (!isFolder(entry.key())) {
-        return new Row<>(key.toByteArray(), StoredObject.CODEC.decodeTrusted(entry.value()));
+        return new Row<>(key.toByteArray(), decode.apply(entry.value()));
       }
     }
   }

@@ -3,10 +3,13 @@ package io.flotilla.files.namespace;
 import io.flotilla.codec.Level;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.persistence.SnapshotFiles;
 import io.flotilla.raft.machine.CodecCheck;
 import io.flotilla.raft.machine.CommandCheck;
+import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.raft.machine.UnknownEntryException;
+import io.flotilla.raft.machine.layers.LayersSpilling;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -22,12 +25,13 @@ public final class NamespaceMachine implements StateMachine {
 
   private Namespace namespace = new Namespace();
   private int level = Level.FIRST;
+  private final LayersSpilling spilling = new LayersSpilling(() -> namespace.store.records, () -> level >= Namespace.LEVEL_ON_DISK);
 
   @Override
   public byte[] apply(long index, long timeMillis, byte[] bytes) {
     try {
       Proposal proposal = Proposal.CODEC.decode(bytes, level);
-      return replyOf(() -> namespace.apply(proposal.command(), Moment.of(index, timeMillis, proposal)));
+      return replyOf(() -> namespace.apply(index, timeMillis, proposal, level));
     } catch (MalformedException malformed) {
       UnknownEntryException.throwUnlessUnchecked(index, level, malformed.getMessage());
       return refusalOf(malformed);
@@ -44,11 +48,13 @@ public final class NamespaceMachine implements StateMachine {
     }
   }
 
-  private static byte[] replyOf(Supplier<TableReply> step) {
+  private byte[] replyOf(Supplier<TableReply> step) {
     try {
       return TableReply.CODEC.encode(step.get());
     } catch (StoreException refused) {
       return TableReply.CODEC.encode(new TableReply.Refused(refused.refusal(), refused.getMessage()));
+    } finally {
+      namespace.store.closeViews();
     }
   }
 
@@ -70,13 +76,21 @@ public final class NamespaceMachine implements StateMachine {
 
   @Override
   public void restore(InputStream content) throws IOException {
+    Optional<SnapshotFiles> files = spilling.takeFiles();
+    spilling.close();
     namespace = new Namespace();
-    TableSnapshot.read(content, namespace);
+    TableSnapshot.read(content, files, namespace);
+    namespace.store.closeViews();
   }
 
   @Override
   public long sizeBytes() {
     return namespace.sizeBytes();
+  }
+
+  @Override
+  public Optional<Spilling> spilling() {
+    return Optional.of(spilling);
   }
 
   @Override

@@ -20,7 +20,20 @@ public enum Refusal {
   STALE_STAMP,
   REUSED_STAMP,
   /** A snapshot is in progress. Nodes repeat the command until their time limit. */
-  FROZEN;
+  FROZEN,
+  NO_SUCH_VERSION,
+  /** The version is no object. */
+  DELETE_MARKER,
+  /** A retention or a legal hold forbids the change. */
+  LOCKED,
+  NO_OBJECT_LOCK,
+  /** The setting contradicts another one. */
+  BUCKET_STATE,
+  /** The call has no meaning in a bucket with versioning. */
+  VERSIONED,
+  NOT_PUBLIC,
+  /** The namespace is below the level of the call. */
+  NEEDS_UPGRADE;
 
   public StoreException because(String format, Object... values) {
     return new StoreException(this, format.formatted(values));

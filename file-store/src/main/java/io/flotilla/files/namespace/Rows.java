@@ -1,19 +1,21 @@
 package io.flotilla.files.namespace;
 
-import io.flotilla.raft.machine.CopyOnWriteTree;
+import io.flotilla.codec.Since;
+import io.flotilla.raft.machine.SnapshotParts;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
 
-/** One sorted collection of the namespace. It keeps account of its memory, and of the rows that end at a certain time. */
+/** One sorted collection of the namespace. It keeps account of its size, and of the rows that end at a certain time. */
 final class Rows<V> {
   /** The deadline of a row that does not end. */
   static final long NEVER = 0;
+  /** A deadline that has always passed. */
+  static final long AT_ONCE = -1;
 
   /** Otherwise one alarm could stall the group. The next alarm continues. */
   private static final int MAX_DUE = 5_000;
@@ -22,53 +24,98 @@ final class Rows<V> {
 
   record Row<V>(byte[] key, V value) {}
 
-  private record Deadline(long timeMillis, byte[] key) {}
+  /** {@code firstDeadline} is the lowest key of the index of deadlines. So an alarm is known without the disk. */
+  @Since(3)
+  record Totals(long count, long sizeBytes, Optional<byte[]> firstDeadline) {}
 
-  private final CopyOnWriteTree<V> tree = new CopyOnWriteTree<>();
-  private final NavigableSet<Deadline> deadlines =
-      new TreeSet<>(Comparator.comparingLong(Deadline::timeMillis).thenComparing(Deadline::key, Arrays::compareUnsigned));
+  private final RowMap<V> values;
+  /** Its keys are a time, followed by the key of a row. */
+  private final RowMap<byte[]> deadlines;
   private final ToLongFunction<V> bytesOf;
   private final ToLongFunction<V> deadlineOf;
-  private long rowBytes;
+  private long count;
+  private long sizeBytes;
+  private Optional<byte[]> firstDeadline = Optional.empty();
 
+  /** A collection in the heap. */
   Rows(ToLongFunction<V> bytesOf, ToLongFunction<V> deadlineOf) {
+    this(new RowMap.InHeap<>(), new RowMap.InHeap<>(), bytesOf, deadlineOf);
+  }
+
+  Rows(RowMap<V> values, RowMap<byte[]> deadlines, ToLongFunction<V> bytesOf, ToLongFunction<V> deadlineOf) {
+    this.values = values;
+    this.deadlines = deadlines;
     this.bytesOf = bytesOf;
     this.deadlineOf = deadlineOf;
   }
 
   Optional<V> get(byte[] key) {
-    return Optional.ofNullable(tree.get(key));
+    return Optional.ofNullable(values.get(key));
   }
 
   /** Returns the former value. */
   Optional<V> put(byte[] key, V value) {
-    Optional<V> former = forget(key, tree.put(key, value));
-    rowBytes += ROW_BYTES + key.length + bytesOf.applyAsLong(value);
-    deadline(key, value).ifPresent(deadlines::add);
+    Optional<V> former = forget(key, values.put(key, value));
+    count++;
+    sizeBytes += sizeOf(key, value);
+    deadline(key, value).ifPresent(this::addDeadline);
     return former;
   }
 
   Optional<V> remove(byte[] key) {
-    return forget(key, tree.remove(key));
+    return forget(key, values.remove(key));
   }
 
   private Optional<V> forget(byte[] key, V valueOrNull) {
     if (valueOrNull != null) {
-      rowBytes -= ROW_BYTES + key.length + bytesOf.applyAsLong(valueOrNull);
-      deadline(key, valueOrNull).ifPresent(deadlines::remove);
+      count--;
+      sizeBytes -= sizeOf(key, valueOrNull);
+      deadline(key, valueOrNull).ifPresent(this::removeDeadline);
     }
     return Optional.ofNullable(valueOrNull);
   }
 
-  private Optional<Deadline> deadline(byte[] key, V value) {
+  private long sizeOf(byte[] key, V value) {
+    return ROW_BYTES + key.length + bytesOf.applyAsLong(value) + (deadlineOf.applyAsLong(value) == NEVER ? 0 : DEADLINE_BYTES);
+  }
+
+  /** With its sign inverted, a negative time sorts first. */
+  private Optional<byte[]> deadline(byte[] key, V value) {
     long timeMillis = deadlineOf.applyAsLong(value);
-    return timeMillis == NEVER ? Optional.empty() : Optional.of(new Deadline(timeMillis, key));
+    return timeMillis == NEVER ? Optional.empty() : Optional.of(KeyBytes.join(KeyBytes.of(timeMillis ^ Long.MIN_VALUE), key));
+  }
+
+  private static long timeOf(byte[] deadline) {
+    return ByteBuffer.wrap(deadline).getLong() ^ Long.MIN_VALUE;
+  }
+
+  private void addDeadline(byte[] deadline) {
+    var _ = deadlines.put(deadline, KeyBytes.NONE);
+    if (firstDeadline.isEmpty() || Arrays.compareUnsigned(deadline, firstDeadline.get()) < 0) {
+      firstDeadline = Optional.of(deadline);
+    }
+  }
+
+  /** The search begins at the removed one. Otherwise it would pass over all earlier deletions on the disk. */
+  private void removeDeadline(byte[] deadline) {
+    var _ = deadlines.remove(deadline);
+    if (Arrays.equals(deadline, firstDeadline.orElseThrow())) {
+      firstDeadline = deadlinesFrom(deadline, Long.MAX_VALUE, 1).stream().findFirst();
+    }
+  }
+
+  private List<byte[]> deadlinesFrom(byte[] from, long upToMillis, int most) {
+    List<byte[]> found = new ArrayList<>();
+    deadlines.scan(from, (deadline, _) -> timeOf(deadline) <= upToMillis && found.add(deadline) && found.size() < most);
+    return found;
   }
 
   /** The first rows with this prefix, from the key {@code from} on. That key must not be below the prefix. */
   List<Row<V>> page(byte[] prefix, byte[] from, int maxRows) {
     List<Row<V>> rows = new ArrayList<>();
-    tree.scan(from, (key, value) -> rows.size() < maxRows && KeyBytes.startsWith(key, prefix) && rows.add(new Row<>(key, value)));
+    if (maxRows > 0 && count > 0) {
+      values.scan(from, (key, value) -> KeyBytes.startsWith(key, prefix) && rows.add(new Row<>(key, value)) && rows.size() < maxRows);
+    }
     return rows;
   }
 
@@ -83,24 +130,43 @@ final class Rows<V> {
 
   /** Some of the rows whose time has come. */
   List<Row<V>> due(long timeMillis) {
-    return deadlines.stream().takeWhile(deadline -> deadline.timeMillis <= timeMillis).limit(MAX_DUE)
-        .map(deadline -> new Row<>(deadline.key, tree.get(deadline.key))).toList();
+    return due(timeMillis, MAX_DUE);
+  }
+
+  List<Row<V>> due(long timeMillis, int maxRows) {
+    if (nextDeadlineMillis() > timeMillis) {
+      return List.of();
+    }
+    return deadlinesFrom(firstDeadline.orElseThrow(), timeMillis, maxRows).stream()
+        .map(deadline -> Arrays.copyOfRange(deadline, Long.BYTES, deadline.length))
+        .map(key -> new Row<>(key, values.get(key))).toList();
   }
 
   /** {@code Long.MAX_VALUE} if no row ends. */
   long nextDeadlineMillis() {
-    return deadlines.isEmpty() ? Long.MAX_VALUE : deadlines.first().timeMillis;
+    return firstDeadline.isEmpty() ? Long.MAX_VALUE : timeOf(firstDeadline.get());
   }
 
   long count() {
-    return tree.count();
+    return count;
   }
 
+  /** The memory that the rows would take in the heap. It is equal on all replicas. */
   long sizeBytes() {
-    return rowBytes + (long) DEADLINE_BYTES * deadlines.size();
+    return sizeBytes;
   }
 
-  CopyOnWriteTree.View<V> view() {
-    return tree.view();
+  <P> void addTo(SnapshotParts<P> snapshot, BiFunction<byte[], V, P> partOf) {
+    values.addTo(snapshot, partOf);
+  }
+
+  Totals totals() {
+    return new Totals(count, sizeBytes, firstDeadline);
+  }
+
+  void restore(Totals totals) {
+    count = totals.count;
+    sizeBytes = totals.sizeBytes;
+    firstDeadline = totals.firstDeadline;
   }
 }

@@ -2,6 +2,8 @@ package io.flotilla.files.namespace;
 
 import io.flotilla.files.namespace.Rows.Row;
 import io.flotilla.files.namespace.TableCommand.BeginSnapshot;
+import io.flotilla.files.namespace.Version.StoredVersion;
+import io.flotilla.files.rules.Traits;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -9,11 +11,10 @@ import java.util.function.LongSupplier;
 /**
  * Copies of a folder at one moment, which share all pieces. One command must not stall the group, so each alarm copies some names
  * into a hidden folder, which is linked at the end. Meanwhile both buckets refuse changes. A copy that does not fit is undone.
+ * Only current versions are copied. They keep their tags, but have the locks of new versions in the target's bucket.
  */
 final class Snapshots {
   private static final int ROW_BYTES = 2_000;
-  /** A deadline that has always passed. */
-  private static final long AT_ONCE = -1;
 
   /**
    * A snapshot in progress. Its id is the index of the entry that began it.
@@ -37,15 +38,19 @@ final class Snapshots {
   /** Kept for the node that waits for it. */
   record Outcome(long objects, Optional<TableReply.Refused> failure, long endMillis) {}
 
-  final Rows<Running> running = new Rows<>(_ -> ROW_BYTES, _ -> AT_ONCE);
+  final Rows<Running> running = new Rows<>(_ -> ROW_BYTES, _ -> Rows.AT_ONCE);
   final Rows<Outcome> outcomes = new Rows<>(_ -> ROW_BYTES, Outcome::endMillis);
-  private final Names names;
+  private final FolderIds ids;
+  private final Versions versions;
+  private final Names<StoredVersion> names;
   private final Chunks chunks;
   private final Buckets buckets;
   private final LongSupplier namespaceBytes;
 
-  Snapshots(Names names, Chunks chunks, Buckets buckets, LongSupplier namespaceBytes) {
-    this.names = names;
+  Snapshots(FolderIds ids, Versions versions, Chunks chunks, Buckets buckets, LongSupplier namespaceBytes) {
+    this.ids = ids;
+    this.versions = versions;
+    this.names = versions.current;
     this.chunks = chunks;
     this.buckets = buckets;
     this.namespaceBytes = namespaceBytes;
@@ -60,7 +65,7 @@ final class Snapshots {
     buckets.checkNewFolder(request.target());
     long folder = (source.prefix().isEmpty() ? Optional.of(top) : names.folder(top, source.prefix()).map(Names.Folder::id))
         .filter(id -> !names.isEmpty(id)).orElseThrow(() -> Refusal.NO_SUCH_KEY.because("%s has no objects", source));
-    copy(new Running(now.index(), request, folder, new Names.Folder(names.newFolderId(), 0), KeyBytes.NONE, 0, Optional.empty()), now);
+    copy(new Running(now.index(), request, folder, new Names.Folder(ids.next(), 0), KeyBytes.NONE, 0, Optional.empty()), now);
     return new TableReply.SnapshotState(now.index(), Optional.empty());
   }
 
@@ -78,11 +83,15 @@ final class Snapshots {
 
   private void copy(Running start, Moment now) {
     Running snapshot = start;
-    Optional<Row<StoredObject>> next = names.ceiling(start.sourceFolder, start.next);
-    for (int work = 0; work < start.request.limits().namesPerStep() && next.isPresent(); ) {
-      StoredObject object = next.get().value();
+    long target = buckets.folderOf(start.request.target().bucket());
+    Optional<Row<StoredVersion>> next = names.ceiling(start.sourceFolder, start.next);
+    int maxWork = versions.canBeginRetention(target, now) ? start.request.limits().namesPerStep() : 0;
+    for (int work = 0; work < maxWork && next.isPresent(); ) {
+      StoredVersion object = next.get().value();
       chunks.name(object.pieces(), now);
-      names.put(snapshot.hidden.id(), KeyBytes.text(next.get().key()), object);
+      StoredVersion copy =
+          versions.newVersion(target, object.object(), Traits.NONE.withTags(object.traits().tags()), object.parts(), now);
+      versions.setCurrent(snapshot.hidden.id(), KeyBytes.text(next.get().key()), copy);
       work += workOf(object);
       snapshot = snapshot.after(next.get().key());
       next = names.ceiling(snapshot.sourceFolder, snapshot.next);
@@ -91,14 +100,13 @@ final class Snapshots {
     if (next.isPresent() || snapshot.failure.isPresent()) {
       keep(snapshot);
     } else {
-      ObjectName target = snapshot.request.target();
-      names.link(buckets.folderOf(target.bucket()), target.key(), snapshot.hidden);
+      names.link(target, snapshot.request.target().key(), snapshot.hidden);
       end(snapshot, now);
     }
   }
 
   /** Each piece costs as much as a name. */
-  private static int workOf(StoredObject object) {
+  private static int workOf(StoredVersion object) {
     return Math.max(1, object.pieces().size());
   }
 
@@ -113,8 +121,8 @@ final class Snapshots {
   private void undo(Running snapshot, Moment now) {
     long hidden = snapshot.hidden.id();
     for (int work = 0; work < snapshot.request.limits().namesPerStep() && !names.isEmpty(hidden); ) {
-      Row<StoredObject> first = names.ceiling(hidden, KeyBytes.NONE).orElseThrow();
-      names.remove(hidden, KeyBytes.text(first.key()));
+      Row<StoredVersion> first = names.ceiling(hidden, KeyBytes.NONE).orElseThrow();
+      versions.removeCurrent(hidden, KeyBytes.text(first.key()));
       chunks.unname(first.value().pieces(), now);
       work += workOf(first.value());
     }

@@ -1,6 +1,9 @@
 package io.flotilla.files.namespace;
 
 import io.flotilla.codec.Since;
+import io.flotilla.files.rules.BucketSetting;
+import io.flotilla.files.rules.Traits;
+import io.flotilla.files.rules.VersionId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +19,10 @@ public sealed interface TableCommand {
   /** Records a node's chunk port. The first one also gives the namespace its id. */
   record Announce(Announcement node, UUID tableIdIfFirst) implements Reclaiming {}
 
+  /** See {@link Calendar}. {@code nodes} are those with files. {@code isAlone} says that the cluster has no other data node. */
+  @Since(3)
+  record ReportClock(String node, long wallMillis, List<String> nodes, boolean isAlone) implements Reclaiming {}
+
   /** Creates an open chunk, with an id that is never used again. */
   record Open(long seed, List<String> chain) implements TableCommand {}
 
@@ -28,7 +35,7 @@ public sealed interface TableCommand {
   /** Only in this epoch: adds the node. If the chain then has more than {@code chainSize} members, {@code replaced} leaves it. */
   record Join(long chunk, long epoch, String node, Optional<String> replaced, int chainSize) implements Reclaiming {}
 
-  /** The alarm. It ends pins, seals open chunks whose pin has ended, aborts old uploads, and continues a snapshot. */
+  /** The alarm. It ends pins, seals open chunks whose pin has ended, aborts old uploads, and continues snapshots and passes. */
   record Expire() implements Reclaiming {}
 
   record CreateBucket(String bucket, int maxBuckets) implements TableCommand {
@@ -36,6 +43,17 @@ public sealed interface TableCommand {
       ObjectName.checkBucket(bucket);
     }
   }
+
+  /** The new bucket has versioning and object lock. */
+  @Since(3)
+  record CreateLockBucket(CreateBucket create) implements TableCommand {}
+
+  /** Replaces the setting of this kind. */
+  @Since(3)
+  record Configure(String bucket, BucketSetting setting) implements TableCommand {}
+
+  @Since(3)
+  record Unconfigure(String bucket, BucketSetting.SettingKind kind) implements Reclaiming {}
 
   /** Also aborts the bucket's uploads. */
   record DeleteBucket(String bucket) implements Reclaiming {}
@@ -46,17 +64,43 @@ public sealed interface TableCommand {
   record Copy(ObjectName source, long sourceVersion, String sourceEtag, ObjectName target, SortedMap<String, String> headers,
       Condition condition) implements TableCommand {}
 
+  @Since(3)
+  record PutWithTraits(Put put, Traits traits) implements TableCommand {}
+
+  /** With {@code isOfAnyVersion}, the source need not be the current version. */
+  @Since(3)
+  record CopyWithTraits(Copy copy, boolean isOfAnyVersion, Traits traits) implements TableCommand {}
+
+  /** Without an id, it changes the current version. */
+  @Since(3)
+  record Amend(ObjectName name, Optional<VersionId> id, Amendment amendment) implements TableCommand {}
+
+  /** In a bucket with versioning, each deletion adds a marker. */
   record Delete(List<Deletion> deletions) implements Reclaiming {}
 
   record Deletion(ObjectName name, Condition condition) {}
 
+  @Since(3)
+  record DeleteVersions(List<VersionDeletion> deletions, boolean bypassesGovernance) implements Reclaiming {}
+
+  /** With an id, it destroys that version. The condition is about the current one in any case. */
+  @Since(3)
+  record VersionDeletion(Deletion deletion, Optional<VersionId> id) {}
+
   record CreateUpload(ObjectName name, SortedMap<String, String> headers, Duration lifetime) implements TableCommand {}
+
+  @Since(3)
+  record UploadWithTraits(CreateUpload create, UploadTraits traits) implements TableCommand {}
 
   record PutPart(ObjectName name, long uploadId, int number, Content content) implements TableCommand {}
 
   /** {@code etag} is computed from those of the parts, so it also identifies a repetition. */
   record CompleteUpload(ObjectName name, long uploadId, List<PartTag> parts, String etag, Condition condition, UploadLimits limits)
       implements TableCommand {}
+
+  /** The sender has computed the checksum from those of the parts. */
+  @Since(3)
+  record CompleteWithChecksum(CompleteUpload complete, Checksum checksum) implements TableCommand {}
 
   record PartTag(int number, String etag) {}
 

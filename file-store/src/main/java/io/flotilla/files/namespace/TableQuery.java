@@ -1,6 +1,9 @@
 package io.flotilla.files.namespace;
 
 import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
+import io.flotilla.files.rules.BucketSetting;
+import io.flotilla.files.rules.VersionId;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +24,9 @@ public sealed interface TableQuery {
 
   record ListChunks(long afterId) implements TableQuery {}
 
+  @Since(3)
+  record ListChangedChunks(long afterIndex) implements TableQuery {}
+
   /** The live pieces of a chunk, whether named or pinned. */
   record ListPieces(long chunk, int fromOffset) implements TableQuery {}
 
@@ -30,15 +36,37 @@ public sealed interface TableQuery {
 
   record GetBucket(String bucket) implements TableQuery {}
 
+  @Since(3)
+  record GetSetting(String bucket, BucketSetting.SettingKind kind) implements TableQuery {}
+
   record GetObject(ObjectName name) implements TableQuery {}
+
+  /** Without an id, the current version. The reply has a range of its parts. */
+  @Since(3)
+  record GetVersion(ObjectName name, Optional<VersionId> id, int skippedParts, int maxParts) implements TableQuery {
+    public GetVersion(ObjectName name, Optional<VersionId> id) {
+      this(name, id, 0, 0);
+    }
+  }
 
   record ListObjects(Listing listing) implements TableQuery {}
 
-  /** The objects after this key that have one of the pieces. */
+  /** With {@code afterId}, the page begins with the older versions of the key {@code listing.after}. */
+  @Since(3)
+  record ListVersions(Listing listing, Optional<VersionId> afterId) implements TableQuery {}
+
+  /** The keys after this one of which a version has one of the pieces. */
   record ListOwners(String bucket, String after, List<Piece> pieces) implements TableQuery {}
 
   /** With {@code afterId}, the page begins with the later uploads of the key {@code listing.after}. */
   record ListUploads(Listing listing, Optional<Long> afterId) implements TableQuery {}
 
   record ListParts(ObjectName name, long uploadId, int afterNumber, int maxItems) implements TableQuery {}
+
+  @Since(3)
+  record GetUpload(ObjectName name, long uploadId) implements TableQuery {}
+
+  /** Refused, unless the bucket's policy allows the query for everybody. */
+  @Since(3)
+  record AsStranger(TableQuery query) implements TableQuery {}
 }

@@ -1,6 +1,11 @@
 package io.flotilla.files.namespace;
 
 import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
+import io.flotilla.files.rules.BucketSetting;
+import io.flotilla.files.rules.Lifecycle;
+import io.flotilla.files.rules.Traits;
+import io.flotilla.files.rules.VersionId;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -25,6 +30,14 @@ public sealed interface TableReply {
 
   /** Has all chunks after the query's id and up to {@code upToId}. Ids in that range are never given out again. */
   record ChunkPage(List<Chunk> chunks, long upToId, boolean hasMore) implements TableReply {}
+
+  /** The changes up to the log entry {@code index}. They are empty if the replica does not know them all. */
+  @Since(3)
+  record ChangedChunks(long index, Optional<List<ChangedChunk>> changes) implements TableReply {}
+
+  /** {@code chunk} is empty if it has left the namespace. */
+  @Since(3)
+  record ChangedChunk(long id, Optional<Chunk> chunk) {}
 
   record PiecePage(List<Piece> pieces, boolean hasMore) implements TableReply {}
 
@@ -56,7 +69,26 @@ public sealed interface TableReply {
 
   record BucketList(List<Bucket> buckets) implements TableReply {}
 
-  record Written(ObjectInfo info) implements TableReply {}
+  @Since(3)
+  record Setting(Optional<BucketSetting> setting) implements TableReply {}
+
+  /** The reply to a write. */
+  sealed interface Stored extends TableReply {
+    ObjectInfo info();
+
+    default VersionId id() {
+      return VersionId.NULL;
+    }
+
+    default Optional<Lifecycle.Expiry> expiry() {
+      return Optional.empty();
+    }
+  }
+
+  record Written(ObjectInfo info) implements Stored {}
+
+  @Since(3)
+  record WrittenVersion(ObjectInfo info, VersionId id, Optional<Lifecycle.Expiry> expiry) implements Stored {}
 
   /** {@code offset} is where the record begins. Size and ETag are those of the object just after it. */
   record Appended(long offset, long sizeBytes, String etag) implements TableReply {}
@@ -64,16 +96,74 @@ public sealed interface TableReply {
   /** {@code objects} is present once the snapshot is complete. */
   record SnapshotState(long id, Optional<Long> objects) implements TableReply {}
 
+  /** The reply to deletions. */
+  sealed interface Removed extends TableReply {
+    List<Removal> removals();
+  }
+
   /** For each deletion, the reason why its condition does not hold. */
-  record Deleted(List<Optional<Refusal>> refusals) implements TableReply {}
+  record Deleted(List<Optional<Refusal>> refusals) implements Removed {
+    @Override
+    public List<Removal> removals() {
+      return refusals.stream().map(refusal -> new Removal(refusal, Optional.empty())).toList();
+    }
+  }
+
+  @Since(3)
+  record Removals(List<Removal> removals) implements Removed {}
+
+  /** {@code marker} is the delete marker that the deletion has added or destroyed. */
+  @Since(3)
+  record Removal(Optional<Refusal> refusal, Optional<VersionId> marker) {
+    static Removal refused(Refusal refusal) {
+      return new Removal(Optional.of(refusal), Optional.empty());
+    }
+  }
 
   /** {@code chunks} has only those of the first pieces. */
   record Found(StoredObject object, List<Chunk> chunks) implements TableReply {}
+
+  /** The reply to {@link TableQuery.GetVersion}. */
+  sealed interface Lookup extends TableReply {}
+
+  /** {@code id} is empty if the bucket has no versioning. */
+  @Since(3)
+  record FoundVersion(Found found, Optional<VersionId> id, Traits traits, Optional<Lifecycle.Expiry> expiry, PartRange parts)
+      implements Lookup {
+    public static FoundVersion plain(Found found) {
+      return new FoundVersion(found, Optional.empty(), Traits.NONE, Optional.empty(), new PartRange(0, 0, List.of()));
+    }
+
+    public ObjectInfo info() {
+      return found.object().info();
+    }
+
+    FoundVersion withoutTraits() {
+      return new FoundVersion(found, id, Traits.NONE, expiry, parts);
+    }
+  }
+
+  /** {@code count} is 0 if the object has no parts. The first one of the range begins at {@code offsetBytes}. */
+  @Since(3)
+  record PartRange(int count, long offsetBytes, List<PartSummary> range) {}
+
+  @Since(3)
+  record FoundMarker(VersionId id, long modifiedMillis) implements Lookup {}
 
   /** If {@code next} is present, the next page begins after it. */
   record ObjectPage(List<ListedObject> objects, List<String> commonPrefixes, Optional<String> next) implements TableReply {}
 
   record ListedObject(String key, long version, long sizeBytes, long modifiedMillis, String etag) {}
+
+  /** {@code next} is the last common prefix, or the key of the last version. */
+  @Since(3)
+  record VersionPage(List<ListedVersion> versions, List<String> commonPrefixes, Optional<String> next) implements TableReply {}
+
+  @Since(3)
+  record ListedVersion(ListedObject object, VersionId id, boolean isCurrent, boolean isMarker) {}
+
+  @Since(3)
+  record FoundUpload(UploadTraits traits) implements TableReply {}
 
   record UploadInfo(String key, long id, long createdMillis) implements TableReply {}
 

@@ -2,10 +2,14 @@ package io.flotilla.files.namespace;
 
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
+import io.flotilla.files.rules.BucketSetting;
 import io.flotilla.persistence.SnapshotContent;
+import io.flotilla.persistence.SnapshotFiles;
 import io.flotilla.raft.machine.SnapshotParts;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Optional;
+import java.util.SortedMap;
 
 /** The format of Raft's snapshot of the namespace: the rows of each collection in the order of their keys, and then {@link End}. */
 final class TableSnapshot {
@@ -37,32 +41,71 @@ final class TableSnapshot {
   @Since(3)
   record AttemptRow(byte[] key, Attempts.Outcome outcome) implements Item {}
 
+  @Since(3)
+  record SettingRow(byte[] key, BucketSetting setting) implements Item {}
+
+  @Since(3)
+  record HistoryRow(byte[] key, byte[] entry) implements Item {}
+
+  @Since(3)
+  record VersionRow(byte[] key, History.KeptVersion version) implements Item {}
+
+  @Since(3)
+  record UploadTraitsRow(byte[] key, UploadTraits traits) implements Item {}
+
+  @Since(3)
+  record AbandonedRow(byte[] key, Uploads.Abandoned abandoned) implements Item {}
+
+  @Since(3)
+  record PassRow(byte[] key, Expirations.Pass pass) implements Item {}
+
+  @Since(3)
+  record ClocksItem(Calendar.Clocks clocks) implements Item {}
+
+  /** Stands for all rows of the {@link RowStore}, which are in the snapshot's files. */
+  @Since(3)
+  record RowsInFiles(SortedMap<String, Rows.Totals> totals) implements Item {}
+
   record End(TableReply.Nodes nodes, long lastChunkId, long lastFolderId, long objects, long objectBytes) implements Item {}
 
   private TableSnapshot() {}
 
   static SnapshotContent contentOf(Namespace namespace) {
-    return new SnapshotParts<>(Item.CODEC)
-        .addAll(namespace.names.entries.view(), NameRow::new)
-        .addAll(namespace.chunks.chunks.view(), (_, chunk) -> new ChunkRow(chunk))
-        .addAll(namespace.chunks.pieces.view(), PieceRow::new)
-        .addAll(namespace.buckets.rows.view(), BucketRow::new)
-        .addAll(namespace.uploads.open.view(), UploadRow::new)
-        .addAll(namespace.uploads.parts.view(), PartRow::new)
-        .addAll(namespace.uploads.completed.view(), CompletionRow::new)
-        .addAll(namespace.snapshots.running.view(), (_, snapshot) -> new SnapshotRow(snapshot))
-        .addAll(namespace.snapshots.outcomes.view(), OutcomeRow::new)
-        .addAll(namespace.receipts.rows.view(), ReceiptRow::new)
-        .addAll(namespace.attempts.rows.view(), AttemptRow::new)
-        .endWith(new End(namespace.nodes, namespace.chunks.lastId, namespace.names.lastFolderId, namespace.names.objects, namespace.names.objectBytes));
+    SnapshotParts<Item> items = new SnapshotParts<>(Item.CODEC);
+    Versions versions = namespace.versions;
+    versions.current.entries.addTo(items, NameRow::new);
+    namespace.chunks.chunks.addTo(items, (_, chunk) -> new ChunkRow(chunk));
+    namespace.chunks.pieces.addTo(items, PieceRow::new);
+    namespace.buckets.rows.addTo(items, BucketRow::new);
+    namespace.uploads.open.addTo(items, UploadRow::new);
+    namespace.uploads.parts.addTo(items, PartRow::new);
+    namespace.uploads.completed.addTo(items, CompletionRow::new);
+    namespace.snapshots.running.addTo(items, (_, snapshot) -> new SnapshotRow(snapshot));
+    namespace.snapshots.outcomes.addTo(items, OutcomeRow::new);
+    namespace.receipts.rows.addTo(items, ReceiptRow::new);
+    namespace.attempts.rows.addTo(items, AttemptRow::new);
+    namespace.settings.rows.addTo(items, SettingRow::new);
+    versions.history.keys.entries.addTo(items, HistoryRow::new);
+    versions.history.rows.addTo(items, VersionRow::new);
+    namespace.uploads.traits.addTo(items, UploadTraitsRow::new);
+    namespace.uploads.abandoned.addTo(items, AbandonedRow::new);
+    namespace.expirations.passes.addTo(items, PassRow::new);
+    if (!namespace.calendar.clocks().equals(Calendar.Clocks.NONE)) {
+      items.add(new ClocksItem(namespace.calendar.clocks()));
+    }
+    if (namespace.store.records.isOnDisk()) {
+      items.add(new RowsInFiles(namespace.store.totals()));
+    }
+    return items.endWith(new End(namespace.nodes, namespace.chunks.lastId, namespace.ids.last, versions.objects, versions.objectBytes));
   }
 
   /** Fills an empty namespace. */
-  static void read(InputStream content, Namespace namespace) throws IOException {
+  static void read(InputStream content, Optional<SnapshotFiles> files, Namespace namespace) throws IOException {
+    Versions versions = namespace.versions;
     SnapshotParts.Reader<Item> items = new SnapshotParts.Reader<>(Item.CODEC, content);
     while (true) {
       switch (items.next()) {
-        case NameRow(var key, var entry)            -> namespace.names.entries.put(key, entry);
+        case NameRow(var key, var entry)            -> versions.current.putEntry(key, entry);
         case ChunkRow(var chunk)                    -> namespace.chunks.store(chunk);
         case PieceRow(var key, var piece)           -> namespace.chunks.pieces.put(key, piece);
         case BucketRow(var key, var bucket)         -> namespace.buckets.rows.put(key, bucket);
@@ -73,13 +116,22 @@ final class TableSnapshot {
         case OutcomeRow(var key, var outcome)       -> namespace.snapshots.outcomes.put(key, outcome);
         case ReceiptRow(var key, var receipt)       -> namespace.receipts.rows.put(key, receipt);
         case AttemptRow(var key, var outcome)       -> namespace.attempts.rows.put(key, outcome);
+        case SettingRow(var key, var setting)       -> namespace.settings.rows.put(key, setting);
+        case HistoryRow(var key, var entry)         -> versions.history.keys.putEntry(key, entry);
+        case VersionRow(var key, var version)       -> versions.history.rows.put(key, version);
+        case UploadTraitsRow(var key, var traits)   -> namespace.uploads.traits.put(key, traits);
+        case AbandonedRow(var key, var abandoned)   -> namespace.uploads.abandoned.put(key, abandoned);
+        case PassRow(var key, var pass)             -> namespace.expirations.passes.put(key, pass);
+        case ClocksItem(var clocks)                 -> namespace.calendar.use(clocks);
+        case RowsInFiles(var totals) -> namespace.store.open(
+            files.orElseThrow(() -> new IOException("the snapshot of the namespace lacks its files")).open(), totals);
         case End end -> {
           items.verify("the file store's namespace");
           namespace.nodes = end.nodes;
           namespace.chunks.lastId = end.lastChunkId;
-          namespace.names.lastFolderId = end.lastFolderId;
-          namespace.names.objects = end.objects;
-          namespace.names.objectBytes = end.objectBytes;
+          namespace.ids.last = end.lastFolderId;
+          versions.objects = end.objects;
+          versions.objectBytes = end.objectBytes;
           return;
         }
       }

@@ -1,19 +1,25 @@
 package io.flotilla.files.namespace;
 
+import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
 import io.flotilla.files.namespace.Rows.Row;
 import io.flotilla.files.namespace.TableCommand.CompleteUpload;
 import io.flotilla.files.namespace.TableCommand.PartTag;
 import io.flotilla.files.namespace.TableReply.PartInfo;
 import io.flotilla.files.namespace.TableReply.UploadInfo;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 
 /** Uploads in parts. A part names its pieces as an object does. An upload's id is the index of the entry that created it. */
 final class Uploads {
   private static final int RECORD_BYTES = 250;
   private static final int HEADER_BYTES = 120;
   private static final int PIECE_BYTES = 28;
+  /** After this many rows and pieces, a command begins to remove no further upload. */
+  private static final int MAX_WORK = 2_000;
 
   record Upload(UploadInfo info, SortedMap<String, String> headers, long endMillis) {}
 
@@ -22,21 +28,51 @@ final class Uploads {
   /** Kept for a while, because clients repeat a completion whose answer was lost. */
   record Completion(ObjectInfo info, long endMillis) {}
 
-  final Rows<Upload> open = new Rows<>(upload -> bytesOf(upload.headers) + upload.info.key().length(), Upload::endMillis);
-  final Rows<Part> parts = new Rows<>(part -> RECORD_BYTES + (long) PIECE_BYTES * part.pieces.size(), _ -> Rows.NEVER);
-  final Rows<Completion> completed = new Rows<>(completion -> bytesOf(completion.info.headers()), Completion::endMillis);
+  /** The top folder of a deleted bucket that still has uploads. */
+  @Since(3)
+  record Abandoned(long folder) {}
+
+  final Rows<Upload> open;
+  /** By the ids of the uploads that have any. */
+  final Rows<UploadTraits> traits;
+  final Rows<Part> parts;
+  final Rows<Completion> completed;
+  final Rows<Abandoned> abandoned = new Rows<>(_ -> RECORD_BYTES, _ -> Rows.AT_ONCE);
+
+  private final Writes writes;
   private final Buckets buckets;
   private final Chunks chunks;
 
-  Uploads(Buckets buckets, Chunks chunks) {
-    this.buckets = buckets;
-    this.chunks = chunks;
+  Uploads(RowStore store, Writes writes) {
+    this.writes = writes;
+    this.buckets = writes.buckets();
+    this.chunks = writes.chunks();
+    open = store.newRows('u', RecordCodec.of(Upload.class),
+        upload -> bytesOf(upload.headers) + upload.info.key().length(), Upload::endMillis);
+    traits = store.newRows('t', RecordCodec.of(UploadTraits.class));
+    parts = store.newRows('s', RecordCodec.of(Part.class),
+        part -> RECORD_BYTES + (long) PIECE_BYTES * part.pieces.size(), _ -> Rows.NEVER);
+    completed = store.newRows('c', RecordCodec.of(Completion.class),
+        completion -> bytesOf(completion.info.headers()), Completion::endMillis);
   }
 
-  TableReply create(TableCommand.CreateUpload create, Moment now) {
+  TableReply create(TableCommand.CreateUpload create, UploadTraits wanted, Moment now) {
+    writes.settings().checkLockable(buckets.folderOf(create.name().bucket()), wanted.traits());
     UploadInfo info = new UploadInfo(create.name().key(), now.index(), now.wallMillis());
     open.put(keyOf(create.name(), info.id()), new Upload(info, create.headers(), now.timeMillis() + create.lifetime().toMillis()));
+    if (!wanted.equals(UploadTraits.NONE)) {
+      traits.put(KeyBytes.of(info.id()), wanted);
+    }
     return info;
+  }
+
+  TableReply describe(TableQuery.GetUpload query) {
+    existing(query.name(), query.uploadId());
+    return new TableReply.FoundUpload(traitsOf(query.uploadId()));
+  }
+
+  private UploadTraits traitsOf(long id) {
+    return traits.get(KeyBytes.of(id)).orElse(UploadTraits.NONE);
   }
 
   TableReply putPart(TableCommand.PutPart put, Moment now) {
@@ -49,21 +85,29 @@ final class Uploads {
     return info;
   }
 
-  TableReply complete(CompleteUpload complete, Moment now) {
+  TableReply complete(CompleteUpload complete, Optional<Checksum> checksum, Moment now) {
     Optional<Completion> earlier = completed.get(keyOf(complete.name(), complete.uploadId()));
     if (earlier.isPresent() && earlier.get().info.etag().equals(complete.etag())) {
-      return new TableReply.Written(earlier.get().info);
+      return writes.writtenEarlier(complete.name(), earlier.get().info);
     }
     Row<Upload> upload = existing(complete.name(), complete.uploadId());
-    Content content = new Content(piecesOf(complete), complete.etag(), Optional.empty());
-    TableReply.Written written =
-        buckets.put(new TableCommand.Put(complete.name(), content, upload.value().headers, complete.condition()), now);
+    List<Part> chosen = partsOf(complete);
+    Content content = new Content(piecesOf(complete, chosen), complete.etag(), checksum);
+    List<PartSummary> summaries = now.level() < Namespace.LEVEL_ON_DISK ? List.of()
+        : chosen.stream().map(part -> summaryOf(part.info, checksum)).toList();
+    TableReply.Stored written = writes.put(new TableCommand.Put(complete.name(), content, upload.value().headers, complete.condition()),
+        traitsOf(complete.uploadId()).traits(), summaries, now);
     remove(upload, now);
     completed.put(upload.key(), new Completion(written.info(), now.timeMillis() + complete.limits().repeatableFor().toMillis()));
     return written;
   }
 
-  private List<Piece> piecesOf(CompleteUpload complete) {
+  private static PartSummary summaryOf(PartInfo part, Optional<Checksum> ofObject) {
+    Optional<Checksum> own = part.checksum().filter(one -> ofObject.map(Checksum::algorithm).equals(Optional.of(one.algorithm())));
+    return new PartSummary(part.sizeBytes(), own.map(Checksum::value).orElse(""));
+  }
+
+  private List<Part> partsOf(CompleteUpload complete) {
     checkOrder(complete.parts());
     TableCommand.UploadLimits limits = complete.limits();
     List<Part> chosen = complete.parts().stream().map(tag -> part(complete.uploadId(), tag)).toList();
@@ -73,6 +117,11 @@ final class Uploads {
             part.info.number(), part.info.sizeBytes(), limits.minPartBytes());
       }
     }
+    return chosen;
+  }
+
+  private static List<Piece> piecesOf(CompleteUpload complete, List<Part> chosen) {
+    TableCommand.UploadLimits limits = complete.limits();
     List<Piece> pieces = chosen.stream().flatMap(part -> part.pieces.stream()).toList();
     if (pieces.size() > limits.maxPieces() || Piece.lengthOf(pieces) > limits.maxObjectBytes()) {
       throw Refusal.TOO_LARGE.because("%s would have %s bytes in %s pieces: an object must have at most %s bytes and %s pieces",
@@ -103,29 +152,67 @@ final class Uploads {
     return new TableReply.Done();
   }
 
+  /** Returns the number of rows and pieces that this has cost. */
+  int abort(long bucketFolder, byte[] position, Moment now) {
+    byte[] key = KeyBytes.join(KeyBytes.of(bucketFolder), position);
+    return remove(new Row<>(key, open.get(key).orElseThrow()), now);
+  }
+
+  /** Leaves the rest to the alarm. No command finds these uploads, because no bucket gets their folder again. */
   void abortAllIn(long bucketFolder, Moment now) {
-    open.allWith(KeyBytes.of(bucketFolder)).forEach(upload -> remove(upload, now));
-  }
-
-  void expire(Moment now) {
-    open.due(now.timeMillis()).forEach(upload -> remove(upload, now));
-    completed.due(now.timeMillis()).forEach(completion -> completed.remove(completion.key()));
-  }
-
-  private void remove(Row<Upload> upload, Moment now) {
-    open.remove(upload.key());
-    for (Row<Part> part : parts.allWith(KeyBytes.of(upload.value().info.id()))) {
-      parts.remove(part.key());
-      chunks.unname(part.value().pieces, now);
+    byte[] folder = KeyBytes.of(bucketFolder);
+    if (removeSome(() -> open.first(folder, folder), now)) {
+      abandoned.remove(folder);
+    } else {
+      abandoned.put(folder, new Abandoned(bucketFolder));
     }
   }
 
+  void expire(Moment now) {
+    abandoned.due(now.timeMillis(), 1).forEach(row -> abortAllIn(row.value().folder, now));
+    Iterator<Row<Upload>> due = open.due(now.timeMillis()).iterator();
+    removeSome(() -> due.hasNext() ? Optional.of(due.next()) : Optional.empty(), now);
+    completed.due(now.timeMillis()).forEach(completion -> completed.remove(completion.key()));
+  }
+
+  /** Returns whether no upload is left. */
+  private boolean removeSome(Supplier<Optional<Row<Upload>>> next, Moment now) {
+    long maxWork = now.level() < Namespace.LEVEL_ON_DISK ? Long.MAX_VALUE : MAX_WORK;
+    for (long work = 0; work < maxWork; ) {
+      Optional<Row<Upload>> upload = next.get();
+      if (upload.isEmpty()) {
+        return true;
+      }
+      work += remove(upload.get(), now);
+    }
+    return false;
+  }
+
+  private int remove(Row<Upload> upload, Moment now) {
+    byte[] id = KeyBytes.of(upload.value().info.id());
+    open.remove(upload.key());
+    traits.remove(id);
+    int work = 1;
+    for (Row<Part> part : parts.allWith(id)) {
+      parts.remove(part.key());
+      chunks.unname(part.value().pieces, now);
+      work += 1 + part.value().pieces.size();
+    }
+    return work;
+  }
+
   TableReply list(TableQuery.ListUploads query) {
-    byte[] bucket = KeyBytes.of(buckets.folderOf(query.listing().bucket()));
+    long bucket = buckets.folderOf(query.listing().bucket());
     byte[] start = KeyBytes.after(positionOf(query.listing().after(), query.afterId().orElse(Long.MAX_VALUE)));
-    Page<UploadInfo> page = Page.of(query.listing(), start, from -> open.first(bucket, KeyBytes.join(bucket, from))
-        .map(row -> row.value().info).map(info -> new Page.Item<>(positionOf(info.key(), info.id()), info.key(), info)));
+    Page<UploadInfo> page = Page.of(query.listing(), start, from -> ceiling(bucket, from));
     return new TableReply.UploadPage(page.items(), page.commonPrefixes(), page.next());
+  }
+
+  /** The first upload whose position is not below these bytes. */
+  Optional<Page.Item<UploadInfo>> ceiling(long bucketFolder, byte[] from) {
+    byte[] bucket = KeyBytes.of(bucketFolder);
+    return open.first(bucket, KeyBytes.join(bucket, from)).map(row -> row.value().info)
+        .map(info -> new Page.Item<>(positionOf(info.key(), info.id()), info.key(), info));
   }
 
   TableReply listParts(TableQuery.ListParts query) {

@@ -1,5 +1,6 @@
 package io.flotilla.files.node;
 
+import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.files.namespace.Chunk;
 import io.flotilla.files.namespace.ChunkPort;
 import io.flotilla.files.namespace.Piece;
@@ -19,6 +20,7 @@ import java.util.concurrent.CancellationException;
 public final class Copies {
   private final FileNode node;
   private final Roster roster;
+  private final List<String> chain;
   private final List<String> sources;
 
   /** This node's own file comes first, and avoided nodes come last. The order of the others spreads the load. */
@@ -26,7 +28,8 @@ public final class Copies {
     this.node = node;
     this.roster = roster;
     List<String> avoided = node.avoided().all().stream().map(ChunkPort::node).toList();
-    sources = new ArrayList<>(chunk.chain());
+    chain = chunk.chain();
+    sources = new ArrayList<>(chain);
     Collections.rotate(sources, node.self().hashCode());
     sources.sort(Comparator.comparing((String member) -> !member.equals(node.self())).thenComparing(avoided::contains));
   }
@@ -45,6 +48,11 @@ public final class Copies {
       }
     }
     return good == run.length();
+  }
+
+  /** Whether each member has answered each time. A node that an operator has removed does not count. */
+  public boolean haveAllAnswered() {
+    return chain.stream().allMatch(member -> sources.contains(member) || roster.stateOf(member) == NodeState.REMOVED);
   }
 
   private OptionalInt readFrom(String member, Piece rest, byte[] buffer, int start) {

@@ -13,10 +13,11 @@ import java.util.List;
  * The block {@code flotilla.files}, without its ports. {@code application.conf} explains each key.
  *
  * @param balance applies until an operator turns the balancing on or off
+ * @param maySpill whether replicas may keep their records on disk
  */
 public record FileSettings(int replicationFactor, int chunkBytes, Duration holdTime, Duration memberTimeout, Duration requestTimeout,
     long reserveBytes, long repairBytesPerSecond, Duration scrubInterval, Duration uploadLifetime, long bufferBytes, boolean balance,
-    TableCommand.SnapshotLimits snapshotLimits) {
+    TableCommand.SnapshotLimits snapshotLimits, boolean maySpill, Duration lifecycleDay, int lifecycleStep) {
 
   public static final String BLOCK = "flotilla.files";
 
@@ -46,7 +47,10 @@ public record FileSettings(int replicationFactor, int chunkBytes, Duration holdT
         block.isAuto("buffer-size") ? Runtime.getRuntime().maxMemory() / HEAP_SHARE : block.size("buffer-size", 1 << 20, 1L << 40),
         PlacementSettings.from(root).balance(),
         new TableCommand.SnapshotLimits(block.integer("snapshot-step", 1, 100_000), RaftGroupSettings.from(root).maxStateBytes(),
-            Duration.ofHours(1)));
+            Duration.ofHours(1)),
+        RaftGroupSettings.from(root).recordsInMemoryBytes().isPresent(),
+        block.duration("lifecycle-day", Duration.ofMillis(100), Duration.ofDays(1)),
+        block.integer("lifecycle-step", 1, 100_000));
   }
 
   /** How often a node renews its pins. One renewal may fail without harm. */

@@ -28,7 +28,7 @@ public final class NamespaceClient {
   public static final String GROUP = GroupKinds.firstGroupOf(KIND);
 
   private static final Duration SNAPSHOT_PAUSE = Duration.ofMillis(100);
-  private static final int ATTEMPTS_LEVEL = 3;
+  private static final int LEVEL_3 = 3;
 
   private final MachineClient machine;
   private final FilePlatform platform;
@@ -42,13 +42,18 @@ public final class NamespaceClient {
     this.folderLevel = folderLevel;
   }
 
-  /** Sends the bare command while the namespace is below level 3. An upgrade raises the group later than the folder. */
+  /** An upgrade raises the group later than the node's folder. */
+  public boolean mayBeAtLevel3() {
+    return folderLevel.getAsInt() >= LEVEL_3;
+  }
+
+  /** Sends the bare command while the namespace is below level 3. */
   public <R extends TableReply> R executeAttempt(TableCommand.Attempted attempted, Class<R> replyType) {
-    if (folderLevel.getAsInt() >= ATTEMPTS_LEVEL) {
+    if (mayBeAtLevel3()) {
       try {
         return execute(attempted, replyType);
       } catch (StoreException failure) {
-        if (!failure.getMessage().startsWith(NamespaceMachine.CANNOT_READ)) {
+        if (failure.refusal() != Refusal.NEEDS_UPGRADE) {
           throw failure;
         }
       }
@@ -100,6 +105,18 @@ public final class NamespaceClient {
     return replyType.cast(await(machine.queryNow(TableQuery.CODEC.encode(query), settings.requestTimeout()), Refusal.UNAVAILABLE));
   }
 
+  /** Empty if the replica is an older program. */
+  public <R extends TableReply> Optional<R> askIfKnown(TableQuery query, Class<R> replyType) {
+    try {
+      return Optional.of(ask(query, replyType));
+    } catch (StoreException failure) {
+      if (failure.refusal() != Refusal.NEEDS_UPGRADE) {
+        throw failure;
+      }
+      return Optional.empty();
+    }
+  }
+
   private TableReply await(CompletionStage<Result> stage, Refusal ifUnknown) {
     CompletableFuture<Result> result = stage.toCompletableFuture();
     try {
@@ -121,7 +138,8 @@ public final class NamespaceClient {
 
   private static TableReply accepted(TableReply reply) {
     if (reply instanceof TableReply.Refused(var refusal, var message)) {
-      throw new StoreException(refusal, message);
+      throw message.startsWith(NamespaceMachine.CANNOT_READ)
+          ? Refusal.NEEDS_UPGRADE.because("this needs level 3; run 'flotilla upgrade finish'") : new StoreException(refusal, message);
     }
     return reply;
   }

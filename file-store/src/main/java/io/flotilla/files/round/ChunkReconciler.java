@@ -4,7 +4,6 @@ import io.flotilla.files.chunk.NodeStatus;
 import io.flotilla.files.namespace.Chunk;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableQuery;
 import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileNode;
 import io.flotilla.files.node.Roster;
@@ -13,11 +12,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -29,15 +24,18 @@ public final class ChunkReconciler {
   /** After this time a round ends, so that the next one finds tasks that have become more urgent. */
   private static final Duration LONGEST_ROUND = Duration.ofSeconds(30);
   private static final int PAUSES_AFTER_SETBACK = 10;
+  /** The rest of such a chunk is in order, so a new try can only find that the lost pieces have ended. */
+  private static final int PAUSES_AFTER_LOSS = 30;
 
   /** A task that has failed. It is not repeated in each round, because each try may copy the whole chunk. */
-  private record Setback(long atNanos, List<Piece> unreadable) {}
+  private record Setback(long atNanos, List<Piece> unreadable, int pauses) {}
 
   private final FileNode node;
   private final OwnFiles files;
   private final Rebuilder rebuilder;
   private final Map<Long, Setback> setbacks = new ConcurrentSkipListMap<>();
-  private final Map<Long, Task> tasks = new ConcurrentSkipListMap<>();
+  private final Survey survey;
+  private final Map<Long, Task> tasks;
   private volatile long fileCount;
   private volatile long storedBytes;
   private volatile long endedNanos;
@@ -45,12 +43,17 @@ public final class ChunkReconciler {
   public ChunkReconciler(FileNode node) {
     this.node = node;
     this.files = new OwnFiles(node);
+    this.survey = new Survey(node, files);
+    this.tasks = survey.tasks;
     this.rebuilder = new Rebuilder(node);
     this.endedNanos = node.threads().nanos();
   }
 
   public void runOne() throws IOException {
-    survey();
+    survey.run();
+    setbacks.keySet().retainAll(tasks.keySet());
+    fileCount = files.count();
+    storedBytes = files.storedBytes();
     long startNanos = node.threads().nanos();
     for (long id : byUrgency()) {
       if (isDue(id) && !node.threads().hasPassed(LONGEST_ROUND, startNanos)) {
@@ -58,35 +61,6 @@ public final class ChunkReconciler {
       }
     }
     endedNanos = node.threads().nanos();
-  }
-
-  /** Finds the tasks, and deletes the files of chunks that have left the namespace. */
-  private void survey() throws IOException {
-    Roster roster = node.presence().roster();
-    NavigableSet<Long> garbage = files.list();
-    Set<Long> harmless = new TreeSet<>(node.local().suspects());
-    Map<Long, Task> found = new TreeMap<>();
-    long bytes = 0;
-    TableReply.ChunkPage page = new TableReply.ChunkPage(List.of(), 0, true);
-    while (page.hasMore()) {
-      page = node.namespace().ask(new TableQuery.ListChunks(page.upToId()), TableReply.ChunkPage.class);
-      for (Chunk chunk : page.chunks()) {
-        garbage.remove(chunk.id());
-        Task.OwnFile file = files.of(chunk);
-        bytes += file.storedBytes();
-        Task.of(node.self(), chunk, file, roster).ifPresent(task -> found.put(chunk.id(), task));
-      }
-    }
-    tasks.putAll(found);
-    tasks.keySet().retainAll(found.keySet());
-    setbacks.keySet().retainAll(found.keySet());
-    harmless.removeAll(found.keySet());
-    node.local().suspects().removeAll(harmless);
-    for (long id : garbage.headSet(page.upToId(), true)) {
-      node.attempt("deletion of chunk " + id, () -> files.delete(id));
-    }
-    fileCount = files.count();
-    storedBytes = bytes;
   }
 
   /** Tasks that have failed come last, in the order of their failures. Otherwise they could use up every round. */
@@ -98,7 +72,7 @@ public final class ChunkReconciler {
 
   private boolean isDue(long id) {
     Setback setback = setbacks.get(id);
-    return setback == null || node.threads().hasPassed(node.settings().roundPause().multipliedBy(PAUSES_AFTER_SETBACK), setback.atNanos);
+    return setback == null || node.threads().hasPassed(node.settings().roundPause().multipliedBy(setback.pauses), setback.atNanos);
   }
 
   /** Decides again, because earlier tasks may have taken long. */
@@ -113,7 +87,7 @@ public final class ChunkReconciler {
       }
     } catch (IOException failure) {
       LOG.warn("Cannot rebuild or delete chunk {}, and will try again: {}", id, failure.toString());
-      setbacks.put(id, new Setback(node.threads().nanos(), List.of()));
+      setbacks.put(id, new Setback(node.threads().nanos(), List.of(), PAUSES_AFTER_SETBACK));
     }
   }
 
@@ -124,9 +98,12 @@ public final class ChunkReconciler {
       case REPAIR, COMPACT -> {
         // The writer of an open chunk could add pieces that the new file would lack.
         Optional<Chunk> sealed = chunk.isOpen() ? node.namespace().seal(chunk.id()) : Optional.of(chunk);
-        yield sealed.isEmpty() || rebuild(sealed.get());
+        yield sealed.isEmpty() || rebuild(sealed.get()).unreadable().isEmpty();
       }
-      case JOIN_SHORT, JOIN_FOR_DRAIN, JOIN -> rebuild(chunk) && join(chunk, roster);
+      case JOIN_SHORT, JOIN_FOR_DRAIN, JOIN -> {
+        Rebuilder.Outcome copy = rebuild(chunk);
+        yield copy.isPublished() && join(chunk, roster) && copy.unreadable().isEmpty();
+      }
     };
   }
 
@@ -147,20 +124,25 @@ public final class ChunkReconciler {
     return node.namespace().execute(join, TableReply.ChunkState.class).chunk().stream().allMatch(after -> after.chain().contains(node.self()));
   }
 
-  private boolean rebuild(Chunk chunk) throws IOException {
+  private Rebuilder.Outcome rebuild(Chunk chunk) throws IOException {
     Task.OwnFile file = files.of(chunk);
     // A full node may use its reserve for a moment, but only for a file that replaces one of at least the same size.
     if (node.disk().freeBytes() < chunk.liveBytes() || (file.storedBytes() < chunk.liveBytes() && node.local().isFull())) {
       throw new IOException("the disk is full");
     }
-    List<Piece> unreadable = rebuilder.rebuild(chunk, file.exists());
-    if (unreadable.isEmpty()) {
-      files.onRebuilt(chunk.id());
-    } else if (node.namespace().chunk(chunk.id()).equals(Optional.of(chunk))) { // Otherwise the pieces may have died or moved.
-      LOG.error("No node that answers has a good copy of {} pieces of chunk {}; its members are {}", unreadable.size(), chunk.id(), chunk.chain());
-      setbacks.put(chunk.id(), new Setback(node.threads().nanos(), unreadable));
+    List<Piece> unreadableBefore = setbacks.containsKey(chunk.id()) ? setbacks.get(chunk.id()).unreadable : List.of();
+    Rebuilder.Outcome outcome = rebuilder.rebuild(chunk, file.exists(), unreadableBefore);
+    if (outcome.isPublished()) {
+      files.onRebuilt(chunk.id(), outcome.unreadable().isEmpty());
     }
-    return unreadable.isEmpty();
+    // If the chunk has changed, the pieces may have died or moved.
+    if (!outcome.unreadable().isEmpty() && node.namespace().chunk(chunk.id()).equals(Optional.of(chunk))) {
+      LOG.error("No node that answers has a good copy of {} pieces of chunk {}; its members are {}", outcome.unreadable().size(),
+          chunk.id(), chunk.chain());
+      setbacks.put(chunk.id(), new Setback(node.threads().nanos(), outcome.unreadable(),
+          outcome.isPublished() ? PAUSES_AFTER_LOSS : PAUSES_AFTER_SETBACK));
+    }
+    return outcome;
   }
 
   /** Whether a read has failed in a chunk that no round has tried to rebuild since. Thread-safe. */

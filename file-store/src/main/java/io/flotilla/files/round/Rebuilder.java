@@ -10,6 +10,7 @@ import io.flotilla.files.platform.ChunkDisk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +21,9 @@ import org.slf4j.LoggerFactory;
  */
 final class Rebuilder {
   private static final Logger LOG = LoggerFactory.getLogger(Rebuilder.class);
+
+  /** {@code unreadable} has the pieces without a good copy. Unless the new file {@code isPublished}, the node keeps its old one. */
+  record Outcome(List<Piece> unreadable, boolean isPublished) {}
 
   final LongAdder copiedBytes = new LongAdder();
   final LongAdder damagedBlocks = new LongAdder();
@@ -33,41 +37,75 @@ final class Rebuilder {
     this.pace = new Pace(node.threads(), node.settings().repairBytesPerSecond());
   }
 
-  /** Returns the pieces without a good copy. If there is one, the node keeps its old file. */
-  List<Piece> rebuild(Chunk chunk, boolean hasFile) throws IOException {
+  /**
+   * A block without a good copy must not keep the other pieces from being repaired and moved. It becomes a hole, but only if
+   * the previous try has failed at its piece too, and all members have answered. Otherwise a passing error, or the
+   * replacement of a silent member, could destroy the last good copy.
+   */
+  Outcome rebuild(Chunk chunk, boolean hasFile, List<Piece> unreadableBefore) throws IOException {
     List<Piece> pieces = node.namespace().livePieces(chunk.id());
     Copies copies = new Copies(node, node.presence().withLatestPorts(), chunk);
+    Set<Piece> mayBeLost = Set.copyOf(unreadableBefore);
     List<Piece> unreadable = new ArrayList<>();
     try (ChunkDisk.Replacement file = node.disk().replace(chunk.id())) {
       file.write(0, new ChunkHeader(chunk.id(), pieces.stream().mapToLong(Piece::storedBytes).sum()).encode(), ChunkHeader.BYTES);
+      Copy copy = new Copy(chunk, hasFile, copies, file);
       for (Piece piece : pieces) {
-        for (Piece run : Blocks.groupsOf(piece)) {
-          if (!copies.read(run, hasFile ? readOwn(chunk, run) : 0, buffer)) {
-            unreadable.add(piece);
-            break;
-          }
-          if (unreadable.isEmpty()) {
-            file.write(run.offset(), buffer, run.storedBytes());
-            copiedBytes.add(run.storedBytes());
-          }
-          pace.after(run.storedBytes());
+        if (!copy.of(piece, mayBeLost.contains(piece))) {
+          unreadable.add(piece);
         }
       }
-      if (unreadable.isEmpty()) {
+      boolean isPublished = unreadable.isEmpty() || (mayBeLost.containsAll(unreadable) && copies.haveAllAnswered());
+      if (isPublished) {
         file.sync();
         file.publish();
       }
+      return new Outcome(unreadable, isPublished);
     }
-    return unreadable;
   }
 
-  /** Only here is a bad block surely damage. A reader's piece may have died meanwhile, and have become a hole. */
-  private int readOwn(Chunk chunk, Piece run) {
-    int good = node.local().read(run, buffer, 0);
-    if (good < run.length() && chunk.chain().contains(node.self())) {
-      LOG.warn("Chunk {} is damaged on this node's disk, and is rebuilt from other copies", chunk.id());
-      damagedBlocks.increment();
+  /** The way from the copies of one chunk into its new file. */
+  private final class Copy {
+    private final Chunk chunk;
+    private final boolean hasFile;
+    private final Copies copies;
+    private final ChunkDisk.Replacement file;
+
+    Copy(Chunk chunk, boolean hasFile, Copies copies, ChunkDisk.Replacement file) {
+      this.chunk = chunk;
+      this.hasFile = hasFile;
+      this.copies = copies;
+      this.file = file;
     }
-    return good;
+
+    /** Returns whether all blocks are good. With {@code salvages}, it copies each good one, also after a bad one. */
+    boolean of(Piece piece, boolean salvages) throws IOException {
+      int step = salvages ? Piece.BLOCK_BYTES : Blocks.GROUP_BYTES;
+      boolean isWhole = true;
+      for (int done = 0; done < piece.length() && (isWhole || salvages); done += step) {
+        isWhole &= ofRun(piece.slice(done, step));
+      }
+      return isWhole;
+    }
+
+    private boolean ofRun(Piece run) throws IOException {
+      boolean isGood = copies.read(run, hasFile ? readOwn(run) : 0, buffer);
+      if (isGood) {
+        file.write(run.offset(), buffer, run.storedBytes());
+        copiedBytes.add(run.storedBytes());
+      }
+      pace.after(run.storedBytes());
+      return isGood;
+    }
+
+    /** Only here is a bad block surely damage. A reader's piece may have died meanwhile, and have become a hole. */
+    private int readOwn(Piece run) {
+      int good = node.local().read(run, buffer, 0);
+      if (good < run.length() && chunk.chain().contains(node.self())) {
+        LOG.warn("Chunk {} is damaged on this node's disk, and is rebuilt from other copies", chunk.id());
+        damagedBlocks.increment();
+      }
+      return good;
+    }
   }
 }

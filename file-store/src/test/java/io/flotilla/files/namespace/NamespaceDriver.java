@@ -110,6 +110,10 @@ final class NamespaceDriver {
     }
   }
 
+  void advance(Duration time) {
+    timeMillis += time.toMillis();
+  }
+
   /** Returns whether one was due. */
   boolean applyAlarm() {
     Optional<StateMachine.Alarm> due = machine.alarm().filter(alarm -> alarm.timeMillis() <= timeMillis);

@@ -135,7 +135,7 @@ public record NodeObjects(String node, Optional<ObjectStore> store) implements J
     Condition condition = guard.map(object -> guarded(object, absent)).orElse(absent);
     SortedMap<String, String> headers = new TreeMap<>(Map.of(JOB_HEADER, jobId));
     return StoreCalls.unless(Set.of(Refusal.CONDITION_FAILED, Refusal.GUARD_CHANGED),
-        () -> store.orElseThrow().put(nameOf(place), draft, Optional.empty(), headers, condition));
+        () -> store.orElseThrow().put(nameOf(place), draft, Optional.empty(), headers, condition).info());
   }
 
   private Optional<TableReply.Found> lookUp(ObjectPlace place) throws ObjectException {

@@ -20,7 +20,9 @@ final class AcceptedHeaders {
   static final String ALGORITHM = "x-amz-checksum-algorithm";
   static final String SDK_ALGORITHM = "x-amz-sdk-checksum-algorithm";
 
-  private static final String TYPE = "x-amz-checksum-type";
+  static final String OBJECT_LOCK = "x-amz-bucket-object-lock-enabled";
+  static final String BYPASS = "x-amz-bypass-governance-retention";
+  private static final String TYPE = PartChecksums.TYPE;
   private static final String MODE = "x-amz-checksum-mode";
   private static final String OWNER = "x-amz-expected-bucket-owner";
   private static final String SOURCE_OWNER = "x-amz-source-expected-bucket-owner";
@@ -41,26 +43,32 @@ final class AcceptedHeaders {
   private static final List<String> STORAGE_CLASSES = List.of(Elements.STORAGE_CLASS, "REDUCED_REDUNDANCY", "STANDARD_IA", "ONEZONE_IA",
       "INTELLIGENT_TIERING", "GLACIER", "GLACIER_IR", "DEEP_ARCHIVE", "OUTPOSTS", "SNOW", "EXPRESS_ONEZONE", "");
 
-  /** With these values, a header asks for what is true anyway. So each call accepts it. */
+  private static final List<String> PRIVATE_ACLS = List.of("private", "bucket-owner-read", "bucket-owner-full-control", "");
+  /** With these values, a header asks for what is true anyway. So each call accepts it. Some calls also obey other values. */
   private static final Map<String, List<String>> ALWAYS_TRUE = Map.ofEntries(
       Map.entry(OWNER, List.of(Elements.OWNER)),
       Map.entry(SOURCE_OWNER, List.of(Elements.OWNER)),
       Map.entry(STORAGE_CLASS, STORAGE_CLASSES),
-      Map.entry("x-amz-acl", List.of("private", "bucket-owner-read", "bucket-owner-full-control", "")),
+      Map.entry(TraitHeaders.ACL, PRIVATE_ACLS),
       Map.entry("x-amz-object-ownership", List.of("BucketOwnerEnforced", "BucketOwnerPreferred", "ObjectWriter")),
       Map.entry("x-amz-bucket-namespace", List.of("global")),
-      Map.entry("x-amz-bucket-object-lock-enabled", List.of("false")),
-      Map.entry("x-amz-bypass-governance-retention", List.of("true", "false")),
+      Map.entry(OBJECT_LOCK, List.of("false")),
+      Map.entry(BYPASS, List.of("true", "false")),
       Map.entry("x-amz-request-payer", List.of("requester")),
       Map.entry("x-amz-optional-object-attributes", List.of("RestoreStatus")),
-      Map.entry("x-amz-tagging", List.of("")),
-      Map.entry("x-amz-tagging-directive", List.of("COPY", "REPLACE")),
+      Map.entry(TraitHeaders.TAGS, List.of("")),
+      Map.entry(WriteCalls.TAG_DIRECTIVE, List.of("COPY", "REPLACE")),
+      Map.entry("x-amz-transition-default-minimum-object-size", List.of("varies_by_storage_class", "all_storage_classes_128K")),
+      Map.entry("x-amz-confirm-remove-self-bucket-access", List.of("true", "false")),
       Map.entry("x-amz-object-annotation-directive", List.of("COPY", "EXCLUDE")));
 
   private static final List<String> ALGORITHMS = Arrays.stream(ChecksumKind.values()).map(ChecksumKind::name).toList();
   /** MinIO's client for Go sends the type as the mode. */
   private static final Map<String, List<String>> CHOICES = Map.of(ALGORITHM, ALGORITHMS, SDK_ALGORITHM, ALGORITHMS,
-      TYPE, List.of("COMPOSITE", "FULL_OBJECT"), MODE, List.of("ENABLED", "COMPOSITE", "FULL_OBJECT"));
+      TYPE, List.of("COMPOSITE", "FULL_OBJECT"), MODE, List.of("ENABLED", "COMPOSITE", "FULL_OBJECT"),
+      TraitHeaders.MODE, List.of("GOVERNANCE", "COMPLIANCE"), TraitHeaders.LEGAL_HOLD, List.of("ON", "OFF"),
+      TraitHeaders.ACL, Stream.concat(Stream.of(TraitHeaders.PUBLIC_READ), PRIVATE_ACLS.stream()).toList(),
+      OBJECT_LOCK, List.of("true", "false"));
 
   private static final String UPLOAD_CHECKSUM = String.join(" ", ALGORITHM, TYPE, MODE);
   private static final String CHECKSUM = Arrays.stream(ChecksumKind.values()).map(ChecksumKind::header)
@@ -68,6 +76,8 @@ final class AcceptedHeaders {
   private static final String OF_WRITE = "if-match if-none-match";
   private static final String OF_READ = OF_WRITE + " if-modified-since if-unmodified-since";
   private static final String SOURCE = CopySource.HEADER + (" " + OF_READ).replace(" ", " " + CopySource.HEADER + "-");
+  private static final String TRAITS =
+      String.join(" ", TraitHeaders.ACL, TraitHeaders.TAGS, TraitHeaders.MODE, TraitHeaders.UNTIL, TraitHeaders.LEGAL_HOLD);
   private static final String STAMP = String.join(" ", Stamps.SESSION, Stamps.SEQUENCE, Stamps.TOKEN);
 
   private static final Map<S3Call, Set<String>> BY_CALL = Arrays.stream(S3Call.values()).collect(Collectors.toMap(Function.identity(),
@@ -80,32 +90,47 @@ final class AcceptedHeaders {
   private static List<String> groupsOf(S3Call call) {
     return switch (call) {
       case GET_OBJECT, HEAD_OBJECT -> List.of(OF_READ, "range", CHECKSUM); // AWS's SDK for Java may send that of the empty body.
-      case PUT_OBJECT -> List.of(OF_WRITE, S3Headers.USER_PREFIX, CHECKSUM);
-      case COPY_OBJECT -> List.of(OF_WRITE, S3Headers.USER_PREFIX, SOURCE, WriteCalls.DIRECTIVE, ALGORITHM);
+      case GET_OBJECT_ATTRIBUTES -> List.of(OF_READ, AttributesCall.WANTED, AttributesCall.MAX_PARTS, AttributesCall.MARKER);
+      case PUT_OBJECT -> List.of(OF_WRITE, S3Headers.USER_PREFIX, CHECKSUM, TRAITS);
+      case POST_OBJECT -> List.of(S3Headers.USER_PREFIX, CHECKSUM, TRAITS);
+      case COPY_OBJECT -> List.of(OF_WRITE, S3Headers.USER_PREFIX, SOURCE, WriteCalls.DIRECTIVE, ALGORITHM, TRAITS);
       case DELETE_OBJECT -> List.of(OF_WRITE);
       case APPEND_OBJECT -> List.of(OF_WRITE, S3Headers.USER_PREFIX, CHECKSUM, STAMP, AppendCall.OFFSET);
       case RENAME_OBJECT -> List.of(OF_WRITE, STAMP, RenameCall.SOURCE, RenameCall.IF_MATCH, RenameCall.IF_NONE_MATCH);
       case SNAPSHOT_FOLDER -> List.of(STAMP, CopySource.HEADER);
-      case CREATE_MULTIPART_UPLOAD -> List.of(S3Headers.USER_PREFIX, UPLOAD_CHECKSUM, SDK_ALGORITHM, WriteCalls.DIRECTIVE);
+      case CREATE_MULTIPART_UPLOAD -> List.of(S3Headers.USER_PREFIX, UPLOAD_CHECKSUM, SDK_ALGORITHM, WriteCalls.DIRECTIVE, TRAITS);
       case UPLOAD_PART_COPY -> List.of(SOURCE, CopySource.HEADER + "-range");
       case COMPLETE_MULTIPART_UPLOAD -> List.of(OF_WRITE, CHECKSUM, CompletionClaims.SIZE, S3Headers.USER_PREFIX);
       case ABORT_MULTIPART_UPLOAD -> List.of(UPLOAD_CHECKSUM, SDK_ALGORITHM);
       case UPLOAD_PART -> List.of(CHECKSUM, S3Headers.USER_PREFIX);
-      case DELETE_OBJECTS, CREATE_BUCKET -> List.of(CHECKSUM);
+      case CREATE_BUCKET -> List.of(CHECKSUM, OBJECT_LOCK);
+      case DELETE_OBJECTS, PUT_BUCKET_VERSIONING, PUT_OBJECT_LOCK_CONFIGURATION, PUT_BUCKET_TAGGING, PUT_BUCKET_POLICY, PUT_BUCKET_CORS,
+          PUT_BUCKET_LIFECYCLE, PUT_OBJECT_TAGGING, PUT_OBJECT_RETENTION, PUT_OBJECT_LEGAL_HOLD -> List.of(CHECKSUM);
       case LIST_BUCKETS, HEAD_BUCKET, DELETE_BUCKET, GET_BUCKET_LOCATION, GET_BUCKET_ACL, GET_BUCKET_VERSIONING, GET_BUCKET_TAGGING,
           GET_BUCKET_POLICY, GET_BUCKET_CORS, GET_BUCKET_LIFECYCLE, GET_BUCKET_REQUEST_PAYMENT, LIST_OBJECTS, LIST_OBJECTS_V2,
-          LIST_OBJECT_VERSIONS, LIST_MULTIPART_UPLOADS, GET_OBJECT_ACL, GET_OBJECT_TAGGING, GET_EXTENSIONS, LIST_PARTS -> List.of();
+          LIST_OBJECT_VERSIONS, LIST_MULTIPART_UPLOADS, GET_OBJECT_ACL, GET_OBJECT_TAGGING, GET_EXTENSIONS, LIST_PARTS,
+          GET_OBJECT_LOCK_CONFIGURATION, GET_BUCKET_POLICY_STATUS, DELETE_BUCKET_TAGGING, DELETE_BUCKET_POLICY, DELETE_BUCKET_CORS,
+          DELETE_BUCKET_LIFECYCLE, DELETE_OBJECT_TAGGING, GET_OBJECT_RETENTION, GET_OBJECT_LEGAL_HOLD, PREFLIGHT -> List.of();
     };
   }
 
   static void check(S3Call call, S3Headers headers) {
+    check(BY_CALL.get(call), call.title(), headers);
+  }
+
+  /** What a form asks for must be in its fields, because only those are signed. */
+  static void checkHeadOfForm(S3Headers headers) {
+    check(BY_CALL.get(S3Call.PREFLIGHT), "a form, except as a field", headers);
+  }
+
+  private static void check(Set<String> obeyed, String title, S3Headers headers) {
     for (String name : headers.names()) {
       boolean asksForSomething = name.startsWith("x-amz-") || name.startsWith("flotilla-") || STANDARD.contains(name);
       String entry = name.startsWith(S3Headers.USER_PREFIX) ? S3Headers.USER_PREFIX : name;
-      if (asksForSomething && !ALWAYS_TRUE.containsKey(name) && !BY_CALL.get(call).contains(entry)) {
-        throw MisplacedHeaders.refusalOf(name, call.title());
+      if (asksForSomething && !ALWAYS_TRUE.containsKey(name) && !obeyed.contains(entry)) {
+        throw MisplacedHeaders.refusalOf(name, title);
       }
-      List<String> values = ALWAYS_TRUE.getOrDefault(name, CHOICES.get(name));
+      List<String> values = obeyed.contains(entry) ? CHOICES.get(name) : ALWAYS_TRUE.get(name);
       if (values != null && values.stream().noneMatch(headers.get(name).orElseThrow()::equalsIgnoreCase)) {
         throw refusalOf(name, headers.get(name).orElseThrow(), values);
       }
@@ -118,6 +143,7 @@ final class AcceptedHeaders {
       case OWNER, SOURCE_OWNER -> S3Error.ACCESS_DENIED.forValue(name, value, rule + ", the owner of all buckets");
       case STORAGE_CLASS -> S3Error.INVALID_STORAGE_CLASS.forValue(name, value, rule);
       case ALGORITHM, SDK_ALGORITHM, TYPE, MODE -> S3Error.INVALID_REQUEST.forValue(name, value, rule);
+      case TraitHeaders.MODE, TraitHeaders.LEGAL_HOLD -> S3Error.INVALID_ARGUMENT.forValue(name, value, rule);
       // The value is not shown, because it may be a secret.
       default -> S3Error.NOT_IMPLEMENTED.because("The header %s asks for a feature that Flotilla does not have: it must be %s"
           .formatted(name, rule)).with("Header", name);

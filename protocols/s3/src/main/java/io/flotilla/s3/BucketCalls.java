@@ -3,7 +3,6 @@ package io.flotilla.s3;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.TableReply;
 import io.flotilla.s3.wire.S3Error;
-import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.s3.wire.XmlElement;
 import io.flotilla.s3.wire.XmlWriter;
 import java.io.IOException;
@@ -37,12 +36,17 @@ record BucketCalls(ObjectStore store) {
         }
       }
     }
-    store.during(Stamps.attemptOf(request)).createBucket(bucket);
+    ObjectStore attempt = store.during(Stamps.attemptOf(request));
+    if (request.headers().get(AcceptedHeaders.OBJECT_LOCK).filter("true"::equalsIgnoreCase).isPresent()) {
+      attempt.createLockBucket(bucket);
+    } else {
+      attempt.createBucket(bucket);
+    }
     reply.send(reply.head(S3Reply.OK).with("Location", "/" + bucket));
   }
 
   void head(S3Request request, S3Reply reply) throws IOException {
-    reply.send(ifExists(request, reply.head(S3Reply.OK).with("x-amz-bucket-region", Elements.REGION)));
+    reply.send(ifSeen(request, reply.head(S3Reply.OK).with("x-amz-bucket-region", Elements.REGION)));
   }
 
   void delete(S3Request request, S3Reply reply) throws IOException {
@@ -55,7 +59,9 @@ record BucketCalls(ObjectStore store) {
     return answer;
   }
 
-  S3Exception lacks(S3Request request, String feature, S3Error error) {
-    return ifExists(request, error.because("The bucket has no " + feature));
+  /** The same for a call that a policy can make public. */
+  <T> T ifSeen(S3Request request, T answer) {
+    var _ = request.access().see(store);
+    return answer;
   }
 }

@@ -2,15 +2,14 @@ package io.flotilla.s3;
 
 import io.flotilla.files.namespace.Checksum;
 import io.flotilla.files.namespace.TableReply.PartInfo;
+import io.flotilla.files.namespace.UploadTraits;
 import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.checksum.JoinedCrc;
 import io.flotilla.s3.wire.Digits;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.s3.wire.XmlElement;
-import java.security.MessageDigest;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +17,7 @@ import java.util.Optional;
 record CompletionClaims(S3Headers headers, List<XmlElement> elements) {
   static final String SIZE = "x-amz-mp-object-size";
 
-  private static final String TYPE = "x-amz-checksum-type";
+  private static final String TYPE = PartChecksums.TYPE;
 
   CompletionClaims {
     elements.stream().flatMap(part -> part.children().stream()).filter(CompletionClaims::isUnknownChecksum).findFirst().ifPresent(unknown -> {
@@ -45,7 +44,7 @@ record CompletionClaims(S3Headers headers, List<XmlElement> elements) {
     for (ChecksumKind kind : ChecksumKind.values()) {
       for (int i = 0; i < parts.size(); i++) {
         Optional<String> stated = statedIn(elements.get(i), kind);
-        if (stated.isPresent() && !stated.equals(storedIn(parts.get(i), kind))) {
+        if (stated.isPresent() && !stated.equals(PartChecksums.storedIn(parts.get(i), kind))) {
           throw S3Error.INVALID_PART.because("Part %s was not uploaded with this Checksum%s".formatted(parts.get(i).number(), kind))
               .with("PartNumber", parts.get(i).number()).with("ETag", parts.get(i).etag());
         }
@@ -54,7 +53,7 @@ record CompletionClaims(S3Headers headers, List<XmlElement> elements) {
     }
   }
 
-  /** An upload does not remember its type of checksum. So without the header, either type is right. */
+  /** Without the header, either type is right. */
   private void checkWhole(ChecksumKind kind, String stated, List<PartInfo> parts) {
     String type = headers.get(TYPE).orElse(stated.contains("-") ? "COMPOSITE" : "");
     boolean isRight = switch (type) {
@@ -69,21 +68,22 @@ record CompletionClaims(S3Headers headers, List<XmlElement> elements) {
   }
 
   private static boolean isComposite(ChecksumKind kind, String stated, List<PartInfo> parts) {
-    MessageDigest digest = kind.newDigest();
-    parts.forEach(part -> digest.update(hashOf(part, kind)));
-    String actual = Base64.getEncoder().encodeToString(digest.digest());
-    return stated.equals(actual) || stated.equals(actual + "-" + parts.size());
+    String actual = joined(kind, true, parts);
+    return actual.equals(stated) || actual.equals(stated + "-" + parts.size());
   }
 
   private static boolean isFull(ChecksumKind kind, String stated, List<PartInfo> parts) {
-    JoinedCrc crc = JoinedCrc.of(kind).orElseThrow(() -> uncheckable(kind, "only a CRC can have the type FULL_OBJECT"));
-    parts.forEach(part -> crc.append(hashOf(part, kind), part.sizeBytes()));
-    return stated.equals(Base64.getEncoder().encodeToString(crc.digest()));
+    if (JoinedCrc.of(kind).isEmpty()) {
+      throw uncheckable(kind, "only a CRC can have the type FULL_OBJECT");
+    }
+    return joined(kind, false, parts).equals(stated);
   }
 
-  private static byte[] hashOf(PartInfo part, ChecksumKind kind) {
-    return Base64.getDecoder().decode(storedIn(part, kind)
-        .orElseThrow(() -> uncheckable(kind, "part " + part.number() + " was uploaded without such a checksum")));
+  private static String joined(ChecksumKind kind, boolean isComposite, List<PartInfo> parts) {
+    parts.stream().filter(part -> PartChecksums.storedIn(part, kind).isEmpty()).findFirst().ifPresent(part -> {
+      throw uncheckable(kind, "part " + part.number() + " was uploaded without such a checksum");
+    });
+    return PartChecksums.join(new UploadTraits.ChecksumChoice(kind.name(), isComposite), parts).orElseThrow().value();
   }
 
   private static S3Exception uncheckable(ChecksumKind kind, String reason) {
@@ -92,9 +92,5 @@ record CompletionClaims(S3Headers headers, List<XmlElement> elements) {
 
   private static Optional<String> statedIn(XmlElement element, ChecksumKind kind) {
     return element.find("Checksum" + kind).map(String::strip).filter(text -> !text.isEmpty());
-  }
-
-  private static Optional<String> storedIn(PartInfo part, ChecksumKind kind) {
-    return part.checksum().filter(checksum -> checksum.algorithm().equals(kind.name())).map(Checksum::value);
   }
 }

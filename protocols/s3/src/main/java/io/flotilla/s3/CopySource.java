@@ -3,37 +3,51 @@ package io.flotilla.s3;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
+import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
+import io.flotilla.files.namespace.TableQuery;
 import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.rules.VersionId;
 import io.flotilla.s3.wire.ReadConditions;
 import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.s3.wire.S3Target;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 
-/** The version that a copy reads. */
-record CopySource(ObjectName name, TableReply.Found found) {
+/** The version that a copy reads. With {@code mayBeOld}, the request has named it by its id. */
+record CopySource(ObjectName name, TableReply.FoundVersion version, boolean mayBeOld) {
   static final String HEADER = "x-amz-copy-source";
 
   /** Checks the permission and the conditions for the source. */
-  static CopySource find(S3Request request, ObjectStore store) {
+  static CopySource find(S3Request request, ObjectStore store, S3Reply reply) {
     String path = request.headers().get(HEADER).orElseThrow();
     S3Target source = parse(path);
     // Otherwise the source "a?b", with its question mark not encoded, would copy the object "a".
     if (source.key().isEmpty() || (path.contains("?") && !source.query().keySet().equals(Set.of("versionId")))) {
       throw S3Error.INVALID_ARGUMENT.forValue(HEADER, path, "bucket/key, percent-encoded");
     }
-    ObjectName name = request.access().readableObject(source);
-    CopySource found = new CopySource(name, versionOf(name, store));
+    ObjectName name = S3Names.object(source.bucket(), source.key());
+    Optional<VersionId> id = source.parameter("versionId").map(S3Names::version);
+    TableReply.FoundVersion version = versionOf(new TableQuery.GetVersion(name, id), request.access(), store);
+    version.id().ifPresent(known -> reply.add(HEADER + "-version-id", known));
+    CopySource found = new CopySource(name, version, id.isPresent() && version.id().isPresent());
     found.check(ReadConditions.from(condition -> request.headers().get(HEADER + "-" + condition)));
     return found;
   }
 
-  private static TableReply.Found versionOf(ObjectName name, ObjectStore store) {
+  private static TableReply.FoundVersion versionOf(TableQuery.GetVersion query, RequestAccess access, ObjectStore store) {
+    ObjectName name = query.name();
     try {
-      return store.find(name);
+      if (access.find(query, store) instanceof TableReply.FoundVersion object) {
+        return object;
+      }
+      throw query.id().isEmpty() ? Refusal.NO_SUCH_KEY.because("%s was deleted", name)
+          : S3Error.INVALID_REQUEST.because("The source of a copy must not be a delete marker");
     } catch (StoreException refusal) {
-      throw ErrorElements.about(StoreErrors.of(refusal), name.bucket(), name.key());
+      S3Exception error = ErrorElements.about(StoreErrors.of(refusal), name.bucket(), name.key());
+      throw refusal.refusal() == Refusal.NO_SUCH_VERSION ? error.with("Key", name.key()).with("VersionId", query.id().orElseThrow()) : error;
     }
   }
 
@@ -43,7 +57,7 @@ record CopySource(ObjectName name, TableReply.Found found) {
   }
 
   ObjectInfo info() {
-    return found.object().info();
+    return version.info();
   }
 
   boolean hasChecksum(String algorithm) {

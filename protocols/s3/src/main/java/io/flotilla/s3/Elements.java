@@ -1,8 +1,11 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.namespace.Checksum;
+import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.s3.wire.Etags;
 import io.flotilla.s3.wire.S3Dates;
+import io.flotilla.s3.wire.S3Target;
+import io.flotilla.s3.wire.UriCoding;
 import io.flotilla.s3.wire.XmlWriter;
 import java.time.Instant;
 import java.util.Optional;
@@ -19,6 +22,11 @@ final class Elements {
 
   static String time(long epochMillis) {
     return S3Dates.forXml(Instant.ofEpochMilli(epochMillis));
+  }
+
+  /** The URL of an object, in the style of the request. */
+  static String urlOf(String origin, S3Target request, ObjectName name) {
+    return origin + (request.isVirtualHosted() ? "" : "/" + name.bucket()) + "/" + UriCoding.encodePath(name.key());
   }
 
   static XmlWriter addVersion(XmlWriter xml, long modifiedMillis, String etag) {

@@ -17,6 +17,7 @@ final class ErrorElements {
     return switch (refusal.error()) {
       case PRECONDITION_FAILED -> refusal.with("Condition", headers.get("if-none-match").isPresent() ? "If-None-Match" : "If-Match");
       case NO_SUCH_UPLOAD, INVALID_PART, INVALID_PART_ORDER -> refusal.with("UploadId", uploadId);
+      case NO_SUCH_VERSION -> refusal.with("Key", target.key()).with("VersionId", target.parameter("versionId").orElse(""));
       case KEY_TOO_LONG_ERROR -> refusal.with("MaxSizeAllowed", ObjectName.MAX_KEY_BYTES);
       case ENTITY_TOO_LARGE -> refusal.with("MaxSizeAllowed", ObjectStore.UPLOAD_LIMITS.maxObjectBytes());
       case TOO_MANY_BUCKETS ->
@@ -29,7 +30,7 @@ final class ErrorElements {
   static S3Exception about(S3Exception refusal, String bucket, String key) {
     return switch (refusal.error()) {
       case NO_SUCH_BUCKET, BUCKET_ALREADY_OWNED_BY_YOU, BUCKET_NOT_EMPTY, NO_SUCH_BUCKET_POLICY, NO_SUCH_CORS_CONFIGURATION,
-          NO_SUCH_LIFECYCLE_CONFIGURATION, NO_SUCH_TAG_SET -> refusal.with("BucketName", bucket);
+          NO_SUCH_LIFECYCLE_CONFIGURATION, NO_SUCH_TAG_SET, OBJECT_LOCK_CONFIGURATION_NOT_FOUND -> refusal.with("BucketName", bucket);
       case NO_SUCH_KEY, FOLDER_ALREADY_EXISTS -> refusal.with("Key", key);
       default -> refusal;
     };

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Listing;
 import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.rules.VersionId;
 import io.flotilla.s3.wire.Digits;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.UriCoding;
@@ -19,8 +20,8 @@ import java.util.Optional;
 record ListCalls(ObjectStore store) {
   XmlWriter withMarker(S3Request request) {
     Question question = Question.of(request, "max-keys", request.parameter("marker"));
-    TableReply.ObjectPage page = store.list(question.listing);
-    XmlWriter xml = question.begin("ListBucketResult", page).add("Marker", question.encode(question.listing.after()));
+    TableReply.ObjectPage page = request.access().list(question.listing, store);
+    XmlWriter xml = question.begin("ListBucketResult", page.next()).add("Marker", question.encode(question.listing.after()));
     page.next().ifPresent(next -> xml.add("NextMarker", question.encode(next)));
     page.objects().forEach(object -> Elements.addOwner(question.describe(xml.begin("Contents"), object)).end());
     return question.end(xml, page.commonPrefixes());
@@ -30,8 +31,8 @@ record ListCalls(ObjectStore store) {
     var _ = request.choice("list-type", "2");
     String token = request.parameter("continuation-token");
     Question question = Question.of(request, "max-keys", token.isEmpty() ? request.parameter("start-after") : keyOf(token));
-    TableReply.ObjectPage page = store.list(question.listing);
-    XmlWriter xml = question.begin("ListBucketResult", page).add("KeyCount", page.objects().size() + page.commonPrefixes().size());
+    TableReply.ObjectPage page = request.access().list(question.listing, store);
+    XmlWriter xml = question.begin("ListBucketResult", page.next()).add("KeyCount", page.objects().size() + page.commonPrefixes().size());
     request.target().parameter("continuation-token").ifPresent(given -> xml.add("ContinuationToken", given));
     request.target().parameter("start-after").ifPresent(key -> xml.add("StartAfter", question.encode(key)));
     page.next().ifPresent(next -> xml.add("NextContinuationToken", tokenOf(next)));
@@ -56,17 +57,33 @@ record ListCalls(ObjectStore store) {
   }
 
   XmlWriter versions(S3Request request) {
+    var _ = request.access().listableBucket(request.parameter("prefix"));
     Question question = Question.of(request, "max-keys", request.parameter("key-marker"));
-    TableReply.ObjectPage page = store.list(question.listing);
-    XmlWriter xml = question.begin("ListVersionsResult", page).add("KeyMarker", question.encode(question.listing.after()))
-        .add("VersionIdMarker", request.choice("version-id-marker", S3Names.NULL_VERSION));
-    page.next().ifPresent(next -> xml.add("NextKeyMarker", question.encode(next)).add("NextVersionIdMarker", S3Names.NULL_VERSION));
-    page.objects().forEach(object -> Elements.addOwner(question.describe(xml.begin("Version"), object))
-        .add("VersionId", S3Names.NULL_VERSION).add("IsLatest", true).end());
+    String idMarker = request.parameter("version-id-marker");
+    Optional<VersionId> afterId = Optional.of(idMarker).filter(id -> !id.isEmpty()).map(S3Names::version);
+    if (afterId.filter(id -> !id.isNull()).isPresent() && question.listing.after().isEmpty()) {
+      throw S3Error.INVALID_ARGUMENT.forValue("version-id-marker", idMarker, "sent with a key-marker");
+    }
+    TableReply.VersionPage page = store.versions().list(question.listing, afterId);
+    XmlWriter xml = question.begin("ListVersionsResult", page.next()).add("KeyMarker", question.encode(question.listing.after()))
+        .add("VersionIdMarker", idMarker);
+    // After a common prefix, the id has no effect.
+    page.next().ifPresent(next -> xml.add("NextKeyMarker", question.encode(next))
+        .add("NextVersionIdMarker", page.versions().isEmpty() ? VersionId.NULL : page.versions().getLast().id()));
+    for (TableReply.ListedVersion version : page.versions()) {
+      TableReply.ListedObject object = version.object();
+      if (version.isMarker()) {
+        xml.begin("DeleteMarker").add("Key", question.encode(object.key())).add("LastModified", Elements.time(object.modifiedMillis()));
+      } else {
+        question.describe(xml.begin("Version"), object);
+      }
+      Elements.addOwner(xml).add("VersionId", version.id()).add("IsLatest", version.isCurrent()).end();
+    }
     return question.end(xml, page.commonPrefixes());
   }
 
   XmlWriter uploads(S3Request request) {
+    var _ = request.access().listableBucket(request.parameter("prefix"));
     Question question = Question.of(request, "max-uploads", request.parameter("key-marker"));
     String idMarker = request.parameter("upload-id-marker");
     TableReply.UploadPage page = store.listUploads(question.listing,
@@ -84,11 +101,11 @@ record ListCalls(ObjectStore store) {
     return question.end(xml, page.commonPrefixes());
   }
 
-  /** The parameters that all listings have, and the parts of the answer that depend on them. */
+  /** The parameters that all listings have, and the parts of the answer that depend on them. It checks no permission. */
   private record Question(Listing listing, boolean encodesKeys) {
     static Question of(S3Request request, String sizeParameter, String after) {
       String prefix = request.parameter("prefix");
-      String bucket = request.access().listableBucket(prefix);
+      String bucket = S3Names.bucket(request.target().bucket());
       String encoding = request.choice("encoding-type", "url");
       int size = request.reservePage(sizeParameter, Listing.MAX_ITEMS);
       return new Question(new Listing(bucket, prefix, request.parameter("delimiter"), after, size), !encoding.isEmpty());
@@ -98,9 +115,9 @@ record ListCalls(ObjectStore store) {
       return encodesKeys ? UriCoding.encodePath(key) : key;
     }
 
-    XmlWriter begin(String root, TableReply.ObjectPage page) {
+    XmlWriter begin(String root, Optional<String> next) {
       return echo(XmlWriter.of(root).add("Name", listing.bucket()))
-          .add("MaxKeys", listing.maxItems()).add("IsTruncated", page.next().isPresent());
+          .add("MaxKeys", listing.maxItems()).add("IsTruncated", next.isPresent());
     }
 
     XmlWriter echo(XmlWriter xml) {

@@ -1,13 +1,13 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
+import io.flotilla.files.namespace.Checksum;
 import io.flotilla.files.namespace.ObjectInfo;
-import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.stream.ObjectStream;
 import io.flotilla.port.ResponseHead;
+import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.wire.ByteRange;
-import io.flotilla.s3.wire.Digits;
 import io.flotilla.s3.wire.Etags;
 import io.flotilla.s3.wire.ReadConditions;
 import io.flotilla.s3.wire.S3Dates;
@@ -27,48 +27,78 @@ record ReadCalls(ObjectStore store) {
   private static final Set<String> HEADERS_FOR_CACHES = Set.of("cache-control", "expires");
 
   void get(S3Request request, S3Reply reply, boolean withBody) throws IOException {
-    ObjectName name = request.access().readableObject();
-    TableReply.Found found = store.find(name);
-    ObjectInfo info = found.object().info();
-    ReadConditions conditions = ReadConditions.from(request.headers()::get);
-    if (conditions.fails(info.etag(), modified(info))) {
-      throw S3Error.PRECONDITION_FAILED.because(name + " does not meet the request's condition")
-          .with("Condition", conditions.nameOfFailed(info.etag(), modified(info)));
-    }
-    if (conditions.isNotModified(info.etag(), modified(info))) {
-      reply.send(notModified(request, reply, info));
+    Optional<Integer> part = request.target().parameter("partNumber").map(UploadCalls::partNumber);
+    TableReply.FoundVersion found = WantedVersion.findOrPublic(request, store, part.orElse(1) - 1, part.isPresent() ? 1 : 0, reply);
+    ObjectInfo info = found.info();
+    if (answerIfUnwanted(request, reply, info)) {
       return;
     }
-    Optional<ByteRange> wanted = rangeOf(request, info);
+    Optional<ByteRange> wanted = part.isEmpty() ? rangeOf(request, info) : rangeOfPart(request, part.get(), found);
+    TraitHeaders.addTo(reply, found);
+    addChecksum(request, reply, found, part.isPresent(), wanted.isEmpty());
+    if (part.isPresent() && found.parts().count() > 0) {
+      reply.add("x-amz-mp-parts-count", found.parts().count());
+    }
     ByteRange range = wanted.orElse(new ByteRange(0, info.sizeBytes()));
     OutputStream body = reply.begin(headOf(request, reply, info, wanted), range.length());
     if (withBody && range.length() > 0) {
       // The head leaves only with the first bytes. So if these cannot be read, the client still gets an error response.
-      try (ObjectStream bytes = store.read(found, range.first(), range.length())) {
+      try (ObjectStream bytes = store.read(found.found(), range.first(), range.length())) {
         bytes.transferTo(body);
       }
     }
   }
 
-  XmlWriter ifExists(S3Request request, XmlWriter answer) {
-    var _ = store.find(request.access().readableObject());
+  /** Refuses a failed condition. Returns whether it has sent 304. */
+  static boolean answerIfUnwanted(S3Request request, S3Reply reply, ObjectInfo info) throws IOException {
+    ReadConditions conditions = ReadConditions.from(request.headers()::get);
+    if (conditions.fails(info.etag(), modified(info))) {
+      throw S3Error.PRECONDITION_FAILED
+          .because(S3Permissions.urlOf(request.target().bucket(), request.target().key()) + " does not meet the request's condition")
+          .with("Condition", conditions.nameOfFailed(info.etag(), modified(info)));
+    }
+    boolean isKnown = conditions.isNotModified(info.etag(), modified(info));
+    if (isKnown) {
+      reply.send(notModified(request, reply, info));
+    }
+    return isKnown;
+  }
+
+  XmlWriter ifExists(S3Request request, S3Reply reply, XmlWriter answer) {
+    var _ = WantedVersion.find(request, store, reply);
     return answer;
   }
 
   private static Optional<ByteRange> rangeOf(S3Request request, ObjectInfo info) {
-    Optional<String> range = request.headers().get("range");
-    Optional<String> part = request.target().parameter("partNumber");
-    if (part.isEmpty()) {
-      return range.filter(_ -> isResumable(request, info)).flatMap(header -> ByteRange.parse(header, info.sizeBytes()));
-    }
-    if (range.isPresent()) {
+    return request.headers().get("range").filter(_ -> isResumable(request, info))
+        .flatMap(header -> ByteRange.parse(header, info.sizeBytes()));
+  }
+
+  /** An object without parts counts as one part. */
+  private static Optional<ByteRange> rangeOfPart(S3Request request, int number, TableReply.FoundVersion found) {
+    if (request.headers().get("range").isPresent()) {
       throw S3Error.INVALID_REQUEST.because("A request may have either Range or partNumber, but not both");
     }
-    if (Digits.require("partNumber", part.get()) != 1) {
-      throw S3Error.INVALID_PART_NUMBER.forValue("partNumber", part.get(), "1, because a complete object is one part")
-          .with("ActualPartCount", 1);
+    TableReply.PartRange parts = found.parts();
+    int count = Math.max(1, parts.count());
+    if (number > count) {
+      throw S3Error.INVALID_PART_NUMBER.forValue("partNumber", number, "at most " + count).with("ActualPartCount", count);
     }
-    return Optional.of(new ByteRange(0, info.sizeBytes())).filter(whole -> whole.length() > 0);
+    long length = parts.count() == 0 ? found.info().sizeBytes() : parts.range().getFirst().sizeBytes();
+    return Optional.of(new ByteRange(parts.offsetBytes(), length)).filter(_ -> length > 0);
+  }
+
+  /** Only a checksum of the bytes that the response has. */
+  private static void addChecksum(S3Request request, S3Reply reply, TableReply.FoundVersion found, boolean isPart, boolean isWhole) {
+    ObjectInfo info = found.info();
+    if (request.headers().get("x-amz-checksum-mode").filter("ENABLED"::equalsIgnoreCase).isPresent()) {
+      Optional<Checksum> checksum = isPart && found.parts().count() > 0 ? PartChecksums.ofPart(info, found.parts().range().getFirst())
+          : info.checksum().filter(_ -> isPart || isWhole);
+      checksum.ifPresent(present -> {
+        reply.add(ChecksumKind.valueOf(present.algorithm()).header(), present.value());
+        reply.add(PartChecksums.TYPE, PartChecksums.typeOf(info.checksum().orElseThrow()));
+      });
+    }
   }
 
   /** Otherwise a browser that resumes a download would join two versions (RFC 9110 §13.1.5). */
@@ -81,9 +111,6 @@ record ReadCalls(ObjectStore store) {
     ResponseHead head = withVersion(reply.head(range.isPresent() ? S3Reply.PARTIAL_CONTENT : S3Reply.OK), info);
     range.ifPresent(part -> head.with("Content-Range", part.toContentRange(info.sizeBytes())));
     headersOf(request, info).forEach(head::with);
-    if (range.isEmpty() && request.headers().get("x-amz-checksum-mode").filter("ENABLED"::equalsIgnoreCase).isPresent()) {
-      info.checksum().ifPresent(checksum -> S3Reply.addChecksum(head.with("x-amz-checksum-type", "FULL_OBJECT"), checksum));
-    }
     // The console has the same host, and cookies ignore ports. So a stored page must not run scripts with this origin.
     return head.with("Accept-Ranges", "bytes").with("X-Content-Type-Options", "nosniff").with("Content-Security-Policy", "sandbox");
   }
@@ -101,6 +128,9 @@ record ReadCalls(ObjectStore store) {
     headers.putIfAbsent("content-type", "binary/octet-stream");
     request.target().query().forEach((name, value) -> {
       if (name.startsWith(OVERRIDE)) {
+        if (request.access().isAnonymous()) { // Otherwise any link could turn a public file into a page.
+          throw S3Error.INVALID_REQUEST.because("The parameter %s needs a signed request".formatted(name));
+        }
         headers.put(name.substring(OVERRIDE.length()), S3Headers.valueOf(name, value));
       }
     });

@@ -23,7 +23,7 @@ record RenameCall(ObjectStore store) {
   void rename(S3Request request, S3Reply reply) throws IOException {
     S3Headers headers = request.headers();
     ObjectName target = request.access().writableObject();
-    ObjectName source = request.access().writableObject(keyOf(headers.get(SOURCE).orElse(""), target.bucket()), Optional.empty());
+    ObjectName source = request.access().writableObject(keyOf(headers.get(SOURCE).orElse(""), target.bucket()));
     MisplacedHeaders.refuseContent(request, "a rename");
     if (source.isFolder()) {
       MisplacedHeaders.refuse(headers, "a folder, which has no ETag", IF_MATCH, IF_NONE_MATCH, "if-match");
@@ -91,13 +91,6 @@ record RenameCall(ObjectStore store) {
   }
 
   private Optional<String> etagOf(ObjectName name) {
-    try {
-      return Optional.of(store.find(name).object().info().etag());
-    } catch (StoreException failure) {
-      if (failure.refusal() != Refusal.NO_SUCH_KEY) {
-        throw failure;
-      }
-      return Optional.empty();
-    }
+    return StoreErrors.unless(Refusal.NO_SUCH_KEY, () -> store.find(name).object().info().etag());
   }
 }

@@ -2,6 +2,7 @@ package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Checksum;
+import io.flotilla.files.namespace.UploadTraits;
 import io.flotilla.files.stream.Draft;
 import io.flotilla.s3.body.Payload;
 import io.flotilla.s3.checksum.ChecksumKind;
@@ -14,10 +15,12 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
-/** Reads the body of a request, as the bytes of an object or as XML. */
-record S3Body(Exchange exchange, S3Headers stated, String payloadHash, SignatureChain signatures, DocumentBudget.Share memory) {
-  private static final long MAX_WRITE_BYTES = 5L << 30;
+/** Reads the body of a request, as the bytes of an object or as a document. Only a signed request has one. */
+record S3Body(Exchange exchange, S3Headers stated, String payloadHash, Optional<SignatureChain> signatures,
+    DocumentBudget.Share memory) {
+  static final long MAX_WRITE_BYTES = 5L << 30;
   private static final int MAX_XML_BYTES = 2 << 20;
   private static final int LARGE_BYTES = 1 << 20;
 
@@ -33,16 +36,34 @@ record S3Body(Exchange exchange, S3Headers stated, String payloadHash, Signature
    * @param checkTarget runs before a large body, so that the client does not send it in vain
    */
   <R> R store(ObjectStore store, Runnable checkTarget, BiFunction<Draft, Optional<Checksum>, R> naming) throws IOException {
-    stated.requireAnnouncedChecksum();
-    Payload payload = new Payload(exchange.body(), stated.withChecksumOfQuery(), payloadHash, signatures);
-    checkWriteSize(payload.length());
+    Payload payload = bytes();
     if (payload.length() > LARGE_BYTES) {
       checkTarget.run();
     }
+    return store(store, payload, Optional.empty(), naming);
+  }
+
+  /** The same for a part. If the client states no checksum, the bytes get the one that their upload wants. */
+  <R> R storePart(ObjectStore store, Supplier<UploadTraits> upload, BiFunction<Draft, Optional<Checksum>, R> naming)
+      throws IOException {
+    Payload payload = bytes();
+    return store(store, payload, upload.get().checksum().filter(_ -> !payload.statesChecksum()), naming);
+  }
+
+  private Payload bytes() {
+    stated.requireAnnouncedChecksum();
+    Payload payload = new Payload(exchange.body(), stated.withChecksumOfQuery(), payloadHash, signatures.orElseThrow());
+    checkWriteSize(payload.length());
+    return payload;
+  }
+
+  private static <R> R store(ObjectStore store, Payload payload, Optional<UploadTraits.ChecksumChoice> wanted,
+      BiFunction<Draft, Optional<Checksum>, R> naming) throws IOException {
+    PartChecksums.Computed computed = new PartChecksums.Computed(wanted);
     try (Draft draft = store.draft(payload.length())) {
-      draft.readFrom(payload);
+      draft.readFrom(computed.watching(payload));
       payload.verifyMd5(draft.md5());
-      return naming.apply(draft, payload.checksum());
+      return naming.apply(draft, payload.checksum().or(computed::result));
     }
   }
 
@@ -51,24 +72,32 @@ record S3Body(Exchange exchange, S3Headers stated, String payloadHash, Signature
   }
 
   XmlElement xml(String rootName) throws IOException {
+    return xml(rootName, MAX_XML_BYTES);
+  }
+
+  XmlElement xml(String rootName, int maxBytes) throws IOException {
+    return XmlElement.parse(document(maxBytes, S3Error.MALFORMED_XML), rootName);
+  }
+
+  byte[] document(int maxBytes, S3Error tooLarge) throws IOException {
     stated.requireAnnouncedChecksum();
-    return xml(rootName, stated.withChecksumOfQuery());
+    return document(stated.withChecksumOfQuery(), maxBytes, tooLarge);
   }
 
   /** In this call, a checksum is that of the object, and not that of the body. */
   XmlElement xmlOfCompletion() throws IOException {
     HttpHeaders headers = exchange.headers().copy();
     Arrays.stream(ChecksumKind.values()).map(ChecksumKind::header).forEach(headers::remove);
-    return xml("CompleteMultipartUpload", headers);
+    return XmlElement.parse(document(headers, MAX_XML_BYTES, S3Error.MALFORMED_XML), "CompleteMultipartUpload");
   }
 
-  private XmlElement xml(String rootName, HttpHeaders headers) throws IOException {
-    Payload payload = new Payload(exchange.body(), headers, payloadHash, signatures);
-    if (payload.length() > MAX_XML_BYTES) {
-      throw S3Error.MALFORMED_XML.forValue("length", payload.length(), "at most 2 MiB for XML");
+  private byte[] document(HttpHeaders headers, int maxBytes, S3Error tooLarge) throws IOException {
+    Payload payload = new Payload(exchange.body(), headers, payloadHash, signatures.orElseThrow());
+    if (payload.length() > maxBytes) {
+      throw tooLarge.forValue("length", payload.length(), "at most %d KiB for this document".formatted(maxBytes >> 10));
     }
     byte[] document = memory.receive(payload, payload.length());
     payload.verifyMd5(ChecksumKind.MD5.newDigest().digest(document));
-    return XmlElement.parse(document, rootName);
+    return document;
   }
 }

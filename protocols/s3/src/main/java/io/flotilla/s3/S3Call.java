@@ -21,16 +21,30 @@ enum S3Call {
   DELETE_BUCKET("DELETE /bucket", ""),
   GET_BUCKET_LOCATION("GET /bucket?location", ""),
   GET_BUCKET_ACL("GET /bucket?acl", ""),
+  PUT_BUCKET_VERSIONING("PUT /bucket?versioning", ""),
   GET_BUCKET_VERSIONING("GET /bucket?versioning", ""),
+  PUT_OBJECT_LOCK_CONFIGURATION("PUT /bucket?object-lock", ""),
+  GET_OBJECT_LOCK_CONFIGURATION("GET /bucket?object-lock", ""),
+  PUT_BUCKET_TAGGING("PUT /bucket?tagging", ""),
   GET_BUCKET_TAGGING("GET /bucket?tagging", ""),
+  DELETE_BUCKET_TAGGING("DELETE /bucket?tagging", ""),
+  PUT_BUCKET_POLICY("PUT /bucket?policy", ""),
   GET_BUCKET_POLICY("GET /bucket?policy", ""),
+  DELETE_BUCKET_POLICY("DELETE /bucket?policy", ""),
+  GET_BUCKET_POLICY_STATUS("GET /bucket?policyStatus", ""),
+  PUT_BUCKET_CORS("PUT /bucket?cors", ""),
   GET_BUCKET_CORS("GET /bucket?cors", ""),
+  DELETE_BUCKET_CORS("DELETE /bucket?cors", ""),
+  PUT_BUCKET_LIFECYCLE("PUT /bucket?lifecycle", ""),
   GET_BUCKET_LIFECYCLE("GET /bucket?lifecycle", ""),
+  DELETE_BUCKET_LIFECYCLE("DELETE /bucket?lifecycle", ""),
   GET_BUCKET_REQUEST_PAYMENT("GET /bucket?requestPayment", ""),
   LIST_OBJECTS("GET /bucket", "prefix delimiter encoding-type max-keys marker"),
   LIST_OBJECTS_V2("GET /bucket?list-type", "prefix delimiter encoding-type max-keys start-after continuation-token fetch-owner"),
   LIST_OBJECT_VERSIONS("GET /bucket?versions", "prefix delimiter encoding-type max-keys key-marker version-id-marker"),
   LIST_MULTIPART_UPLOADS("GET /bucket?uploads", "prefix delimiter encoding-type max-uploads key-marker upload-id-marker"),
+  POST_OBJECT("POST /bucket", ""),
+  PREFLIGHT("OPTIONS", ""),
   DELETE_OBJECTS("POST /bucket?delete", ""),
 
   GET_OBJECT("GET /bucket/key", S3Call.READ_OPTIONS),
@@ -39,7 +53,14 @@ enum S3Call {
   COPY_OBJECT("PUT /bucket/key from source", ""),
   DELETE_OBJECT("DELETE /bucket/key", "versionId"),
   GET_OBJECT_ACL("GET /bucket/key?acl", "versionId"),
+  GET_OBJECT_ATTRIBUTES("GET /bucket/key?attributes", "versionId"),
+  PUT_OBJECT_TAGGING("PUT /bucket/key?tagging", "versionId"),
   GET_OBJECT_TAGGING("GET /bucket/key?tagging", "versionId"),
+  DELETE_OBJECT_TAGGING("DELETE /bucket/key?tagging", "versionId"),
+  PUT_OBJECT_RETENTION("PUT /bucket/key?retention", "versionId"),
+  GET_OBJECT_RETENTION("GET /bucket/key?retention", "versionId"),
+  PUT_OBJECT_LEGAL_HOLD("PUT /bucket/key?legal-hold", "versionId"),
+  GET_OBJECT_LEGAL_HOLD("GET /bucket/key?legal-hold", "versionId"),
 
   APPEND_OBJECT("PUT /bucket/key?append", ""),
   RENAME_OBJECT("PUT /bucket/key?renameObject", ""),
@@ -74,6 +95,9 @@ enum S3Call {
   }
 
   static Optional<S3Call> of(String method, S3Target target, boolean hasSource) {
+    if (method.equals(PREFLIGHT.shape)) {
+      return Optional.of(PREFLIGHT);
+    }
     String path = target.bucket().isEmpty() ? " /" : target.key().isEmpty() ? " /bucket" : " /bucket/key";
     for (S3Call call : BY_SHAPE.getOrDefault(method + path + (hasSource && method.equals("PUT") ? " from source" : ""), List.of())) {
       if (call.takes(target.query().keySet())) {
@@ -81,6 +105,14 @@ enum S3Call {
       }
     }
     return Optional.empty();
+  }
+
+  /** Whether a policy can allow the call without a signature. */
+  boolean mayBePublic() {
+    return switch (this) {
+      case GET_OBJECT, HEAD_OBJECT, LIST_OBJECTS, LIST_OBJECTS_V2, HEAD_BUCKET, GET_BUCKET_LOCATION -> true;
+      default -> false;
+    };
   }
 
   /** An offset turns a PUT into an append. */

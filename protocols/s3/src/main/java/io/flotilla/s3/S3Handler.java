@@ -1,5 +1,7 @@
 package io.flotilla.s3;
 
+import io.flotilla.cluster.access.Permissions;
+import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.StoreException;
 import io.flotilla.s3.signature.Authorization;
 import io.flotilla.s3.signature.SignatureChain;
@@ -13,6 +15,7 @@ import io.flotilla.text.Printable;
 import io.netty.handler.codec.TooLongFrameException;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import org.slf4j.Logger;
@@ -25,11 +28,17 @@ final class S3Handler implements BlockingServer.Handler {
   private final Signatures signatures = new Signatures();
   private final DocumentBudget budget = new DocumentBudget(Runtime.getRuntime().maxMemory(), Quota.USUAL_WAIT);
   private final Calls calls;
+  private final HostNames hosts;
+  private final CrossOrigin crossOrigin;
+  private final FormCall forms;
   private final S3Keys keys;
   private final S3Events events;
 
-  S3Handler(Calls calls, S3Keys keys, S3Events events) {
-    this.calls = calls;
+  S3Handler(ObjectStore store, String domain, S3Keys keys, S3Events events) {
+    this.calls = new Calls(store);
+    this.hosts = new HostNames(domain, store);
+    this.crossOrigin = new CrossOrigin(store);
+    this.forms = new FormCall(store);
     this.keys = keys;
     this.events = events;
   }
@@ -39,12 +48,12 @@ final class S3Handler implements BlockingServer.Handler {
     new Run(exchange).run();
   }
 
-  private static S3Target targetOf(Exchange exchange) {
+  private S3Target targetOf(Exchange exchange) {
     exchange.malformation().ifPresent(cause -> {
       S3Error error = cause instanceof TooLongFrameException ? S3Error.REQUEST_HEADER_SECTION_TOO_LARGE : S3Error.INVALID_REQUEST;
       throw error.because("The request is not valid HTTP/1.1: " + cause.getMessage());
     });
-    return S3Target.parse(exchange.target());
+    return hosts.targetOf(exchange);
   }
 
   private S3Keys.Key keyOf(Authorization authorization) {
@@ -66,6 +75,7 @@ final class S3Handler implements BlockingServer.Handler {
     private String name = "";
     private String accessKeyId = "";
     private boolean isBrokenOff;
+    private boolean isAudited;
 
     Run(Exchange exchange) {
       this.exchange = exchange;
@@ -94,11 +104,8 @@ final class S3Handler implements BlockingServer.Handler {
           .map(found -> found.refinedBy(headers));
       title = call.map(S3Call::title).orElse(title);
       resource = S3Permissions.urlOf(target.bucket(), target.key());
-      S3Request request = authenticate(target, headers, memory);
-      call.ifPresent(known -> AcceptedHeaders.check(known, headers));
       try {
-        calls.serve(call.orElseThrow(() -> S3Error.NOT_IMPLEMENTED.because("Flotilla has no call %s %s with the parameters %s"
-            .formatted(exchange.method(), target.rawPath(), target.query().keySet()))), request, reply);
+        serve(call, target, headers, memory);
       } catch (S3Exception refusal) {
         throw ErrorElements.complete(refusal, target, headers);
       } catch (StoreException refusal) {
@@ -106,23 +113,59 @@ final class S3Handler implements BlockingServer.Handler {
       }
     }
 
+    private void serve(Optional<S3Call> call, S3Target target, S3Headers headers, DocumentBudget.Share memory) throws IOException {
+      if (call.equals(Optional.of(S3Call.PREFLIGHT))) {
+        crossOrigin.preflight(target, headers, reply);
+        return;
+      }
+      boolean isForm = call.equals(Optional.of(S3Call.POST_OBJECT));
+      crossOrigin.prepare(exchange, target, isForm, reply);
+      if (isForm) {
+        AcceptedHeaders.checkHeadOfForm(headers);
+        forms.post(exchange, target, fields -> admit(target, fields), reply);
+        return;
+      }
+      boolean isAnonymous = call.filter(S3Call::mayBePublic).isPresent() && Authorization.isAbsent(target, exchange.headers());
+      S3Request request = isAnonymous ? anonymous(target, headers, memory) : authenticate(target, headers, memory);
+      hosts.refuseIfAmbiguous(exchange, target);
+      call.ifPresent(known -> AcceptedHeaders.check(known, headers));
+      calls.serve(call.orElseThrow(() -> S3Error.NOT_IMPLEMENTED.because("Flotilla has no call %s %s with the parameters %s"
+          .formatted(exchange.method(), target.rawPath(), target.query().keySet()))), request, reply);
+      call.filter(S3Call.CREATE_BUCKET::equals).ifPresent(_ -> hosts.forget(target.bucket()));
+    }
+
+    private S3Request anonymous(S3Target target, S3Headers headers, DocumentBudget.Share memory) {
+      RequestAccess access = new RequestAccess("", new S3Permissions(Permissions.NONE), target, this::audit);
+      S3Body body = new S3Body(exchange, headers, Authorization.UNSIGNED_PAYLOAD, Optional.empty(), memory);
+      return new S3Request(exchange.origin(), target, headers, access, body, memory);
+    }
+
     private S3Request authenticate(S3Target target, S3Headers headers, DocumentBudget.Share memory) {
       Authorization authorization = Authorization.of(target, exchange.headers());
       authorization.checkTime(Instant.now());
       S3Keys.Key key = keyOf(authorization);
       SignatureChain chain = signatures.verify(exchange.method(), target, exchange.headers(), authorization, key.secret());
+      S3Body body = new S3Body(exchange, headers, authorization.payloadHash(), Optional.of(chain), memory);
+      return new S3Request(exchange.origin(), target, headers, trust(target, authorization, key), body, memory);
+    }
+
+    private RequestAccess admit(S3Target target, Map<String, String> form) {
+      Authorization authorization = Authorization.ofForm(form);
+      S3Keys.Key key = keyOf(authorization);
+      signatures.verifyPolicy(form.get("policy"), authorization, key.secret());
+      return trust(target, authorization, key);
+    }
+
+    private RequestAccess trust(S3Target target, Authorization authorization, S3Keys.Key key) {
       name = key.name();
       accessKeyId = authorization.accessKeyId();
       exchange.trust();
-      RequestAccess access = new RequestAccess(name, new S3Permissions(key.permissions()), target, this::audit);
-      S3Body body = new S3Body(exchange, headers, authorization.payloadHash(), chain, memory);
-      return new S3Request(exchange.origin(), target, headers, access, body, memory);
+      return new RequestAccess(name, new S3Permissions(key.permissions()), target, this::audit);
     }
 
     private void refuse(S3Exception refusal) throws IOException {
-      // Once the name is known, RequestAccess reports each denial with the resource that it concerns.
-      boolean isReported = refusal.error() == S3Error.ACCESS_DENIED && !name.isEmpty();
-      if (refusal.error().status() == S3Error.ACCESS_DENIED.status() && !isReported) {
+      // RequestAccess reports its denials with the resource that they concern.
+      if (refusal.error().status() == S3Error.ACCESS_DENIED.status() && !isAudited) {
         audit(resource, refusal.error());
       }
       if (exchange.canRespond()) {
@@ -134,6 +177,7 @@ final class S3Handler implements BlockingServer.Handler {
     }
 
     private void audit(String refusedResource, S3Error error) {
+      isAudited = true;
       keys.onRefused(new S3Keys.Refusal(exchange.clientAddress(), name, accessKeyId, title, refusedResource, error.code()));
     }
   }

@@ -22,7 +22,7 @@ public final class S3Port implements Service {
     ConnectionLimit limit = new ConnectionLimit(S3Settings.BLOCK + ".max-connections", settings::maxConnections, System::nanoTime);
     try {
       server = new BlockingServer(new InetSocketAddress(settings.host(), settings.port()), settings.tls().map(TlsFiles::new), limit,
-          settings.silenceTimeout(), new S3Handler(new Calls(store), keys, events));
+          settings.silenceTimeout(), new S3Handler(store, settings.domain(), keys, events));
     } catch (IOException unusable) {
       throw new IllegalArgumentException("port %d of %s, for S3 clients, cannot be used: %s"
           .formatted(settings.port(), settings.host(), unusable.getMessage()), unusable);

@@ -1,5 +1,7 @@
 package io.flotilla.s3;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.flotilla.files.namespace.Checksum;
 import io.flotilla.port.ResponseHead;
 import io.flotilla.s3.checksum.ChecksumKind;
@@ -12,6 +14,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -24,6 +28,7 @@ final class S3Reply {
 
   private final Exchange exchange;
   private final String requestId = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
+  private final Map<String, String> added = new LinkedHashMap<>();
 
   S3Reply(Exchange exchange) {
     this.exchange = exchange;
@@ -35,7 +40,14 @@ final class S3Reply {
 
   /** SDKs correct their clocks by the date. */
   ResponseHead head(int status) {
-    return new ResponseHead(status).with("Date", S3Dates.forHeader(Instant.now())).with("x-amz-request-id", requestId);
+    ResponseHead head = new ResponseHead(status).with("Date", S3Dates.forHeader(Instant.now())).with("x-amz-request-id", requestId);
+    added.forEach(head::with);
+    return head;
+  }
+
+  /** Gives the header to each later {@link #head}, also to that of an error. */
+  void add(String name, Object value) {
+    added.put(name, value.toString());
   }
 
   static void addChecksum(ResponseHead head, Checksum checksum) {
@@ -62,7 +74,15 @@ final class S3Reply {
   }
 
   void xml(XmlWriter document) throws IOException {
-    sendXml(OK, document.toBytes());
+    xml(OK, document);
+  }
+
+  void xml(int status, XmlWriter document) throws IOException {
+    sendXml(status, document.toBytes());
+  }
+
+  void json(String document) throws IOException {
+    exchange.respond(head(OK).with("Content-Type", "application/json"), document.getBytes(UTF_8));
   }
 
   void error(S3Exception refusal) throws IOException {

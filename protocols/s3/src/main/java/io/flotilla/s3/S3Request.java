@@ -1,12 +1,14 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.rules.VersionId;
 import io.flotilla.s3.wire.Digits;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Target;
 import java.util.Arrays;
+import java.util.Optional;
 
-/** A request whose signature is right. {@code origin} is the URL of the port, as the client knows it. */
+/** A request whose signature is right, or a read without one. {@code origin} is the URL of the port, as the client knows it. */
 record S3Request(String origin, S3Target target, S3Headers headers, RequestAccess access, S3Body body, DocumentBudget.Share memory) {
   /** An entry of a listing is in the heap as a record, as text and as bytes. */
   private static final int BYTES_PER_ENTRY = 4096;
@@ -14,6 +16,15 @@ record S3Request(String origin, S3Target target, S3Headers headers, RequestAcces
   /** Empty if the parameter is missing. */
   String parameter(String name) {
     return target.query().getOrDefault(name, "");
+  }
+
+  Optional<VersionId> versionId() {
+    return target.parameter("versionId").map(S3Names::version);
+  }
+
+  /** Only an admin may. Otherwise a stolen key of a writer could destroy what it has written. */
+  boolean bypassesGovernance() {
+    return access.isAdmin() && headers.get(AcceptedHeaders.BYPASS).filter("true"::equalsIgnoreCase).isPresent();
   }
 
   /** Like {@link #parameter}, but refuses any value except these. */

@@ -4,6 +4,8 @@ import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Gives each refusal of the store its error code. */
 final class StoreErrors {
@@ -12,6 +14,18 @@ final class StoreErrors {
   static S3Exception of(StoreException failure) {
     String warning = failure.refusal() == Refusal.OUTCOME_UNKNOWN ? "The write may have happened: " : "";
     return of(failure.refusal()).because(warning + failure.getMessage());
+  }
+
+  /** Empty after the expected refusal. */
+  static <T> Optional<T> unless(Refusal expected, Supplier<T> query) {
+    try {
+      return Optional.of(query.get());
+    } catch (StoreException failure) {
+      if (failure.refusal() != expected) {
+        throw failure;
+      }
+      return Optional.empty();
+    }
   }
 
   static S3Error of(Refusal refusal) {
@@ -29,12 +43,17 @@ final class StoreErrors {
       case TOO_LARGE -> S3Error.ENTITY_TOO_LARGE;
       case WRONG_OFFSET -> S3Error.INVALID_WRITE_OFFSET;
       case TOO_MANY_APPENDS -> S3Error.TOO_MANY_PARTS;
-      case INVALID_TARGET -> S3Error.INVALID_REQUEST;
+      case INVALID_TARGET, NO_OBJECT_LOCK -> S3Error.INVALID_REQUEST;
       case FOLDER_EXISTS -> S3Error.FOLDER_ALREADY_EXISTS;
       case KEY_TOO_LONG -> S3Error.KEY_TOO_LONG_ERROR;
       case STALE_STAMP -> S3Error.STALE_SEQUENCE;
       case REUSED_STAMP -> S3Error.IDEMPOTENCY_PARAMETER_MISMATCH;
       case SOURCE_CHANGED, CHUNK_SEALED, FROZEN, UNAVAILABLE -> S3Error.SLOW_DOWN;
+      case NO_SUCH_VERSION -> S3Error.NO_SUCH_VERSION;
+      case DELETE_MARKER -> S3Error.METHOD_NOT_ALLOWED;
+      case LOCKED, NOT_PUBLIC -> S3Error.ACCESS_DENIED;
+      case BUCKET_STATE -> S3Error.INVALID_BUCKET_STATE;
+      case VERSIONED, NEEDS_UPGRADE -> S3Error.NOT_IMPLEMENTED;
       case FULL -> S3Error.INSUFFICIENT_STORAGE;
       case UNREADABLE -> S3Error.INTERNAL_ERROR;
       case OUTCOME_UNKNOWN -> S3Error.SERVICE_UNAVAILABLE;

@@ -1,6 +1,7 @@
 package io.flotilla.s3;
 
 import io.flotilla.files.ObjectStore;
+import io.flotilla.files.namespace.Checksum;
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Listing;
 import io.flotilla.files.namespace.ObjectInfo;
@@ -9,6 +10,7 @@ import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
 import io.flotilla.files.namespace.TableCommand.PartTag;
 import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.namespace.UploadTraits;
 import io.flotilla.files.stream.Draft;
 import io.flotilla.files.stream.ObjectStream;
 import io.flotilla.s3.wire.ByteRange;
@@ -16,7 +18,6 @@ import io.flotilla.s3.wire.Digits;
 import io.flotilla.s3.wire.Etags;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;
-import io.flotilla.s3.wire.UriCoding;
 import io.flotilla.s3.wire.XmlElement;
 import io.flotilla.s3.wire.XmlWriter;
 import java.io.IOException;
@@ -26,10 +27,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The calls of one multipart upload. All of them need the permission to write its key. */
 record UploadCalls(ObjectStore store, Quota copies) {
-  private static final int MAX_PARTS = 10_000;
+  static final int MAX_PARTS = 10_000;
   private static final int MAX_COPIES = 32;
   /** Four times what a copy needs. */
   private static final int BUFFER_BYTES_PER_COPY = 2 << 20;
@@ -39,41 +41,48 @@ record UploadCalls(ObjectStore store, Quota copies) {
     return new Quota("copies of parts", Math.min(bufferBytes / BUFFER_BYTES_PER_COPY, MAX_COPIES), maxWait);
   }
 
-  XmlWriter create(S3Request request) {
+  XmlWriter create(S3Request request, S3Reply reply) {
     ObjectName name = request.access().writableObject();
-    return resultOf("InitiateMultipartUploadResult", name).add("UploadId", store.createUpload(name, request.headers().toStore()).id());
+    UploadTraits traits = new UploadTraits(TraitHeaders.ofWrite(request.headers(), name, store), PartChecksums.choiceOf(request.headers()));
+    long id = store.createUpload(name, request.headers().toStore(), traits).id();
+    traits.checksum().ifPresent(choice -> {
+      reply.add(AcceptedHeaders.ALGORITHM, choice.algorithm());
+      reply.add(PartChecksums.TYPE, PartChecksums.typeOf(choice.isComposite()));
+    });
+    return resultOf("InitiateMultipartUploadResult", name).add("UploadId", id);
   }
 
   void putPart(S3Request request, S3Reply reply) throws IOException {
     ObjectName name = request.access().writableObject();
     int number = partNumber(request.parameter("partNumber"));
     long id = idOf(request);
-    TableReply.PartInfo part = request.body().store(store, () -> requireUpload(name, id),
+    TableReply.PartInfo part = request.body().storePart(store, () -> store.traitsOfUpload(name, id),
         (draft, checksum) -> store.putPart(name, id, number, draft, checksum));
     reply.stored(part.etag(), part.checksum());
   }
 
-  XmlWriter copyPart(S3Request request) throws IOException {
+  XmlWriter copyPart(S3Request request, S3Reply reply) throws IOException {
     ObjectName name = request.access().writableObject();
     int number = partNumber(request.parameter("partNumber"));
     long id = idOf(request);
-    requireUpload(name, id);
+    PartChecksums.Computed checksum = new PartChecksums.Computed(store.traitsOfUpload(name, id).checksum());
     try (Quota.Share turn = copies.newShare()) {
       turn.reserve(1);
-      return copyInto(name, id, number, request);
+      return copyInto(name, id, number, checksum, request, reply);
     }
   }
 
-  private XmlWriter copyInto(ObjectName name, long id, int number, S3Request request) throws IOException {
-    CopySource source = CopySource.find(request, store);
+  private XmlWriter copyInto(ObjectName name, long id, int number, PartChecksums.Computed checksum, S3Request request, S3Reply reply)
+      throws IOException {
+    CopySource source = CopySource.find(request, store, reply);
     long size = source.info().sizeBytes();
     ByteRange range = request.headers().get(CopySource.HEADER + "-range").map(header -> ByteRange.parseForCopy(header, size))
         .orElse(new ByteRange(0, size));
     S3Body.checkWriteSize(range.length());
-    try (ObjectStream bytes = store.read(source.found(), range.first(), range.length()); Draft draft = store.draft(range.length())) {
-      bytes.transferTo(draft);
-      TableReply.PartInfo part = store.putPart(name, id, number, draft, Optional.empty());
-      return Elements.addVersion(XmlWriter.of("CopyPartResult"), part.modifiedMillis(), part.etag());
+    try (ObjectStream bytes = store.read(source.version().found(), range.first(), range.length()); Draft draft = store.draft(range.length())) {
+      draft.readFrom(checksum.watching(bytes));
+      TableReply.PartInfo part = store.putPart(name, id, number, draft, checksum.result());
+      return Elements.addChecksum(Elements.addVersion(XmlWriter.of("CopyPartResult"), part.modifiedMillis(), part.etag()), part.checksum());
     }
   }
 
@@ -86,6 +95,8 @@ record UploadCalls(ObjectStore store, Quota copies) {
     XmlWriter xml = Elements.addUploadFacts(resultOf("ListPartsResult", name).add("UploadId", idOf(request)))
         .add("PartNumberMarker", after).add("NextPartNumberMarker", page.parts().isEmpty() ? after : page.parts().getLast().number())
         .add("MaxParts", size).add("IsTruncated", page.hasMore() && size > 0);
+    store.traitsOfUpload(name, idOf(request)).checksum().ifPresent(choice ->
+        xml.add("ChecksumAlgorithm", choice.algorithm()).add("ChecksumType", PartChecksums.typeOf(choice.isComposite())));
     for (TableReply.PartInfo part : page.parts()) {
       Elements.addVersion(xml.begin("Part").add("PartNumber", part.number()), part.modifiedMillis(), part.etag());
       Elements.addChecksum(xml.add("Size", part.sizeBytes()), part.checksum()).end();
@@ -93,32 +104,43 @@ record UploadCalls(ObjectStore store, Quota copies) {
     return xml;
   }
 
-  XmlWriter complete(S3Request request) throws IOException {
+  XmlWriter complete(S3Request request, S3Reply reply) throws IOException {
     ObjectName name = request.access().writableObject();
     Condition condition = request.headers().condition();
     long id = idOf(request);
     List<XmlElement> elements = request.body().xmlOfCompletion().requireAll("Part", MAX_PARTS);
     List<PartTag> parts = elements.stream()
         .map(part -> new PartTag(partNumber(part.require("PartNumber").strip()), Etags.unquote(part.require("ETag")))).toList();
-    CompletionClaims claims = new CompletionClaims(request.headers(), elements);
-    if (claims.arePresent()) {
-      storedParts(name, id, parts).ifPresent(claims::check);
-    }
-    ObjectInfo info;
+    Optional<Checksum> checksum = checksumOf(name, id, parts, new CompletionClaims(request.headers(), elements));
+    TableReply.Stored stored;
     try {
-      info = store.during(Stamps.attemptOf(request)).completeUpload(name, id, parts, condition);
+      stored = store.during(Stamps.attemptOf(request)).completeUpload(name, id, parts, checksum, condition);
     } catch (StoreException failure) {
       throw explained(failure, name, id, parts);
     }
-    return resultOf("CompleteMultipartUploadResult", name).add("ETag", Etags.quote(info.etag()))
-        .add("Location", request.origin() + "/" + name.bucket() + "/" + UriCoding.encodePath(name.key()));
+    TraitHeaders.addTo(reply, stored);
+    ObjectInfo info = stored.info();
+    return Elements.addChecksum(resultOf("CompleteMultipartUploadResult", name).add("ETag", Etags.quote(info.etag())), info.checksum())
+        .addIfPresent("ChecksumType", info.checksum().map(PartChecksums::typeOf))
+        .add("Location", Elements.urlOf(request.origin(), request.target(), name));
+  }
+
+  /** Checks the claims, and returns the checksum that the upload has asked for. */
+  private Optional<Checksum> checksumOf(ObjectName name, long id, List<PartTag> tags, CompletionClaims claims) {
+    Optional<UploadTraits.ChecksumChoice> choice = whileOpen(() -> store.traitsOfUpload(name, id)).flatMap(UploadTraits::checksum);
+    if (choice.isEmpty() && !claims.arePresent()) {
+      return Optional.empty();
+    }
+    Optional<List<TableReply.PartInfo>> parts = whileOpen(() -> storedParts(name, id, tags));
+    parts.ifPresent(claims::check);
+    return parts.flatMap(all -> choice.flatMap(chosen -> PartChecksums.join(chosen, all)));
   }
 
   /** Finds the part that the store has refused. */
   private S3Exception explained(StoreException failure, ObjectName name, long id, List<PartTag> tags) {
     S3Exception error = StoreErrors.of(failure);
     if (failure.refusal() == Refusal.INVALID_PART || failure.refusal() == Refusal.PART_TOO_SMALL) {
-      List<TableReply.PartInfo> parts = storedParts(name, id, tags).orElse(List.of());
+      List<TableReply.PartInfo> parts = whileOpen(() -> storedParts(name, id, tags)).orElse(List.of());
       long minBytes = ObjectStore.UPLOAD_LIMITS.minPartBytes();
       parts.stream().filter(part -> part.sizeBytes() < minBytes).findFirst().ifPresent(part -> error.with("ProposedSize", part.sizeBytes())
           .with("MinSizeAllowed", minBytes).with("PartNumber", part.number()).with("ETag", part.etag()));
@@ -131,31 +153,24 @@ record UploadCalls(ObjectStore store, Quota copies) {
     reply.noContent();
   }
 
-  /** Empty if the upload has ended. Then the store decides whether the completion is a repeated one. */
-  private Optional<List<TableReply.PartInfo>> storedParts(ObjectName name, long id, List<PartTag> tags) {
+  private List<TableReply.PartInfo> storedParts(ObjectName name, long id, List<PartTag> tags) {
     Map<PartTag, TableReply.PartInfo> stored = new HashMap<>();
-    try {
-      for (PartTag tag : tags.stream().sorted(Comparator.comparingInt(PartTag::number)).toList()) {
-        if (!stored.containsKey(tag)) {
-          store.listParts(name, id, tag.number() - 1, Math.min(tags.size(), Listing.MAX_ITEMS)).parts()
-              .forEach(part -> stored.put(new PartTag(part.number(), part.etag()), part));
-        }
-        if (!stored.containsKey(tag)) {
-          throw S3Error.INVALID_PART.because("The upload has no part %s with this ETag".formatted(tag.number()))
-              .with("PartNumber", tag.number()).with("ETag", tag.etag());
-        }
+    for (PartTag tag : tags.stream().sorted(Comparator.comparingInt(PartTag::number)).toList()) {
+      if (!stored.containsKey(tag)) {
+        store.listParts(name, id, tag.number() - 1, Math.min(tags.size(), Listing.MAX_ITEMS)).parts()
+            .forEach(part -> stored.put(new PartTag(part.number(), part.etag()), part));
       }
-    } catch (StoreException refused) {
-      if (refused.refusal() == Refusal.NO_SUCH_UPLOAD) {
-        return Optional.empty();
+      if (!stored.containsKey(tag)) {
+        throw S3Error.INVALID_PART.because("The upload has no part %s with this ETag".formatted(tag.number()))
+            .with("PartNumber", tag.number()).with("ETag", tag.etag());
       }
-      throw refused;
     }
-    return Optional.of(tags.stream().map(stored::get).toList());
+    return tags.stream().map(stored::get).toList();
   }
 
-  private void requireUpload(ObjectName name, long id) {
-    var _ = store.listParts(name, id, 0, 0);
+  /** Empty if the upload has ended. Then the store decides whether the completion is a repeated one. */
+  private static <T> Optional<T> whileOpen(Supplier<T> query) {
+    return StoreErrors.unless(Refusal.NO_SUCH_UPLOAD, query);
   }
 
   private static XmlWriter resultOf(String root, ObjectName name) {
@@ -170,7 +185,7 @@ record UploadCalls(ObjectStore store, Quota copies) {
     return id;
   }
 
-  private static int partNumber(String text) {
+  static int partNumber(String text) {
     long number = Digits.parse(text);
     if (number < 1 || number > MAX_PARTS) {
       throw S3Error.INVALID_ARGUMENT.forValue("partNumber", text, "from 1 to " + MAX_PARTS);

@@ -36,7 +36,7 @@ class SwarmTest {
       "consensus", List.of("SWARM1", "SWARM15", "SWARM17", "SWARM19"),
       "store", List.of("SWARM2", "SWARM5", "SWARM6", "SWARM9", "SWARM12", "SWARM13"),
       "cluster", List.of("SWARM3", "SWARM4", "SWARM16", "SWARM18"),
-      "files", List.of("SWARM14"),
+      "files", List.of("SWARM14", "SWARM21"),
       "zookeeper", List.of("SWARM11"),
       "etcd", List.of("SWARM20"),
       "clients", List.of("SWARM10"),

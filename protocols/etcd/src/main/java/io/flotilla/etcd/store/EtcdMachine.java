@@ -10,6 +10,7 @@ import io.flotilla.raft.machine.CommandCheck;
 import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.raft.machine.UnknownEntryException;
+import io.flotilla.raft.machine.layers.LayersSpilling;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -30,10 +31,8 @@ public final class EtcdMachine implements StateMachine {
 
   private final PageLimits limits;
   private final byte[] alarmCommand;
-  private final Spilling spilling = new RowsOnDisk();
+  private final LayersSpilling spilling = new RowsOnDisk();
   private MachineState state = MachineState.empty();
-  /** The files of the snapshot that is restored next. */
-  private Optional<SnapshotFiles> files = Optional.empty();
   private int level = Level.FIRST;
   /** Since the latest spill. Not a part of the replicated state. */
   private long sweptBytes;
@@ -180,8 +179,7 @@ public final class EtcdMachine implements StateMachine {
   /** {@inheritDoc} The old state is released first, so that two states are never in memory. */
   @Override
   public void restore(InputStream content) throws IOException {
-    Optional<SnapshotFiles> ofContent = files;
-    files = Optional.empty();
+    Optional<SnapshotFiles> ofContent = spilling.takeFiles();
     spilling.close();
     state = MachineState.empty();
     state.read(content, ofContent);
@@ -197,32 +195,21 @@ public final class EtcdMachine implements StateMachine {
     return Optional.of(spilling);
   }
 
-  private final class RowsOnDisk implements Spilling {
+  private final class RowsOnDisk extends LayersSpilling {
+    RowsOnDisk() {
+      super(() -> state.space().rows, () -> true);
+    }
+
     @Override
     public Spilling.Usage usage() {
-      Spilling.Usage rows = state.space().rows.usage(true);
+      Spilling.Usage rows = super.usage();
       return rows.isOnDisk() && sweptBytes >= SWEPT_BYTES_FOR_A_SPILL ? rows.needingSnapshot() : rows;
     }
 
     @Override
     public Spill freeze(RecordDatabases databases) {
       sweptBytes = 0;
-      return state.space().rows.freeze(databases);
-    }
-
-    @Override
-    public void spillNow(RecordDatabases databases) throws IOException {
-      state.space().rows.spillNow(databases);
-    }
-
-    @Override
-    public void restoreWith(SnapshotFiles next) {
-      files = Optional.of(next);
-    }
-
-    @Override
-    public void close() {
-      state.space().rows.close();
+      return super.freeze(databases);
     }
   }
 }

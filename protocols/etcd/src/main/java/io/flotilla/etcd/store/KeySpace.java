@@ -1,12 +1,13 @@
 package io.flotilla.etcd.store;
 
+import io.flotilla.raft.machine.layers.BytesForm;
 import io.flotilla.raft.machine.layers.LayeredRecords;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The keys with their history, and the leases. Changes belong to the next revision, until {@link #endRevision}. */
 final class KeySpace {
-  final LayeredRecords<byte[]> rows = new LayeredRecords<>(new RowForm());
+  final LayeredRecords<byte[]> rows = new LayeredRecords<>(new BytesForm());
   final Versions versions = new Versions(rows);
   final Leases leases = new Leases(rows);
 

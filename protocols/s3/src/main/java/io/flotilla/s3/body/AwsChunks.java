@@ -55,7 +55,7 @@ final class AwsChunks extends BlockInputStream {
   }
 
   @Override
-  int readSome(byte[] bytes, int offset, int length) throws IOException {
+  protected int readSome(byte[] bytes, int offset, int length) throws IOException {
     if (leftInChunk == 0 && !hasEnded) {
       beginChunk();
     }

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /** A stream whose subclass implements only the read of several bytes. */
-abstract class BlockInputStream extends InputStream {
+public abstract class BlockInputStream extends InputStream {
   /** Reads at least one byte, or returns -1 at the end. {@code length} is positive. */
-  abstract int readSome(byte[] bytes, int offset, int length) throws IOException;
+  protected abstract int readSome(byte[] bytes, int offset, int length) throws IOException;
 
   @Override
   public final int read(byte[] bytes, int offset, int length) throws IOException {

@@ -5,6 +5,8 @@ import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.signature.Authorization;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;
+import java.io.InputStream;
+import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -68,6 +70,10 @@ final class ExpectedHash {
 
   void update(byte[] bytes, int offset, int length) {
     digest.update(bytes, offset, length);
+  }
+
+  InputStream watching(InputStream bytes) {
+    return new DigestInputStream(bytes, digest);
   }
 
   void verify() {

@@ -6,6 +6,7 @@ import io.flotilla.s3.signature.Authorization;
 import io.flotilla.s3.signature.SignatureChain;
 import io.flotilla.s3.wire.Digits;
 import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.S3Exception;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.io.EOFException;
 import java.io.IOException;
@@ -91,13 +92,17 @@ public final class Payload extends BlockInputStream {
     return checksum.map(ExpectedHash::asChecksum);
   }
 
+  public boolean statesChecksum() {
+    return checksum.isPresent();
+  }
+
   /** Checks {@code Content-MD5}. The stream does not compute this slow hash, because the store needs it anyway. */
   public void verifyMd5(byte[] actual) {
     md5.ifPresent(expected -> expected.compareWith(actual));
   }
 
   @Override
-  int readSome(byte[] bytes, int offset, int most) {
+  protected int readSome(byte[] bytes, int offset, int most) {
     try {
       int count = receivedBytes == length ? -1 : receive(bytes, offset, (int) Math.min(most, length - receivedBytes));
       if (receivedBytes == length && !isVerified) {

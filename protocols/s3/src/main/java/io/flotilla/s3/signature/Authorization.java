@@ -9,8 +9,10 @@ import io.netty.handler.codec.http.HttpHeaders;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a request says about its signature.
@@ -33,6 +35,26 @@ public record Authorization(String accessKeyId, String scope, String timestamp, 
   private static final Duration MAX_LIFETIME = Duration.ofDays(7);
   private static final int MAX_CREDENTIAL_LENGTH = 256;
   private static final int DATE_LENGTH = 8;
+
+  /** Whether the request has no signature of any version. */
+  public static boolean isAbsent(S3Target target, HttpHeaders headers) {
+    return !headers.contains("authorization")
+        && Stream.of("X-Amz-Algorithm", SIGNATURE_PARAMETER, "AWSAccessKeyId").noneMatch(target.query()::containsKey);
+  }
+
+  /** For the fields of a form, whose names are in lower case. Its policy says how long it is valid. */
+  public static Authorization ofForm(Map<String, String> form) {
+    if (!form.containsKey("policy")) {
+      throw S3Error.ACCESS_DENIED.because("The form must have a signed policy before its file");
+    }
+    if (!ALGORITHM.equals(form.get("x-amz-algorithm"))) {
+      throw otherAlgorithm();
+    }
+    Map<String, String> values = new HashMap<>(Map.of("x-amz-SignedHeaders", ""));
+    Stream.of("Credential", "Signature", "Date").forEach(name -> values.put("x-amz-" + name, form.get("x-amz-" + name.toLowerCase(Locale.ROOT))));
+    Fields fields = new Fields(values, "x-amz-", S3Error.INVALID_ARGUMENT);
+    return fields.read(fields.get("Date"), UNSIGNED_PAYLOAD, Optional.empty());
+  }
 
   public static Authorization of(S3Target target, HttpHeaders headers) {
     String header = headers.get("authorization");

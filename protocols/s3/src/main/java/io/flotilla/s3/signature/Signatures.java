@@ -1,8 +1,13 @@
 package io.flotilla.s3.signature;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Target;
 import io.flotilla.s3.wire.UriCoding;
 import io.netty.handler.codec.http.HttpHeaders;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -29,6 +34,15 @@ public final class Signatures {
     }
     throw chain.mismatchOf(canonical,
         "The signature does not match. Check the secret key, and that no proxy changes the path or the header Host");
+  }
+
+  /** Refuses a form unless its policy was signed with this secret. */
+  public void verifyPolicy(String policy, Authorization authorization, String secret) {
+    String expected = HexFormat.of().formatHex(keyOf(new KeyInputs(secret, authorization.scope())).sign(policy));
+    if (!MessageDigest.isEqual(expected.getBytes(UTF_8), authorization.signature().getBytes(UTF_8))) {
+      throw S3Error.SIGNATURE_DOES_NOT_MATCH.because("The signature does not match the form's policy. Check the secret key")
+          .with("AWSAccessKeyId", authorization.accessKeyId()).with("SignatureProvided", authorization.signature());
+    }
   }
 
   private SigningKey keyOf(KeyInputs inputs) {

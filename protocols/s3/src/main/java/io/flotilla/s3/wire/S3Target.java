@@ -29,6 +29,20 @@ public record S3Target(String rawPath, String bucket, String key, Map<String, St
         : new S3Target(rawPath, path.substring(1, slash), path.substring(slash + 1), query);
   }
 
+  /** For a request whose bucket is in its host name. Its path is the key. */
+  public static S3Target parseIn(String bucket, String target) {
+    if (!target.startsWith("/")) {
+      throw S3Error.INVALID_URI.forValue("path", target, "/ or /key").with("URI", target);
+    }
+    S3Target inPath = parse("/_" + target);
+    return new S3Target(inPath.rawPath.substring(2), bucket, inPath.key, inPath.query);
+  }
+
+  /** Whether the bucket is in the host name. */
+  public boolean isVirtualHosted() {
+    return UriCoding.decode(rawPath).equals("/" + key) && !bucket.isEmpty();
+  }
+
   /** Here a plus is a space, because form encoders write it so. */
   private static Map<String, String> parseQuery(String text) {
     String[] pairs = text.replace('+', ' ').split("&", MAX_PARAMETERS + 1);

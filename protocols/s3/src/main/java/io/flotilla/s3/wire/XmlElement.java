@@ -56,7 +56,7 @@ public record XmlElement(String name, String text, List<XmlElement> children) {
     return found;
   }
 
-  private List<XmlElement> all(String childName) {
+  public List<XmlElement> all(String childName) {
     return children.stream().filter(child -> child.name.equals(childName)).toList();
   }
 
@@ -74,9 +74,50 @@ public record XmlElement(String name, String text, List<XmlElement> children) {
         .orElseThrow(() -> S3Error.MALFORMED_XML.because("Each %s must have the element %s".formatted(name, childName)));
   }
 
+  /** Refuses any other child, and a text beside children. */
+  public XmlElement withOnly(String... childNames) {
+    if (childNames.length > 0 && !text.isBlank()) {
+      throw S3Error.MALFORMED_XML.because("%s must have only elements, and no text".formatted(name));
+    }
+    for (XmlElement child : children) {
+      if (!List.of(childNames).contains(child.name)) {
+        throw S3Error.MALFORMED_XML.because("%s must not have the element %s".formatted(name, child.name));
+      }
+    }
+    return this;
+  }
+
+  /** The only child with this name. */
+  public Optional<XmlElement> child(String childName) {
+    return all(childName).isEmpty() ? Optional.empty() : Optional.of(requireChild(childName));
+  }
+
+  public XmlElement requireChild(String childName) {
+    return requireAll(childName, 1).getFirst();
+  }
+
+  public String requireChoice(String childName, String... choices) {
+    String chosen = require(childName).strip();
+    if (!List.of(choices).contains(chosen)) {
+      throw S3Error.MALFORMED_XML.forValue(childName, chosen, String.join(" or ", choices));
+    }
+    return chosen;
+  }
+
+  /** The bounds are included, and not negative. */
+  public Optional<Long> findNumber(String childName, long least, long most) {
+    return find(childName).map(digits -> {
+      long number = Digits.parse(digits.strip());
+      if (number < least || number > most) {
+        throw S3Error.INVALID_ARGUMENT.forValue(childName, digits, "a whole number from %d to %d".formatted(least, most));
+      }
+      return number;
+    });
+  }
+
   private static final class TreeBuilder extends DefaultHandler {
     private final ArrayDeque<List<XmlElement>> childrenOfOpen = new ArrayDeque<>();
-    private final StringBuilder text = new StringBuilder();
+    private final ArrayDeque<StringBuilder> textsOfOpen = new ArrayDeque<>();
     private XmlElement lastEnded;
     private int elements;
 
@@ -86,18 +127,17 @@ public record XmlElement(String name, String text, List<XmlElement> children) {
         throw new SAXException("it may have at most " + MAX_ELEMENTS + " elements");
       }
       childrenOfOpen.push(new ArrayList<>());
-      text.setLength(0);
+      textsOfOpen.push(new StringBuilder());
     }
 
     @Override
     public void characters(char[] characters, int offset, int length) {
-      text.append(characters, offset, length);
+      textsOfOpen.element().append(characters, offset, length);
     }
 
     @Override
     public void endElement(String namespace, String name, String qualifiedName) {
-      lastEnded = new XmlElement(name, text.toString(), List.copyOf(childrenOfOpen.pop()));
-      text.setLength(0);
+      lastEnded = new XmlElement(name, textsOfOpen.pop().toString(), List.copyOf(childrenOfOpen.pop()));
       if (!childrenOfOpen.isEmpty()) {
         childrenOfOpen.peek().add(lastEnded);
       }

@@ -3,6 +3,7 @@ package io.flotilla.s3.wire;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayDeque;
+import java.util.Optional;
 
 /** Builds the XML document of a response. */
 public final class XmlWriter {
@@ -15,7 +16,7 @@ public final class XmlWriter {
     return new XmlWriter().begin(root, " xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\"");
   }
 
-  static XmlWriter withoutNamespace(String root) {
+  public static XmlWriter withoutNamespace(String root) {
     return new XmlWriter().begin(root);
   }
 
@@ -43,6 +44,10 @@ public final class XmlWriter {
       escape(text.charAt(at));
     }
     return end();
+  }
+
+  public XmlWriter addIfPresent(String name, Optional<?> value) {
+    return value.map(present -> add(name, present)).orElse(this);
   }
 
   /** XML 1.0 forbids most control characters even as references. AWS sends them so too, and offers {@code encoding-type=url}. */

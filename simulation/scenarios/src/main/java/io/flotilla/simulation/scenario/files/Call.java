@@ -8,6 +8,8 @@ import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.TableCommand;
 import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.namespace.UploadTraits;
+import io.flotilla.files.rules.Traits;
 import io.flotilla.files.stream.ObjectStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -109,7 +111,7 @@ sealed interface Call {
     public String run(Client client) {
       return body.write(client.store, draft -> {
         client.dawdle.run();
-        return client.store.put(nameOf(key), draft, Optional.empty(), client.headers(), condition).etag();
+        return client.store.put(nameOf(key), draft, Optional.empty(), client.headers(), condition).info().etag();
       });
     }
 
@@ -136,7 +138,8 @@ sealed interface Call {
     public String run(Client client) {
       ObjectInfo found = client.store.find(nameOf(source)).object().info();
       client.dawdle.run();
-      return client.store.copy(nameOf(source), found, nameOf(target), client.headers(), condition).etag();
+      TableCommand.Copy copy = new TableCommand.Copy(nameOf(source), found.version(), found.etag(), nameOf(target), client.headers(), condition);
+      return client.store.copy(copy, false, Traits.NONE).info().etag();
     }
 
     @Override
@@ -160,7 +163,7 @@ sealed interface Call {
   record Delete(String key, Condition condition) implements Change {
     @Override
     public String run(Client client) {
-      client.store.delete(deletions(client.tag)).getFirst().ifPresent(refusal -> {
+      client.store.delete(deletions(client.tag)).getFirst().refusal().ifPresent(refusal -> {
         throw refusal.because("%s stays", key);
       });
       return "deleted";
@@ -187,14 +190,14 @@ sealed interface Call {
   record Upload(String key, List<Body> parts, Condition condition) implements Change {
     @Override
     public String run(Client client) {
-      long id = client.store.createUpload(nameOf(key), client.headers()).id();
+      long id = client.store.createUpload(nameOf(key), client.headers(), UploadTraits.NONE).id();
       BiFunction<Integer, Body, TableCommand.PartTag> send = (number, part) -> new TableCommand.PartTag(number,
           part.write(client.store, draft -> client.store.putPart(nameOf(key), id, number, draft, Optional.empty()).etag()));
       var _ = send.apply(1, parts.getLast());
       var _ = send.apply(parts.size() + 1, parts.getLast());
       List<TableCommand.PartTag> tags = IntStream.range(0, parts.size()).mapToObj(i -> send.apply(i + 1, parts.get(i))).toList();
       client.dawdle.run();
-      return client.store.completeUpload(nameOf(key), id, tags, condition).etag();
+      return client.store.completeUpload(nameOf(key), id, tags, Optional.empty(), condition).info().etag();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.node.Roster;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +28,7 @@ final class ChunkLaws {
   private final LatestNamespace namespace;
   private final SortedMap<String, SimulatedDisk> disks;
   private final SortedMap<Long, Known> chunks = new TreeMap<>();
+  private final Set<Piece> lost = new HashSet<>();
   private List<Piece> named = List.of();
 
   ChunkLaws(World world, LatestNamespace namespace, SortedMap<String, SimulatedDisk> disks) {
@@ -47,8 +49,13 @@ final class ChunkLaws {
     return chunks.containsKey(piece.chunk()) && chunks.get(piece.chunk()).pieces.contains(piece);
   }
 
-  void onNamesChanged(Set<String> keys) {
-    named = keys.stream().flatMap(key -> namespace.piecesOf(key).stream()).toList();
+  void onNamesChanged(List<Piece> ofAllVersions) {
+    named = ofAllVersions;
+  }
+
+  /** No disk has a good copy of the piece. */
+  void onLost(Piece piece) {
+    lost.add(piece);
   }
 
   void onApplied() {
@@ -77,7 +84,8 @@ final class ChunkLaws {
     Known known = chunks.get(id);
     SimulatedDisk disk = disks.get(node);
     if (known != null && known.chunk.chain().contains(node) && !disk.hasHarmed(id)) {
-      known.pieces.forEach(piece -> world.check(disk.hasDurably(piece), DURABLE_COPIES, "the member %s lacks %s", node, piece));
+      known.pieces.forEach(piece -> world.check(disk.hasDurably(piece) || lost.contains(piece), DURABLE_COPIES,
+          "the member %s lacks %s", node, piece));
     }
   }
 

@@ -6,10 +6,12 @@ import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Disks that rot, fill up, or belong to another cluster. */
 final class DiskScenarios {
@@ -39,10 +41,44 @@ final class DiskScenarios {
 
   private static void loseAllCopies(FileStory story, String key, Piece piece) {
     story.running().forEach(node -> story.disk(node).rot(piece));
+    story.laws.onLost(piece);
     story.expectRefusal(story.begin(story.anyNode(), new Call.Get(key, 0)), Refusal.UNREADABLE);
     story.expect(() -> story.on(story.anyNode(), service -> service.admin().damagedObjects(service.admin().status(), 10))
         .equals(List.of(Call.nameOf(key))), "the damaged object is not reported");
     story.delete(key);
+  }
+
+  /**
+   * A piece has lost its copies, and a member of its chunk is drained. The other pieces move. In some runs one member has a good
+   * copy, but is silent for a while. Then nothing may give the piece up.
+   */
+  static void lostPiece(World world) {
+    FileStory story = new FileStory(world, Stage.SINGLE_REPLICA.withSpare());
+    Node leaving = world.node("n3");
+    Piece damaged = story.put(leaving, "damaged", 100);
+    story.put(leaving, "neighbour", Stage.CHUNK_BYTES - 100);
+    story.expect(() -> !story.laws.chunkOf(damaged).isOpen(), "the chunk is not sealed");
+    world.node("n4").start();
+    story.awaitReady();
+    boolean isLost = story.variant(2) == 0;
+    Stream.of("n1", "n2", "n3").limit(isLost ? 3 : 2).forEach(id -> story.disk(world.node(id)).rot(damaged));
+    if (isLost) {
+      story.laws.onLost(damaged);
+    } else {
+      leaving.crash();
+      story.cluster.placement("n1").drain(leaving.id(), Duration.ZERO);
+      world.advance(story.settings.roundPause().multipliedBy(40));
+      leaving.start();
+    }
+    story.operate(admin -> admin.drain(leaving.id(), story.settings.holdTime()));
+    story.call(world.node("n4"), new Call.Get("neighbour", 0));
+    if (isLost) {
+      story.expect(() -> story.on(world.node("n4"), service -> service.admin().damagedObjects(service.admin().status(), 10))
+          .equals(List.of(Call.nameOf("damaged"))), "the damaged object is not reported");
+      story.delete("damaged");
+    }
+    story.on(story.anyNode(), service -> service.admin().beginCheck());
+    story.end();
   }
 
   /** Writes go on with two members, and are refused with one. A full node still serves reads, and reclaims space. */

@@ -23,10 +23,16 @@ public final class FileScenarios {
         new Scenario("FS12", "RepeatedRecords", AppendScenarios::repeatedRecords),
         new Scenario("FS13", "RenameAndSnapshot", FolderScenarios::renameAndSnapshot),
         new Scenario("FS14", "ChangesDuringSnapshot", FolderScenarios::changesDuringSnapshot),
-        new Scenario("FS15", "LateDestruction", LateDestruction::play));
+        new Scenario("FS15", "LateDestruction", LateDestruction::play),
+        new Scenario("FS16", "LostPiece", DiskScenarios::lostPiece),
+        new Scenario("FS17", "WrongClock", ClockScenario::play));
   }
 
   public static Scenario swarm() {
     return new Scenario("SWARM14", "Files", world -> new FileSwarm(world).play());
+  }
+
+  public static Scenario versionSwarm() {
+    return new Scenario("SWARM21", "Versions", world -> new VersionSwarm(world).play());
   }
 }

@@ -9,12 +9,11 @@ import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.planner.ChunkMeter;
 import io.flotilla.files.FileService;
+import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.Stamp;
-import io.flotilla.files.namespace.TableCommand;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileSettings;
 import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.files.node.Roster;
@@ -24,6 +23,7 @@ import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -42,6 +44,7 @@ import java.util.function.Supplier;
 final class FileStory {
   static final String PROGRESS = "Progress";
   static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
   private static final Duration POLL = Duration.ofMillis(50);
 
   /** A node since its latest start. */
@@ -53,13 +56,17 @@ final class FileStory {
   final ChunkLaws laws;
   final History history;
   final LateCommands late;
-  private final LatestNamespace namespace;
+  final LatestNamespace namespace;
   private final SortedMap<String, SimulatedDisk> disks = new TreeMap<>();
   private final Map<String, Started> started = new HashMap<>();
+  private final Duration clockOfN2;
+  private Consumer<LatestNamespace.Applied> checks = this::checkHistory;
   private long lastSequence;
 
   FileStory(World world, Stage stage) {
     this.world = world;
+    clockOfN2 = stage.clockOfN2();
+    world.recordLimits().mix();
     namespace = new LatestNamespace(world, this::onApplied);
     history = new History(world, namespace);
     laws = new ChunkLaws(world, namespace, disks);
@@ -82,8 +89,8 @@ final class FileStory {
     Node node = world.node(context.self().id());
     SimulatedThreads threads = new SimulatedThreads(node);
     SimulatedPort port = new SimulatedPort(threads, host -> started.get(host).port);
-    FilePlatform platform =
-        new FilePlatform(threads, disk(node), port, () -> Instant.ofEpochMilli(node.clock().millis()), node + "." + node.incarnation());
+    InstantSource clock = () -> Instant.ofEpochMilli(trueMillis()).plus(node.id().equals("n2") ? clockOfN2 : Duration.ZERO);
+    FilePlatform platform = new FilePlatform(threads, disk(node), port, clock, node + "." + node.incarnation());
     FileService service = FileService.start(context, late.before(context.groups()), platform, settings);
     node.onCrash(disk(node)::losePower);
     started.put(node.id(), new Started(threads, port, service));
@@ -107,11 +114,20 @@ final class FileStory {
     }
   }
 
-  private void onApplied(TableCommand command, TableReply reply) {
-    if (history.onApplied(command, reply)) {
-      laws.onNamesChanged(history.model().keySet());
-    }
+  private void onApplied(LatestNamespace.Applied applied) {
+    checks.accept(applied);
     laws.onApplied();
+  }
+
+  private void checkHistory(LatestNamespace.Applied applied) {
+    if (history.onApplied(applied.command(), applied.reply())) {
+      laws.onNamesChanged(history.model().keySet().stream().flatMap(key -> namespace.piecesOf(key).stream()).toList());
+    }
+  }
+
+  /** Replaces the {@link #history}, which knows no versions. */
+  void checkWith(Consumer<LatestNamespace.Applied> other) {
+    checks = other;
   }
 
   // Nodes
@@ -160,6 +176,22 @@ final class FileStory {
     CompletableFuture<T> result = new CompletableFuture<>();
     started.get(node.id()).threads.start("operator", () -> result.complete(work.apply(service(node))));
     return world.kernel().await(result);
+  }
+
+  /** Begins a call that the history does not follow. The result says whether it has succeeded. */
+  CompletableFuture<Boolean> start(Node node, Consumer<ObjectStore> call) {
+    CompletableFuture<Boolean> result = new CompletableFuture<>();
+    ObjectStore store = service(node).objects();
+    started.get(node.id()).threads.start("call", () -> result.complete(Answer.of(() -> {
+      call.accept(store);
+      return "";
+    }) instanceof Answer.Returned));
+    node.onCrash(() -> result.complete(false));
+    return result;
+  }
+
+  void expectDone(Node node, Consumer<ObjectStore> call) {
+    require(world.kernel().await(start(node, call)), PROGRESS, "a call at %s is refused", node);
   }
 
   // Calls
@@ -235,11 +267,16 @@ final class FileStory {
 
   // Time
 
+  /** The time of day that a right clock shows. */
+  long trueMillis() {
+    return START.toEpochMilli() + TimeUnit.NANOSECONDS.toMillis(world.nowNanos());
+  }
+
   void expect(BooleanSupplier condition, String otherwise) {
     awaitNo(() -> condition.getAsBoolean() ? Optional.empty() : Optional.of(otherwise), PROGRESS);
   }
 
-  private void awaitNo(Supplier<Optional<String>> obstacle, String law) {
+  void awaitNo(Supplier<Optional<String>> obstacle, String law) {
     long untilNanos = world.nowNanos() + LIMIT.toNanos();
     for (Optional<String> found = obstacle.get(); found.isPresent(); found = obstacle.get()) {
       require(world.nowNanos() < untilNanos, law, "%s", found.get());
@@ -260,11 +297,16 @@ final class FileStory {
   /** Call this when the faults have ended. The rounds must put everything in order, and each object must be readable. */
   void end() {
     expect(history::isIdle, "a call does not end");
+    readAll(awaitTidy());
+  }
+
+  /** Returns a node that knows the latest roster. */
+  Node awaitTidy() {
     awaitReady();
     Node witness = anyNode();
     awaitNo(() -> rosterOf(witness).filter(this::isCurrent).map(laws::remainingWork).orElse(Optional.of("the roster is outdated")),
         "Tidy at rest");
-    readAll(witness);
+    return witness;
   }
 
   private boolean isCurrent(Roster roster) {

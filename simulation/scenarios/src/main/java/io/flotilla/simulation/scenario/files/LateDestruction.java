@@ -5,10 +5,13 @@ import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Attempt;
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.UploadTraits;
 import io.flotilla.files.node.NamespaceClient;
+import io.flotilla.files.rules.Traits;
 import io.flotilla.files.stream.Draft;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
@@ -59,7 +62,11 @@ final class LateDestruction {
     run(put("a").andThen(put("b")));
     delay(delete("a"), DONE, put("a"));
     delay(put("a"), DONE, put("a"));
-    delay(store -> store.copy(name("b"), store.find(name("b")).object().info(), name("a"), new TreeMap<>(), Condition.NONE), DONE, put("a"));
+    delay(store -> {
+      ObjectInfo source = store.find(name("b")).object().info();
+      store.copy(new TableCommand.Copy(name("b"), source.version(), source.etag(), name("a"), new TreeMap<>(), Condition.NONE),
+          false, Traits.NONE);
+    }, DONE, put("a"));
   }
 
   private void renames() {
@@ -152,7 +159,7 @@ final class LateDestruction {
   }
 
   private static long begin(ObjectStore store) {
-    return store.createUpload(name("a"), new TreeMap<>()).id();
+    return store.createUpload(name("a"), new TreeMap<>(), UploadTraits.NONE).id();
   }
 
   private static ObjectName name(String key) {

@@ -19,7 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * A further copy of the namespace, which applies each command as soon as the first replica does. The laws read it without messages.
@@ -29,16 +29,26 @@ final class LatestNamespace {
   private static final String EQUAL_NAMESPACES = "Equal namespaces";
   private static final int RESTORED_EVERY = 8;
 
-  /** The size, the alarm and the summary come from indexes, which a restore must rebuild. */
-  private record State(int checksum, long sizeBytes, Optional<Long> alarmMillis, TableReply summary) {}
+  /** {@code wallMillis} is by the sender's clock. */
+  record Applied(long index, long wallMillis, TableCommand command, TableReply reply) {}
+
+  /** The alarm and the summary come from indexes, which a restore must rebuild. */
+  private record Answers(Optional<Long> alarmMillis, List<TableReply> replies) {}
+
+  /** A replica on disk has another snapshot and another size. */
+  private record State(int checksum, long sizeBytes, Answers answers) {
+    boolean isThatOf(StateMachine machine) {
+      return machine.spilling().orElseThrow().usage().isOnDisk() ? answers.equals(answersOf(machine)) : equals(stateOf(machine));
+    }
+  }
 
   private final World world;
-  private final BiConsumer<TableCommand, TableReply> onApplied;
+  private final Consumer<Applied> onApplied;
   private final NamespaceMachine namespace = new NamespaceMachine();
   private final Map<Long, byte[]> replies = new HashMap<>();
   private final Map<Long, State> states = new HashMap<>();
 
-  LatestNamespace(World world, BiConsumer<TableCommand, TableReply> onApplied) {
+  LatestNamespace(World world, Consumer<Applied> onApplied) {
     this.world = world;
     this.onApplied = onApplied;
     namespace.useLevel(Level.HIGHEST);
@@ -51,7 +61,7 @@ final class LatestNamespace {
         try {
           byte[] reply = super.apply(index, timeMillis, command);
           byte[] expected = replies.computeIfAbsent(index, _ -> follow(index, timeMillis, command));
-          boolean isEqual = Arrays.equals(reply, expected) && (!states.containsKey(index) || states.get(index).equals(stateOf(this)));
+          boolean isEqual = Arrays.equals(reply, expected) && (!states.containsKey(index) || states.get(index).isThatOf(this));
           world.check(isEqual, EQUAL_NAMESPACES, "at index %d, a replica differs from a restored namespace", index);
           return reply;
         } catch (RuntimeException bug) { // The sessions would turn it into a reply.
@@ -64,10 +74,11 @@ final class LatestNamespace {
 
   private byte[] follow(long index, long timeMillis, byte[] proposal) {
     byte[] replyBytes = namespace.apply(index, timeMillis, proposal);
-    TableCommand command = Proposal.CODEC.decodeTrusted(proposal).command();
+    Proposal decoded = Proposal.CODEC.decodeTrusted(proposal);
+    TableCommand command = decoded.command();
     TableReply reply = TableReply.CODEC.decodeTrusted(replyBytes);
     world.line("the namespace applies %s: %s", command, reply);
-    onApplied.accept(command, reply);
+    onApplied.accept(new Applied(index, decoded.wallMillis(), command, reply));
     if (index % RESTORED_EVERY == 0) {
       MachineSnapshots.copy(namespace, namespace);
       states.put(index, stateOf(namespace));
@@ -76,8 +87,16 @@ final class LatestNamespace {
   }
 
   private static State stateOf(StateMachine machine) {
-    return new State(Arrays.hashCode(MachineSnapshots.of(machine)), machine.sizeBytes(), machine.alarm().map(StateMachine.Alarm::timeMillis),
-        ask(machine, new TableQuery.Summarize()));
+    return new State(Arrays.hashCode(MachineSnapshots.of(machine)), machine.sizeBytes(), answersOf(machine));
+  }
+
+  private static Answers answersOf(StateMachine machine) {
+    return new Answers(machine.alarm().map(StateMachine.Alarm::timeMillis),
+        List.of(ask(machine, new TableQuery.Summarize()), ask(machine, new TableQuery.ListVersions(Call.ALL, Optional.empty()))));
+  }
+
+  TableReply ask(TableQuery query) {
+    return ask(namespace, query);
   }
 
   List<Chunk> chunks() {

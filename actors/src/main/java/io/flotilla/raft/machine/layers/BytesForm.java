@@ -1,9 +1,7 @@
-package io.flotilla.etcd.store;
+package io.flotilla.raft.machine.layers;
 
-import io.flotilla.raft.machine.layers.RecordForm;
-
-/** Rows in layers. They are plain bytes, in memory as on disk. */
-final class RowForm implements RecordForm<byte[]> {
+/** Records that are plain bytes, in memory as on disk. */
+public final class BytesForm implements RecordForm<byte[]> {
   /** No row has this very array. */
   private static final byte[] MARKER = {};
   /** Two array headers with their padding, and the slots in a leaf of the tree. */

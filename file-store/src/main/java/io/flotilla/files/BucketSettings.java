@@ -1,0 +1,44 @@
+package io.flotilla.files;
+
+import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.TableQuery;
+import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.node.FileSettings;
+import io.flotilla.files.rules.BucketSetting;
+import io.flotilla.files.rules.BucketSetting.SettingKind;
+import io.flotilla.files.rules.Lifecycle;
+import io.flotilla.files.rules.LifecycleRule;
+import java.util.List;
+import java.util.Optional;
+
+/** The settings of buckets. Calls block and throw as those of the {@link ObjectStore} do. Thread-safe. */
+public final class BucketSettings {
+  private final NamespaceCalls calls;
+
+  BucketSettings(NamespaceCalls calls) {
+    this.calls = calls;
+  }
+
+  public <S extends BucketSetting> Optional<S> find(String bucket, SettingKind kind, Class<S> type) {
+    return NamespaceCalls.orBelowLevel3(
+        () -> calls.ask(new TableQuery.GetSetting(bucket, kind), TableReply.Setting.class).setting().map(type::cast),
+        () -> {
+          var _ = calls.ask(new TableQuery.GetBucket(bucket), TableReply.Bucket.class);
+          return Optional.empty();
+        });
+  }
+
+  public void put(String bucket, BucketSetting setting) {
+    calls.changeOnce(new TableCommand.Configure(bucket, setting), "configure " + bucket + setting.kind());
+  }
+
+  /** The rules with this node's day and step. */
+  public Lifecycle lifecycleOf(List<LifecycleRule> rules) {
+    FileSettings node = calls.node().settings();
+    return new Lifecycle(rules, node.lifecycleDay(), node.lifecycleStep());
+  }
+
+  public void remove(String bucket, SettingKind kind) {
+    calls.changeOnce(new TableCommand.Unconfigure(bucket, kind), "unconfigure " + bucket + kind);
+  }
+}

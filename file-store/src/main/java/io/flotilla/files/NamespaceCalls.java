@@ -1,0 +1,59 @@
+package io.flotilla.files;
+
+import io.flotilla.files.namespace.Attempt;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.StoreException;
+import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.TableQuery;
+import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.node.FileNode;
+import io.flotilla.files.node.NamespaceClient;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** How the calls of one request reach the namespace. */
+record NamespaceCalls(FileNode node, Optional<Attempt> attempt, boolean isOfStranger) {
+  private static final TableCommand.Retention OUTCOMES = new TableCommand.Retention(Duration.ofHours(1), 20_000);
+
+  <R extends TableReply> R ask(TableQuery query, Class<R> replyType) {
+    if (!isOfStranger) {
+      return namespace().ask(query, replyType);
+    }
+    return namespace().askIfKnown(new TableQuery.AsStranger(query), replyType)
+        .orElseThrow(() -> Refusal.NOT_PUBLIC.because("nothing is public until the upgrade is finished"));
+  }
+
+  /** For a call that a node of 1.0.0 can serve only in another way. */
+  static <R> R orBelowLevel3(Supplier<R> call, Supplier<R> other) {
+    try {
+      return call.get();
+    } catch (StoreException failure) {
+      if (failure.refusal() != Refusal.NEEDS_UPGRADE) {
+        throw failure;
+      }
+      return other.get();
+    }
+  }
+
+  /** Only a retry leaves its outcome, because one for each call would fill the namespace. {@code request} is equal in all attempts. */
+  <R extends TableReply> R change(TableCommand command, String request, Class<R> replyType) {
+    return execute(command, request, attempt.filter(Attempt::isRetry).map(_ -> OUTCOMES), replyType);
+  }
+
+  /** For a rare call. Each attempt leaves its outcome. */
+  void changeOnce(TableCommand command, String request) {
+    execute(command, request, Optional.of(OUTCOMES), TableReply.Done.class);
+  }
+
+  private <R extends TableReply> R execute(TableCommand command, String request, Optional<TableCommand.Retention> retention, Class<R> replyType) {
+    return attempt.isEmpty() ? namespace().execute(command, replyType)
+        : namespace().executeAttempt(new TableCommand.Attempted(attempt.get().about(request), retention, command), replyType);
+  }
+
+  /** A node that is not ready serves nothing. Its files may belong to another namespace. */
+  NamespaceClient namespace() {
+    var _ = node.presence().roster();
+    return node.namespace();
+  }
+}

@@ -1,0 +1,66 @@
+package io.flotilla.files;
+
+import io.flotilla.files.namespace.Amendment;
+import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.ObjectName;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.TableCommand.VersionDeletion;
+import io.flotilla.files.namespace.TableQuery;
+import io.flotilla.files.namespace.TableReply;
+import io.flotilla.files.rules.VersionId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The calls that name versions. In a bucket without versioning, each object is the version {@link VersionId#NULL}. Calls block
+ * and throw as those of the {@link ObjectStore} do. Thread-safe.
+ */
+public final class ObjectVersions {
+  private final ObjectStore store;
+  private final NamespaceCalls calls;
+
+  ObjectVersions(ObjectStore store, NamespaceCalls calls) {
+    this.store = store;
+    this.calls = calls;
+  }
+
+  /** Begin to read an object within a few seconds. */
+  public TableReply.Lookup find(TableQuery.GetVersion query) {
+    return NamespaceCalls.orBelowLevel3(() -> calls.ask(query, TableReply.Lookup.class), () -> {
+      if (query.id().filter(id -> !id.isNull()).isPresent()) {
+        throw Refusal.NO_SUCH_VERSION.because("%s has no version %s", query.name(), query.id().get());
+      }
+      return TableReply.FoundVersion.plain(store.find(query.name()));
+    });
+  }
+
+  /** Each page shows one moment. See {@link TableQuery.ListVersions}. */
+  public TableReply.VersionPage list(Listing listing, Optional<VersionId> afterId) {
+    return NamespaceCalls.orBelowLevel3(
+        () -> calls.ask(new TableQuery.ListVersions(listing, afterId), TableReply.VersionPage.class), () -> {
+          TableReply.ObjectPage page = store.list(listing);
+          return new TableReply.VersionPage(
+              page.objects().stream().map(object -> new TableReply.ListedVersion(object, VersionId.NULL, true, false)).toList(),
+              page.commonPrefixes(), page.next());
+        });
+  }
+
+  /** Takes up to 1,000 deletions in one step. Without a condition, a missing key or version is no error. */
+  public List<TableReply.Removal> delete(List<VersionDeletion> deletions, boolean bypassesGovernance) {
+    Supplier<List<TableReply.Removal>> ofKeys = () -> store.delete(deletions.stream().map(VersionDeletion::deletion).toList());
+    if (deletions.stream().allMatch(deletion -> deletion.id().isEmpty())) {
+      return ofKeys.get();
+    }
+    Supplier<List<TableReply.Removal>> ofVersions = () -> calls.change(
+        new TableCommand.DeleteVersions(deletions, bypassesGovernance), "delete " + deletions, TableReply.Removed.class).removals();
+    boolean areNull = deletions.stream().allMatch(deletion -> deletion.id().orElse(VersionId.NULL).isNull());
+    return areNull ? NamespaceCalls.orBelowLevel3(ofVersions, ofKeys) : ofVersions.get();
+  }
+
+  /** Without an id, it changes the current version. Returns the id of the changed one. */
+  public VersionId amend(ObjectName name, Optional<VersionId> id, Amendment amendment) {
+    return calls.change(new TableCommand.Amend(name, id, amendment), "amend " + name + id, TableReply.Stored.class).id();
+  }
+}

@@ -1,0 +1,50 @@
+package io.flotilla.files.namespace;
+
+import io.flotilla.files.rules.PublicAccess;
+
+/**
+ * Answers a stranger. The policy and the data are read in one step. Otherwise a slow request could get an object that
+ * was written after the policy had been removed.
+ */
+record PublicReads(Buckets buckets, Settings settings, Reads reads, Listings listings) {
+  TableReply answer(TableQuery query) {
+    return switch (query) {
+      case TableQuery.GetVersion get -> get(get);
+      case TableQuery.ListObjects(var listing) -> {
+        require(accessTo(listing.bucket()).mayList(listing.prefix()));
+        yield listings.objects(listing);
+      }
+      case TableQuery.GetBucket(var bucket) -> {
+        require(accessTo(bucket).maySeeBucket());
+        yield buckets.describe(bucket);
+      }
+      default -> throw refusal(); // A new query is private.
+    };
+  }
+
+  /** As at AWS, only a stranger who may list learns that a key is missing. */
+  private TableReply get(TableQuery.GetVersion query) {
+    ObjectName name = query.name();
+    PublicAccess access = accessTo(name.bucket());
+    require(query.id().isEmpty() && access.mayRead(name.key()));
+    if (buckets.refusalOf(name, new Condition.IfPresent()).isPresent()) {
+      throw access.mayListKey(name.key()) ? Buckets.missing(name) : refusal();
+    }
+    TableReply.Lookup found = reads.get(query);
+    return found instanceof TableReply.FoundVersion version ? version.withoutTraits() : found;
+  }
+
+  private PublicAccess accessTo(String bucket) {
+    return buckets.findFolder(bucket).flatMap(settings::publicAccess).orElseThrow(PublicReads::refusal);
+  }
+
+  private static void require(boolean isPublic) {
+    if (!isPublic) {
+      throw refusal();
+    }
+  }
+
+  private static StoreException refusal() {
+    return Refusal.NOT_PUBLIC.because("no policy makes this public");
+  }
+}

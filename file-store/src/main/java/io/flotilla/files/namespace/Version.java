@@ -1,0 +1,71 @@
+package io.flotilla.files.namespace;
+
+import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
+import io.flotilla.files.rules.Traits;
+import io.flotilla.files.rules.VersionId;
+import java.util.Arrays;
+import java.util.List;
+
+/** One version of a key: an object, or the marker of a deletion. */
+sealed interface Version {
+  /** Higher for each later version of the key. */
+  long sequence();
+
+  /** Whether it was written while versioning was enabled. */
+  boolean hasId();
+
+  long modifiedMillis();
+
+  default VersionId id() {
+    return hasId() ? new VersionId(sequence()) : VersionId.NULL;
+  }
+
+  default List<Piece> pieces() {
+    return this instanceof StoredVersion stored ? stored.object.pieces() : List.of();
+  }
+
+  @Since(3)
+  record DeleteMarker(long sequence, boolean hasId, long modifiedMillis) implements Version {}
+
+  /** {@code parts} is empty unless the object was uploaded in parts. */
+  @Since(3)
+  record StoredVersion(StoredObject object, boolean hasId, Traits traits, List<PartSummary> parts) implements Version {
+    private static final RecordCodec<StoredVersion> CODEC = RecordCodec.of(StoredVersion.class);
+    /** No {@link StoredObject} begins with this byte, which would be the version -1. */
+    private static final byte[] TAG = {1};
+
+    static StoredVersion plain(StoredObject object) {
+      return new StoredVersion(object, false, Traits.NONE, List.of());
+    }
+
+    static StoredVersion decode(byte[] entry) {
+      return KeyBytes.startsWith(entry, TAG) ? CODEC.decodeTrusted(Arrays.copyOfRange(entry, TAG.length, entry.length))
+          : plain(StoredObject.CODEC.decodeTrusted(entry));
+    }
+
+    /** A plain object has the bytes that level 2 knows. */
+    byte[] encode() {
+      boolean isPlain = !hasId && parts.isEmpty() && traits.equals(Traits.NONE);
+      return isPlain ? StoredObject.CODEC.encode(object) : KeyBytes.join(TAG, CODEC.encode(this));
+    }
+
+    ObjectInfo info() {
+      return object.info();
+    }
+
+    @Override
+    public long sequence() {
+      return info().version();
+    }
+
+    @Override
+    public long modifiedMillis() {
+      return info().modifiedMillis();
+    }
+
+    StoredVersion withTraits(Traits next) {
+      return new StoredVersion(object, hasId, next, parts);
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package io.flotilla.files.namespace;
+
+import io.flotilla.files.namespace.History.KeptVersion;
+import io.flotilla.files.namespace.Version.StoredVersion;
+import io.flotilla.files.rules.Lifecycle;
+import io.flotilla.files.rules.RetentionPeriod;
+import io.flotilla.files.rules.Traits;
+import io.flotilla.files.rules.VersionId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The commands that put, copy, amend and delete objects. */
+record Writes(Buckets buckets, Versions versions, Settings settings, Chunks chunks, Reads reads) {
+  TableReply.Stored put(TableCommand.Put put, Traits traits, List<PartSummary> parts, Moment now) {
+    long top = buckets.folderToChange(put.name().bucket());
+    buckets.check(put.name(), put.condition());
+    settings.checkLockable(top, traits);
+    Content content = put.content();
+    chunks.name(content.pieces(), now);
+    ObjectInfo info =
+        new ObjectInfo(now.index(), content.sizeBytes(), now.wallMillis(), content.etag(), content.checksum(), put.headers());
+    StoredVersion version = versions.newVersion(top, new StoredObject(info, content.pieces(), 0), traits, parts, now);
+    versions.put(top, put.name().key(), version, now);
+    return written(top, put.name().key(), version);
+  }
+
+  /** Nodes of level 2 know only the plain reply. Their buckets have no settings. */
+  private TableReply.Stored written(long top, String key, StoredVersion version) {
+    Optional<Lifecycle.Expiry> expiry = reads.expiryOf(top, key, version);
+    return version.hasId() || expiry.isPresent()
+        ? new TableReply.WrittenVersion(version.info(), version.id(), expiry) : new TableReply.Written(version.info());
+  }
+
+  /** The reply to a write that is repeated. */
+  TableReply writtenEarlier(ObjectName name, ObjectInfo info) {
+    long top = buckets.folderOf(name.bucket());
+    boolean hasId = versions.withSequence(top, name.key(), info.version()).map(kept -> kept.version().hasId())
+        .orElse(settings.isVersioningEnabled(top));
+    return hasId ? new TableReply.WrittenVersion(info, new VersionId(info.version()), Optional.empty()) : new TableReply.Written(info);
+  }
+
+  TableReply copy(TableCommand.Copy copy, boolean isOfAnyVersion, Traits traits, Moment now) {
+    StoredVersion source = isOfAnyVersion ? anyVersionOf(copy) : reads.object(copy.source());
+    if (source.sequence() != copy.sourceVersion() || !source.info().etag().equals(copy.sourceEtag())) {
+      throw changed(copy);
+    }
+    Content content = new Content(source.pieces(), source.info().etag(), source.info().checksum());
+    return put(new TableCommand.Put(copy.target(), content, copy.headers(), copy.condition()), traits, source.parts(), now);
+  }
+
+  private StoredVersion anyVersionOf(TableCommand.Copy copy) {
+    return versions.withSequence(buckets.folderOf(copy.source().bucket()), copy.source().key(), copy.sourceVersion())
+        .map(KeptVersion::version).filter(StoredVersion.class::isInstance).map(StoredVersion.class::cast)
+        .orElseThrow(() -> changed(copy));
+  }
+
+  private static StoreException changed(TableCommand.Copy copy) {
+    return Refusal.SOURCE_CHANGED.because("%s has changed", copy.source());
+  }
+
+  TableReply delete(List<TableCommand.Deletion> deletions, Moment now) {
+    List<TableReply.Removal> removals = delete(new TableCommand.DeleteVersions(
+        deletions.stream().map(deletion -> new TableCommand.VersionDeletion(deletion, Optional.empty())).toList(), false), now)
+        .removals();
+    return removals.stream().anyMatch(removal -> removal.marker().isPresent()) ? new TableReply.Removals(removals)
+        : new TableReply.Deleted(removals.stream().map(TableReply.Removal::refusal).toList());
+  }
+
+  TableReply.Removals delete(TableCommand.DeleteVersions delete, Moment now) {
+    delete.deletions().forEach(each -> buckets.folderToChange(each.deletion().name().bucket()));
+    List<TableReply.Removal> removals = new ArrayList<>();
+    for (TableCommand.VersionDeletion each : delete.deletions()) {
+      ObjectName name = each.deletion().name();
+      removals.add(buckets.refusalOf(name, each.deletion().condition()).map(TableReply.Removal::refused)
+          .orElseGet(() -> delete(name, each.id(), delete.bypassesGovernance(), now)));
+    }
+    return new TableReply.Removals(removals);
+  }
+
+  private TableReply.Removal delete(ObjectName name, Optional<VersionId> id, boolean bypassesGovernance, Moment now) {
+    long top = buckets.folderOf(name.bucket());
+    if (id.isEmpty()) {
+      return new TableReply.Removal(Optional.empty(), versions.delete(top, name.key(), now).map(Version::id));
+    }
+    Optional<KeptVersion> kept = versions.find(top, name.key(), id);
+    if (kept.isPresent() && !versions.remove(top, name.key(), kept.get(), bypassesGovernance, now)) {
+      return TableReply.Removal.refused(Refusal.LOCKED);
+    }
+    boolean wasMarker = kept.filter(found -> found.version() instanceof Version.DeleteMarker).isPresent();
+    return new TableReply.Removal(Optional.empty(), id.filter(_ -> wasMarker));
+  }
+
+  TableReply amend(TableCommand.Amend amend, Moment now) {
+    ObjectName name = amend.name();
+    long top = buckets.folderToChange(name.bucket());
+    KeptVersion kept = reads.version(name, amend.id());
+    if (!(kept.version() instanceof StoredVersion object)) {
+      throw amend.id().isEmpty() ? Buckets.missing(name) : Refusal.DELETE_MARKER.because("this version of %s is a delete marker", name);
+    }
+    Traits traits = amended(object.traits(), amend, now);
+    settings.checkLockable(top, traits);
+    versions.amend(top, name.key(), kept, object.withTraits(traits));
+    return new TableReply.WrittenVersion(object.info(), object.id(), Optional.empty());
+  }
+
+  private static Traits amended(Traits traits, TableCommand.Amend amend, Moment now) {
+    return switch (amend.amendment()) {
+      case Amendment.SetTags(var tags) -> traits.withTags(tags);
+      case Amendment.SetLegalHold(boolean isOn) -> traits.withLegalHold(isOn);
+      case Amendment.SetRetention(var next, boolean bypassesGovernance) -> {
+        Optional<RetentionPeriod> binding = traits.retention().filter(period -> period.binds(now.dateMillis(), bypassesGovernance));
+        if (binding.isPresent() && next.filter(binding.get()::isExtendedBy).isEmpty()) {
+          throw Refusal.LOCKED.because("the retention of %s can only be extended", amend.name());
+        }
+        yield traits.withRetention(next);
+      }
+    };
+  }
+}

@@ -1,0 +1,30 @@
+package io.flotilla.files.node;
+
+import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.TableReply;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** Reports this node's clock to the namespace, which needs it for locks and lifecycle rules. One thread uses it. */
+public final class ClockReports {
+  /** The group's time stands still without a leader. After this time, the namespace's date has caught up. */
+  private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+  private final FileNode node;
+  private OptionalLong reportedNanos = OptionalLong.empty();
+
+  public ClockReports(FileNode node) {
+    this.node = node;
+  }
+
+  public void maybeReport() {
+    boolean isDue = reportedNanos.isEmpty() || node.threads().hasPassed(INTERVAL, reportedNanos.getAsLong());
+    if (isDue && node.namespace().mayBeAtLevel3()) {
+      Roster roster = node.presence().withLatestPorts();
+      node.namespace().execute(new TableCommand.ReportClock(node.self(), node.platform().wallClock().millis(),
+          List.copyOf(roster.sites().keySet()), roster.clusterSize() == 1), TableReply.Done.class);
+      reportedNanos = OptionalLong.of(node.threads().nanos());
+    }
+  }
+}

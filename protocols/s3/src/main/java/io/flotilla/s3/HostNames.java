@@ -1,0 +1,80 @@
+package io.flotilla.s3;
+
+import io.flotilla.files.ObjectStore;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.s3.transport.Exchange;
+import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.S3Target;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+
+/** Finds the bucket of a request, which is in its path or in its host name. Thread-safe. */
+final class HostNames {
+  private static final Duration TRUST = Duration.ofSeconds(10);
+  private static final int MAX_TRUSTED = 1_000;
+  private static final Pattern PORT = Pattern.compile("\\.?(:[0-9]*)?$");
+
+  private final String domain;
+  private final ObjectStore store;
+  /** When each name was last found to be no bucket. Otherwise each request would cost another query. */
+  private final Map<String, Long> noBuckets = new ConcurrentHashMap<>();
+
+  /** {@code domain} is in lower case, or empty. */
+  HostNames(String domain, ObjectStore store) {
+    this.domain = domain;
+    this.store = store;
+  }
+
+  S3Target targetOf(Exchange exchange) {
+    String host = domain.isEmpty() ? "" : hostOf(exchange);
+    return host.endsWith("." + domain)
+        ? S3Target.parseIn(host.substring(0, host.length() - domain.length() - 1), exchange.target())
+        : S3Target.parse(exchange.target());
+  }
+
+  /**
+   * Without a domain, {@code PUT /logs/a} at {@code photos.example.com} would write into the bucket {@code logs}. Its client may
+   * have meant the key {@code logs/a} in {@code photos}.
+   */
+  void refuseIfAmbiguous(Exchange exchange, S3Target target) {
+    String host = domain.isEmpty() ? hostOf(exchange) : "";
+    if (host.isEmpty() || Character.isDigit(host.charAt(host.length() - 1))) {
+      return;
+    }
+    int mostDots = 4;
+    for (int dot = host.indexOf('.'); dot >= 0 && mostDots-- > 0; dot = host.indexOf('.', dot + 1)) {
+      String name = host.substring(0, dot);
+      if (S3Names.isBucket(name) && !name.equals(target.bucket()) && exists(name)) {
+        throw S3Error.INVALID_REQUEST.because(("The host name %s begins with a bucket's name. Set %s.domain to %s if it means that "
+            + "bucket, or to %s if the bucket is in the path").formatted(host, S3Settings.BLOCK, host.substring(dot + 1), host));
+      }
+    }
+  }
+
+  private boolean exists(String bucket) {
+    Long checkedNanos = noBuckets.get(bucket);
+    if (checkedNanos != null && System.nanoTime() - checkedNanos < TRUST.toNanos()) {
+      return false;
+    }
+    if (StoreErrors.unless(Refusal.NO_SUCH_BUCKET, () -> store.bucket(bucket)).isPresent()) {
+      return true;
+    }
+    if (noBuckets.size() >= MAX_TRUSTED) {
+      noBuckets.clear();
+    }
+    noBuckets.put(bucket, System.nanoTime());
+    return false;
+  }
+
+  /** Call this when this node has created the bucket. */
+  void forget(String bucket) {
+    noBuckets.remove(bucket);
+  }
+
+  private static String hostOf(Exchange exchange) {
+    return PORT.matcher(exchange.headers().get("host", "")).replaceFirst("").toLowerCase(Locale.ROOT);
+  }
+}
