@@ -7,6 +7,7 @@ import io.flotilla.files.namespace.Piece;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
@@ -59,10 +60,31 @@ public final class Blocks {
     return run.length();
   }
 
+  /** Buffers for the header and for the data of each block. Those for the data are adjacent parts of {@code data}. */
+  static ByteBuffer[] partsOf(Piece run, ByteBuffer data) {
+    return IntStream.range(0, Math.ceilDiv(run.length(), BLOCK_BYTES)).mapToObj(i -> Stream.of(ByteBuffer.allocate(BLOCK_HEADER_BYTES),
+        data.slice(i * BLOCK_BYTES, Math.min(BLOCK_BYTES, run.length() - i * BLOCK_BYTES)))).flatMap(both -> both).toArray(ByteBuffer[]::new);
+  }
+
+  /** The same as the other method, for {@link #partsOf} after a read. */
+  static int goodLength(Piece run, ByteBuffer[] parts) {
+    for (int i = 0; i < parts.length; i += 2) {
+      int done = i / 2 * BLOCK_BYTES;
+      if (parts[i + 1].hasRemaining() || parts[i].getLong(0) != headerOf(run.slice(done, BLOCK_BYTES), parts[i + 1].flip())) {
+        return done;
+      }
+    }
+    return run.length();
+  }
+
   private static long headerOf(Piece block, byte[] buffer, int at) {
+    return headerOf(block, ByteBuffer.wrap(buffer, at + BLOCK_HEADER_BYTES, block.length()));
+  }
+
+  private static long headerOf(Piece block, ByteBuffer data) {
     CRC32C checksum = new CRC32C();
     checksum.update(ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(block.chunk()).putInt(block.offset()).array());
-    checksum.update(buffer, at + BLOCK_HEADER_BYTES, block.length());
+    checksum.update(data);
     return ((long) block.length() << Integer.SIZE) | checksum.getValue();
   }
 }

@@ -3,6 +3,7 @@ package io.flotilla.files.chunk;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.platform.ChunkDisk;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.util.NavigableSet;
 import java.util.OptionalLong;
@@ -15,6 +16,10 @@ import org.slf4j.LoggerFactory;
 public final class LocalChunks {
   private static final Logger LOG = LoggerFactory.getLogger(LocalChunks.class);
 
+  private interface Read {
+    int goodLength() throws IOException;
+  }
+
   private final ChunkDisk disk;
   private final long reserveBytes;
   private final NavigableSet<Long> suspects = new ConcurrentSkipListSet<>();
@@ -26,9 +31,22 @@ public final class LocalChunks {
 
   /** Reads a block group into the buffer from {@code start} on. Returns the length of its data before the first bad block. */
   public int read(Piece run, byte[] buffer, int start) {
+    return checked(run, () -> Blocks.goodLength(run, buffer, start, disk.read(run.chunk(), run.offset(), buffer, start, run.storedBytes())));
+  }
+
+  /** The same for any number of blocks. The buffer gets their data without the headers. */
+  public int readData(Piece run, ByteBuffer data) {
+    return checked(run, () -> {
+      ByteBuffer[] parts = Blocks.partsOf(run, data);
+      var _ = disk.read(run.chunk(), run.offset(), parts);
+      return Blocks.goodLength(run, parts);
+    });
+  }
+
+  private int checked(Piece run, Read read) {
     int good = 0;
     try {
-      good = Blocks.goodLength(run, buffer, start, disk.read(run.chunk(), run.offset(), buffer, start, run.storedBytes()));
+      good = read.goodLength();
     } catch (ClosedByInterruptException _) {
       throw new CancellationException("the read was interrupted");
     } catch (IOException unreadable) {

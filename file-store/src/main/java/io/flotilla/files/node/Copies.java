@@ -50,6 +50,10 @@ public final class Copies {
     return good == run.length();
   }
 
+  public boolean hasOwn() {
+    return chain.contains(node.self());
+  }
+
   /** Whether each member has answered each time. A node that an operator has removed does not count. */
   public boolean haveAllAnswered() {
     return chain.stream().allMatch(member -> sources.contains(member) || roster.stateOf(member) == NodeState.REMOVED);

@@ -1,6 +1,7 @@
 package io.flotilla.files.platform;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -36,6 +37,9 @@ public interface ChunkDisk {
    * @throws NoSuchFileException if the node has no file of this chunk
    */
   int read(long chunk, int position, byte[] into, int offset, int length) throws IOException;
+
+  /** The same for several buffers, which it fills in turn. */
+  int read(long chunk, int position, ByteBuffer[] into) throws IOException;
 
   /** The position after the file's last byte. */
   long length(long chunk) throws IOException;

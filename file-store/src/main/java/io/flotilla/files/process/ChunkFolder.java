@@ -97,6 +97,17 @@ public final class ChunkFolder implements ChunkDisk {
   }
 
   @Override
+  public int read(long chunk, int position, ByteBuffer[] into) throws IOException {
+    try (FileChannel file = FileChannel.open(pathOf(chunk), READ)) {
+      file.position(position);
+      while (into[into.length - 1].hasRemaining() && file.read(into) >= 0) {
+        // A read may return less than the file has.
+      }
+      return (int) (file.position() - position);
+    }
+  }
+
+  @Override
   public long length(long chunk) throws IOException {
     return Files.size(pathOf(chunk));
   }

@@ -4,12 +4,14 @@ import io.flotilla.files.chunk.Blocks;
 import io.flotilla.files.namespace.Chunk;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.StoreException;
 import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.Copies;
 import io.flotilla.files.node.FileNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -71,14 +73,35 @@ public final class ObjectStream extends InputStream {
     return count;
   }
 
-  /** Writes directly from the buffer, a block at a time. */
+  /** Writes from the buffer, a block at a time. A {@link DirectOutput} gets most bytes straight from the file. */
   @Override
   public long transferTo(OutputStream out) throws IOException {
     long total = remainingBytes;
-    for (int count = stretch(); count > 0; count = stretch()) {
-      out.write(buffer, consume(count), count);
+    while (remainingBytes > 0) {
+      if (!(out instanceof DirectOutput direct && next == end && transferOwnBlocks(direct))) {
+        int count = stretch();
+        out.write(buffer, consume(count), count);
+      }
     }
     return total;
+  }
+
+  /** Reads whole blocks of this node's file into the output. Returns whether there were any. */
+  private boolean transferOwnBlocks(DirectOutput out) throws IOException {
+    Piece piece = nextPiece();
+    long wanted = Math.min(remainingBytes, piece.length() - positionInPiece);
+    boolean isAtWholeBlock = wanted >= Piece.BLOCK_BYTES && positionInPiece % Piece.BLOCK_BYTES == 0;
+    if (!isAtWholeBlock || copiesOf(piece.chunk()).filter(Copies::hasOwn).isEmpty()) {
+      return false;
+    }
+    ByteBuffer room = out.room(Piece.BLOCK_BYTES);
+    int length = (int) Math.min(wanted, room.remaining()) / Piece.BLOCK_BYTES * Piece.BLOCK_BYTES;
+    int good = streams.node.local().readData(piece.slice((int) positionInPiece, length), room);
+    positionInPiece += good;
+    remainingBytes -= good;
+    streams.bytesOut.add(good);
+    out.advance(good);
+    return good > 0;
   }
 
   /** Returns where these bytes are in the buffer. */
@@ -100,15 +123,21 @@ public final class ObjectStream extends InputStream {
     return Math.min(end - next, Blocks.restOfBlock(next));
   }
 
-  private void readNextGroup() {
+  /** The piece with the first byte that is not in the buffer. */
+  private Piece nextPiece() {
     int index = pieceIndex;
     while (positionInPiece >= pieces.get(index).length()) {
       positionInPiece -= pieces.get(index++).length();
     }
     pieceIndex = index;
+    return pieces.get(index);
+  }
+
+  private void readNextGroup() {
+    Piece piece = nextPiece();
     int unwanted = (int) positionInPiece % Piece.BLOCK_BYTES;
     int wantedEnd = (int) Math.min(unwanted + remainingBytes, Blocks.GROUP_BYTES);
-    Piece run = pieces.get(index).slice((int) positionInPiece - unwanted, Math.ceilDiv(wantedEnd, Piece.BLOCK_BYTES) * Piece.BLOCK_BYTES);
+    Piece run = piece.slice((int) positionInPiece - unwanted, Math.ceilDiv(wantedEnd, Piece.BLOCK_BYTES) * Piece.BLOCK_BYTES);
     fetch(run);
     next = unwanted;
     end = Math.min(wantedEnd, run.length());
@@ -119,11 +148,6 @@ public final class ObjectStream extends InputStream {
   /** If no known copy is good, the chunk may have moved, or its members may have restarted. */
   private void fetch(Piece run) {
     FileNode node = streams.node;
-    if (chunkOfCopies != run.chunk()) {
-      copies = knownChunks.stream().filter(chunk -> chunk.id() == run.chunk()).findAny().or(() -> node.namespace().chunk(run.chunk()))
-          .map(chunk -> new Copies(node, node.presence().roster(), chunk));
-      chunkOfCopies = run.chunk();
-    }
     if (!tryCopies(run)) {
       copies = node.namespace().chunk(run.chunk()).map(chunk -> new Copies(node, node.presence().withLatestPorts(), chunk));
       if (!tryCopies(run)) {
@@ -133,7 +157,17 @@ public final class ObjectStream extends InputStream {
   }
 
   private boolean tryCopies(Piece run) {
-    return copies.isPresent() && copies.get().read(run, 0, buffer);
+    return copiesOf(run.chunk()).filter(known -> known.read(run, 0, buffer)).isPresent();
+  }
+
+  private Optional<Copies> copiesOf(long id) {
+    FileNode node = streams.node;
+    if (chunkOfCopies != id) {
+      copies = knownChunks.stream().filter(chunk -> chunk.id() == id).findAny().or(() -> node.namespace().chunk(id))
+          .map(chunk -> new Copies(node, node.presence().roster(), chunk));
+      chunkOfCopies = id;
+    }
+    return copies;
   }
 
   @Override

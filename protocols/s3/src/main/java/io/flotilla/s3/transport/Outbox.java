@@ -1,15 +1,17 @@
 package io.flotilla.s3.transport;
 
+import io.flotilla.files.stream.DirectOutput;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** Sends responses of known lengths. It fills one buffer while Netty sends another. A small response needs one write. */
-final class Outbox extends OutputStream {
+final class Outbox extends OutputStream implements DirectOutput {
   private static final int BUFFER_BYTES = 160 << 10;
   /** Each buffer costs two switches between threads. So large downloads are much faster with buffers of this many times the size. */
   private static final int WIDE = 6;
@@ -62,17 +64,35 @@ final class Outbox extends OutputStream {
       throw new IllegalStateException("%d bytes are written, but the response lacks only %d".formatted(length, missingBytes));
     }
     for (int done = 0; done < length; ) {
-      if (filling == null) {
-        filling = channel.alloc().directBuffer((int) Math.min(missingBytes, (long) width * BUFFER_BYTES));
-      }
-      int count = Math.min(length - done, filling.writableBytes());
-      filling.writeBytes(bytes, offset + done, count);
+      int count = Math.min(length - done, buffer().writableBytes());
+      filling.setBytes(filling.writerIndex(), bytes, offset + done, count);
       done += count;
-      missingBytes -= count;
-      if (!filling.isWritable()) {
-        send();
-      }
+      advance(count);
     }
+  }
+
+  @Override
+  public ByteBuffer room(int leastBytes) throws IOException {
+    if (buffer().writableBytes() < leastBytes) {
+      send();
+    }
+    return buffer().nioBuffer(filling.writerIndex(), filling.writableBytes());
+  }
+
+  @Override
+  public void advance(int bytes) throws IOException {
+    filling.writerIndex(filling.writerIndex() + bytes);
+    missingBytes -= bytes;
+    if (!filling.isWritable()) {
+      send();
+    }
+  }
+
+  private ByteBuf buffer() {
+    if (filling == null) {
+      filling = channel.alloc().directBuffer((int) Math.min(missingBytes, (long) width * BUFFER_BYTES));
+    }
+    return filling;
   }
 
   private void send() throws IOException {

@@ -61,7 +61,9 @@ sealed interface Call {
       int from = skipped((int) info.sizeBytes());
       try (ObjectStream stream = client.store.read(found, from, info.sizeBytes() - from)) {
         client.dawdle.run();
-        return info.etag() + " " + Arrays.hashCode(stream.readAllBytes());
+        LendingOutput bytes = new LendingOutput((int) info.sizeBytes() - from);
+        stream.transferTo(bytes);
+        return info.etag() + " " + Arrays.hashCode(bytes.toByteArray());
       } catch (IOException unexpected) {
         throw new UncheckedIOException(unexpected);
       }

@@ -4,10 +4,12 @@ import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.platform.ChunkDisk;
 import io.flotilla.simulation.world.Node;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -118,6 +120,19 @@ final class SimulatedDisk implements ChunkDisk {
   @Override
   public int read(long chunk, int position, byte[] into, int offset, int length) throws IOException {
     return readable(chunk).read(position, into, offset, length);
+  }
+
+  @Override
+  public int read(long chunk, int position, ByteBuffer[] into) throws IOException {
+    byte[] all = new byte[Arrays.stream(into).mapToInt(ByteBuffer::remaining).sum()];
+    int count = read(chunk, position, all, 0, all.length);
+    int done = 0;
+    for (ByteBuffer buffer : into) {
+      int part = Math.min(buffer.remaining(), count - done);
+      buffer.put(all, done, part);
+      done += part;
+    }
+    return count;
   }
 
   @Override
