@@ -97,6 +97,8 @@ class Tour(unittest.TestCase):
         self.assertIn(b"Extra input fields", post(form, "123", acl="private"))
         self.assertIn(b"SignatureDoesNotMatch", post(form, "123", policy="e30="))
         self.assertIn(b"Policy expired", post(signer.generate_presigned_post(BUCKET, "a", ExpiresIn=-9), "123"))
+        for name, value, code in (("If-None-Match", "*", b"NotImplemented"), ("x-amz-checksum-crc32", "AAAAAA==", b"BadDigest")):
+            self.assertIn(code, post(signer.generate_presigned_post(BUCKET, "up/a.txt", {name: value}, [{name: value}]), "123"))
         self.assertEqual(read("up/a.txt"), b"12345")
 
     def test_settings_come_back_as_they_were_set(self):

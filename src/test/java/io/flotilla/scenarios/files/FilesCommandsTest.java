@@ -80,20 +80,24 @@ class FilesCommandsTest {
 
   private static void refuseABucketInTheHostName(FilesCluster cluster) throws IOException {
     assertThat(new RawRequest(cluster, "n1", "PUT", "/docs/stray").host("photos.example.com").send()).startsWith("HTTP/1.1 200");
+    assertThat(new RawRequest(cluster, "n1", "PUT", "/photos").host("photos.example.com").body("").send()).isEqualTo("400 InvalidRequest");
     assertThat(new RawRequest(cluster, "n1", "PUT", "/photos").body("").send()).startsWith("HTTP/1.1 200");
-    assertThat(new RawRequest(cluster, "n1", "PUT", "/docs/stray").host("photos.example.com").response())
-        .contains("400 Bad Request", "flotilla.files.s3.domain to example.com");
+    assertThat(new RawRequest(cluster, "n1", "PUT", "/docs/stray").host("photos.node1").response())
+        .contains("400 Bad Request", "flotilla.files.s3.domain to node1");
   }
 
   private static void keepALockedVersion(Path home, FilesCluster cluster) throws IOException, InterruptedException {
     try (S3Client s3 = cluster.client("n1")) {
       s3.createBucket(request -> request.bucket("safe").objectLockEnabledForBucket(true));
       s3.putObject(request -> request.bucket("safe").key("a").objectLockLegalHoldStatus("ON"), RequestBody.fromString("kept"));
+      s3.deleteObject(request -> request.bucket("safe").key("a"));
     }
-    Cli.Result result = run(home, "./flotilla files rb --force s3://safe || ./flotilla files cp s3://safe/a -");
+    Cli.Result result = run(home, """
+        ./flotilla files rb --force s3://safe || ./flotilla files ls s3://safe
+        ./flotilla files restore s3://safe/a && ./flotilla files cp s3://safe/a -""");
 
     assertThat(result.out()).isEqualTo("kept");
-    assertThat(result.err()).contains("object lock protects 1 version");
+    assertThat(result.err()).contains("stays with 2 versions, because of object lock");
   }
 
   private static Cli.Result run(Path home, String script) throws IOException, InterruptedException {

@@ -116,6 +116,8 @@ abstract class UploadCases extends BucketFixture {
         RequestBody.fromBytes(first)).eTag();
     String copied = s3.uploadPartCopy(request -> request.sourceBucket(bucket).sourceKey("source").destinationBucket(bucket)
         .destinationKey("a").uploadId(id).partNumber(2)).copyPartResult().eTag();
+    assertRefused("400 InvalidRequest", () ->
+        s3.uploadPart(request -> request.bucket(bucket).key("a").uploadId(id).partNumber(3).checksumAlgorithm("SHA1"), RequestBody.empty()));
     complete(id, List.of(part(1, sent), part(2, copied)));
 
     // The SDK checks each checksum that is about the bytes of the response.
@@ -130,6 +132,14 @@ abstract class UploadCases extends BucketFixture {
     assertThat(attributes.objectParts().parts()).singleElement().satisfies(part -> assertThat(part.getValueForField("Checksum" + algorithm, String.class))
         .isPresent().isEqualTo(last.response().getValueForField("Checksum" + algorithm, String.class)));
     assertRefused("416 InvalidPartNumber", () -> other.getObjectAsBytes(request -> request.bucket(bucket).key("a").partNumber(3)));
+  }
+
+  @Test
+  void anEmptyLastPartHasNoBytes() {
+    String id = beginUpload("a");
+    complete(id, List.of(upload(id, 1, randomBytes(MIN_PART_BYTES)), upload(id, 2, new byte[0])));
+
+    assertThat(other.getObjectAsBytes(request -> request.bucket(bucket).key("a").partNumber(2)).asByteArray()).isEmpty();
   }
 
   private static CompletedPart part(int number, String etag) {

@@ -5,6 +5,8 @@ import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Quantities;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
@@ -53,21 +55,26 @@ final class RbCommand implements Callable<Integer> {
   }
 
   private void destroyVersions(VersionCalls versions, PrintWriter err) throws IOException, InterruptedException {
-    AtomicLong locked = new AtomicLong();
+    AtomicLong staying = new AtomicLong();
+    List<VersionCalls.ListedVersion> ofKey = new ArrayList<>();
     long count;
     try (ProgressDisplay progress = new ProgressDisplay(err, "deleting", ProgressDisplay.Unit.KEYS, ProgressDisplay.UNKNOWN);
         ParallelTasks tasks = new ParallelTasks(RmCommand.AT_ONCE)) {
       count = versions.list(bucket, true, row -> {
-        if (row instanceof VersionCalls.ListedVersion version) {
-          tasks.start(() -> locked.addAndGet(versions.destroy(version.url(), version.id()) ? 0 : 1));
+        if (!ofKey.isEmpty() && !ofKey.getFirst().url().equals(row.url())) {
+          List<VersionCalls.ListedVersion> whole = List.copyOf(ofKey);
+          tasks.start(() -> staying.addAndGet(versions.destroyAll(whole)));
+          ofKey.clear();
           progress.advance(1);
         }
+        ofKey.add((VersionCalls.ListedVersion) row); // A recursive listing has no folders.
       });
+      staying.addAndGet(versions.destroyAll(ofKey));
       tasks.awaitAll();
     }
-    err.println("deleted " + Quantities.count(count - locked.get(), "version"));
-    if (locked.get() > 0) {
-      throw new CommandFailedException("%s stays, because object lock protects %s".formatted(bucket, Quantities.count(locked.get(), "version")));
+    err.println("deleted " + Quantities.count(count - staying.get(), "version"));
+    if (staying.get() > 0) {
+      throw new CommandFailedException("%s stays with %s, because of object lock".formatted(bucket, Quantities.count(staying.get(), "version")));
     }
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -68,12 +69,26 @@ record VersionCalls(S3Transport transport) {
       if (!refusal.hasCode("PreconditionFailed") && !refusal.hasCode("NoSuchKey")) {
         throw refusal;
       }
-      return false;
+      // A retry fails its condition if the first attempt was applied.
+      return refusal.wasRepeated() && new StoreCalls(transport).describe(old.url).etag().equals(old.object.orElseThrow().etag());
     }
   }
 
+  /**
+   * Destroys the versions of one key, which are ordered as in a listing. The current one goes last, and only if all others have
+   * gone. Otherwise a deleted object would be back, and perhaps public. Returns how many stay.
+   */
+  int destroyAll(List<ListedVersion> versions) throws IOException, InterruptedException {
+    int staying = 0;
+    for (ListedVersion version : versions.reversed()) {
+      boolean hidesOthers = staying > 0 && version.isCurrent;
+      staying += hidesOthers || !destroy(version.url, version.id) ? 1 : 0;
+    }
+    return staying;
+  }
+
   /** Returns false if a lock protects the version. */
-  boolean destroy(S3Url url, String id) throws IOException, InterruptedException {
+  private boolean destroy(S3Url url, String id) throws IOException, InterruptedException {
     try {
       transport.send(StoreRequest.of("DELETE", url).withQuery("versionId", id));
       return true;

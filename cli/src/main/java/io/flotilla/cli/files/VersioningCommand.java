@@ -28,15 +28,15 @@ final class VersioningCommand implements Callable<Integer> {
   private CommandSpec spec;
 
   private static final class Change {
-    @Option(names = "--enable", description = "keep each version that is replaced or deleted. From then on, the bucket "
+    @Option(names = "--enable", arity = "0", description = "keep each version that is replaced or deleted. From then on, the bucket "
         + "refuses appends and the rename of single objects")
     private boolean enables;
 
-    @Option(names = "--suspend", description = "keep no further versions. The existing ones stay")
+    @Option(names = "--suspend", arity = "0", description = "keep no further versions. The existing ones stay")
     private boolean suspends;
 
     String status() {
-      return enables && !suspends ? VersionCalls.ENABLED : VersionCalls.SUSPENDED;
+      return suspends && !enables ? VersionCalls.SUSPENDED : VersionCalls.ENABLED;
     }
   }
 

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 
 /** Asks the chunk ports of other nodes, and keeps idle connections for a while. Thread-safe. */
@@ -31,10 +32,17 @@ public final class ChunkClient {
   }
 
   /** Like {@link LocalChunks#read}. An exception means that the node has not answered. */
-  public int read(ChunkPort port, Piece run, byte[] buffer, int start) throws IOException {
+  public OptionalInt read(ChunkPort port, Piece run, byte[] buffer, int start) throws IOException {
     return ask(port, link -> {
       link.send(new Frame.Read(run));
-      return link.receiveBlocks(run, link.receive(Frame.Good.class).length(), buffer, start);
+      Frame answer = link.receive();
+      if (answer instanceof Frame.Good(int length)) {
+        return OptionalInt.of(link.receiveBlocks(run, length, buffer, start));
+      }
+      if (answer instanceof Frame.Failed) {
+        return OptionalInt.empty();
+      }
+      throw FrameLink.unexpected(answer);
     });
   }
 

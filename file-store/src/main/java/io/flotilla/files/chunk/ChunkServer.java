@@ -6,6 +6,7 @@ import io.flotilla.files.platform.Link;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,9 +60,9 @@ public final class ChunkServer {
     }
 
     private void onRead(Piece run) throws IOException {
-      int good = chains.local().read(run, bufferFor(run), 0);
-      link.send(new Frame.Good(good));
-      link.sendBlocks(buffer, good);
+      OptionalInt good = chains.local().read(run, bufferFor(run), 0);
+      link.send(good.isPresent() ? new Frame.Good(good.getAsInt()) : new Frame.Failed(chains.self(), "cannot read its file"));
+      link.sendBlocks(buffer, good.orElse(0));
     }
 
     /**

@@ -25,6 +25,7 @@ public sealed interface Frame {
 
   record Failed(String node, String reason) implements Frame {}
 
+  /** Asks for {@link Good}, or {@link Failed} if the file cannot be read. */
   record Read(Piece run) implements Frame {}
 
   /** The block group's blocks before the first bad one follow the frame. */

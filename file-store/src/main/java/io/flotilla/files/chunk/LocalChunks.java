@@ -5,7 +5,9 @@ import io.flotilla.files.platform.ChunkDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.NoSuchFileException;
 import java.util.NavigableSet;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -29,13 +31,16 @@ public final class LocalChunks {
     this.reserveBytes = reserveBytes;
   }
 
-  /** Reads a block group into the buffer from {@code start} on. Returns the length of its data before the first bad block. */
-  public int read(Piece run, byte[] buffer, int start) {
+  /**
+   * Reads a block group into the buffer from {@code start} on. Returns the length of its data before the first bad block.
+   * It is empty after an error, which says nothing about the bytes.
+   */
+  public OptionalInt read(Piece run, byte[] buffer, int start) {
     return checked(run, () -> Blocks.goodLength(run, buffer, start, disk.read(run.chunk(), run.offset(), buffer, start, run.storedBytes())));
   }
 
   /** The same for any number of blocks. The buffer gets their data without the headers. */
-  public int readData(Piece run, ByteBuffer data) {
+  public OptionalInt readData(Piece run, ByteBuffer data) {
     return checked(run, () -> {
       ByteBuffer[] parts = Blocks.partsOf(run, data);
       var _ = disk.read(run.chunk(), run.offset(), parts);
@@ -43,16 +48,18 @@ public final class LocalChunks {
     });
   }
 
-  private int checked(Piece run, Read read) {
-    int good = 0;
+  private OptionalInt checked(Piece run, Read read) {
+    OptionalInt good = OptionalInt.empty();
     try {
-      good = read.goodLength();
+      good = OptionalInt.of(read.goodLength());
+    } catch (NoSuchFileException _) {
+      good = OptionalInt.of(0);
     } catch (ClosedByInterruptException _) {
       throw new CancellationException("the read was interrupted");
     } catch (IOException unreadable) {
       LOG.debug("Cannot read chunk {}", run.chunk(), unreadable);
     }
-    if (good < run.length()) {
+    if (good.orElse(0) < run.length()) {
       suspects.add(run.chunk());
     }
     return good;

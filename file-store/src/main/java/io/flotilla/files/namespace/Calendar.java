@@ -4,6 +4,7 @@ import io.flotilla.codec.Since;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -25,11 +26,11 @@ final class Calendar {
   private Optional<Long> leadMillis = Optional.empty();
 
   /** A report that arrives late only makes its node's clock seem slow. */
-  TableReply report(TableCommand.ReportClock report, long timeMillis) {
+  TableReply report(TableCommand.ReportClock report, Set<String> announced, long timeMillis) {
     SortedMap<String, Long> leads = new TreeMap<>(clocks.leadsMillis);
-    leads.keySet().retainAll(report.nodes());
+    leads.keySet().removeAll(report.removed());
     leads.put(report.node(), report.wallMillis() - timeMillis);
-    use(new Clocks(leads, report.isAlone()));
+    use(new Clocks(leads, announced.stream().filter(node -> !report.removed().contains(node)).count() <= 1));
     return new TableReply.Done();
   }
 

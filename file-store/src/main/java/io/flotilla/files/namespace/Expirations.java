@@ -118,7 +118,7 @@ final class Expirations {
         versions.remove(top, key, placed.kept(), false, now);
       }
     } else {
-      rules.expiryOf(Reads.subjectOf(key, version), version.modifiedMillis())
+      rules.expiryOf(Reads.subjectOf(key, version), version.createdMillis())
           .filter(expiry -> expiry.dateMillis() <= now.dateMillis()).ifPresent(_ -> versions.delete(top, key, now));
     }
     return 1;

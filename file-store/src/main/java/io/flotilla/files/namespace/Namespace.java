@@ -44,7 +44,7 @@ final class Namespace {
   private TableReply apply(TableCommand command, Moment now) {
     return switch (command) {
       case TableCommand.Announce announce        -> announce(announce);
-      case TableCommand.ReportClock report       -> calendar.report(report, now.timeMillis());
+      case TableCommand.ReportClock report       -> calendar.report(report, nodes.nodes().keySet(), now.timeMillis());
       case TableCommand.Open open                -> chunks.open(open, now);
       case TableCommand.Hold hold                -> chunks.hold(hold, now);
       case TableCommand.Seal(long id)            -> chunks.seal(id);
@@ -171,7 +171,7 @@ final class Namespace {
   }
 
   /** The size that limits a snapshot if nothing spills. It is equal on all replicas, and must stay so for level 2. */
-  private long countedBytes() {
+  long countedBytes() {
     return sizeOf(inHeap) + sizeOf(inStore);
   }
 

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 
 /** The state machine of the group {@code files_1}, without its sessions. */
 public final class NamespaceMachine implements StateMachine {
-  /** Begins the refusal of a command above the group's level. Nodes of other versions depend on this text. */
-  public static final String CANNOT_READ = "the namespace cannot read the request: ";
+  /** Begins the refusal of a command above the group's level. Release 1.0.0 sends this very text, so it must not change. */
+  public static final String CANNOT_READ = "the table cannot read the request: ";
 
   /** The parts of an aborted upload have no readers, so they need no pin. */
   private static final byte[] EXPIRE = Proposal.CODEC.encode(new Proposal(0, 0, new TableCommand.Expire()));
@@ -83,9 +83,10 @@ public final class NamespaceMachine implements StateMachine {
     namespace.store.closeViews();
   }
 
+  /** Until it can spill, the namespace counts as release 1.0.0 does. Otherwise an upgrade could make it full. */
   @Override
   public long sizeBytes() {
-    return namespace.sizeBytes();
+    return level < Namespace.LEVEL_ON_DISK ? namespace.countedBytes() : namespace.sizeBytes();
   }
 
   @Override

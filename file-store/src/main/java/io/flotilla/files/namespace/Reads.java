@@ -46,7 +46,7 @@ record Reads(Buckets buckets, Versions versions, Settings settings, Chunks chunk
   }
 
   Optional<Lifecycle.Expiry> expiryOf(long top, String key, StoredVersion object) {
-    return settings.lifecycle(top).flatMap(rules -> rules.expiryOf(subjectOf(key, object), object.modifiedMillis()));
+    return settings.lifecycle(top).flatMap(rules -> rules.expiryOf(subjectOf(key, object), object.createdMillis()));
   }
 
   static Lifecycle.Subject subjectOf(String key, Version version) {

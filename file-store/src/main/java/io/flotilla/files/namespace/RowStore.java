@@ -74,6 +74,7 @@ final class RowStore {
   private final class Section<V> implements RowMap<V> {
     private final byte[] prefix;
     private final Span all;
+    private final Gaps gaps = new Gaps();
     private final Function<V, byte[]> encode;
     private final Function<byte[], V> decode;
 
@@ -93,7 +94,11 @@ final class RowStore {
     @Override
     public V put(byte[] key, V value) {
       V former = get(key);
-      records.put(KeyBytes.join(prefix, key), encode.apply(value));
+      byte[] whole = KeyBytes.join(prefix, key);
+      records.put(whole, encode.apply(value));
+      if (former == null) {
+        gaps.onAdded(whole);
+      }
       return former;
     }
 
@@ -108,8 +113,13 @@ final class RowStore {
 
     @Override
     public void scan(byte[] from, BiPredicate<byte[], V> visitor) {
-      views.computeIfAbsent(prefix[0], _ -> records.readAndCache(all)).scan(all.from(KeyBytes.join(prefix, from)),
-          MergedScan.Direction.UP, (key, stored) -> visitor.test(withoutLetter(key), decode.apply(stored)));
+      Span gap = gaps.take(KeyBytes.join(prefix, from));
+      MergedScan<byte[]> scan =
+          views.computeIfAbsent(prefix[0], _ -> records.readAndCache(all)).open(all.from(gap.end()), MergedScan.Direction.UP);
+      gaps.add(new Span(gap.start(), scan.key() == null ? all.end() : scan.key()));
+      while (scan.key() != null && visitor.test(withoutLetter(scan.key()), decode.apply(scan.record()))) {
+        scan.next();
+      }
     }
 
     @Override

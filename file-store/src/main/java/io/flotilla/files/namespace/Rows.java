@@ -96,7 +96,6 @@ final class Rows<V> {
     }
   }
 
-  /** The search begins at the removed one. Otherwise it would pass over all earlier deletions on the disk. */
   private void removeDeadline(byte[] deadline) {
     var _ = deadlines.remove(deadline);
     if (Arrays.equals(deadline, firstDeadline.orElseThrow())) {

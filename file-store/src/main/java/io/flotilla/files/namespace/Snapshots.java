@@ -91,7 +91,8 @@ final class Snapshots {
       chunks.name(object.pieces(), now);
       StoredVersion copy =
           versions.newVersion(target, object.object(), Traits.NONE.withTags(object.traits().tags()), object.parts(), now);
-      versions.setCurrent(snapshot.hidden.id(), KeyBytes.text(next.get().key()), copy);
+      versions.setCurrent(snapshot.hidden.id(), KeyBytes.text(next.get().key()),
+          now.level() < Namespace.LEVEL_ON_DISK ? copy : copy.copiedAt(now.wallMillis()));
       work += workOf(object);
       snapshot = snapshot.after(next.get().key());
       next = names.ceiling(snapshot.sourceFolder, snapshot.next);

@@ -19,9 +19,9 @@ public sealed interface TableCommand {
   /** Records a node's chunk port. The first one also gives the namespace its id. */
   record Announce(Announcement node, UUID tableIdIfFirst) implements Reclaiming {}
 
-  /** See {@link Calendar}. {@code nodes} are those with files. {@code isAlone} says that the cluster has no other data node. */
+  /** See {@link Calendar}. {@code removed} are the announced nodes that have left the cluster. */
   @Since(3)
-  record ReportClock(String node, long wallMillis, List<String> nodes, boolean isAlone) implements Reclaiming {}
+  record ReportClock(String node, long wallMillis, List<String> removed) implements Reclaiming {}
 
   /** Creates an open chunk, with an id that is never used again. */
   record Open(long seed, List<String> chain) implements TableCommand {}

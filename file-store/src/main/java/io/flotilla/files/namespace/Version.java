@@ -21,6 +21,11 @@ sealed interface Version {
     return hasId() ? new VersionId(sequence()) : VersionId.NULL;
   }
 
+  /** Lifecycle rules count its days from here. */
+  default long createdMillis() {
+    return Math.max(modifiedMillis(), this instanceof StoredVersion stored ? stored.copiedMillis : 0);
+  }
+
   default List<Piece> pieces() {
     return this instanceof StoredVersion stored ? stored.object.pieces() : List.of();
   }
@@ -28,15 +33,21 @@ sealed interface Version {
   @Since(3)
   record DeleteMarker(long sequence, boolean hasId, long modifiedMillis) implements Version {}
 
-  /** {@code parts} is empty unless the object was uploaded in parts. */
+  /**
+   * An object.
+   *
+   * @param parts empty unless the object was uploaded in parts
+   * @param copiedMillis when a snapshot created it, or 0. Otherwise a lifecycle rule could end a new snapshot of old objects
+   */
   @Since(3)
-  record StoredVersion(StoredObject object, boolean hasId, Traits traits, List<PartSummary> parts) implements Version {
+  record StoredVersion(StoredObject object, boolean hasId, Traits traits, List<PartSummary> parts, long copiedMillis)
+      implements Version {
     private static final RecordCodec<StoredVersion> CODEC = RecordCodec.of(StoredVersion.class);
     /** No {@link StoredObject} begins with this byte, which would be the version -1. */
     private static final byte[] TAG = {1};
 
     static StoredVersion plain(StoredObject object) {
-      return new StoredVersion(object, false, Traits.NONE, List.of());
+      return new StoredVersion(object, false, Traits.NONE, List.of(), 0);
     }
 
     static StoredVersion decode(byte[] entry) {
@@ -46,7 +57,7 @@ sealed interface Version {
 
     /** A plain object has the bytes that level 2 knows. */
     byte[] encode() {
-      boolean isPlain = !hasId && parts.isEmpty() && traits.equals(Traits.NONE);
+      boolean isPlain = !hasId && copiedMillis == 0 && parts.isEmpty() && traits.equals(Traits.NONE);
       return isPlain ? StoredObject.CODEC.encode(object) : KeyBytes.join(TAG, CODEC.encode(this));
     }
 
@@ -65,7 +76,11 @@ sealed interface Version {
     }
 
     StoredVersion withTraits(Traits next) {
-      return new StoredVersion(object, hasId, next, parts);
+      return new StoredVersion(object, hasId, next, parts, copiedMillis);
+    }
+
+    StoredVersion copiedAt(long wallMillis) {
+      return new StoredVersion(object, hasId, traits, parts, wallMillis);
     }
   }
 }

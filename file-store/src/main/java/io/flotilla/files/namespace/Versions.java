@@ -51,7 +51,7 @@ final class Versions {
   StoredVersion newVersion(long top, StoredObject object, Traits traits, List<PartSummary> parts, Moment now) {
     Optional<RetentionPeriod> retention = traits.retention().or(() -> settings.objectLock(top)
         .flatMap(BucketSetting.ObjectLock::byDefault).map(rule -> rule.from(now.wallMillis())));
-    return new StoredVersion(object, settings.isVersioningEnabled(top), traits.withRetention(retention), parts);
+    return new StoredVersion(object, settings.isVersioningEnabled(top), traits.withRetention(retention), parts, 0);
   }
 
   /** An alarm has no clock of its own, so it must wait for the calendar. */

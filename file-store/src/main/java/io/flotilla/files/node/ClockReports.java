@@ -1,10 +1,12 @@
 package io.flotilla.files.node;
 
 import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.TableQuery;
 import io.flotilla.files.namespace.TableReply;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Reports this node's clock to the namespace, which needs it for locks and lifecycle rules. One thread uses it. */
 public final class ClockReports {
@@ -21,9 +23,10 @@ public final class ClockReports {
   public void maybeReport() {
     boolean isDue = reportedNanos.isEmpty() || node.threads().hasPassed(INTERVAL, reportedNanos.getAsLong());
     if (isDue && node.namespace().mayBeAtLevel3()) {
-      Roster roster = node.presence().withLatestPorts();
-      node.namespace().execute(new TableCommand.ReportClock(node.self(), node.platform().wallClock().millis(),
-          List.copyOf(roster.sites().keySet()), roster.clusterSize() == 1), TableReply.Done.class);
+      Set<String> announced = node.namespace().ask(new TableQuery.GetNodes(), TableReply.Nodes.class).nodes().keySet();
+      List<String> removed = announced.stream().filter(node.presence()::isRemoved).toList();
+      node.namespace().execute(new TableCommand.ReportClock(node.self(), node.platform().wallClock().millis(), removed),
+          TableReply.Done.class);
       reportedNanos = OptionalLong.of(node.threads().nanos());
     }
   }

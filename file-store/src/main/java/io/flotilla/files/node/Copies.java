@@ -22,6 +22,7 @@ public final class Copies {
   private final Roster roster;
   private final List<String> chain;
   private final List<String> sources;
+  private boolean hasFailedRead;
 
   /** This node's own file comes first, and avoided nodes come last. The order of the others spreads the load. */
   public Copies(FileNode node, Roster roster, Chunk chunk) {
@@ -54,22 +55,28 @@ public final class Copies {
     return chain.contains(node.self());
   }
 
-  /** Whether each member has answered each time. A node that an operator has removed does not count. */
+  /** Whether each member has answered each time, and could read its file. A node that an operator has removed does not count. */
   public boolean haveAllAnswered() {
-    return chain.stream().allMatch(member -> sources.contains(member) || roster.stateOf(member) == NodeState.REMOVED);
+    return !hasFailedRead && chain.stream().allMatch(member -> sources.contains(member) || roster.stateOf(member) == NodeState.REMOVED);
   }
 
   private OptionalInt readFrom(String member, Piece rest, byte[] buffer, int start) {
     if (member.equals(node.self())) {
-      return OptionalInt.of(node.local().read(rest, buffer, start));
+      return noted(node.local().read(rest, buffer, start));
     }
     return roster.portOf(member).map(port -> ask(port, rest, buffer, start)).orElse(OptionalInt.empty());
+  }
+
+  /** The member stays a source, because its other blocks may be readable. */
+  private OptionalInt noted(OptionalInt good) {
+    hasFailedRead |= good.isEmpty();
+    return OptionalInt.of(good.orElse(0));
   }
 
   private OptionalInt ask(ChunkPort port, Piece rest, byte[] buffer, int start) {
     node.remoteReads().acquire(1);
     try {
-      return OptionalInt.of(node.client().read(port, rest, buffer, start));
+      return noted(node.client().read(port, rest, buffer, start));
     } catch (IOException failure) {
       if (Thread.currentThread().isInterrupted()) { // The interrupt of a virtual thread closes its socket.
         throw new CancellationException("the read was interrupted");

@@ -3,6 +3,7 @@ package io.flotilla.files.node;
 import io.flotilla.cluster.machines.MachineClient;
 import io.flotilla.cluster.machines.MachineClient.Result;
 import io.flotilla.cluster.registry.GroupKinds;
+import io.flotilla.files.namespace.Amendment;
 import io.flotilla.files.namespace.Chunk;
 import io.flotilla.files.namespace.NamespaceMachine;
 import io.flotilla.files.namespace.Piece;
@@ -96,7 +97,8 @@ public final class NamespaceClient {
   private <R extends TableReply> R executeOnce(TableCommand command, Class<R> replyType) {
     byte[] bytes = Proposal.CODEC.encode(new Proposal(settings.holdTime().toMillis(), platform.wallClock().millis(), command));
     TableCommand bare = command instanceof TableCommand.Attempted attempted ? attempted.command() : command;
-    CompletionStage<Result> result = bare instanceof TableCommand.Reclaiming
+    boolean endsHold = bare instanceof TableCommand.Amend(_, _, Amendment.SetLegalHold(boolean isOn)) && !isOn;
+    CompletionStage<Result> result = bare instanceof TableCommand.Reclaiming || endsHold
         ? machine.proposeReclaiming(bytes, settings.requestTimeout()) : machine.propose(bytes, settings.requestTimeout());
     return replyType.cast(await(result, Refusal.OUTCOME_UNKNOWN));
   }

@@ -1,5 +1,7 @@
 package io.flotilla.files.node;
 
+import io.flotilla.cluster.registry.NodeEntry;
+import io.flotilla.cluster.registry.NodeState;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.files.chunk.Chains;
@@ -93,6 +95,12 @@ public final class Presence {
   public Roster withLatestPorts() {
     var _ = roster();
     return use(readNodes());
+  }
+
+  /** A node that has only just joined is in no roster either, but is not removed. */
+  boolean isRemoved(String node) {
+    NodeEntry entry = registry.nodes().get(node);
+    return entry != null && entry.state() == NodeState.REMOVED;
   }
 
   private TableReply.Nodes readNodes() {

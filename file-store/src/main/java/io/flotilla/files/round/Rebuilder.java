@@ -100,7 +100,7 @@ final class Rebuilder {
 
     /** Only here is a bad block surely damage. A reader's piece may have died meanwhile, and have become a hole. */
     private int readOwn(Piece run) {
-      int good = node.local().read(run, buffer, 0);
+      int good = node.local().read(run, buffer, 0).orElse(0);
       if (good < run.length() && chunk.chain().contains(node.self())) {
         LOG.warn("Chunk {} is damaged on this node's disk, and is rebuilt from other copies", chunk.id());
         damagedBlocks.increment();

@@ -86,7 +86,7 @@ public final class Scrubber {
       node.local().suspects().add(chunk);
     }
     for (Piece run : runs) {
-      if (node.local().read(run, buffer, 0) < run.length()) {
+      if (node.local().read(run, buffer, 0).orElse(0) < run.length()) {
         return;
       }
       pace.after(run.storedBytes());

@@ -96,7 +96,7 @@ public final class ObjectStream extends InputStream {
     }
     ByteBuffer room = out.room(Piece.BLOCK_BYTES);
     int length = (int) Math.min(wanted, room.remaining()) / Piece.BLOCK_BYTES * Piece.BLOCK_BYTES;
-    int good = streams.node.local().readData(piece.slice((int) positionInPiece, length), room);
+    int good = streams.node.local().readData(piece.slice((int) positionInPiece, length), room).orElse(0);
     positionInPiece += good;
     remainingBytes -= good;
     streams.bytesOut.add(good);

@@ -101,7 +101,7 @@ class ChunkPortTest {
 
     ChunkClient client = new ChunkClient(nodes.getFirst().platform(), PATIENCE);
     for (ChunkPort member : members) {
-      assertThat(client.read(member, RUN, Blocks.newGroupBuffer(), 0)).isEqualTo(RUN.length());
+      assertThat(client.read(member, RUN, Blocks.newGroupBuffer(), 0)).hasValue(RUN.length());
       assertThat(client.probe(new ChunkPort(member.node(), member.host(), member.port(), "wrong"), new Frame.Probe(false))).isEmpty();
     }
   }
@@ -152,7 +152,7 @@ class ChunkPortTest {
       serverOf(node).serve(link);
 
       if (link.out.toString(StandardCharsets.ISO_8859_1).contains("Confirmed")) {
-        assertThat(node.local().read(run, Blocks.newGroupBuffer(), 0)).as("chunk %d", chunk).isEqualTo(run.length());
+        assertThat(node.local().read(run, Blocks.newGroupBuffer(), 0)).as("chunk %d", chunk).hasValue(run.length());
       }
     }
   }

@@ -31,7 +31,7 @@ class DamagedChunkTest {
       damage(file, intact.clone());
       LocalChunks chunks = new LocalChunks(disk, 0);
       byte[] read = Blocks.newGroupBuffer();
-      int good = Piece.storedBytes(chunks.read(PIECE, read, 0));
+      int good = Piece.storedBytes(chunks.read(PIECE, read, 0).orElseThrow());
       assertThat(Arrays.mismatch(read, 0, good, blocks, 0, good)).isNegative();
       assertThat(chunks.suspects().contains(PIECE.chunk())).isEqualTo(good < PIECE.storedBytes());
       assertThat(good < PIECE.storedBytes() || chunks.storedBytes(PIECE.chunk()).isEmpty()).as("damage %d is noticed", i).isTrue();

@@ -107,7 +107,7 @@ class StepsTest {
   }
 
   private void reportDate(long dateMillis) {
-    namespace.execute(new TableCommand.ReportClock("n1", dateMillis, List.of("n1"), true));
+    namespace.execute(new TableCommand.ReportClock("n1", dateMillis, List.of()));
   }
 
   private long beginUpload(String key) {

@@ -23,12 +23,12 @@ final class AcceptedHeaders {
   static final String OBJECT_LOCK = "x-amz-bucket-object-lock-enabled";
   static final String BYPASS = "x-amz-bypass-governance-retention";
   private static final String TYPE = PartChecksums.TYPE;
-  private static final String MODE = "x-amz-checksum-mode";
+  static final String MODE = "x-amz-checksum-mode";
   private static final String OWNER = "x-amz-expected-bucket-owner";
   private static final String SOURCE_OWNER = "x-amz-source-expected-bucket-owner";
 
   /** The standard headers that ask for something. All others are about the transport, or describe the body. */
-  private static final Set<String> STANDARD =
+  static final Set<String> STANDARD =
       Set.of("if-match", "if-none-match", "if-modified-since", "if-unmodified-since", "range", "content-range");
 
   /**
@@ -58,7 +58,7 @@ final class AcceptedHeaders {
       Map.entry("x-amz-optional-object-attributes", List.of("RestoreStatus")),
       Map.entry(TraitHeaders.TAGS, List.of("")),
       Map.entry(WriteCalls.TAG_DIRECTIVE, List.of("COPY", "REPLACE")),
-      Map.entry("x-amz-transition-default-minimum-object-size", List.of("varies_by_storage_class", "all_storage_classes_128K")),
+      Map.entry(SettingCalls.TRANSITION_SIZE, List.of(SettingCalls.USUAL_TRANSITION_SIZE)),
       Map.entry("x-amz-confirm-remove-self-bucket-access", List.of("true", "false")),
       Map.entry("x-amz-object-annotation-directive", List.of("COPY", "EXCLUDE")));
 

@@ -53,7 +53,7 @@ final class Calls {
       case GET_BUCKET_TAGGING -> reply.xml(settings.tags(request));
       case DELETE_BUCKET_TAGGING -> settings.delete(request, reply, SettingKind.TAGS);
       case PUT_BUCKET_LIFECYCLE -> settings.putLifecycle(request, reply);
-      case GET_BUCKET_LIFECYCLE -> reply.xml(settings.lifecycle(request));
+      case GET_BUCKET_LIFECYCLE -> reply.xml(settings.lifecycle(request, reply));
       case DELETE_BUCKET_LIFECYCLE -> settings.delete(request, reply, SettingKind.LIFECYCLE);
       case PUT_BUCKET_VERSIONING -> settings.putVersioning(request, reply);
       case GET_BUCKET_VERSIONING -> reply.xml(settings.versioning(request));

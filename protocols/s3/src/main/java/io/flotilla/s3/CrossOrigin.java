@@ -76,7 +76,8 @@ record CrossOrigin(ObjectStore store) {
   }
 
   private static S3Exception refusal(String origin, String method) {
-    return S3Error.ACCESS_FORBIDDEN.because("No CORS rule of the bucket allows %s from %s with these headers".formatted(method, origin))
+    String hint = origin.equals("null") ? ". A page with a strict Referrer-Policy hides its origin from forms" : "";
+    return S3Error.ACCESS_FORBIDDEN.because("No CORS rule of the bucket allows %s from %s with these headers%s".formatted(method, origin, hint))
         .with("Method", method);
   }
 }

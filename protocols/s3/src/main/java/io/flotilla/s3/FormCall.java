@@ -12,6 +12,7 @@ import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.rules.Traits;
 import io.flotilla.files.stream.Draft;
 import io.flotilla.s3.body.StatedHashes;
+import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.documents.TagDocument;
 import io.flotilla.s3.form.FormPolicy;
 import io.flotilla.s3.form.FormReader;
@@ -36,14 +37,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** An upload by HTML form: {@code POST /bucket}. The signature is in the body, and covers a policy for the other fields. */
 record FormCall(ObjectStore store) {
   private static final int CREATED = 201;
   private static final int SEE_OTHER = 303;
+  private static final String FILE_NAME = "${filename}";
   private static final String STATUS = "success_action_status";
   private static final List<String> REDIRECTS = List.of("success_action_redirect", "redirect");
-  private static final Set<String> OWN_FIELDS = Set.of("file", "key", "acl", "tagging", "content-md5", STATUS);
+  private static final Set<String> OWN_FIELDS = Set.of("file", "key", "acl", "tagging", STATUS);
 
   /** Checks the signature of a form's fields, and returns what its key may do. */
   interface Gate {
@@ -62,6 +65,7 @@ record FormCall(ObjectStore store) {
     FormPolicy policy = FormPolicy.parse(form.fields().get("policy"));
     policy.check(fields, Instant.now());
     ObjectName name = access.writableObject(fields.get("key"));
+    exchange.trust(); // Not earlier, because a signature stays right after its policy has expired.
     Optional<URI> redirect = redirectOf(fields);
     long maxBytes = Math.min(Math.min(length, policy.maxBytes()), S3Body.MAX_WRITE_BYTES);
     TableReply.Stored stored = store(reader, name, fields, policy.minBytes(), maxBytes);
@@ -72,7 +76,12 @@ record FormCall(ObjectStore store) {
   /** As at AWS, the policy applies to the fields with the file's name in them. */
   private static SortedMap<String, String> expanded(FormReader.Form form, String bucket) {
     SortedMap<String, String> fields = new TreeMap<>(form.fields());
-    fields.replaceAll((_, value) -> value.replace("${filename}", form.fileName()));
+    long uses = fields.values().stream().mapToLong(value -> value.split(Pattern.quote(FILE_NAME), -1).length - 1).sum();
+    if (uses * form.fileName().length() > FormReader.MAX_FIELD_BYTES) {
+      throw S3Error.MAX_POST_PRE_DATA_LENGTH_EXCEEDED.because(
+          "%s must add at most %d characters to the fields".formatted(FILE_NAME, FormReader.MAX_FIELD_BYTES));
+    }
+    fields.replaceAll((_, value) -> value.replace(FILE_NAME, form.fileName()));
     if (!bucket.equals(fields.computeIfAbsent("bucket", _ -> bucket))) {
       throw S3Error.INVALID_ARGUMENT.forValue("bucket", fields.get("bucket"), bucket + ", the bucket of the form's URL");
     }
@@ -106,7 +115,12 @@ record FormCall(ObjectStore store) {
   }
 
   private static boolean asksForSomething(String field) {
-    return field.startsWith("x-amz-") || OWN_FIELDS.contains(field) || REDIRECTS.contains(field) || S3Headers.STANDARD.contains(field);
+    return field.startsWith("x-amz-") || OWN_FIELDS.contains(field) || REDIRECTS.contains(field) || isPlainHeader(field);
+  }
+
+  private static boolean isPlainHeader(String field) {
+    return S3Headers.STANDARD.contains(field) || AcceptedHeaders.STANDARD.contains(field) || field.equals("content-md5")
+        || ChecksumKind.ofHeader(field).isPresent();
   }
 
   /** The fields as the headers of a PUT. */
@@ -114,7 +128,7 @@ record FormCall(ObjectStore store) {
     HttpHeaders standard = new DefaultHttpHeaders();
     Map<String, String> amz = new HashMap<>(fields);
     fields.forEach((name, value) -> {
-      if (S3Headers.STANDARD.contains(name) || name.equals("content-md5")) {
+      if (isPlainHeader(name)) {
         standard.set(name, S3Headers.valueOf(name, value.strip()));
       } else if (name.equals("acl")) {
         amz.put(TraitHeaders.ACL, value);

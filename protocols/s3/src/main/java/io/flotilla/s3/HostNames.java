@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
 final class HostNames {
   private static final Duration TRUST = Duration.ofSeconds(10);
   private static final int MAX_TRUSTED = 1_000;
+  private static final int MAX_DOTS = 4;
+  private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]*|\\[.*");
   private static final Pattern PORT = Pattern.compile("\\.?(:[0-9]*)?$");
 
   private final String domain;
@@ -39,17 +41,19 @@ final class HostNames {
    * Without a domain, {@code PUT /logs/a} at {@code photos.example.com} would write into the bucket {@code logs}. Its client may
    * have meant the key {@code logs/a} in {@code photos}.
    */
-  void refuseIfAmbiguous(Exchange exchange, S3Target target) {
+  void refuseIfAmbiguous(Exchange exchange, S3Request request, boolean createsBucket) {
     String host = domain.isEmpty() ? hostOf(exchange) : "";
-    if (host.isEmpty() || Character.isDigit(host.charAt(host.length() - 1))) {
+    if (IP_ADDRESS.matcher(host).matches()) {
       return;
     }
-    int mostDots = 4;
-    for (int dot = host.indexOf('.'); dot >= 0 && mostDots-- > 0; dot = host.indexOf('.', dot + 1)) {
+    for (int dot = host.indexOf('.'), dots = 1; dot >= 0 && dots <= MAX_DOTS; dot = host.indexOf('.', dot + 1), dots++) {
       String name = host.substring(0, dot);
-      if (S3Names.isBucket(name) && !name.equals(target.bucket()) && exists(name)) {
-        throw S3Error.INVALID_REQUEST.because(("The host name %s begins with a bucket's name. Set %s.domain to %s if it means that "
-            + "bucket, or to %s if the bucket is in the path").formatted(host, S3Settings.BLOCK, host.substring(dot + 1), host));
+      // A new bucket with this name would make all later requests for other buckets ambiguous.
+      boolean isAmbiguous = S3Names.isBucket(name) && (name.equals(request.target().bucket()) ? createsBucket && !exists(name) : exists(name));
+      if (isAmbiguous) {
+        throw request.access().isAnonymous() ? request.access().denial("read", request.target().bucket(), request.target().key())
+            : S3Error.INVALID_REQUEST.because(("The host name %s begins with a bucket's name. Set %s.domain to %s if it means that "
+                + "bucket, or to %s if the bucket is in the path").formatted(host, S3Settings.BLOCK, host.substring(dot + 1), host));
       }
     }
   }

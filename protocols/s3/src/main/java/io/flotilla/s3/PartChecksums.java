@@ -27,11 +27,23 @@ final class PartChecksums {
   /** What a CreateMultipartUpload asks for. The default types are those of AWS. */
   static Optional<ChecksumChoice> choiceOf(S3Headers headers) {
     return headers.get(AcceptedHeaders.ALGORITHM).map(name -> ChecksumKind.valueOf(name.toUpperCase(Locale.ROOT))).map(kind -> {
-      boolean isComposite = headers.get(TYPE).map(COMPOSITE::equalsIgnoreCase).orElse(kind != ChecksumKind.CRC64NVME);
+      boolean isComposite = statedType(headers).map(COMPOSITE::equalsIgnoreCase).orElse(kind != ChecksumKind.CRC64NVME);
       if (!isComposite && JoinedCrc.of(kind).isEmpty()) {
         throw S3Error.INVALID_REQUEST.forValue(TYPE, FULL_OBJECT, COMPOSITE + " for " + kind);
       }
       return new ChecksumChoice(kind.name(), isComposite);
+    });
+  }
+
+  /** MinIO's client for Go sends the type as the mode. */
+  private static Optional<String> statedType(S3Headers headers) {
+    return headers.get(TYPE).or(() -> headers.get(AcceptedHeaders.MODE).filter(mode -> !mode.equalsIgnoreCase("ENABLED")));
+  }
+
+  /** Refuses a completion that states another type than its upload has. */
+  static void checkType(ChecksumChoice choice, S3Headers headers) {
+    statedType(headers).filter(type -> !type.equalsIgnoreCase(typeOf(choice.isComposite()))).ifPresent(type -> {
+      throw S3Error.INVALID_REQUEST.forValue(TYPE, type, typeOf(choice.isComposite()) + ", that of the upload");
     });
   }
 

@@ -6,7 +6,6 @@ import io.flotilla.files.namespace.ObjectInfo;
 import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.stream.ObjectStream;
 import io.flotilla.port.ResponseHead;
-import io.flotilla.s3.checksum.ChecksumKind;
 import io.flotilla.s3.wire.ByteRange;
 import io.flotilla.s3.wire.Etags;
 import io.flotilla.s3.wire.ReadConditions;
@@ -35,12 +34,13 @@ record ReadCalls(ObjectStore store) {
     }
     Optional<ByteRange> wanted = part.isEmpty() ? rangeOf(request, info) : rangeOfPart(request, part.get(), found);
     TraitHeaders.addTo(reply, found);
-    addChecksum(request, reply, found, part.isPresent(), wanted.isEmpty());
     if (part.isPresent() && found.parts().count() > 0) {
       reply.add("x-amz-mp-parts-count", found.parts().count());
     }
     ByteRange range = wanted.orElse(new ByteRange(0, info.sizeBytes()));
-    OutputStream body = reply.begin(headOf(request, reply, info, wanted), range.length());
+    ResponseHead head = headOf(request, reply, info, wanted.filter(_ -> range.length() > 0));
+    addChecksum(request, head, found, part.isPresent(), wanted.isEmpty());
+    OutputStream body = reply.begin(head, range.length());
     if (withBody && range.length() > 0) {
       // The head leaves only with the first bytes. So if these cannot be read, the client still gets an error response.
       try (ObjectStream bytes = store.read(found.found(), range.first(), range.length())) {
@@ -85,19 +85,17 @@ record ReadCalls(ObjectStore store) {
       throw S3Error.INVALID_PART_NUMBER.forValue("partNumber", number, "at most " + count).with("ActualPartCount", count);
     }
     long length = parts.count() == 0 ? found.info().sizeBytes() : parts.range().getFirst().sizeBytes();
-    return Optional.of(new ByteRange(parts.offsetBytes(), length)).filter(_ -> length > 0);
+    return Optional.of(new ByteRange(parts.offsetBytes(), length));
   }
 
-  /** Only a checksum of the bytes that the response has. */
-  private static void addChecksum(S3Request request, S3Reply reply, TableReply.FoundVersion found, boolean isPart, boolean isWhole) {
+  /** Only a checksum of the bytes that the response has. An error must have none, because boto3 would check its body. */
+  private static void addChecksum(S3Request request, ResponseHead head, TableReply.FoundVersion found, boolean isPart, boolean isWhole) {
     ObjectInfo info = found.info();
     if (request.headers().get("x-amz-checksum-mode").filter("ENABLED"::equalsIgnoreCase).isPresent()) {
       Optional<Checksum> checksum = isPart && found.parts().count() > 0 ? PartChecksums.ofPart(info, found.parts().range().getFirst())
           : info.checksum().filter(_ -> isPart || isWhole);
-      checksum.ifPresent(present -> {
-        reply.add(ChecksumKind.valueOf(present.algorithm()).header(), present.value());
-        reply.add(PartChecksums.TYPE, PartChecksums.typeOf(info.checksum().orElseThrow()));
-      });
+      checksum.ifPresent(present ->
+          S3Reply.addChecksum(head.with(PartChecksums.TYPE, PartChecksums.typeOf(info.checksum().orElseThrow())), present));
     }
   }
 

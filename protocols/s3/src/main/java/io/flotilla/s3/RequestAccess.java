@@ -9,6 +9,7 @@ import io.flotilla.files.namespace.StoreException;
 import io.flotilla.files.namespace.TableQuery;
 import io.flotilla.files.namespace.TableReply;
 import io.flotilla.s3.wire.S3Error;
+import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.s3.wire.S3Target;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -105,12 +106,16 @@ record RequestAccess(String caller, S3Permissions permissions, S3Target target, 
 
   private void require(boolean isAllowed, String action, String bucket, String key) {
     if (!isAllowed) {
-      String url = S3Permissions.urlOf(bucket, key);
-      audit.accept(url, S3Error.ACCESS_DENIED);
-      throw S3Error.ACCESS_DENIED.because(isAnonymous()
-          ? "The request must be signed with an S3 key, because no policy lets everybody %s %s".formatted(action, url)
-          : "The name %s may not %s %s".formatted(caller, action, url));
+      throw denial(action, bucket, key);
     }
+  }
+
+  S3Exception denial(String action, String bucket, String key) {
+    String url = S3Permissions.urlOf(bucket, key);
+    audit.accept(url, S3Error.ACCESS_DENIED);
+    return S3Error.ACCESS_DENIED.because(isAnonymous()
+        ? "The request must be signed with an S3 key, because no policy lets everybody %s %s".formatted(action, url)
+        : "The name %s may not %s %s".formatted(caller, action, url));
   }
 
   boolean isAnonymous() {

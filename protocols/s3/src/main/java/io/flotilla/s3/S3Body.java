@@ -47,7 +47,12 @@ record S3Body(Exchange exchange, S3Headers stated, String payloadHash, Optional<
   <R> R storePart(ObjectStore store, Supplier<UploadTraits> upload, BiFunction<Draft, Optional<Checksum>, R> naming)
       throws IOException {
     Payload payload = bytes();
-    return store(store, payload, upload.get().checksum().filter(_ -> !payload.statesChecksum()), naming);
+    Optional<UploadTraits.ChecksumChoice> wanted = upload.get().checksum();
+    Optional<String> stated = payload.statedAlgorithm();
+    if (wanted.isPresent() && stated.isPresent() && !stated.get().equals(wanted.get().algorithm())) {
+      throw S3Error.INVALID_REQUEST.forValue("algorithm of the part's checksum", stated.get(), wanted.get().algorithm() + ", that of the upload");
+    }
+    return store(store, payload, wanted.filter(_ -> stated.isEmpty()), naming);
   }
 
   private Payload bytes() {

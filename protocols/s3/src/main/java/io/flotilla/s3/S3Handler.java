@@ -2,6 +2,7 @@ package io.flotilla.s3;
 
 import io.flotilla.cluster.access.Permissions;
 import io.flotilla.files.ObjectStore;
+import io.flotilla.files.chunk.Blocks;
 import io.flotilla.files.namespace.StoreException;
 import io.flotilla.s3.signature.Authorization;
 import io.flotilla.s3.signature.SignatureChain;
@@ -27,6 +28,9 @@ final class S3Handler implements BlockingServer.Handler {
 
   private final Signatures signatures = new Signatures();
   private final DocumentBudget budget = new DocumentBudget(Runtime.getRuntime().maxMemory(), Quota.USUAL_WAIT);
+  /** Requests without a signature have limits of their own, so that slow ones cannot hold up those with one. */
+  private final DocumentBudget budgetOfStrangers = new DocumentBudget(Runtime.getRuntime().maxMemory() / 2, Quota.USUAL_WAIT);
+  private final Quota strangers;
   private final Calls calls;
   private final HostNames hosts;
   private final CrossOrigin crossOrigin;
@@ -35,6 +39,7 @@ final class S3Handler implements BlockingServer.Handler {
   private final S3Events events;
 
   S3Handler(ObjectStore store, String domain, S3Keys keys, S3Events events) {
+    this.strangers = new Quota("requests without a signature", Math.max(1, store.bufferBytes() / 2 / Blocks.GROUP_BYTES), Quota.USUAL_WAIT);
     this.calls = new Calls(store);
     this.hosts = new HostNames(domain, store);
     this.crossOrigin = new CrossOrigin(store);
@@ -126,12 +131,26 @@ final class S3Handler implements BlockingServer.Handler {
         return;
       }
       boolean isAnonymous = call.filter(S3Call::mayBePublic).isPresent() && Authorization.isAbsent(target, exchange.headers());
-      S3Request request = isAnonymous ? anonymous(target, headers, memory) : authenticate(target, headers, memory);
-      hosts.refuseIfAmbiguous(exchange, target);
-      call.ifPresent(known -> AcceptedHeaders.check(known, headers));
+      if (!isAnonymous) {
+        serve(call, authenticate(target, headers, memory));
+        return;
+      }
+      try (Quota.Share turn = strangers.newShare(); DocumentBudget.Share ofStranger = budgetOfStrangers.newShare()) {
+        turn.reserve(1);
+        serve(call, anonymous(target, headers, ofStranger));
+      }
+    }
+
+    private void serve(Optional<S3Call> call, S3Request request) throws IOException {
+      S3Target target = request.target();
+      boolean createsBucket = call.equals(Optional.of(S3Call.CREATE_BUCKET));
+      hosts.refuseIfAmbiguous(exchange, request, createsBucket);
+      call.ifPresent(known -> AcceptedHeaders.check(known, request.headers()));
       calls.serve(call.orElseThrow(() -> S3Error.NOT_IMPLEMENTED.because("Flotilla has no call %s %s with the parameters %s"
           .formatted(exchange.method(), target.rawPath(), target.query().keySet()))), request, reply);
-      call.filter(S3Call.CREATE_BUCKET::equals).ifPresent(_ -> hosts.forget(target.bucket()));
+      if (createsBucket) {
+        hosts.forget(target.bucket());
+      }
     }
 
     private S3Request anonymous(S3Target target, S3Headers headers, DocumentBudget.Share memory) {
@@ -145,21 +164,21 @@ final class S3Handler implements BlockingServer.Handler {
       authorization.checkTime(Instant.now());
       S3Keys.Key key = keyOf(authorization);
       SignatureChain chain = signatures.verify(exchange.method(), target, exchange.headers(), authorization, key.secret());
+      exchange.trust();
       S3Body body = new S3Body(exchange, headers, authorization.payloadHash(), Optional.of(chain), memory);
-      return new S3Request(exchange.origin(), target, headers, trust(target, authorization, key), body, memory);
+      return new S3Request(exchange.origin(), target, headers, accessOf(target, authorization, key), body, memory);
     }
 
     private RequestAccess admit(S3Target target, Map<String, String> form) {
       Authorization authorization = Authorization.ofForm(form);
       S3Keys.Key key = keyOf(authorization);
       signatures.verifyPolicy(form.get("policy"), authorization, key.secret());
-      return trust(target, authorization, key);
+      return accessOf(target, authorization, key);
     }
 
-    private RequestAccess trust(S3Target target, Authorization authorization, S3Keys.Key key) {
+    private RequestAccess accessOf(S3Target target, Authorization authorization, S3Keys.Key key) {
       name = key.name();
       accessKeyId = authorization.accessKeyId();
-      exchange.trust();
       return new RequestAccess(name, new S3Permissions(key.permissions()), target, this::audit);
     }
 

@@ -17,6 +17,10 @@ import java.io.IOException;
 
 /** The calls for the settings of a bucket. A change needs the permission to write all of the bucket. */
 record SettingCalls(ObjectStore store) {
+  /** It means nothing without transitions. But Terraform's provider waits until it reads the value that it has sent. */
+  static final String TRANSITION_SIZE = "x-amz-transition-default-minimum-object-size";
+  static final String USUAL_TRANSITION_SIZE = "all_storage_classes_128K";
+
   /** Reads the document of a request for this bucket. */
   private interface Reader {
     BucketSetting read(String bucket) throws IOException;
@@ -59,11 +63,13 @@ record SettingCalls(ObjectStore store) {
   }
 
   void putLifecycle(S3Request request, S3Reply reply) throws IOException {
+    reply.add(TRANSITION_SIZE, USUAL_TRANSITION_SIZE);
     put(request, reply, S3Reply.OK, _ ->
         store.settings().lifecycleOf(LifecycleDocument.read(request.body().xml(LifecycleDocument.ROOT, LifecycleDocument.MAX_BYTES))));
   }
 
-  XmlWriter lifecycle(S3Request request) {
+  XmlWriter lifecycle(S3Request request, S3Reply reply) {
+    reply.add(TRANSITION_SIZE, USUAL_TRANSITION_SIZE);
     return LifecycleDocument.write(
         require(request, SettingKind.LIFECYCLE, Lifecycle.class, S3Error.NO_SUCH_LIFECYCLE_CONFIGURATION, "lifecycle rules").rules());
   }

@@ -128,6 +128,7 @@ record UploadCalls(ObjectStore store, Quota copies) {
   /** Checks the claims, and returns the checksum that the upload has asked for. */
   private Optional<Checksum> checksumOf(ObjectName name, long id, List<PartTag> tags, CompletionClaims claims) {
     Optional<UploadTraits.ChecksumChoice> choice = whileOpen(() -> store.traitsOfUpload(name, id)).flatMap(UploadTraits::checksum);
+    choice.ifPresent(chosen -> PartChecksums.checkType(chosen, claims.headers()));
     if (choice.isEmpty() && !claims.arePresent()) {
       return Optional.empty();
     }

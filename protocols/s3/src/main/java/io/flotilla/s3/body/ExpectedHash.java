@@ -92,7 +92,11 @@ final class ExpectedHash {
     }
   }
 
+  String algorithm() {
+    return ChecksumKind.ofHeader(header).orElseThrow().name();
+  }
+
   Checksum asChecksum() {
-    return new Checksum(ChecksumKind.ofHeader(header).orElseThrow().name(), Base64.getEncoder().encodeToString(expected.get()));
+    return new Checksum(algorithm(), Base64.getEncoder().encodeToString(expected.get()));
   }
 }

@@ -92,8 +92,9 @@ public final class Payload extends BlockInputStream {
     return checksum.map(ExpectedHash::asChecksum);
   }
 
-  public boolean statesChecksum() {
-    return checksum.isPresent();
+  /** That of the client's checksum. */
+  public Optional<String> statedAlgorithm() {
+    return checksum.map(ExpectedHash::algorithm);
   }
 
   /** Checks {@code Content-MD5}. The stream does not compute this slow hash, because the store needs it anyway. */

@@ -56,7 +56,8 @@ public final class PolicyDocument {
     offerOnly("field", statement.fields().keySet(), "Sid", "Effect", "Principal", "Action", "Resource", "Condition");
     offerOnly("Effect", List.of(statement.require("Effect").text()), "Allow");
     checkPrincipal(statement.require("Principal"));
-    List<String> actions = textsOf(statement.require("Action")).stream().map(action -> action.toLowerCase(Locale.ROOT)).toList();
+    List<String> actions = textsOf(statement.require("Action")).stream().map(action -> action.toLowerCase(Locale.ROOT))
+        .distinct().toList();
     offerOnly("Action", actions, GET_OBJECT, LIST_BUCKET, GET_LOCATION);
     Optional<JsonValue> condition = statement.find("Condition").filter(given -> !given.fields().isEmpty());
     if (condition.isPresent() && !actions.stream().allMatch(LIST_BUCKET::equals)) {

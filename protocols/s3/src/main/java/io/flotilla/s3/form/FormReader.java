@@ -28,6 +28,7 @@ public final class FormReader {
   /** For the fields before the file with their headers, and again for those after it. */
   public static final int MAX_FIELD_BYTES = 20 << 10;
 
+  private static final int MAX_TYPE_LENGTH = 256;
   private static final String FILE = "file";
   private static final Pattern TYPE =
       Pattern.compile("(?i)multipart/form-data\\s*;(?:.*;)?\\s*boundary=(?:\"([^\"]{1,70})\"|([^\";\\s]{1,70}))\\s*(?:;.*)?");
@@ -43,7 +44,7 @@ public final class FormReader {
 
   public FormReader(InputStream in, String contentType) {
     Matcher type = TYPE.matcher(contentType);
-    if (!type.matches()) {
+    if (contentType.length() > MAX_TYPE_LENGTH || !type.matches()) {
       throw S3Error.MALFORMED_POST_REQUEST.forValue("Content-Type", contentType, "multipart/form-data with a boundary");
     }
     body = new Delimited(in);

@@ -3,6 +3,7 @@ package io.flotilla.simulation.scenario.files;
 import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.FolderName;
 import io.flotilla.files.rules.BucketSetting;
 import io.flotilla.files.rules.Lifecycle;
 import io.flotilla.files.rules.LifecycleRule;
@@ -16,7 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The clock of one node is a year ahead or behind. It ends no retention, and makes no object seem old. */
+/** The clock of one node is a year ahead or behind. It ends no retention, and makes no object seem old. Nor does a snapshot. */
 final class ClockScenario {
   private static final Duration YEAR = Duration.ofDays(365);
   private static final Duration RETENTION = Duration.ofSeconds(3);
@@ -37,6 +38,7 @@ final class ClockScenario {
     long startMillis = story.trueMillis();
     RetentionPeriod period = new RetentionPeriod(RetentionPeriod.LockMode.COMPLIANCE, startMillis + RETENTION.toMillis());
     story.expectDone(right, calls.put("locked", Traits.NONE.withRetention(Optional.of(period)), Condition.NONE));
+    story.expectDone(right, calls.put("old/a", Traits.NONE, Condition.NONE));
     story.expectDone(isAhead ? right : wrong, calls.put("log", Traits.NONE, Condition.NONE));
     story.expectDone(wrong, VersionCalls.configure(new Lifecycle(List.of(new LifecycleRule("logs", true,
         LifecycleRule.Selection.of("log"), true, Optional.of(new AfterDays(DAYS)), Optional.empty(), Optional.empty())), VersionCalls.DAY, 10)));
@@ -49,5 +51,7 @@ final class ClockScenario {
       story.expectDone(wrong, store -> store.versions().delete(List.of(VersionCalls.deletionOf("locked", id)), true));
       return laws.model.object("locked").isEmpty();
     }, "the retention does not end");
+    story.expectDone(right, store -> store.snapshot(new FolderName(Call.BUCKET, "old/"), Call.nameOf("log/"), Optional.empty()));
+    story.expect(() -> laws.model.object("log/a").isEmpty(), "the rule does not end the snapshot");
   }
 }

@@ -50,7 +50,7 @@ final class DiskScenarios {
 
   /**
    * A piece has lost its copies, and a member of its chunk is drained. The other pieces move. In some runs one member has a good
-   * copy, but is silent for a while. Then nothing may give the piece up.
+   * copy, but is silent for a while, or cannot read it. Then nothing may give the piece up.
    */
   static void lostPiece(World world) {
     FileStory story = new FileStory(world, Stage.SINGLE_REPLICA.withSpare());
@@ -60,15 +60,22 @@ final class DiskScenarios {
     story.expect(() -> !story.laws.chunkOf(damaged).isOpen(), "the chunk is not sealed");
     world.node("n4").start();
     story.awaitReady();
-    boolean isLost = story.variant(2) == 0;
+    boolean isLost = story.variant(3) == 0;
     Stream.of("n1", "n2", "n3").limit(isLost ? 3 : 2).forEach(id -> story.disk(world.node(id)).rot(damaged));
     if (isLost) {
       story.laws.onLost(damaged);
     } else {
-      leaving.crash();
+      boolean isSilent = story.variant(3) == 1;
+      if (isSilent) {
+        leaving.crash();
+      }
+      story.disk(leaving).failReads(!isSilent);
       story.cluster.placement("n1").drain(leaving.id(), Duration.ZERO);
       world.advance(story.settings.roundPause().multipliedBy(40));
-      leaving.start();
+      story.disk(leaving).failReads(false);
+      if (isSilent) {
+        leaving.start();
+      }
     }
     story.operate(admin -> admin.drain(leaving.id(), story.settings.holdTime()));
     story.call(world.node("n4"), new Call.Get("neighbour", 0));

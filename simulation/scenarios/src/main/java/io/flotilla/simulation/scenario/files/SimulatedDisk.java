@@ -43,6 +43,7 @@ final class SimulatedDisk implements ChunkDisk {
   private final Map<String, String> notes = new HashMap<>();
   private final Set<Long> harmed = new HashSet<>();
   private State state = State.HEALTHY;
+  private boolean failsReads;
   private long capacityBytes = USUAL_CAPACITY_BYTES;
 
   /** {@code onChange} gets each chunk whose file the node replaces or deletes. */
@@ -76,6 +77,10 @@ final class SimulatedDisk implements ChunkDisk {
     harmed.addAll(files.keySet());
     files.clear();
     notes.clear();
+  }
+
+  void failReads(boolean fails) {
+    failsReads = fails;
   }
 
   void rot(Piece piece) {
@@ -119,6 +124,9 @@ final class SimulatedDisk implements ChunkDisk {
 
   @Override
   public int read(long chunk, int position, byte[] into, int offset, int length) throws IOException {
+    if (failsReads) {
+      throw new IOException("Permission denied");
+    }
     return readable(chunk).read(position, into, offset, length);
   }
 

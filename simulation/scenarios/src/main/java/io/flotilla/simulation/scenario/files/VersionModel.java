@@ -145,7 +145,7 @@ final class VersionModel {
     for (String key : objectsIn(source)) {
       Entry original = object(key).orElseThrow();
       put(target + key.substring(source.length()), original.sequence, original.content.orElseThrow(),
-          Traits.NONE.withTags(original.traits.tags()), original.writtenMillis, startMillis);
+          Traits.NONE.withTags(original.traits.tags()), startMillis, startMillis);
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.flotilla.files.platform.ChunkDisk;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -33,6 +34,9 @@ class ChunkDiskContractTest {
       assertThat(disk.read(257, 3, into, 1, 3)).isEqualTo(2);
       assertThat(disk.read(257, 9, into, 0, 4)).isZero();
       assertThat(into).containsExactly(5, 7, 8, 5);
+      ByteBuffer[] parts = {ByteBuffer.allocate(1), ByteBuffer.allocateDirect(4)};
+      assertThat(disk.read(257, 2, parts)).isEqualTo(3);
+      assertThat(parts[1].flip()).isEqualTo(ByteBuffer.wrap(new byte[] {7, 8}));
       assertThatThrownBy(() -> disk.create(257)).isInstanceOf(FileAlreadyExistsException.class);
     });
   }
