@@ -36,7 +36,8 @@ enum S3Call {
   GET_BUCKET_CORS("GET /bucket?cors", ""),
   DELETE_BUCKET_CORS("DELETE /bucket?cors", ""),
   PUT_BUCKET_LIFECYCLE("PUT /bucket?lifecycle", ""),
-  GET_BUCKET_LIFECYCLE("GET /bucket?lifecycle", ""),
+  /** With its option, MinIO's client offers to read a header that only MinIO sends. */
+  GET_BUCKET_LIFECYCLE("GET /bucket?lifecycle", "withUpdatedAt"),
   DELETE_BUCKET_LIFECYCLE("DELETE /bucket?lifecycle", ""),
   GET_BUCKET_REQUEST_PAYMENT("GET /bucket?requestPayment", ""),
   LIST_OBJECTS("GET /bucket", "prefix delimiter encoding-type max-keys marker"),
