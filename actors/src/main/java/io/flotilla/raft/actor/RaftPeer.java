@@ -123,6 +123,9 @@ public final class RaftPeer {
   private long stateSizeBytes;
   private Optional<StateMachine.Alarm> alarm = Optional.empty();
 
+  /** Where the oldest alarm that may still wait for the state machine was to enter the log. */
+  private long alarmIndex;
+
   /** A leader's snapshot that is saved on this disk, and from which the state machine is being restored. */
   private Optional<SavedSnapshot> installing = Optional.empty();
 
@@ -442,15 +445,26 @@ public final class RaftPeer {
     return advance(state, new Input.PersistedUpTo(writeNumber));
   }
 
-  /** Once an alarm is due, the leader proposes its command. It repeats this at each heartbeat until the command is applied. */
+  /**
+   * Once an alarm is due, the leader proposes its command. It repeats this at each heartbeat, but not while the state machine has
+   * yet to apply one. Otherwise slow steps of a long task would pile up in front of the clients' requests.
+   */
   private Behavior<Command> onTimerFired(RaftState state, Timer timer) {
     if (alarm.isPresent()) { // The time of a resting group stands still.
       quiescence.end().ifPresent(heartbeat -> carryOut(state, heartbeat));
     }
     RaftState next = step(state, new Input.TimerFired(timer));
-    return alarm.filter(due -> timer == Timer.HEARTBEAT && next.time().millis() > due.timeMillis())
-        .map(due -> onRequests(next, new Requests(List.of(new Request.Propose(0, due.command(), true)), context.getSystem().ignoreRef())))
+    boolean isApplyingAlarm = next.lastApplied() < alarmIndex && alarmIndex <= next.commitIndex();
+    return alarm.filter(due -> timer == Timer.HEARTBEAT && next.time().millis() > due.timeMillis() && !isApplyingAlarm)
+        .map(due -> proposeAlarm(next, due))
         .orElseGet(() -> running(next));
+  }
+
+  private Behavior<Command> proposeAlarm(RaftState state, StateMachine.Alarm due) {
+    if (alarmIndex <= state.lastApplied()) {
+      alarmIndex = state.log().lastIndex() + 1;
+    }
+    return onRequests(state, new Requests(List.of(new Request.Propose(0, due.command(), true)), context.getSystem().ignoreRef()));
   }
 
   private Behavior<Command> onProgressed(RaftState state, StateMachineActor.Progressed progressed) {

@@ -9,16 +9,20 @@ import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.raft.machine.UnknownEntryException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A state machine that appends each command and a semicolon to one text. It throws an exception at the command and the query {@code boom},
  * and an error at the command {@code crash}. The query {@code until x} waits for x in the text. It cannot decode the commands
- * {@code malformed} and {@code of a later version}, but its check finds only the first.
+ * {@code malformed} and {@code of a later version}, but its check finds only the first. After the command {@code work} it has an
+ * alarm that is always due, and whose command {@code step} takes 200 ms.
  */
 final class AppendMachine implements StateMachine {
   private static final String BOOM = "boom";
   private static final String CRASH = "crash";
+  private static final String STEP = "step";
   private static final String UNTIL = "until ";
 
   private final StringBuilder applied = new StringBuilder();
@@ -35,8 +39,16 @@ final class AppendMachine implements StateMachine {
     if (text.equals("malformed") || text.equals("of a later version")) {
       UnknownEntryException.throwUnlessUnchecked(index, Level.HIGHEST, text);
     }
+    if (text.equals(STEP)) {
+      LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+    }
     applied.append(text).append(';');
     return ("applied " + text).getBytes(UTF_8);
+  }
+
+  @Override
+  public Optional<Alarm> alarm() {
+    return Optional.of(new Alarm(-1, STEP.getBytes(UTF_8))).filter(_ -> applied.indexOf("work;") == 0);
   }
 
   @Override

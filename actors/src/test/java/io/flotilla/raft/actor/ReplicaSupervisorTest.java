@@ -69,6 +69,18 @@ class ReplicaSupervisorTest {
   }
 
   @Test
+  void alarmsDoNotPileUpInFrontOfASlowStateMachine() {
+    TestCluster cluster = cluster().start("n1");
+    cluster.write("work");
+    long start = cluster.status(N1).lastApplied();
+
+    ReplicaStatus status = cluster.awaitStatus(N1, later -> later.lastApplied() >= start + 5);
+    cluster.stop(N1);
+
+    assertThat(status.lastIndex() - status.lastApplied()).as("alarms that wait").isLessThan(10);
+  }
+
+  @Test
   void committedEntriesReachEveryReplica() {
     TestCluster cluster = cluster().start("n1", "n2", "n3");
 
