@@ -41,7 +41,7 @@ start_minio() {
 # Otherwise the load could go to another program.
 claim_port() { # system, port
   if (: <> "/dev/tcp/127.0.0.1/$2") 2> /dev/null; then refuse "port $2 is in use: must be free for $1"; fi
-  ENDPOINTS[$1]=http://127.0.0.1:$2
+  ENDPOINTS[$1]=http://127.0.0.1:$2 PIDS[$1]=""
 }
 
 s3_curl() { # key id:secret, method, URL, further options of curl
