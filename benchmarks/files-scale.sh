@@ -22,7 +22,16 @@ fill_names() { # a multiple of 100,000
   done
 }
 
-copy_folder() { request n1 PUT "$2/?snapshot=" -S --max-time 600 -d '' -H "x-amz-copy-source: /$BUCKET/$1/" -o /dev/null; } # source, target
+# Like an SDK, it repeats a call that gets 503. The token keeps a repetition from making a second snapshot.
+copy_folder() { # source, target
+  for _ in {1..5}; do
+    request n1 PUT "$2/?snapshot=" --no-fail --max-time 600 -d '' -o "$WORK/response" \
+      -H "x-amz-copy-source: /$BUCKET/$1/" -H "x-amz-client-token: $BUCKET/$2"
+    if grep -q '<Objects>' "$WORK/response"; then return; fi
+    say "  warning: $(sed -n 's/.*<Message>\(.*\)<.Message>.*/\1/p' "$WORK/response")"
+  done
+  fail "the snapshot $2 was refused five times"
+}
 
 of_each_node() { # file in /proc, program for awk
   local pid

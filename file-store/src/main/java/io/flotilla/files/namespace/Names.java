@@ -5,6 +5,7 @@ import io.flotilla.files.namespace.Rows.Row;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -78,6 +79,14 @@ final class Names<V> {
   Optional<V> put(long top, String key, V value) {
     byte[] bytes = KeyBytes.of(key);
     return putEntry(makeFolders(top, bytes, bytes.length, bytes.length).entryKey, encode.apply(value)).map(decode);
+  }
+
+  /** Adds objects of one folder, whose names must be new. This walks down the tree only once. */
+  void addSiblings(long top, List<Row<V>> siblings) {
+    byte[] longest = siblings.stream().map(Row::key).max(Comparator.comparingInt(key -> key.length)).orElseThrow();
+    Step last = makeFolders(top, longest, longest.length, longest.length);
+    siblings.forEach(row -> entries.put(Step.of(last.folder, row.key(), last.start).entryKey, encode.apply(row.value())));
+    resizeFolderOf(last.entryKey, siblings.size());
   }
 
   Optional<V> remove(long top, String key) {
@@ -159,6 +168,17 @@ final class Names<V> {
       isDeepest = false;
     }
     return Optional.empty();
+  }
+
+  /** This object and those that follow it in its folder, up to the next subfolder. */
+  List<Row<V>> siblingsFrom(long top, byte[] key, int maxRows) {
+    Step last = walk(top, key).getLast();
+    byte[] folder = KeyBytes.of(last.folder);
+    byte[] path = Arrays.copyOf(key, last.start);
+    return entries.pageWhile(last.entryKey, maxRows, entry -> KeyBytes.startsWith(entry, folder) && !isFolder(entry)).stream()
+        .map(entry -> new Row<>(KeyBytes.join(path, Arrays.copyOfRange(entry.key(), Long.BYTES, entry.key().length)),
+            decode.apply(entry.value())))
+        .toList();
   }
 
   private Row<V> firstObjectOf(Row<byte[]> start, byte[] path) {

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /** One sorted collection of the namespace. It keeps account of its size, and of the rows that end at a certain time. */
@@ -111,9 +112,13 @@ final class Rows<V> {
 
   /** The first rows with this prefix, from the key {@code from} on. That key must not be below the prefix. */
   List<Row<V>> page(byte[] prefix, byte[] from, int maxRows) {
+    return pageWhile(from, maxRows, key -> KeyBytes.startsWith(key, prefix));
+  }
+
+  List<Row<V>> pageWhile(byte[] from, int maxRows, Predicate<byte[]> takes) {
     List<Row<V>> rows = new ArrayList<>();
     if (maxRows > 0 && count > 0) {
-      values.scan(from, (key, value) -> KeyBytes.startsWith(key, prefix) && rows.add(new Row<>(key, value)) && rows.size() < maxRows);
+      values.scan(from, (key, value) -> takes.test(key) && rows.add(new Row<>(key, value)) && rows.size() < maxRows);
     }
     return rows;
   }

@@ -4,6 +4,7 @@ import io.flotilla.files.namespace.Rows.Row;
 import io.flotilla.files.namespace.TableCommand.BeginSnapshot;
 import io.flotilla.files.namespace.Version.StoredVersion;
 import io.flotilla.files.rules.Traits;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -15,6 +16,9 @@ import java.util.function.LongSupplier;
  */
 final class Snapshots {
   private static final int ROW_BYTES = 2_000;
+
+  /** So many names are read at once. Each of them may have 10,000 pieces. */
+  private static final int SIBLINGS = 32;
 
   /**
    * A snapshot in progress. Its id is the index of the entry that began it.
@@ -87,14 +91,15 @@ final class Snapshots {
     Optional<Row<StoredVersion>> next = names.ceiling(start.sourceFolder, start.next);
     int maxWork = versions.canBeginRetention(target, now) ? start.request.limits().namesPerStep() : 0;
     for (int work = 0; work < maxWork && next.isPresent(); ) {
-      StoredVersion object = next.get().value();
-      chunks.name(object.pieces(), now);
-      StoredVersion copy =
-          versions.newVersion(target, object.object(), Traits.NONE.withTags(object.traits().tags()), object.parts(), now);
-      versions.setCurrent(snapshot.hidden.id(), KeyBytes.text(next.get().key()),
-          now.level() < Namespace.LEVEL_ON_DISK ? copy : copy.copiedAt(now.wallMillis()));
-      work += workOf(object);
-      snapshot = snapshot.after(next.get().key());
+      List<Row<StoredVersion>> copies = new ArrayList<>();
+      for (Row<StoredVersion> row : names.siblingsFrom(start.sourceFolder, next.get().key(), SIBLINGS)) {
+        if (work < maxWork) {
+          copies.add(new Row<>(row.key(), copyOf(row.value(), target, now)));
+          work += workOf(row.value());
+          snapshot = snapshot.after(row.key());
+        }
+      }
+      versions.addSiblings(snapshot.hidden.id(), copies);
       next = names.ceiling(snapshot.sourceFolder, snapshot.next);
     }
     snapshot = checked(snapshot);
@@ -104,6 +109,13 @@ final class Snapshots {
       names.link(target, snapshot.request.target().key(), snapshot.hidden);
       end(snapshot, now);
     }
+  }
+
+  private StoredVersion copyOf(StoredVersion object, long target, Moment now) {
+    chunks.name(object.pieces(), now);
+    StoredVersion copy =
+        versions.newVersion(target, object.object(), Traits.NONE.withTags(object.traits().tags()), object.parts(), now);
+    return now.level() < Namespace.LEVEL_ON_DISK ? copy : copy.copiedAt(now.wallMillis());
   }
 
   /** Each piece costs as much as a name. */

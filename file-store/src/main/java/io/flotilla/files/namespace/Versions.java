@@ -138,6 +138,13 @@ final class Versions {
     return current.put(top, key, object).map(this::discount);
   }
 
+  /** Adds current objects of one folder, whose names must be new. */
+  void addSiblings(long top, List<Rows.Row<StoredVersion>> siblings) {
+    objects += siblings.size();
+    siblings.forEach(row -> objectBytes += row.value().info().sizeBytes());
+    current.addSiblings(top, siblings);
+  }
+
   Optional<StoredVersion> removeCurrent(long top, String key) {
     return current.remove(top, key).map(this::discount);
   }
