@@ -113,6 +113,9 @@ final class RowStore {
 
     @Override
     public void scan(byte[] from, BiPredicate<byte[], V> visitor) {
+      if (records.isSpilling()) {
+        closeViews(); // Each seek of an older view would pass over the rows that the spill has written since it was opened.
+      }
       Span gap = gaps.take(KeyBytes.join(prefix, from));
       MergedScan<byte[]> scan =
           views.computeIfAbsent(prefix[0], _ -> records.readAndCache(all)).open(all.from(gap.end()), MergedScan.Direction.UP);

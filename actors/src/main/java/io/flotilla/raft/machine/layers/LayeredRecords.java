@@ -35,6 +35,11 @@ public final class LayeredRecords<V> {
     return disk.isPresent();
   }
 
+  /** Whether a frozen layer is on its way to the disk. */
+  public boolean isSpilling() {
+    return isOnDisk() && !below().frozen().isEmpty();
+  }
+
   // Single keys
 
   public V get(byte[] key) {
