@@ -1,6 +1,5 @@
 package io.flotilla.s3;
 
-import io.flotilla.files.namespace.Checksum;
 import io.flotilla.files.namespace.TableReply.PartInfo;
 import io.flotilla.files.namespace.UploadTraits;
 import io.flotilla.s3.checksum.ChecksumKind;

@@ -30,8 +30,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The parsers of a form and of its policy. */
 class FormTest {
   private static final String TYPE = "multipart/form-data; boundary=\"ab\"";
-  private static final String HEAD = "--ab\r\nContent-Disposition: form-data; name=\"Key\"\r\n\r\nup/${filename}\r\n"
-      + "--ab\r\ncontent-disposition: form-data; filename=\"C:\\a; name=b.txt\"; name=file\r\nContent-Type: text/plain\r\n\r\n";
+  private static final String HEAD = """
+      --ab
+      Content-Disposition: form-data; name="Key"
+
+      up/${filename}
+      --ab
+      content-disposition: form-data; filename="C:\\a; name=b.txt"; name=file
+      Content-Type: text/plain
+
+      """.replace("\n", "\r\n");
   private static final String TAIL = "\r\n--ab\r\nContent-Disposition: form-data; name=\"submit\"\r\n\r\nSend\r\n--ab--\r\n";
   private static final String POLICY = """
       {"expiration": "2027-01-01T12:00:00.000Z", "conditions": [{"bucket": "web"}, ["starts-with", "$Key", "up/"],
