@@ -13,8 +13,8 @@ import java.util.Random;
 import java.util.zip.CRC32C;
 
 /**
- * Prints the least processor time of a PUT in milliseconds: one MD5, and for each of three copies one CRC-32C and one synced write.
- * It has no sockets. The arguments are a folder and the object's size in MiB.
+ * Prints the least processor time of a PUT in milliseconds: one MD5, and for each of three copies one CRC-32C and one
+ * synced write. It has no sockets. The arguments are a folder and the object's size in MiB.
  */
 final class PutFloor {
   private static final int COPIES = 3;

@@ -36,7 +36,10 @@ record NamespaceCalls(FileNode node, Optional<Attempt> attempt, boolean isOfStra
     }
   }
 
-  /** Only a retry leaves its outcome, because one for each call would fill the namespace. {@code request} is equal in all attempts. */
+  /**
+   * Only a retry leaves its outcome, because one for each call would fill the namespace. {@code request} is equal in
+   * all attempts.
+   */
   <R extends TableReply> R change(TableCommand command, String request, Class<R> replyType) {
     return execute(command, request, attempt.filter(Attempt::isRetry).map(_ -> OUTCOMES), replyType);
   }
@@ -46,9 +49,11 @@ record NamespaceCalls(FileNode node, Optional<Attempt> attempt, boolean isOfStra
     execute(command, request, Optional.of(OUTCOMES), TableReply.Done.class);
   }
 
-  private <R extends TableReply> R execute(TableCommand command, String request, Optional<TableCommand.Retention> retention, Class<R> replyType) {
+  private <R extends TableReply> R execute(TableCommand command, String request,
+      Optional<TableCommand.Retention> retention, Class<R> replyType) {
     return attempt.isEmpty() ? namespace().execute(command, replyType)
-        : namespace().executeAttempt(new TableCommand.Attempted(attempt.get().about(request), retention, command), replyType);
+        : namespace().executeAttempt(new TableCommand.Attempted(attempt.get().about(request), retention, command),
+            replyType);
   }
 
   /** A node that is not ready serves nothing. Its files may belong to another namespace. */

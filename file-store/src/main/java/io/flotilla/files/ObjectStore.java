@@ -78,7 +78,10 @@ public final class ObjectStore {
     return new ObjectStore(streams, new NamespaceCalls(node, current, calls.isOfStranger()));
   }
 
-  /** The store for a caller without a permission. It answers only the queries that a policy makes public. Use it for nothing else. */
+  /**
+   * The store for a caller without a permission. It answers only the queries that a policy makes public. Use it for
+   * nothing else.
+   */
   public ObjectStore asStranger() {
     return new ObjectStore(streams, new NamespaceCalls(node, Optional.empty(), true));
   }
@@ -104,7 +107,8 @@ public final class ObjectStore {
 
   /** The bucket has versioning and object lock. */
   public void createLockBucket(String bucket) {
-    calls.changeOnce(new TableCommand.CreateLockBucket(new TableCommand.CreateBucket(bucket, MAX_BUCKETS)), "create " + bucket);
+    calls.changeOnce(new TableCommand.CreateLockBucket(new TableCommand.CreateBucket(bucket, MAX_BUCKETS)),
+        "create " + bucket);
   }
 
   public void deleteBucket(String bucket) {
@@ -140,7 +144,8 @@ public final class ObjectStore {
       Condition condition, Traits traits) {
     return draft.name(checksum, content -> {
       TableCommand.Put put = new TableCommand.Put(name, withinLimit(name, content), headers, condition);
-      return write(traits.equals(Traits.NONE) ? put : new TableCommand.PutWithTraits(put, traits), "put " + name + content.etag());
+      return write(traits.equals(Traits.NONE) ? put : new TableCommand.PutWithTraits(put, traits),
+          "put " + name + content.etag());
     });
   }
 
@@ -164,7 +169,8 @@ public final class ObjectStore {
   /** Moves no bytes. If the source is no longer as the command says, the refusal is {@link Refusal#SOURCE_CHANGED}. */
   public TableReply.Stored copy(TableCommand.Copy copy, boolean isOfAnyVersion, Traits traits) {
     boolean isPlain = !isOfAnyVersion && traits.equals(Traits.NONE);
-    return write(isPlain ? copy : new TableCommand.CopyWithTraits(copy, isOfAnyVersion, traits), "copy " + copy.source() + copy.target());
+    return write(isPlain ? copy : new TableCommand.CopyWithTraits(copy, isOfAnyVersion, traits),
+        "copy " + copy.source() + copy.target());
   }
 
   /** Deletes up to 1,000 objects in one step. Without a condition, a missing key is no error. */
@@ -193,7 +199,8 @@ public final class ObjectStore {
 
   /** An object replaces the target. A folder's target must not exist. See {@link TableCommand.Rename}. */
   public void rename(ObjectName source, Condition ofSource, ObjectName target, Condition ofTarget, Optional<Stamp> stamp) {
-    calls.change(new TableCommand.Rename(source, ofSource, target, ofTarget, stamp), "rename " + source + target, TableReply.Done.class);
+    calls.change(new TableCommand.Rename(source, ofSource, target, ofTarget, stamp), "rename " + source + target,
+        TableReply.Done.class);
   }
 
   /** Copies a folder or bucket at one moment into a new folder, without moving bytes. Returns the number of objects. */
@@ -207,7 +214,10 @@ public final class ObjectStore {
 
   // Uploads in parts
 
-  /** Below level 3, an object keeps no checksum of its parts. That is no reason to refuse, because SDKs ask for one by default. */
+  /**
+   * Below level 3, an object keeps no checksum of its parts. That is no reason to refuse, because SDKs ask for one by
+   * default.
+   */
   public TableReply.UploadInfo createUpload(ObjectName name, SortedMap<String, String> headers, UploadTraits traits) {
     TableCommand.CreateUpload create = new TableCommand.CreateUpload(name, headers, node.settings().uploadLifetime());
     Supplier<TableReply.UploadInfo> plain = () -> namespace().execute(create, TableReply.UploadInfo.class);
@@ -220,8 +230,8 @@ public final class ObjectStore {
   }
 
   public UploadTraits traitsOfUpload(ObjectName name, long uploadId) {
-    return NamespaceCalls.orBelowLevel3(() -> calls.ask(new TableQuery.GetUpload(name, uploadId), TableReply.FoundUpload.class).traits(),
-        () -> {
+    return NamespaceCalls.orBelowLevel3(() ->
+        calls.ask(new TableQuery.GetUpload(name, uploadId), TableReply.FoundUpload.class).traits(), () -> {
           var _ = listParts(name, uploadId, 0, 0);
           return UploadTraits.NONE;
         });
@@ -235,8 +245,10 @@ public final class ObjectStore {
   /** The ETags of the parts are without quotation marks. */
   public TableReply.Stored completeUpload(ObjectName name, long uploadId, List<PartTag> parts, Optional<Checksum> checksum,
       Condition condition) {
-    TableCommand.CompleteUpload complete = new TableCommand.CompleteUpload(name, uploadId, parts, etagOf(parts), condition, UPLOAD_LIMITS);
-    return write(checksum.isEmpty() ? complete : new TableCommand.CompleteWithChecksum(complete, checksum.get()), "complete " + uploadId);
+    TableCommand.CompleteUpload complete =
+        new TableCommand.CompleteUpload(name, uploadId, parts, etagOf(parts), condition, UPLOAD_LIMITS);
+    return write(checksum.isEmpty() ? complete : new TableCommand.CompleteWithChecksum(complete, checksum.get()),
+        "complete " + uploadId);
   }
 
   /** As at AWS: the MD5 of the parts' MD5s, and their number. */

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The calls that name versions. In a bucket without versioning, each object is the version {@link VersionId#NULL}. Calls block
- * and throw as those of the {@link ObjectStore} do. Thread-safe.
+ * The calls that name versions. In a bucket without versioning, each object is the version {@link VersionId#NULL}.
+ * Calls block and throw as those of the {@link ObjectStore} do. Thread-safe.
  */
 public final class ObjectVersions {
   private final ObjectStore store;
@@ -42,19 +42,22 @@ public final class ObjectVersions {
         () -> calls.ask(new TableQuery.ListVersions(listing, afterId), TableReply.VersionPage.class), () -> {
           TableReply.ObjectPage page = store.list(listing);
           return new TableReply.VersionPage(
-              page.objects().stream().map(object -> new TableReply.ListedVersion(object, VersionId.NULL, true, false)).toList(),
+              page.objects().stream().map(object -> new TableReply.ListedVersion(object, VersionId.NULL, true, false))
+                  .toList(),
               page.commonPrefixes(), page.next());
         });
   }
 
   /** Takes up to 1,000 deletions in one step. Without a condition, a missing key or version is no error. */
   public List<TableReply.Removal> delete(List<VersionDeletion> deletions, boolean bypassesGovernance) {
-    Supplier<List<TableReply.Removal>> ofKeys = () -> store.delete(deletions.stream().map(VersionDeletion::deletion).toList());
+    Supplier<List<TableReply.Removal>> ofKeys = () ->
+        store.delete(deletions.stream().map(VersionDeletion::deletion).toList());
     if (deletions.stream().allMatch(deletion -> deletion.id().isEmpty())) {
       return ofKeys.get();
     }
     Supplier<List<TableReply.Removal>> ofVersions = () -> calls.change(
-        new TableCommand.DeleteVersions(deletions, bypassesGovernance), "delete " + deletions, TableReply.Removed.class).removals();
+        new TableCommand.DeleteVersions(deletions, bypassesGovernance), "delete " + deletions, TableReply.Removed.class)
+            .removals();
     boolean areNull = deletions.stream().allMatch(deletion -> deletion.id().orElse(VersionId.NULL).isNull());
     return areNull ? NamespaceCalls.orBelowLevel3(ofVersions, ofKeys) : ofVersions.get();
   }

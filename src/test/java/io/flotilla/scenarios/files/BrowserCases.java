@@ -64,7 +64,8 @@ abstract class BrowserCases extends BucketFixture {
         .allowedMethods("GET", "PUT", "POST").allowedHeaders("*").exposeHeaders("ETag"))));
     URI endpoint = URI.create("http://%s:%d".formatted(S3Test.DOMAIN, cluster.endpoint("n2").getPort()));
     try (Browser browser = new Browser();
-        S3Presigner signer = S3Presigner.builder().endpointOverride(endpoint).region(Region.US_EAST_1).credentialsProvider(cluster::key).build()) {
+        S3Presigner signer = S3Presigner.builder().endpointOverride(endpoint).region(Region.US_EAST_1)
+            .credentialsProvider(cluster::key).build()) {
       String put = signer.presignPutObject(url -> url.signatureDuration(Duration.ofHours(1))
           .putObjectRequest(request -> request.bucket(bucket).key("a b"))).url().toString();
       String get = signer.presignGetObject(url -> url.signatureDuration(Duration.ofHours(1))
@@ -80,11 +81,13 @@ abstract class BrowserCases extends BucketFixture {
 
       browser.driver.get(allowed);
       assertThat(fetch(browser, get, Map.of(), null)).startsWith("404").contains("NoSuchKey");
-      assertThat(fetch(browser, put, Map.of("method", "PUT", "body", "text"), null)).isEqualTo("200 \"%s\" ".formatted(md5("text".getBytes(UTF_8))));
+      assertThat(fetch(browser, put, Map.of("method", "PUT", "body", "text"), null))
+          .isEqualTo("200 \"%s\" ".formatted(md5("text".getBytes(UTF_8))));
       assertThat(fetch(browser, get, Map.of(), null)).endsWith(" text");
       assertThat(fetch(browser, form, Map.of("method", "POST"), fields(""))).startsWith("204 \"");
       browser.driver.executeScript(SUBMIT, form, fields(allowed + "/done"));
-      Await.until("the form leads to the next page", () -> browser.driver.getCurrentUrl().contains("/done?bucket=" + bucket + "&key=up%2Fplain.txt"));
+      Await.until("the form leads to the next page",
+          () -> browser.driver.getCurrentUrl().contains("/done?bucket=" + bucket + "&key=up%2Fplain.txt"));
       assertThat(List.of(text("up/Grüße 1.txt"), text("up/plain.txt"))).containsExactly("ä".repeat(100_000), "submitted");
 
       browser.driver.get(allowed.replace("app.", "other."));
@@ -101,9 +104,12 @@ abstract class BrowserCases extends BucketFixture {
   /** The SDK for Java cannot sign a form. */
   private Map<String, String> fields(String redirect) throws GeneralSecurityException {
     String scope = "20270101/us-east-1/s3/aws4_request";
-    Map<String, String> fields = new HashMap<>(Map.of("x-amz-algorithm", "AWS4-HMAC-SHA256", "x-amz-date", "20270101T000000Z",
-        "x-amz-credential", cluster.key().accessKeyId() + "/" + scope, "success_action_redirect", redirect, "bucket", bucket));
-    String exact = fields.entrySet().stream().map(field -> "{'%s':'%s'}".formatted(field.getKey(), field.getValue())).collect(Collectors.joining(","));
+    Map<String, String> fields =
+        new HashMap<>(Map.of("x-amz-algorithm", "AWS4-HMAC-SHA256", "x-amz-date", "20270101T000000Z",
+        "x-amz-credential", cluster.key().accessKeyId() + "/" + scope, "success_action_redirect", redirect, "bucket",
+        bucket));
+    String exact = fields.entrySet().stream().map(field -> "{'%s':'%s'}".formatted(field.getKey(), field.getValue()))
+        .collect(Collectors.joining(","));
     String policy = Base64.getEncoder().encodeToString("{'expiration':'%s','conditions':[%s,['starts-with','$key','up/']]}"
         .formatted(Instant.now().plus(Duration.ofHours(1)), exact).replace('\'', '"').getBytes(UTF_8));
     byte[] key = ("AWS4" + cluster.key().secretAccessKey()).getBytes(UTF_8);

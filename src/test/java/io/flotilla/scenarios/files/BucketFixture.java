@@ -77,7 +77,8 @@ abstract class BucketFixture {
   }
 
   void setVersioning(boolean isEnabled) {
-    s3.putBucketVersioning(request -> request.bucket(bucket).versioningConfiguration(state -> state.status(isEnabled ? "Enabled" : "Suspended")));
+    s3.putBucketVersioning(request ->
+        request.bucket(bucket).versioningConfiguration(state -> state.status(isEnabled ? "Enabled" : "Suspended")));
   }
 
   /** A client with a new key. The caller closes it. */

@@ -74,13 +74,16 @@ class FilesCommandsTest {
         ./flotilla files rb --force s3://state""");
 
     assertThat(result.out().lines()).containsExactly("enabled", "two", "one", "status 1", " 4 B ID * s3://state/dir/ü +a",
-        " 4 B ID s3://state/dir/ü +a", " deleted ID s3://state/dir/ü +a", " 4 B ID s3://state/dir/ü +a", " 4 B null s3://state/dir/ü +a");
+        " 4 B ID s3://state/dir/ü +a", " deleted ID s3://state/dir/ü +a", " 4 B ID s3://state/dir/ü +a",
+        " 4 B null s3://state/dir/ü +a");
     assertThat(result.err()).contains("versioning must be enabled", "no version fits", "deleted 5 versions");
   }
 
   private static void refuseABucketInTheHostName(FilesCluster cluster) throws IOException {
-    assertThat(new RawRequest(cluster, "n1", "PUT", "/docs/stray").host("photos.example.com").send()).startsWith("HTTP/1.1 200");
-    assertThat(new RawRequest(cluster, "n1", "PUT", "/photos").host("photos.example.com").body("").send()).isEqualTo("400 InvalidRequest");
+    assertThat(new RawRequest(cluster, "n1", "PUT", "/docs/stray").host("photos.example.com").send())
+        .startsWith("HTTP/1.1 200");
+    assertThat(new RawRequest(cluster, "n1", "PUT", "/photos").host("photos.example.com").body("").send())
+        .isEqualTo("400 InvalidRequest");
     assertThat(new RawRequest(cluster, "n1", "PUT", "/photos").body("").send()).startsWith("HTTP/1.1 200");
     assertThat(new RawRequest(cluster, "n1", "PUT", "/docs/stray").host("photos.node1").response())
         .contains("400 Bad Request", "flotilla.files.s3.domain to node1");
@@ -89,7 +92,8 @@ class FilesCommandsTest {
   private static void keepALockedVersion(Path home, FilesCluster cluster) throws IOException, InterruptedException {
     try (S3Client s3 = cluster.client("n1")) {
       s3.createBucket(request -> request.bucket("safe").objectLockEnabledForBucket(true));
-      s3.putObject(request -> request.bucket("safe").key("a").objectLockLegalHoldStatus("ON"), RequestBody.fromString("kept"));
+      s3.putObject(request -> request.bucket("safe").key("a").objectLockLegalHoldStatus("ON"),
+          RequestBody.fromString("kept"));
       s3.deleteObject(request -> request.bucket("safe").key("a"));
     }
     Cli.Result result = run(home, """

@@ -27,17 +27,22 @@ abstract class LockCases extends BucketFixture {
   void noCallOrRuleDestroysALockedVersion() {
     enableLock();
     String kept = putLocked("dir/a", "COMPLIANCE", Duration.ofDays(1));
-    String held = s3.putObject(request -> request.bucket(bucket).key("dir/a").objectLockLegalHoldStatus("ON"), RequestBody.empty()).versionId();
+    String held = s3.putObject(request -> request.bucket(bucket).key("dir/a").objectLockLegalHoldStatus("ON"),
+        RequestBody.empty()).versionId();
     put("dir/a", "unlocked");
 
     try (S3Client admin = clientOf("{'admin':true}")) {
-      Stream.<Runnable>of(() -> destroy(admin, "dir/a", kept), () -> destroy(admin, "dir/a", held), () -> rename(admin, "dir/", "other/"),
-          () -> retain(admin, "dir/a", kept, "COMPLIANCE", Duration.ofHours(1)), () -> retain(admin, "dir/a", kept, "GOVERNANCE", Duration.ofDays(2)),
+      Stream.<Runnable>of(() -> destroy(admin, "dir/a", kept), () -> destroy(admin, "dir/a", held),
+          () -> rename(admin, "dir/", "other/"),
+          () -> retain(admin, "dir/a", kept, "COMPLIANCE", Duration.ofHours(1)),
+          () -> retain(admin, "dir/a", kept, "GOVERNANCE", Duration.ofDays(2)),
           () -> endHold(s3, held)).forEach(call -> assertRefused("403 AccessDenied", call));
       assertRefused("409 InvalidBucketState", () -> setVersioning(false));
       assertThat(admin.deleteObjects(request -> request.bucket(bucket).delete(all -> all.objects(object -> object.key("dir/a").versionId(kept))))
-          .errors()).singleElement().satisfies(error -> assertThat(error.code() + error.versionId()).isEqualTo("AccessDenied" + kept));
-      setRules(rule -> rule.filter(filter -> filter.prefix("")).expiration(after -> after.days(1)).noncurrentVersionExpiration(old -> old.noncurrentDays(1)));
+          .errors()).singleElement()
+              .satisfies(error -> assertThat(error.code() + error.versionId()).isEqualTo("AccessDenied" + kept));
+      setRules(rule -> rule.filter(filter -> filter.prefix("")).expiration(after -> after.days(1))
+          .noncurrentVersionExpiration(old -> old.noncurrentDays(1)));
       Await.until("the unlocked version has ended", () -> versionIds().equals(List.of(held, kept)));
       endHold(admin, held);
       Await.until("the version without its hold has ended", () -> versionIds().equals(List.of(kept)));
@@ -54,7 +59,8 @@ abstract class LockCases extends BucketFixture {
     retain(s3, "a", governed, "GOVERNANCE", Duration.ofDays(2));
     assertRefused("403 AccessDenied", () -> destroy(s3, "a", governed));
     try (S3Client admin = clientOf("{'admin':true}")) {
-      assertRefused("403 AccessDenied", () -> admin.deleteObject(request -> request.bucket(bucket).key("a").versionId(governed)));
+      assertRefused("403 AccessDenied",
+          () -> admin.deleteObject(request -> request.bucket(bucket).key("a").versionId(governed)));
       destroy(admin, "a", governed);
     }
     Await.until("the retention has ended", () -> catchThrowable(() -> destroy(s3, "b", brief)) == null);
@@ -75,8 +81,10 @@ abstract class LockCases extends BucketFixture {
     assertThat(Duration.between(head.lastModified(), head.objectLockRetainUntilDate()).toSeconds()).isEqualTo(2 * 86_400);
     assertThat(other.getObjectRetention(request -> request.bucket(locked).key("a")).retention().retainUntilDate())
         .isEqualTo(head.objectLockRetainUntilDate());
-    assertRefused("404 NoSuchObjectLockConfiguration", () -> other.getObjectLegalHold(request -> request.bucket(locked).key("a")));
-    assertRefused("404 ObjectLockConfigurationNotFoundError", () -> other.getObjectLockConfiguration(request -> request.bucket(bucket)));
+    assertRefused("404 NoSuchObjectLockConfiguration",
+        () -> other.getObjectLegalHold(request -> request.bucket(locked).key("a")));
+    assertRefused("404 ObjectLockConfigurationNotFoundError",
+        () -> other.getObjectLockConfiguration(request -> request.bucket(bucket)));
   }
 
   @Test
@@ -87,15 +95,19 @@ abstract class LockCases extends BucketFixture {
 
     setRules(rule -> rule.id("tmp logs").expiration(after -> after.days(1))
             .filter(filter -> filter.and(all -> all.prefix("logs/").tags(tag -> tag.key("kind").value("tmp")))),
-        rule -> rule.filter(filter -> filter.prefix("up/")).abortIncompleteMultipartUpload(abort -> abort.daysAfterInitiation(1)));
+        rule -> rule.filter(filter -> filter.prefix("up/"))
+        .abortIncompleteMultipartUpload(abort -> abort.daysAfterInitiation(1)));
 
-    assertThat(s3.putObject(request -> request.bucket(bucket).key("logs/z").tagging("kind=tmp"), RequestBody.empty()).expiration())
+    assertThat(s3.putObject(request -> request.bucket(bucket).key("logs/z").tagging("kind=tmp"), RequestBody.empty())
+        .expiration())
         .matches("expiry-date=\".* GMT\", rule-id=\"tmp%20logs\"");
     Await.until("the rules are carried out", () -> keys().equals(List.of("logs", "logs/b", "logs0")));
-    assertThat(other.listMultipartUploads(request -> request.bucket(bucket)).uploads()).map(upload -> upload.key()).containsExactly("logs/a");
+    assertThat(other.listMultipartUploads(request -> request.bucket(bucket)).uploads()).map(upload -> upload.key())
+        .containsExactly("logs/a");
     assertThat(other.getBucketLifecycleConfiguration(request -> request.bucket(bucket)).rules()).hasSize(2);
     s3.deleteBucketLifecycle(request -> request.bucket(bucket));
-    assertRefused("404 NoSuchLifecycleConfiguration", () -> other.getBucketLifecycleConfiguration(request -> request.bucket(bucket)));
+    assertRefused("404 NoSuchLifecycleConfiguration",
+        () -> other.getBucketLifecycleConfiguration(request -> request.bucket(bucket)));
   }
 
   @SafeVarargs
@@ -109,11 +121,13 @@ abstract class LockCases extends BucketFixture {
 
   private void enableLock() {
     setVersioning(true);
-    s3.putObjectLockConfiguration(request -> request.bucket(bucket).objectLockConfiguration(lock -> lock.objectLockEnabled("Enabled")));
+    s3.putObjectLockConfiguration(request ->
+        request.bucket(bucket).objectLockConfiguration(lock -> lock.objectLockEnabled("Enabled")));
   }
 
   private String putLocked(String key, String mode, Duration period) {
-    return s3.putObject(request -> request.bucket(bucket).key(key).objectLockMode(mode).objectLockRetainUntilDate(Instant.now().plus(period)),
+    return s3.putObject(request ->
+        request.bucket(bucket).key(key).objectLockMode(mode).objectLockRetainUntilDate(Instant.now().plus(period)),
         RequestBody.fromString("locked")).versionId();
   }
 
@@ -123,7 +137,8 @@ abstract class LockCases extends BucketFixture {
   }
 
   private void endHold(S3Client client, String id) {
-    client.putObjectLegalHold(request -> request.bucket(bucket).key("dir/a").versionId(id).legalHold(hold -> hold.status("OFF")));
+    client.putObjectLegalHold(request ->
+        request.bucket(bucket).key("dir/a").versionId(id).legalHold(hold -> hold.status("OFF")));
   }
 
   private void destroy(S3Client client, String key, String id) {
@@ -131,6 +146,7 @@ abstract class LockCases extends BucketFixture {
   }
 
   private List<String> versionIds() {
-    return other.listObjectVersions(request -> request.bucket(bucket)).versions().stream().map(version -> version.versionId()).toList();
+    return other.listObjectVersions(request -> request.bucket(bucket)).versions().stream()
+        .map(version -> version.versionId()).toList();
   }
 }

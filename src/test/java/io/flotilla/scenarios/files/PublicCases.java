@@ -34,11 +34,14 @@ abstract class PublicCases extends BucketFixture {
     assertThat(asStranger("GET", "?list-type=2&prefix=pub/list/&start-after=a")).contains("<KeyCount>1</KeyCount>");
     assertThat(asStranger("GET", "/pub/list/missing")).isEqualTo("404 NoSuchKey");
     assertThat(asStranger("GET", "/pub/a?response-content-type=text/html")).isEqualTo("400 InvalidRequest");
-    for (String target : List.of("/public", "/secret/c", "/pub/../secret/c", "/pub/missing", "", "?prefix=pub/", "?versions&prefix=pub/list/",
-        "?uploads&prefix=pub/list/", "?policy", "?location", "/pub/a?tagging", "/pub/a?acl", "/pub/a?attributes", "/pub/a?versionId=null", "-missing/pub/a")) {
+    for (String target : List.of("/public", "/secret/c", "/pub/../secret/c", "/pub/missing", "", "?prefix=pub/",
+        "?versions&prefix=pub/list/",
+        "?uploads&prefix=pub/list/", "?policy", "?location", "/pub/a?tagging", "/pub/a?acl", "/pub/a?attributes",
+        "/pub/a?versionId=null", "-missing/pub/a")) {
       assertThat(asStranger("GET", target)).as(target).isEqualTo("403 AccessDenied");
     }
-    assertThat(List.of(asStranger("PUT", "/pub/a"), asStranger("DELETE", "/pub/a"), asStranger("DELETE", "?policy"))).containsOnly("403 AccessDenied");
+    assertThat(List.of(asStranger("PUT", "/pub/a"), asStranger("DELETE", "/pub/a"), asStranger("DELETE", "?policy")))
+        .containsOnly("403 AccessDenied");
     assertThat(other.getBucketPolicy(request -> request.bucket(bucket)).policy()).isEqualTo(POLICY.formatted(bucket));
 
     s3.deleteBucketPolicy(request -> request.bucket(bucket));
@@ -49,15 +52,18 @@ abstract class PublicCases extends BucketFixture {
   void onlyTheNameDecides() throws IOException {
     snapshot(s3, "pub/", "saved/");
     snapshot(s3, "secret/", "pub/snapshot/");
-    s3.copyObject(request -> request.sourceBucket(bucket).sourceKey("pub/a").destinationBucket(bucket).destinationKey("copy"));
+    s3.copyObject(request ->
+        request.sourceBucket(bucket).sourceKey("pub/a").destinationBucket(bucket).destinationKey("copy"));
     rename(s3, "pub/list/", "moved/");
     rename(s3, "public", "pub/renamed");
 
-    assertThat(List.of(asStranger("GET", "/saved/a"), asStranger("GET", "/copy"), asStranger("GET", "/moved/b"))).containsOnly("403 AccessDenied");
+    assertThat(List.of(asStranger("GET", "/saved/a"), asStranger("GET", "/copy"), asStranger("GET", "/moved/b")))
+        .containsOnly("403 AccessDenied");
     assertThat(asStranger("GET", "/pub/snapshot/c")).endsWith("text of secret/c");
     assertThat(asStranger("GET", "/pub/renamed")).endsWith("text of public");
     s3.putObject(request -> request.bucket(bucket).key("pub/acl").acl("public-read"), RequestBody.empty());
-    assertRefused("501", () -> s3.putObject(request -> request.bucket(bucket).key("acl").acl("public-read"), RequestBody.empty()));
+    assertRefused("501", () ->
+        s3.putObject(request -> request.bucket(bucket).key("acl").acl("public-read"), RequestBody.empty()));
   }
 
   @Test
@@ -69,7 +75,8 @@ abstract class PublicCases extends BucketFixture {
     assertThat(asStranger("GET", "/pub/a")).endsWith("new").doesNotContain("tagging");
     assertThat(asStranger("GET", "/pub/a?versionId=" + old)).isEqualTo("403 AccessDenied");
     try (S3Client limited = clientOf("{'write':['s3://%s/own/']}".formatted(bucket))) {
-      var copy = CopyObjectRequest.builder().sourceBucket(bucket).sourceKey("pub/a").destinationBucket(bucket).destinationKey("own/a").build();
+      var copy = CopyObjectRequest.builder().sourceBucket(bucket).sourceKey("pub/a").destinationBucket(bucket)
+          .destinationKey("own/a").build();
       limited.copyObject(copy);
       assertThat(get("own/a").response().tagCount()).isNull();
       Stream.<Runnable>of(() -> limited.copyObject(copy.toBuilder().sourceVersionId(old).build()),
@@ -78,7 +85,8 @@ abstract class PublicCases extends BucketFixture {
           () -> limited.deleteObjectTagging(request -> request.bucket(bucket).key("pub/a")),
           () -> limited.putBucketPolicy(request -> request.bucket(bucket).policy(POLICY.formatted(bucket))),
           () -> limited.deleteBucketLifecycle(request -> request.bucket(bucket)),
-          () -> limited.putBucketVersioning(request -> request.bucket(bucket).versioningConfiguration(state -> state.status("Suspended"))))
+          () -> limited.putBucketVersioning(request ->
+              request.bucket(bucket).versioningConfiguration(state -> state.status("Suspended"))))
           .forEach(call -> assertRefused("403 AccessDenied", call));
     }
     s3.deleteObject(request -> request.bucket(bucket).key("pub/a"));
@@ -91,7 +99,8 @@ abstract class PublicCases extends BucketFixture {
 
     assertThat(put.send()).startsWith("HTTP/1.1 200");
     assertThat(text("pub/hosted")).isEqualTo("new");
-    assertThat(new RawRequest(cluster, "GET", "/?prefix=pub/h").host(bucket + "." + S3Test.DOMAIN).send()).contains("<Key>pub/hosted</Key>");
+    assertThat(new RawRequest(cluster, "GET", "/?prefix=pub/h").host(bucket + "." + S3Test.DOMAIN).send())
+        .contains("<Key>pub/hosted</Key>");
     assertThat(request("GET", "/pub/hosted").host(S3Test.DOMAIN).send()).endsWith("new");
   }
 

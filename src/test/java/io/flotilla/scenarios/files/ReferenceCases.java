@@ -111,9 +111,11 @@ abstract class ReferenceCases extends BucketFixture {
       case "PutBucketPolicy" -> request.body("""
           {"Statement": {"Effect": "Allow", "Principal": "*", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::%s/*"}}""".formatted(bucket));
       case "PutBucketTagging", "PutObjectTagging" -> request.body("<Tagging><TagSet/></Tagging>");
-      case "PutBucketLifecycleConfiguration" -> request.body("<LifecycleConfiguration><Rule><Filter/><Status>Disabled</Status>"
+      case "PutBucketLifecycleConfiguration" ->
+          request.body("<LifecycleConfiguration><Rule><Filter/><Status>Disabled</Status>"
           + "<Expiration><Days>1</Days></Expiration></Rule></LifecycleConfiguration>");
-      case "PutBucketVersioning" -> request.body("<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>");
+      case "PutBucketVersioning" ->
+          request.body("<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>");
       case "PutObjectLockConfiguration" ->
           request.body("<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled></ObjectLockConfiguration>");
       case "PutObjectRetention" -> request.body("<Retention/>");

@@ -111,27 +111,32 @@ abstract class UploadCases extends BucketFixture {
   void anObjectKeepsItsPartsAndTheirChecksums(String algorithm, String type) {
     byte[] first = randomBytes(MIN_PART_BYTES);
     put("source", "last");
-    String id = s3.createMultipartUpload(request -> request.bucket(bucket).key("a").checksumAlgorithm(algorithm).checksumType(type).tagging("k=v")).uploadId();
-    String sent = s3.uploadPart(request -> request.bucket(bucket).key("a").uploadId(id).partNumber(1).checksumAlgorithm(algorithm),
+    String id = s3.createMultipartUpload(request ->
+        request.bucket(bucket).key("a").checksumAlgorithm(algorithm).checksumType(type).tagging("k=v")).uploadId();
+    String sent = s3.uploadPart(request ->
+        request.bucket(bucket).key("a").uploadId(id).partNumber(1).checksumAlgorithm(algorithm),
         RequestBody.fromBytes(first)).eTag();
     String copied = s3.uploadPartCopy(request -> request.sourceBucket(bucket).sourceKey("source").destinationBucket(bucket)
         .destinationKey("a").uploadId(id).partNumber(2)).copyPartResult().eTag();
     assertRefused("400 InvalidRequest", () ->
-        s3.uploadPart(request -> request.bucket(bucket).key("a").uploadId(id).partNumber(3).checksumAlgorithm("SHA1"), RequestBody.empty()));
+        s3.uploadPart(request -> request.bucket(bucket).key("a").uploadId(id).partNumber(3).checksumAlgorithm("SHA1"),
+            RequestBody.empty()));
     complete(id, List.of(part(1, sent), part(2, copied)));
 
     // The SDK checks each checksum that is about the bytes of the response.
     var whole = other.getObjectAsBytes(request -> request.bucket(bucket).key("a").checksumMode("ENABLED")).response();
     var last = other.getObjectAsBytes(request -> request.bucket(bucket).key("a").partNumber(2).checksumMode("ENABLED"));
     assertThat(whole.checksumTypeAsString() + whole.tagCount()).isEqualTo(type + 1);
-    assertThat(whole.getValueForField("Checksum" + algorithm, String.class).orElseThrow().endsWith("-2")).isEqualTo(type.equals("COMPOSITE"));
+    assertThat(whole.getValueForField("Checksum" + algorithm, String.class).orElseThrow().endsWith("-2"))
+        .isEqualTo(type.equals("COMPOSITE"));
     assertThat(last.asUtf8String() + last.response().partsCount()).isEqualTo("last2");
     var attributes = other.getObjectAttributes(request -> request.bucket(bucket).key("a").partNumberMarker(1)
         .objectAttributesWithStrings("ObjectParts", "ObjectSize"));
     assertThat(attributes.objectSize()).isEqualTo(MIN_PART_BYTES + 4);
     assertThat(attributes.objectParts().parts()).singleElement().satisfies(part -> assertThat(part.getValueForField("Checksum" + algorithm, String.class))
         .isPresent().isEqualTo(last.response().getValueForField("Checksum" + algorithm, String.class)));
-    assertRefused("416 InvalidPartNumber", () -> other.getObjectAsBytes(request -> request.bucket(bucket).key("a").partNumber(3)));
+    assertRefused("416 InvalidPartNumber",
+        () -> other.getObjectAsBytes(request -> request.bucket(bucket).key("a").partNumber(3)));
   }
 
   @Test

@@ -46,9 +46,11 @@ abstract class VersionCases extends BucketFixture {
       change(key, model.get(key), isEnabled, random);
       assertThat(listVersions(1 + random.nextInt(5))).as("turn %d", turn).isEqualTo(describe(model));
     }
-    assertThat(keys()).isEqualTo(KEYS.stream().filter(key -> model.get(key).stream().limit(1).anyMatch(v -> v.text.isPresent())).toList());
+    assertThat(keys()).isEqualTo(KEYS.stream()
+        .filter(key -> model.get(key).stream().limit(1).anyMatch(v -> v.text.isPresent())).toList());
     model.forEach((key, versions) -> versions.forEach(version -> version.text.ifPresent(text ->
-        assertThat(other.getObjectAsBytes(request -> request.bucket(bucket).key(key).versionId(version.id)).asUtf8String()).isEqualTo(text))));
+        assertThat(other.getObjectAsBytes(request -> request.bucket(bucket).key(key).versionId(version.id))
+            .asUtf8String()).isEqualTo(text))));
   }
 
   private void change(String key, List<Version> versions, Optional<Boolean> isEnabled, Random random) {
@@ -65,7 +67,8 @@ abstract class VersionCases extends BucketFixture {
     } else if (kind == 2) {
       add(versions, s3.deleteObject(request -> request.bucket(bucket).key(key)).versionId(), Optional.empty(), isEnabled);
     } else {
-      add(versions, s3.putObject(request -> request.bucket(bucket).key(key), RequestBody.fromString(text)).versionId(), Optional.of(text), isEnabled);
+      add(versions, s3.putObject(request -> request.bucket(bucket).key(key), RequestBody.fromString(text)).versionId(),
+          Optional.of(text), isEnabled);
     }
   }
 
@@ -82,14 +85,17 @@ abstract class VersionCases extends BucketFixture {
   private static List<String> describe(Map<String, List<Version>> model) {
     return Stream.of(true, false).flatMap(isObject -> model.keySet().stream().flatMap(key -> model.get(key).stream()
         .filter(version -> version.text.isPresent() == isObject)
-        .map(version -> "%s %s %s %s".formatted(key, version.id, version.equals(model.get(key).getFirst()), isObject)))).toList();
+        .map(version -> "%s %s %s %s".formatted(key, version.id, version.equals(model.get(key).getFirst()), isObject))))
+            .toList();
   }
 
   private List<String> listVersions(int pageSize) {
     var pages = other.listObjectVersionsPaginator(request -> request.bucket(bucket).maxKeys(pageSize)).stream().toList();
     return Stream.concat(
-        pages.stream().flatMap(page -> page.versions().stream()).map(v -> "%s %s %s true".formatted(v.key(), v.versionId(), v.isLatest())),
-        pages.stream().flatMap(page -> page.deleteMarkers().stream()).map(v -> "%s %s %s false".formatted(v.key(), v.versionId(), v.isLatest())))
+        pages.stream().flatMap(page -> page.versions().stream())
+            .map(v -> "%s %s %s true".formatted(v.key(), v.versionId(), v.isLatest())),
+        pages.stream().flatMap(page -> page.deleteMarkers().stream())
+        .map(v -> "%s %s %s false".formatted(v.key(), v.versionId(), v.isLatest())))
         .toList();
   }
 
@@ -97,15 +103,19 @@ abstract class VersionCases extends BucketFixture {
   void aDeleteMarkerHidesItsKeyAndItsFolder() {
     setVersioning(true);
     put("dir/a", "old");
-    var deleted = s3.deleteObjects(request -> request.bucket(bucket).delete(all -> all.objects(object -> object.key("dir/a")))).deleted().getFirst();
+    var deleted = s3.deleteObjects(request ->
+        request.bucket(bucket).delete(all -> all.objects(object -> object.key("dir/a")))).deleted().getFirst();
 
     assertThat(deleted.deleteMarker()).isTrue();
     assertThat(other.listObjectsV2(request -> request.bucket(bucket).delimiter("/")).commonPrefixes()).isEmpty();
     assertThat(other.listObjectVersions(request -> request.bucket(bucket).delimiter("/")).commonPrefixes()).hasSize(1);
     assertThatThrownBy(() -> get("dir/a")).isInstanceOfSatisfying(S3Exception.class, refusal ->
-        assertThat(refusal.awsErrorDetails().sdkHttpResponse().firstMatchingHeader("x-amz-delete-marker")).contains("true"));
-    assertRefused("405 MethodNotAllowed", () -> other.getObjectAsBytes(request -> request.bucket(bucket).key("dir/a").versionId(deleted.deleteMarkerVersionId())));
-    assertRefused("404 NoSuchVersion", () -> other.getObjectAsBytes(request -> request.bucket(bucket).key("dir/a").versionId("null")));
+        assertThat(refusal.awsErrorDetails().sdkHttpResponse().firstMatchingHeader("x-amz-delete-marker"))
+            .contains("true"));
+    assertRefused("405 MethodNotAllowed", () ->
+        other.getObjectAsBytes(request -> request.bucket(bucket).key("dir/a").versionId(deleted.deleteMarkerVersionId())));
+    assertRefused("404 NoSuchVersion",
+        () -> other.getObjectAsBytes(request -> request.bucket(bucket).key("dir/a").versionId("null")));
     assertRefused("409 BucketNotEmpty", () -> s3.deleteBucket(request -> request.bucket(bucket)));
   }
 
@@ -127,16 +137,19 @@ abstract class VersionCases extends BucketFixture {
   @Test
   void tagsBelongToAVersion() {
     setVersioning(true);
-    String first = s3.putObject(request -> request.bucket(bucket).key("a").tagging("k=1&%C3%A4=+"), RequestBody.empty()).versionId();
+    String first = s3.putObject(request -> request.bucket(bucket).key("a").tagging("k=1&%C3%A4=+"), RequestBody.empty())
+        .versionId();
     s3.copyObject(request -> request.sourceBucket(bucket).sourceKey("a").destinationBucket(bucket).destinationKey("copy"));
     s3.copyObject(request -> request.sourceBucket(bucket).sourceKey("a").destinationBucket(bucket).destinationKey("a")
         .metadataDirective("REPLACE").taggingDirective("REPLACE").tagging("k=2"));
 
     assertThat(tagsOf("copy", null)).isEqualTo(tagsOf("a", first)).containsExactly("k=1", "ä= ");
     assertThat(get("a").response().tagCount()).isEqualTo(1);
-    s3.putObjectTagging(request -> request.bucket(bucket).key("a").versionId(first).tagging(all -> all.tagSet(tag -> tag.key("k").value("3"))));
+    s3.putObjectTagging(request ->
+        request.bucket(bucket).key("a").versionId(first).tagging(all -> all.tagSet(tag -> tag.key("k").value("3"))));
     s3.deleteObjectTagging(request -> request.bucket(bucket).key("copy"));
-    assertThat(List.of(tagsOf("a", first), tagsOf("a", null), tagsOf("copy", null))).containsExactly(List.of("k=3"), List.of("k=2"), List.of());
+    assertThat(List.of(tagsOf("a", first), tagsOf("a", null), tagsOf("copy", null)))
+        .containsExactly(List.of("k=3"), List.of("k=2"), List.of());
   }
 
   private List<String> tagsOf(String key, String id) {

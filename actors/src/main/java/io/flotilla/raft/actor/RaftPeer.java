@@ -446,8 +446,8 @@ public final class RaftPeer {
   }
 
   /**
-   * Once an alarm is due, the leader proposes its command. It repeats this at each heartbeat, but not while the state machine has
-   * yet to apply one. Otherwise slow steps of a long task would pile up in front of the clients' requests.
+   * Once an alarm is due, the leader proposes its command. It repeats this at each heartbeat, but not while the state
+   * machine has yet to apply one. Otherwise slow steps of a long task would pile up in front of the clients' requests.
    */
   private Behavior<Command> onTimerFired(RaftState state, Timer timer) {
     if (alarm.isPresent()) { // The time of a resting group stands still.
@@ -464,7 +464,8 @@ public final class RaftPeer {
     if (alarmIndex <= state.lastApplied()) {
       alarmIndex = state.log().lastIndex() + 1;
     }
-    return onRequests(state, new Requests(List.of(new Request.Propose(0, due.command(), true)), context.getSystem().ignoreRef()));
+    return onRequests(state,
+        new Requests(List.of(new Request.Propose(0, due.command(), true)), context.getSystem().ignoreRef()));
   }
 
   private Behavior<Command> onProgressed(RaftState state, StateMachineActor.Progressed progressed) {

@@ -73,7 +73,10 @@ public interface StateMachine {
     return CommandCheck.NONE;
   }
 
-  /** For Flotilla's own services, which can keep their records on disk. Other state machines keep all their state in memory. */
+  /**
+   * For Flotilla's own services, which can keep their records on disk. Other state machines keep all their state in
+   * memory.
+   */
   default Optional<Spilling> spilling() {
     return Optional.empty();
   }

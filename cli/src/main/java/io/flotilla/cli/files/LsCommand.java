@@ -27,7 +27,8 @@ final class LsCommand implements Callable<Integer> {
   @Option(names = {"-r", "--recursive"}, description = "list the objects in all folders below the prefix")
   private boolean isRecursive;
 
-  @Option(names = "--versions", description = "list all versions and delete markers with their ids, the newest first. * marks the current ones")
+  @Option(names = "--versions",
+      description = "list all versions and delete markers with their ids, the newest first. * marks the current ones")
   private boolean showsVersions;
 
   @Option(names = "--json", description = "print one JSON object on each line, with exact keys and sizes")
@@ -54,7 +55,9 @@ final class LsCommand implements Callable<Integer> {
   }
 
   private long list(StoreCalls store) throws IOException, InterruptedException {
-    return showsVersions ? store.versions().list(prefix, isRecursive, this::print) : store.list(prefix, isRecursive, this::print);
+    return showsVersions
+        ? store.versions().list(prefix, isRecursive, this::print)
+        : store.list(prefix, isRecursive, this::print);
   }
 
   private void print(StoreCalls.Listed row) {
@@ -67,7 +70,8 @@ final class LsCommand implements Callable<Integer> {
       case StoreCalls.ListedFolder _ -> "%32s  %s".formatted("folder", row.url());
       case ListedObject object ->
           "%s  %10s  %s".formatted(object.modified().truncatedTo(ChronoUnit.SECONDS), Quantities.bytes(object.size()), row.url());
-      case VersionCalls.ListedVersion version -> "%s  %10s  %-16s %s %s".formatted(version.modified().truncatedTo(ChronoUnit.SECONDS),
+      case VersionCalls.ListedVersion version ->
+          "%s  %10s  %-16s %s %s".formatted(version.modified().truncatedTo(ChronoUnit.SECONDS),
           version.object().map(object -> Quantities.bytes(object.size())).orElse("deleted"), Printable.line(version.id()),
           version.isCurrent() ? "*" : " ", row.url());
     };

@@ -58,7 +58,8 @@ final class RbCommand implements Callable<Integer> {
     AtomicLong staying = new AtomicLong();
     List<VersionCalls.ListedVersion> ofKey = new ArrayList<>();
     long count;
-    try (ProgressDisplay progress = new ProgressDisplay(err, "deleting", ProgressDisplay.Unit.KEYS, ProgressDisplay.UNKNOWN);
+    try (ProgressDisplay progress =
+        new ProgressDisplay(err, "deleting", ProgressDisplay.Unit.KEYS, ProgressDisplay.UNKNOWN);
         ParallelTasks tasks = new ParallelTasks(RmCommand.AT_ONCE)) {
       count = versions.list(bucket, true, row -> {
         if (!ofKey.isEmpty() && !ofKey.getFirst().url().equals(row.url())) {
@@ -74,7 +75,8 @@ final class RbCommand implements Callable<Integer> {
     }
     err.println("deleted " + Quantities.count(count - staying.get(), "version"));
     if (staying.get() > 0) {
-      throw new CommandFailedException("%s stays with %s, because of object lock".formatted(bucket, Quantities.count(staying.get(), "version")));
+      throw new CommandFailedException("%s stays with %s, because of object lock"
+          .formatted(bucket, Quantities.count(staying.get(), "version")));
     }
   }
 }

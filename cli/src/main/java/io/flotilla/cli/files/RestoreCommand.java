@@ -53,7 +53,8 @@ final class RestoreCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     if (id != null && (isRecursive || at != null)) {
-      throw new CommandLine.ParameterException(spec.commandLine(), "--id names one version: it cannot be used with --recursive or --at");
+      throw new CommandLine.ParameterException(spec.commandLine(),
+          "--id names one version: it cannot be used with --recursive or --at");
     }
     return options.run(store -> restore(store.versions(), spec.commandLine().getErr()));
   }
@@ -63,7 +64,8 @@ final class RestoreCommand implements Callable<Integer> {
       throw new CommandFailedException(("%s: versioning must be enabled. Otherwise a restore would destroy the current version. "
           + "See 'flotilla files versioning'").formatted(url.withKey("")));
     }
-    try (ProgressDisplay progress = new ProgressDisplay(err, "restoring", ProgressDisplay.Unit.KEYS, ProgressDisplay.UNKNOWN);
+    try (ProgressDisplay progress =
+        new ProgressDisplay(err, "restoring", ProgressDisplay.Unit.KEYS, ProgressDisplay.UNKNOWN);
         ParallelTasks tasks = new ParallelTasks(AT_ONCE)) {
       versions.list(isRecursive ? url.asFolder() : url, isRecursive, row -> {
         if (row instanceof ListedVersion version && (isRecursive || version.url().equals(url)) && mustRestore(version)) {
@@ -108,7 +110,8 @@ final class RestoreCommand implements Callable<Integer> {
 
   private void report(PrintWriter err) {
     if (decidedKeys == 0) {
-      throw new CommandFailedException(url + (current == null ? ": there is no such object or version. For a folder, use --recursive"
+      throw new CommandFailedException(url
+          + (current == null ? ": there is no such object or version. For a folder, use --recursive"
           : ": no version fits, or it is a delete marker. 'flotilla files ls --versions' shows them"));
     }
     long unchanged = decidedKeys - restored.get() - changed.size();

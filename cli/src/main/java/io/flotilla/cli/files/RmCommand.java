@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code flotilla files rm}. */
-@Command(name = "rm", description = "Deletes an object, or all objects in a folder. A bucket with versioning keeps them as old versions.")
+@Command(name = "rm", description =
+    "Deletes an object, or all objects in a folder. A bucket with versioning keeps them as old versions.")
 final class RmCommand implements Callable<Integer> {
   static final int AT_ONCE = 32;
 

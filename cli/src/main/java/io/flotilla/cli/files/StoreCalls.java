@@ -195,7 +195,7 @@ final class StoreCalls {
   }
 
   static ListedObject objectOf(ResponseXml row, Function<String, S3Url> urlOf) {
-    return new ListedObject(urlOf.apply(row.text("Key")), Long.parseLong(row.text("Size")), Instant.parse(row.text("LastModified")),
-        row.text("ETag").replace("\"", ""));
+    return new ListedObject(urlOf.apply(row.text("Key")), Long.parseLong(row.text("Size")),
+        Instant.parse(row.text("LastModified")), row.text("ETag").replace("\"", ""));
   }
 }

@@ -35,14 +35,17 @@ record VersionCalls(S3Transport transport) {
 
   /** Passes on the versions of each key with this prefix, the newest first. Returns the number of rows. */
   long list(S3Url prefix, boolean isRecursive, Reader reader) throws IOException, InterruptedException {
-    StoreRequest request = StoreRequest.of("GET", prefix.withKey("")).withQuery("versions", "").withQuery("encoding-type", "url")
+    StoreRequest request = StoreRequest.of("GET", prefix.withKey("")).withQuery("versions", "")
+        .withQuery("encoding-type", "url")
         .withQuery("prefix", prefix.key()).withQuery("delimiter", isRecursive ? "" : "/");
     long count = 0;
     while (true) {
       ResponseXml page = transport.send(request).xml("ListVersionsResult");
       Function<String, S3Url> urlOf = StoreCalls.urlsOf(page, prefix);
       for (ResponseXml row : page.children("Version", "DeleteMarker", "CommonPrefixes").toList()) {
-        reader.accept(row.is("CommonPrefixes") ? new StoreCalls.ListedFolder(urlOf.apply(row.text("Prefix"))) : versionOf(row, urlOf));
+        reader.accept(row.is("CommonPrefixes")
+            ? new StoreCalls.ListedFolder(urlOf.apply(row.text("Prefix")))
+            : versionOf(row, urlOf));
         count++;
       }
       if (!page.text("IsTruncated").equals("true")) {
@@ -55,12 +58,14 @@ record VersionCalls(S3Transport transport) {
 
   private static ListedVersion versionOf(ResponseXml row, Function<String, S3Url> urlOf) {
     return new ListedVersion(urlOf.apply(row.text("Key")), row.text("VersionId"), Instant.parse(row.text("LastModified")),
-        row.text("IsLatest").equals("true"), row.is("Version") ? Optional.of(StoreCalls.objectOf(row, urlOf)) : Optional.empty());
+        row.text("IsLatest").equals("true"),
+        row.is("Version") ? Optional.of(StoreCalls.objectOf(row, urlOf)) : Optional.empty());
   }
 
   /** Copies an old version on top of the current one. Returns false if the key has changed since it was listed. */
   boolean restore(ListedVersion old, ListedVersion current) throws IOException, InterruptedException {
-    StoreRequest copy = StoreRequest.of("PUT", old.url).withHeader("x-amz-copy-source", old.url.path() + "?versionId=" + old.id);
+    StoreRequest copy = StoreRequest.of("PUT", old.url)
+        .withHeader("x-amz-copy-source", old.url.path() + "?versionId=" + old.id);
     try {
       transport.send(current.object.map(object -> copy.withHeader("if-match", '"' + object.etag() + '"'))
           .orElseGet(() -> copy.withHeader("if-none-match", "*"))).xml("CopyObjectResult");
@@ -70,13 +75,14 @@ record VersionCalls(S3Transport transport) {
         throw refusal;
       }
       // A retry fails its condition if the first attempt was applied.
-      return refusal.wasRepeated() && new StoreCalls(transport).describe(old.url).etag().equals(old.object.orElseThrow().etag());
+      return refusal.wasRepeated()
+          && new StoreCalls(transport).describe(old.url).etag().equals(old.object.orElseThrow().etag());
     }
   }
 
   /**
-   * Destroys the versions of one key, which are ordered as in a listing. The current one goes last, and only if all others have
-   * gone. Otherwise a deleted object would be back, and perhaps public. Returns how many stay.
+   * Destroys the versions of one key, which are ordered as in a listing. The current one goes last, and only if all
+   * others have gone. Otherwise a deleted object would be back, and perhaps public. Returns how many stay.
    */
   int destroyAll(List<ListedVersion> versions) throws IOException, InterruptedException {
     int staying = 0;

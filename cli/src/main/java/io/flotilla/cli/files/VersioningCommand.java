@@ -28,7 +28,8 @@ final class VersioningCommand implements Callable<Integer> {
   private CommandSpec spec;
 
   private static final class Change {
-    @Option(names = "--enable", arity = "0", description = "keep each version that is replaced or deleted. From then on, the bucket "
+    @Option(names = "--enable", arity = "0",
+        description = "keep each version that is replaced or deleted. From then on, the bucket "
         + "refuses appends and the rename of single objects")
     private boolean enables;
 

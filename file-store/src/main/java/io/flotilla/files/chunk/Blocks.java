@@ -62,15 +62,18 @@ public final class Blocks {
 
   /** Buffers for the header and for the data of each block. Those for the data are adjacent parts of {@code data}. */
   static ByteBuffer[] partsOf(Piece run, ByteBuffer data) {
-    return IntStream.range(0, Math.ceilDiv(run.length(), BLOCK_BYTES)).mapToObj(i -> Stream.of(ByteBuffer.allocate(BLOCK_HEADER_BYTES),
-        data.slice(i * BLOCK_BYTES, Math.min(BLOCK_BYTES, run.length() - i * BLOCK_BYTES)))).flatMap(both -> both).toArray(ByteBuffer[]::new);
+    return IntStream.range(0, Math.ceilDiv(run.length(), BLOCK_BYTES))
+        .mapToObj(i -> Stream.of(ByteBuffer.allocate(BLOCK_HEADER_BYTES),
+        data.slice(i * BLOCK_BYTES, Math.min(BLOCK_BYTES, run.length() - i * BLOCK_BYTES)))).flatMap(both -> both)
+        .toArray(ByteBuffer[]::new);
   }
 
   /** The same as the other method, for {@link #partsOf} after a read. */
   static int goodLength(Piece run, ByteBuffer[] parts) {
     for (int i = 0; i < parts.length; i += 2) {
       int done = i / 2 * BLOCK_BYTES;
-      if (parts[i + 1].hasRemaining() || parts[i].getLong(0) != headerOf(run.slice(done, BLOCK_BYTES), parts[i + 1].flip())) {
+      if (parts[i + 1].hasRemaining()
+          || parts[i].getLong(0) != headerOf(run.slice(done, BLOCK_BYTES), parts[i + 1].flip())) {
         return done;
       }
     }

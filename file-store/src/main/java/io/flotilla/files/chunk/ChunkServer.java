@@ -61,7 +61,9 @@ public final class ChunkServer {
 
     private void onRead(Piece run) throws IOException {
       OptionalInt good = chains.local().read(run, bufferFor(run), 0);
-      link.send(good.isPresent() ? new Frame.Good(good.getAsInt()) : new Frame.Failed(chains.self(), "cannot read its file"));
+      link.send(good.isPresent()
+          ? new Frame.Good(good.getAsInt())
+          : new Frame.Failed(chains.self(), "cannot read its file"));
       link.sendBlocks(buffer, good.orElse(0));
     }
 

@@ -36,7 +36,8 @@ public final class LocalChunks {
    * It is empty after an error, which says nothing about the bytes.
    */
   public OptionalInt read(Piece run, byte[] buffer, int start) {
-    return checked(run, () -> Blocks.goodLength(run, buffer, start, disk.read(run.chunk(), run.offset(), buffer, start, run.storedBytes())));
+    return checked(run, () ->
+        Blocks.goodLength(run, buffer, start, disk.read(run.chunk(), run.offset(), buffer, start, run.storedBytes())));
   }
 
   /** The same for any number of blocks. The buffer gets their data without the headers. */

@@ -94,7 +94,8 @@ final class Buckets {
   Optional<Refusal> refusalOf(ObjectName name, Condition condition) {
     return switch (condition) {
       case Condition.Always _ -> Optional.empty();
-      case Condition.IfAbsent _ -> versions.current.find(folderOf(name.bucket()), name.key()).map(_ -> Refusal.CONDITION_FAILED);
+      case Condition.IfAbsent _ ->
+          versions.current.find(folderOf(name.bucket()), name.key()).map(_ -> Refusal.CONDITION_FAILED);
       case Condition.IfPresent _ -> refusalUnless(name, _ -> true);
       case Condition.IfMatch(var etags) -> refusalUnless(name, info -> etags.contains(info.etag()));
       case Condition.Guarded(var guard, long version, var inner) ->

@@ -36,7 +36,8 @@ final class Calendar {
 
   void use(Clocks next) {
     clocks = next;
-    leadMillis = next.leadsMillis.values().stream().sorted(Comparator.reverseOrder()).skip(next.isOfOneNode ? 0 : 1).findFirst();
+    leadMillis = next.leadsMillis.values().stream().sorted(Comparator.reverseOrder()).skip(next.isOfOneNode ? 0 : 1)
+        .findFirst();
   }
 
   Clocks clocks() {

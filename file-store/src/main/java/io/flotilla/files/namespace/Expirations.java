@@ -25,7 +25,8 @@ final class Expirations {
    * @param nextPassMillis the group's time; empty until the pass has begun
    */
   @Since(3)
-  record Pass(String bucket, long holdMillis, long dueMillis, boolean isAtUploads, byte[] from, Optional<Long> nextPassMillis) {
+  record Pass(String bucket, long holdMillis, long dueMillis, boolean isAtUploads, byte[] from,
+      Optional<Long> nextPassMillis) {
     static Pass of(String bucket, long holdMillis, long dueMillis) {
       return new Pass(bucket, holdMillis, dueMillis, false, KeyBytes.NONE, Optional.empty());
     }
@@ -65,14 +66,17 @@ final class Expirations {
     for (Rows.Row<Pass> row : passes.due(now.timeMillis(), 1)) {
       Pass pass = row.value();
       boolean mustWait = buckets.frozen.contains(pass.bucket) || now.dateMillis() == Calendar.UNKNOWN;
-      passes.put(row.key(), mustWait ? pass.dueAt(now.timeMillis() + RETRY_MILLIS) : step(pass, now.withHold(pass.holdMillis)));
+      passes.put(row.key(), mustWait
+          ? pass.dueAt(now.timeMillis() + RETRY_MILLIS)
+          : step(pass, now.withHold(pass.holdMillis)));
     }
   }
 
   private Pass step(Pass pass, Moment now) {
     long top = buckets.folderOf(pass.bucket);
     Lifecycle rules = settings.lifecycle(top).orElseThrow();
-    long nextPassMillis = pass.nextPassMillis.orElse(now.timeMillis() + rules.nextMidnight(now.dateMillis()) - now.dateMillis());
+    long nextPassMillis = pass.nextPassMillis.orElse(now.timeMillis()
+        + rules.nextMidnight(now.dateMillis()) - now.dateMillis());
     List<byte[]> prefixes = rules.prefixes().stream().map(KeyBytes::of).toList();
     boolean isAtUploads = pass.isAtUploads;
     byte[] from = pass.from;
@@ -114,7 +118,8 @@ final class Expirations {
     String key = placed.key();
     Version version = placed.kept().version();
     if (version instanceof Version.DeleteMarker) {
-      if (versions.history.countOf(top, key) == 1 && rules.endsLoneMarker(key, version.modifiedMillis(), now.dateMillis())) {
+      if (versions.history.countOf(top, key) == 1
+          && rules.endsLoneMarker(key, version.modifiedMillis(), now.dateMillis())) {
         versions.remove(top, key, placed.kept(), false, now);
       }
     } else {
@@ -127,7 +132,8 @@ final class Expirations {
   private int visitOld(long top, Lifecycle rules, Versions.Placed placed, Moment now) {
     KeptVersion old = placed.kept();
     OptionalInt keptCount =
-        rules.keptCountFor(Reads.subjectOf(placed.key(), old.version()), old.replacedMillis().orElseThrow(), now.dateMillis());
+        rules.keptCountFor(Reads.subjectOf(placed.key(), old.version()), old.replacedMillis().orElseThrow(),
+            now.dateMillis());
     if (keptCount.isPresent() && hasNewerOld(top, placed, keptCount.getAsInt())) {
       versions.remove(top, placed.key(), old, false, now);
     }

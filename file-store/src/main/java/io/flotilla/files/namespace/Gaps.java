@@ -15,7 +15,10 @@ final class Gaps {
   /** The one that was used last comes first. */
   private final Deque<Span> gaps = new ArrayDeque<>();
 
-  /** Removes and returns the known gap around this key, or else an empty one at the key. Give its true extent to {@link #add}. */
+  /**
+   * Removes and returns the known gap around this key, or else an empty one at the key. Give its true extent to
+   * {@link #add}.
+   */
   Span take(byte[] key) {
     for (Iterator<Span> all = gaps.iterator(); all.hasNext(); ) {
       Span gap = all.next();

@@ -74,7 +74,9 @@ final class History {
   }
 
   Optional<KeptVersion> find(long top, String key, VersionId id) {
-    Optional<Long> sequence = id.isNull() ? keys.find(top, key).flatMap(KeyHistory::nullSequence) : Optional.of(id.number());
+    Optional<Long> sequence = id.isNull()
+        ? keys.find(top, key).flatMap(KeyHistory::nullSequence)
+        : Optional.of(id.number());
     return sequence.flatMap(number -> withSequence(top, key, number)).filter(kept -> kept.version.id().equals(id));
   }
 

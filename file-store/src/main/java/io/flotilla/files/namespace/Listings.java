@@ -46,7 +46,8 @@ record Listings(Buckets buckets, Versions versions) {
   private byte[] startOf(long top, TableQuery.ListVersions query) {
     String key = query.listing().after();
     long sequence = query.afterId().map(id -> !id.isNull() ? id.number()
-        : versions.find(top, key, query.afterId()).map(kept -> kept.version().sequence()).orElse(Long.MAX_VALUE)).orElse(0L);
+        : versions.find(top, key, query.afterId()).map(kept -> kept.version().sequence()).orElse(Long.MAX_VALUE))
+            .orElse(0L);
     return KeyBytes.after(Versions.positionOf(key, sequence));
   }
 

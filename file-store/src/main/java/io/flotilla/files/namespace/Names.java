@@ -59,7 +59,8 @@ final class Names<V> {
   private final Function<V, byte[]> encode;
   private final Function<byte[], V> decode;
 
-  Names(RowStore store, char ofEntries, char ofSizes, FolderIds ids, Function<V, byte[]> encode, Function<byte[], V> decode) {
+  Names(RowStore store, char ofEntries, char ofSizes, FolderIds ids, Function<V, byte[]> encode,
+      Function<byte[], V> decode) {
     this.entries = store.newBytes(ofEntries, value -> ARRAY_BYTES + value.length);
     this.sizes = store.newRows(ofSizes, RecordCodec.of(Long.class));
     this.ids = ids;
@@ -72,7 +73,9 @@ final class Names<V> {
   }
 
   Optional<V> find(long top, String key) {
-    return entries.count() == 0 ? Optional.empty() : entries.get(walk(top, KeyBytes.of(key)).getLast().entryKey).map(decode);
+    return entries.count() == 0
+        ? Optional.empty()
+        : entries.get(walk(top, KeyBytes.of(key)).getLast().entryKey).map(decode);
   }
 
   /** Returns the value that had the name. */
@@ -130,7 +133,8 @@ final class Names<V> {
   /** Gives a folder with entries a path that does not exist yet. */
   void link(long top, String path, Folder folder) {
     byte[] bytes = KeyBytes.of(path);
-    putEntry(makeFolders(top, bytes, bytes.length - 1, bytes.length + folder.longestKeyBytes).entryKey, Folder.CODEC.encode(folder));
+    putEntry(makeFolders(top, bytes, bytes.length - 1, bytes.length + folder.longestKeyBytes).entryKey,
+        Folder.CODEC.encode(folder));
   }
 
   /** Prepares the folders within the first bytes of the path for a key of this length. Returns the step after them. */
@@ -175,7 +179,8 @@ final class Names<V> {
     Step last = walk(top, key).getLast();
     byte[] folder = KeyBytes.of(last.folder);
     byte[] path = Arrays.copyOf(key, last.start);
-    return entries.pageWhile(last.entryKey, maxRows, entry -> KeyBytes.startsWith(entry, folder) && !isFolder(entry)).stream()
+    return entries.pageWhile(last.entryKey, maxRows, entry -> KeyBytes.startsWith(entry, folder) && !isFolder(entry))
+        .stream()
         .map(entry -> new Row<>(KeyBytes.join(path, Arrays.copyOfRange(entry.key(), Long.BYTES, entry.key().length)),
             decode.apply(entry.value())))
         .toList();

@@ -92,7 +92,8 @@ final class Namespace {
       case TableQuery.GetSnapshot(long id)     -> snapshots.state(id);
       case TableQuery.ListBuckets _            -> buckets.all();
       case TableQuery.GetBucket(var name)      -> buckets.describe(name);
-      case TableQuery.GetSetting get           -> new TableReply.Setting(settings.find(buckets.folderOf(get.bucket()), get.kind()));
+      case TableQuery.GetSetting get           ->
+          new TableReply.Setting(settings.find(buckets.folderOf(get.bucket()), get.kind()));
       case TableQuery.GetObject(var name)      -> reads.found(reads.object(name));
       case TableQuery.GetVersion get           -> reads.get(get);
       case TableQuery.ListObjects(var listing) -> listings.objects(listing);
@@ -156,8 +157,8 @@ final class Namespace {
       byChainSize.merge((int) chain.stream().filter(node -> !lost.contains(node)).count(), share.chunks(), Long::sum);
     });
     Share all = chunks.sharesByChain().values().stream().reduce(Share.NONE, Share::plus);
-    return new TableReply.Summary(buckets.rows.count(), versions.objects, versions.objectBytes, uploads.open.count(), all, byNode,
-        byChainSize);
+    return new TableReply.Summary(buckets.rows.count(), versions.objects, versions.objectBytes, uploads.open.count(),
+        all, byNode, byChainSize);
   }
 
   /** {@code Long.MAX_VALUE} if nothing ends. */

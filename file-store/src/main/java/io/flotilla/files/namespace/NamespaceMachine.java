@@ -25,7 +25,8 @@ public final class NamespaceMachine implements StateMachine {
 
   private Namespace namespace = new Namespace();
   private int level = Level.FIRST;
-  private final LayersSpilling spilling = new LayersSpilling(() -> namespace.store.records, () -> level >= Namespace.LEVEL_ON_DISK);
+  private final LayersSpilling spilling =
+      new LayersSpilling(() -> namespace.store.records, () -> level >= Namespace.LEVEL_ON_DISK);
 
   @Override
   public byte[] apply(long index, long timeMillis, byte[] bytes) {

@@ -24,7 +24,8 @@ record Reads(Buckets buckets, Versions versions, Settings settings, Chunks chunk
 
   TableReply.Found found(StoredVersion object) {
     return new TableReply.Found(object.object(),
-        object.pieces().stream().map(Piece::chunk).distinct().limit(CHUNKS_WITH_OBJECT).flatMap(id -> chunks.find(id).stream()).toList());
+        object.pieces().stream().map(Piece::chunk).distinct().limit(CHUNKS_WITH_OBJECT)
+        .flatMap(id -> chunks.find(id).stream()).toList());
   }
 
   TableReply.Lookup get(TableQuery.GetVersion query) {
@@ -32,7 +33,8 @@ record Reads(Buckets buckets, Versions versions, Settings settings, Chunks chunk
     KeptVersion kept = version(query.name(), query.id());
     return switch (kept.version()) {
       case DeleteMarker marker -> new TableReply.FoundMarker(marker.id(), marker.modifiedMillis());
-      case StoredVersion object -> new TableReply.FoundVersion(found(object), settings.versioning(top).map(_ -> object.id()),
+      case StoredVersion object ->
+          new TableReply.FoundVersion(found(object), settings.versioning(top).map(_ -> object.id()),
           object.traits(), expiryOf(top, query.name().key(), object).filter(_ -> kept.isCurrent()), partsOf(object, query));
     };
   }
@@ -52,7 +54,8 @@ record Reads(Buckets buckets, Versions versions, Settings settings, Chunks chunk
   static Lifecycle.Subject subjectOf(String key, Version version) {
     return switch (version) {
       case DeleteMarker _ -> Lifecycle.Subject.named(key);
-      case StoredVersion object -> new Lifecycle.Subject(key, Optional.of(object.info().sizeBytes()), object.traits().tags());
+      case StoredVersion object ->
+          new Lifecycle.Subject(key, Optional.of(object.info().sizeBytes()), object.traits().tags());
     };
   }
 }

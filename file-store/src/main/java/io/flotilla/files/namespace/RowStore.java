@@ -118,7 +118,8 @@ final class RowStore {
       }
       Span gap = gaps.take(KeyBytes.join(prefix, from));
       MergedScan<byte[]> scan =
-          views.computeIfAbsent(prefix[0], _ -> records.readAndCache(all)).open(all.from(gap.end()), MergedScan.Direction.UP);
+          views.computeIfAbsent(prefix[0], _ -> records.readAndCache(all))
+              .open(all.from(gap.end()), MergedScan.Direction.UP);
       gaps.add(new Span(gap.start(), scan.key() == null ? all.end() : scan.key()));
       while (scan.key() != null && visitor.test(withoutLetter(scan.key()), decode.apply(scan.record()))) {
         scan.next();

@@ -77,13 +77,16 @@ final class Rows<V> {
   }
 
   private long sizeOf(byte[] key, V value) {
-    return ROW_BYTES + key.length + bytesOf.applyAsLong(value) + (deadlineOf.applyAsLong(value) == NEVER ? 0 : DEADLINE_BYTES);
+    return ROW_BYTES + key.length + bytesOf.applyAsLong(value)
+        + (deadlineOf.applyAsLong(value) == NEVER ? 0 : DEADLINE_BYTES);
   }
 
   /** With its sign inverted, a negative time sorts first. */
   private Optional<byte[]> deadline(byte[] key, V value) {
     long timeMillis = deadlineOf.applyAsLong(value);
-    return timeMillis == NEVER ? Optional.empty() : Optional.of(KeyBytes.join(KeyBytes.of(timeMillis ^ Long.MIN_VALUE), key));
+    return timeMillis == NEVER
+        ? Optional.empty()
+        : Optional.of(KeyBytes.join(KeyBytes.of(timeMillis ^ Long.MIN_VALUE), key));
   }
 
   private static long timeOf(byte[] deadline) {

@@ -14,7 +14,8 @@ final class Settings {
   private static final int HEAP_PER_BYTE = 6;
   private static final RecordCodec<BucketSetting> CODEC = RecordCodec.of(BucketSetting.class);
 
-  final Rows<BucketSetting> rows = new Rows<>(setting -> (long) HEAP_PER_BYTE * CODEC.encode(setting).length, _ -> Rows.NEVER);
+  final Rows<BucketSetting> rows =
+      new Rows<>(setting -> (long) HEAP_PER_BYTE * CODEC.encode(setting).length, _ -> Rows.NEVER);
 
   void put(long top, BucketSetting setting) {
     if (setting instanceof BucketSetting.ObjectLock && !isVersioningEnabled(top)) {

@@ -35,7 +35,10 @@ public sealed interface TableCommand {
   /** Only in this epoch: adds the node. If the chain then has more than {@code chainSize} members, {@code replaced} leaves it. */
   record Join(long chunk, long epoch, String node, Optional<String> replaced, int chainSize) implements Reclaiming {}
 
-  /** The alarm. It ends pins, seals open chunks whose pin has ended, aborts old uploads, and continues snapshots and passes. */
+  /**
+   * The alarm. It ends pins, seals open chunks whose pin has ended, aborts old uploads, and continues snapshots and
+   * passes.
+   */
   record Expire() implements Reclaiming {}
 
   record CreateBucket(String bucket, int maxBuckets) implements TableCommand {

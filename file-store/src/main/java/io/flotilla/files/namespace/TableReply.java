@@ -128,7 +128,8 @@ public sealed interface TableReply {
 
   /** {@code id} is empty if the bucket has no versioning. */
   @Since(3)
-  record FoundVersion(Found found, Optional<VersionId> id, Traits traits, Optional<Lifecycle.Expiry> expiry, PartRange parts)
+  record FoundVersion(Found found, Optional<VersionId> id, Traits traits, Optional<Lifecycle.Expiry> expiry,
+      PartRange parts)
       implements Lookup {
     public static FoundVersion plain(Found found) {
       return new FoundVersion(found, Optional.empty(), Traits.NONE, Optional.empty(), new PartRange(0, 0, List.of()));
@@ -157,7 +158,8 @@ public sealed interface TableReply {
 
   /** {@code next} is the last common prefix, or the key of the last version. */
   @Since(3)
-  record VersionPage(List<ListedVersion> versions, List<String> commonPrefixes, Optional<String> next) implements TableReply {}
+  record VersionPage(List<ListedVersion> versions, List<String> commonPrefixes, Optional<String> next)
+      implements TableReply {}
 
   @Since(3)
   record ListedVersion(ListedObject object, VersionId id, boolean isCurrent, boolean isMarker) {}

@@ -96,7 +96,8 @@ final class TableSnapshot {
     if (namespace.store.records.isOnDisk()) {
       items.add(new RowsInFiles(namespace.store.totals()));
     }
-    return items.endWith(new End(namespace.nodes, namespace.chunks.lastId, namespace.ids.last, versions.objects, versions.objectBytes));
+    return items.endWith(new End(namespace.nodes, namespace.chunks.lastId, namespace.ids.last, versions.objects,
+        versions.objectBytes));
   }
 
   /** Fills an empty namespace. */

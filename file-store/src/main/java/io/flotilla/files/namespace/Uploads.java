@@ -95,7 +95,8 @@ final class Uploads {
     Content content = new Content(piecesOf(complete, chosen), complete.etag(), checksum);
     List<PartSummary> summaries = now.level() < Namespace.LEVEL_ON_DISK ? List.of()
         : chosen.stream().map(part -> summaryOf(part.info, checksum)).toList();
-    TableReply.Stored written = writes.put(new TableCommand.Put(complete.name(), content, upload.value().headers, complete.condition()),
+    TableReply.Stored written =
+        writes.put(new TableCommand.Put(complete.name(), content, upload.value().headers, complete.condition()),
         traitsOf(complete.uploadId()).traits(), summaries, now);
     remove(upload, now);
     completed.put(upload.key(), new Completion(written.info(), now.timeMillis() + complete.limits().repeatableFor().toMillis()));
@@ -103,7 +104,8 @@ final class Uploads {
   }
 
   private static PartSummary summaryOf(PartInfo part, Optional<Checksum> ofObject) {
-    Optional<Checksum> own = part.checksum().filter(one -> ofObject.map(Checksum::algorithm).equals(Optional.of(one.algorithm())));
+    Optional<Checksum> own =
+        part.checksum().filter(one -> ofObject.map(Checksum::algorithm).equals(Optional.of(one.algorithm())));
     return new PartSummary(part.sizeBytes(), own.map(Checksum::value).orElse(""));
   }
 

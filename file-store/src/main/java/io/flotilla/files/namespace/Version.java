@@ -37,7 +37,8 @@ sealed interface Version {
    * An object.
    *
    * @param parts empty unless the object was uploaded in parts
-   * @param copiedMillis when a snapshot created it, or 0. Otherwise a lifecycle rule could end a new snapshot of old objects
+   * @param copiedMillis when a snapshot created it, or 0. Otherwise a lifecycle rule could end a new snapshot of old
+   *     objects
    */
   @Since(3)
   record StoredVersion(StoredObject object, boolean hasId, Traits traits, List<PartSummary> parts, long copiedMillis)

@@ -77,7 +77,8 @@ final class Versions {
   private void retire(long top, String key, Optional<StoredVersion> former, Moment now) {
     boolean keepsAll = settings.isVersioningEnabled(top);
     if (settings.versioning(top).isPresent()) {
-      history.newest(top, key).filter(KeptVersion::isCurrent).ifPresent(marker -> history.put(top, key, marker.replacedAt(now)));
+      history.newest(top, key).filter(KeptVersion::isCurrent)
+          .ifPresent(marker -> history.put(top, key, marker.replacedAt(now)));
       if (!keepsAll) {
         history.find(top, key, VersionId.NULL).ifPresent(old -> destroy(top, key, old, now));
       }

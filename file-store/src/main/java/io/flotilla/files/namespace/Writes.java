@@ -19,7 +19,8 @@ record Writes(Buckets buckets, Versions versions, Settings settings, Chunks chun
     Content content = put.content();
     chunks.name(content.pieces(), now);
     ObjectInfo info =
-        new ObjectInfo(now.index(), content.sizeBytes(), now.wallMillis(), content.etag(), content.checksum(), put.headers());
+        new ObjectInfo(now.index(), content.sizeBytes(), now.wallMillis(), content.etag(), content.checksum(),
+            put.headers());
     StoredVersion version = versions.newVersion(top, new StoredObject(info, content.pieces(), 0), traits, parts, now);
     versions.put(top, put.name().key(), version, now);
     return written(top, put.name().key(), version);
@@ -37,7 +38,8 @@ record Writes(Buckets buckets, Versions versions, Settings settings, Chunks chun
     long top = buckets.folderOf(name.bucket());
     boolean hasId = versions.withSequence(top, name.key(), info.version()).map(kept -> kept.version().hasId())
         .orElse(settings.isVersioningEnabled(top));
-    return hasId ? new TableReply.WrittenVersion(info, new VersionId(info.version()), Optional.empty()) : new TableReply.Written(info);
+    return hasId ? new TableReply.WrittenVersion(info, new VersionId(info.version()), Optional.empty())
+        : new TableReply.Written(info);
   }
 
   TableReply copy(TableCommand.Copy copy, boolean isOfAnyVersion, Traits traits, Moment now) {
@@ -61,7 +63,8 @@ record Writes(Buckets buckets, Versions versions, Settings settings, Chunks chun
 
   TableReply delete(List<TableCommand.Deletion> deletions, Moment now) {
     List<TableReply.Removal> removals = delete(new TableCommand.DeleteVersions(
-        deletions.stream().map(deletion -> new TableCommand.VersionDeletion(deletion, Optional.empty())).toList(), false), now)
+        deletions.stream().map(deletion -> new TableCommand.VersionDeletion(deletion, Optional.empty())).toList(),
+            false), now)
         .removals();
     return removals.stream().anyMatch(removal -> removal.marker().isPresent()) ? new TableReply.Removals(removals)
         : new TableReply.Deleted(removals.stream().map(TableReply.Removal::refusal).toList());
@@ -96,7 +99,9 @@ record Writes(Buckets buckets, Versions versions, Settings settings, Chunks chun
     long top = buckets.folderToChange(name.bucket());
     KeptVersion kept = reads.version(name, amend.id());
     if (!(kept.version() instanceof StoredVersion object)) {
-      throw amend.id().isEmpty() ? Buckets.missing(name) : Refusal.DELETE_MARKER.because("this version of %s is a delete marker", name);
+      throw amend.id().isEmpty()
+          ? Buckets.missing(name)
+          : Refusal.DELETE_MARKER.because("this version of %s is a delete marker", name);
     }
     Traits traits = amended(object.traits(), amend, now);
     settings.checkLockable(top, traits);
@@ -109,7 +114,8 @@ record Writes(Buckets buckets, Versions versions, Settings settings, Chunks chun
       case Amendment.SetTags(var tags) -> traits.withTags(tags);
       case Amendment.SetLegalHold(boolean isOn) -> traits.withLegalHold(isOn);
       case Amendment.SetRetention(var next, boolean bypassesGovernance) -> {
-        Optional<RetentionPeriod> binding = traits.retention().filter(period -> period.binds(now.dateMillis(), bypassesGovernance));
+        Optional<RetentionPeriod> binding =
+            traits.retention().filter(period -> period.binds(now.dateMillis(), bypassesGovernance));
         if (binding.isPresent() && next.filter(binding.get()::isExtendedBy).isEmpty()) {
           throw Refusal.LOCKED.because("the retention of %s can only be extended", amend.name());
         }

@@ -55,9 +55,13 @@ public final class Copies {
     return chain.contains(node.self());
   }
 
-  /** Whether each member has answered each time, and could read its file. A node that an operator has removed does not count. */
+  /**
+   * Whether each member has answered each time, and could read its file. A node that an operator has removed does not
+   * count.
+   */
   public boolean haveAllAnswered() {
-    return !hasFailedRead && chain.stream().allMatch(member -> sources.contains(member) || roster.stateOf(member) == NodeState.REMOVED);
+    return !hasFailedRead && chain.stream()
+        .allMatch(member -> sources.contains(member) || roster.stateOf(member) == NodeState.REMOVED);
   }
 
   private OptionalInt readFrom(String member, Piece rest, byte[] buffer, int start) {

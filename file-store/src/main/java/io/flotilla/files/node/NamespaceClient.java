@@ -141,7 +141,8 @@ public final class NamespaceClient {
   private static TableReply accepted(TableReply reply) {
     if (reply instanceof TableReply.Refused(var refusal, var message)) {
       throw message.startsWith(NamespaceMachine.CANNOT_READ)
-          ? Refusal.NEEDS_UPGRADE.because("this needs level 3; run 'flotilla upgrade finish'") : new StoreException(refusal, message);
+          ? Refusal.NEEDS_UPGRADE.because("this needs level 3; run 'flotilla upgrade finish'")
+          : new StoreException(refusal, message);
     }
     return reply;
   }

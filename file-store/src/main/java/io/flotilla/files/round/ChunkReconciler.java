@@ -72,7 +72,8 @@ public final class ChunkReconciler {
 
   private boolean isDue(long id) {
     Setback setback = setbacks.get(id);
-    return setback == null || node.threads().hasPassed(node.settings().roundPause().multipliedBy(setback.pauses), setback.atNanos);
+    return setback == null || node.threads()
+        .hasPassed(node.settings().roundPause().multipliedBy(setback.pauses), setback.atNanos);
   }
 
   /** Decides again, because earlier tasks may have taken long. */
@@ -137,8 +138,8 @@ public final class ChunkReconciler {
     }
     // If the chunk has changed, the pieces may have died or moved.
     if (!outcome.unreadable().isEmpty() && node.namespace().chunk(chunk.id()).equals(Optional.of(chunk))) {
-      LOG.error("No node that answers has a good copy of {} pieces of chunk {}; its members are {}", outcome.unreadable().size(),
-          chunk.id(), chunk.chain());
+      LOG.error("No node that answers has a good copy of {} pieces of chunk {}; its members are {}",
+          outcome.unreadable().size(), chunk.id(), chunk.chain());
       setbacks.put(chunk.id(), new Setback(node.threads().nanos(), outcome.unreadable(),
           outcome.isPublished() ? PAUSES_AFTER_LOSS : PAUSES_AFTER_SETBACK));
     }

@@ -22,7 +22,10 @@ import org.slf4j.LoggerFactory;
 final class Rebuilder {
   private static final Logger LOG = LoggerFactory.getLogger(Rebuilder.class);
 
-  /** {@code unreadable} has the pieces without a good copy. Unless the new file {@code isPublished}, the node keeps its old one. */
+  /**
+   * {@code unreadable} has the pieces without a good copy. Unless the new file {@code isPublished}, the node keeps its
+   * old one.
+   */
   record Outcome(List<Piece> unreadable, boolean isPublished) {}
 
   final LongAdder copiedBytes = new LongAdder();
@@ -38,9 +41,9 @@ final class Rebuilder {
   }
 
   /**
-   * A block without a good copy must not keep the other pieces from being repaired and moved. It becomes a hole, but only if
-   * the previous try has failed at its piece too, and all members have answered. Otherwise a passing error, or the
-   * replacement of a silent member, could destroy the last good copy.
+   * A block without a good copy must not keep the other pieces from being repaired and moved. It becomes a hole, but
+   * only if the previous try has failed at its piece too, and all members have answered. Otherwise a passing error, or
+   * the replacement of a silent member, could destroy the last good copy.
    */
   Outcome rebuild(Chunk chunk, boolean hasFile, List<Piece> unreadableBefore) throws IOException {
     List<Piece> pieces = node.namespace().livePieces(chunk.id());

@@ -15,8 +15,9 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Finds the node's tasks, and deletes the files of chunks that have left the namespace. Most rounds look only at the chunks
- * that have changed. A look at all chunks finds what has happened on the disk, and what a new roster means. One thread uses it.
+ * Finds the node's tasks, and deletes the files of chunks that have left the namespace. Most rounds look only at the
+ * chunks that have changed. A look at all chunks finds what has happened on the disk, and what a new roster means. One
+ * thread uses it.
  */
 final class Survey {
   /** The more chunks, the rarer the look at all of them. So the work at rest does not grow with the store. */
@@ -87,7 +88,8 @@ final class Survey {
   }
 
   private void decide(Chunk chunk, Task.OwnFile file, Roster roster) {
-    Task.of(node.self(), chunk, file, roster).ifPresentOrElse(task -> tasks.put(chunk.id(), task), () -> tasks.remove(chunk.id()));
+    Task.of(node.self(), chunk, file, roster)
+        .ifPresentOrElse(task -> tasks.put(chunk.id(), task), () -> tasks.remove(chunk.id()));
   }
 
   private void delete(long id) {

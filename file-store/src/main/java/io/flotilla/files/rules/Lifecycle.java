@@ -61,7 +61,8 @@ public record Lifecycle(List<LifecycleRule> rules, Duration day, int namesPerSte
   /** How many newer old versions this one needs to end. Empty if it is too young for each rule that selects it. */
   public OptionalInt keptCountFor(Subject oldVersion, long replacedMillis, long dateMillis) {
     return rulesFor(oldVersion).flatMap(rule -> rule.oldVersions().stream())
-        .filter(old -> endOf(old.days(), replacedMillis) <= dateMillis).mapToInt(LifecycleRule.OldVersions::keptCount).min();
+        .filter(old -> endOf(old.days(), replacedMillis) <= dateMillis)
+        .mapToInt(LifecycleRule.OldVersions::keptCount).min();
   }
 
   public boolean endsUpload(String key, long createdMillis, long dateMillis) {

@@ -137,7 +137,8 @@ public final class ObjectStream extends InputStream {
     Piece piece = nextPiece();
     int unwanted = (int) positionInPiece % Piece.BLOCK_BYTES;
     int wantedEnd = (int) Math.min(unwanted + remainingBytes, Blocks.GROUP_BYTES);
-    Piece run = piece.slice((int) positionInPiece - unwanted, Math.ceilDiv(wantedEnd, Piece.BLOCK_BYTES) * Piece.BLOCK_BYTES);
+    Piece run = piece.slice((int) positionInPiece - unwanted,
+        Math.ceilDiv(wantedEnd, Piece.BLOCK_BYTES) * Piece.BLOCK_BYTES);
     fetch(run);
     next = unwanted;
     end = Math.min(wantedEnd, run.length());

@@ -59,6 +59,7 @@ class AttemptsTest {
 
     byte[] reply = machine.commandCheck().refusalOf(Proposal.CODEC.encode(new Proposal(0, 0, deletion(1, 1)))).orElseThrow();
 
-    assertThat(((TableReply.Refused) TableReply.CODEC.decodeTrusted(reply)).message()).startsWith("the table cannot read the request: ");
+    assertThat(((TableReply.Refused) TableReply.CODEC.decodeTrusted(reply)).message())
+        .startsWith("the table cannot read the request: ");
   }
 }

@@ -44,11 +44,13 @@ class StepsTest {
     long chunk = namespace.open();
     IntStream.range(0, 5).forEach(i -> namespace.put("logs/" + i, new Piece(chunk, 100 * i, 10)));
     namespace.put("logs", new Piece(chunk, 900, 10));
-    namespace.execute(new TableCommand.PutPart(name("logs/part"), beginUpload("logs/part"), 1, content("e", new Piece(chunk, 800, 10))));
+    namespace.execute(new TableCommand.PutPart(name("logs/part"), beginUpload("logs/part"), 1,
+        content("e", new Piece(chunk, 800, 10))));
     beginUpload("other");
     reportDate(DAY.multipliedBy(2).toMillis() - 1);
     namespace.execute(new TableCommand.Configure("b", new Lifecycle(List.of(new LifecycleRule("logs", true,
-        LifecycleRule.Selection.of("logs/"), true, Optional.of(new LifecycleRule.AfterDays(1)), Optional.empty(), Optional.of(1))), DAY, 2)));
+        LifecycleRule.Selection.of("logs/"), true, Optional.of(new LifecycleRule.AfterDays(1)), Optional.empty(),
+        Optional.of(1))), DAY, 2)));
 
     namespace.pass(Duration.ZERO);
     assertThat(keys()).as("before the midnight after one day").hasSize(6);
@@ -77,7 +79,8 @@ class StepsTest {
     reportDate(1_000_000);
     namespace.pass(Duration.ZERO);
 
-    var last = (TableReply.FoundVersion) namespace.ask(new TableQuery.GetVersion(new ObjectName("safe", "a/2"), Optional.empty()));
+    var last = (TableReply.FoundVersion) namespace.ask(new TableQuery.GetVersion(new ObjectName("safe", "a/2"),
+        Optional.empty()));
     assertThat(last.traits().retention()).map(RetentionPeriod::untilMillis).contains(1_000_000 + DAY.toMillis());
   }
 
@@ -119,7 +122,8 @@ class StepsTest {
   }
 
   private List<String> uploadKeys() {
-    var page = (TableReply.UploadPage) namespace.ask(new TableQuery.ListUploads(new Listing("b", "", "", "", 10), Optional.empty()));
+    var page = (TableReply.UploadPage) namespace.ask(new TableQuery.ListUploads(new Listing("b", "", "", "", 10),
+        Optional.empty()));
     return page.uploads().stream().map(TableReply.UploadInfo::key).toList();
   }
 

@@ -44,7 +44,10 @@ final class AcceptedHeaders {
       "INTELLIGENT_TIERING", "GLACIER", "GLACIER_IR", "DEEP_ARCHIVE", "OUTPOSTS", "SNOW", "EXPRESS_ONEZONE", "");
 
   private static final List<String> PRIVATE_ACLS = List.of("private", "bucket-owner-read", "bucket-owner-full-control", "");
-  /** With these values, a header asks for what is true anyway. So each call accepts it. Some calls also obey other values. */
+  /**
+   * With these values, a header asks for what is true anyway. So each call accepts it. Some calls also obey other
+   * values.
+   */
   private static final Map<String, List<String>> ALWAYS_TRUE = Map.ofEntries(
       Map.entry(OWNER, List.of(Elements.OWNER)),
       Map.entry(SOURCE_OWNER, List.of(Elements.OWNER)),
@@ -90,7 +93,8 @@ final class AcceptedHeaders {
   private static List<String> groupsOf(S3Call call) {
     return switch (call) {
       case GET_OBJECT, HEAD_OBJECT -> List.of(OF_READ, "range", CHECKSUM); // AWS's SDK for Java may send that of the empty body.
-      case GET_OBJECT_ATTRIBUTES -> List.of(OF_READ, AttributesCall.WANTED, AttributesCall.MAX_PARTS, AttributesCall.MARKER);
+      case GET_OBJECT_ATTRIBUTES ->
+          List.of(OF_READ, AttributesCall.WANTED, AttributesCall.MAX_PARTS, AttributesCall.MARKER);
       case PUT_OBJECT -> List.of(OF_WRITE, S3Headers.USER_PREFIX, CHECKSUM, TRAITS);
       case POST_OBJECT -> List.of(S3Headers.USER_PREFIX, CHECKSUM, TRAITS);
       case COPY_OBJECT -> List.of(OF_WRITE, S3Headers.USER_PREFIX, SOURCE, WriteCalls.DIRECTIVE, ALGORITHM, TRAITS);
@@ -98,19 +102,23 @@ final class AcceptedHeaders {
       case APPEND_OBJECT -> List.of(OF_WRITE, S3Headers.USER_PREFIX, CHECKSUM, STAMP, AppendCall.OFFSET);
       case RENAME_OBJECT -> List.of(OF_WRITE, STAMP, RenameCall.SOURCE, RenameCall.IF_MATCH, RenameCall.IF_NONE_MATCH);
       case SNAPSHOT_FOLDER -> List.of(STAMP, CopySource.HEADER);
-      case CREATE_MULTIPART_UPLOAD -> List.of(S3Headers.USER_PREFIX, UPLOAD_CHECKSUM, SDK_ALGORITHM, WriteCalls.DIRECTIVE, TRAITS);
+      case CREATE_MULTIPART_UPLOAD ->
+          List.of(S3Headers.USER_PREFIX, UPLOAD_CHECKSUM, SDK_ALGORITHM, WriteCalls.DIRECTIVE, TRAITS);
       case UPLOAD_PART_COPY -> List.of(SOURCE, CopySource.HEADER + "-range");
       case COMPLETE_MULTIPART_UPLOAD -> List.of(OF_WRITE, CHECKSUM, CompletionClaims.SIZE, S3Headers.USER_PREFIX);
       case ABORT_MULTIPART_UPLOAD -> List.of(UPLOAD_CHECKSUM, SDK_ALGORITHM);
       case UPLOAD_PART -> List.of(CHECKSUM, S3Headers.USER_PREFIX);
       case CREATE_BUCKET -> List.of(CHECKSUM, OBJECT_LOCK);
-      case DELETE_OBJECTS, PUT_BUCKET_VERSIONING, PUT_OBJECT_LOCK_CONFIGURATION, PUT_BUCKET_TAGGING, PUT_BUCKET_POLICY, PUT_BUCKET_CORS,
+      case DELETE_OBJECTS, PUT_BUCKET_VERSIONING, PUT_OBJECT_LOCK_CONFIGURATION, PUT_BUCKET_TAGGING, PUT_BUCKET_POLICY,
+          PUT_BUCKET_CORS,
           PUT_BUCKET_LIFECYCLE, PUT_OBJECT_TAGGING, PUT_OBJECT_RETENTION, PUT_OBJECT_LEGAL_HOLD -> List.of(CHECKSUM);
       case LIST_BUCKETS, HEAD_BUCKET, DELETE_BUCKET, GET_BUCKET_LOCATION, GET_BUCKET_ACL, GET_BUCKET_VERSIONING, GET_BUCKET_TAGGING,
           GET_BUCKET_POLICY, GET_BUCKET_CORS, GET_BUCKET_LIFECYCLE, GET_BUCKET_REQUEST_PAYMENT, LIST_OBJECTS, LIST_OBJECTS_V2,
           LIST_OBJECT_VERSIONS, LIST_MULTIPART_UPLOADS, GET_OBJECT_ACL, GET_OBJECT_TAGGING, GET_EXTENSIONS, LIST_PARTS,
-          GET_OBJECT_LOCK_CONFIGURATION, GET_BUCKET_POLICY_STATUS, DELETE_BUCKET_TAGGING, DELETE_BUCKET_POLICY, DELETE_BUCKET_CORS,
-          DELETE_BUCKET_LIFECYCLE, DELETE_OBJECT_TAGGING, GET_OBJECT_RETENTION, GET_OBJECT_LEGAL_HOLD, PREFLIGHT -> List.of();
+          GET_OBJECT_LOCK_CONFIGURATION, GET_BUCKET_POLICY_STATUS, DELETE_BUCKET_TAGGING, DELETE_BUCKET_POLICY,
+          DELETE_BUCKET_CORS,
+          DELETE_BUCKET_LIFECYCLE, DELETE_OBJECT_TAGGING, GET_OBJECT_RETENTION, GET_OBJECT_LEGAL_HOLD,
+          PREFLIGHT -> List.of();
     };
   }
 

@@ -66,7 +66,8 @@ record AttributesCall(ObjectStore store) {
       return;
     }
     int last = marker + parts.range().size();
-    xml.begin("ObjectParts").add("PartsCount", parts.count()).add("PartNumberMarker", marker).add("NextPartNumberMarker", last)
+    xml.begin("ObjectParts").add("PartsCount", parts.count()).add("PartNumberMarker", marker)
+        .add("NextPartNumberMarker", last)
         .add("MaxParts", most).add("IsTruncated", last < parts.count());
     int number = marker;
     for (PartSummary part : parts.range()) {

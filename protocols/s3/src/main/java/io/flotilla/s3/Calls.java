@@ -91,7 +91,8 @@ final class Calls {
           reply.xml(buckets.ifExists(request, XmlWriter.of("RequestPaymentConfiguration").add("Payer", "BucketOwner")));
       case GET_BUCKET_ACL -> reply.xml(buckets.ifExists(request, Elements.privateAcl()));
       case GET_OBJECT_ACL -> reply.xml(reads.ifExists(request, reply, Elements.privateAcl()));
-      case POST_OBJECT, PREFLIGHT -> throw new IllegalArgumentException("the handler serves %s, whose head is not signed".formatted(call));
+      case POST_OBJECT, PREFLIGHT ->
+          throw new IllegalArgumentException("the handler serves %s, whose head is not signed".formatted(call));
     }
   }
 }

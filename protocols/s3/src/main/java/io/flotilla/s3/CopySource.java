@@ -47,7 +47,9 @@ record CopySource(ObjectName name, TableReply.FoundVersion version, boolean mayB
           : S3Error.INVALID_REQUEST.because("The source of a copy must not be a delete marker");
     } catch (StoreException refusal) {
       S3Exception error = ErrorElements.about(StoreErrors.of(refusal), name.bucket(), name.key());
-      throw refusal.refusal() == Refusal.NO_SUCH_VERSION ? error.with("Key", name.key()).with("VersionId", query.id().orElseThrow()) : error;
+      throw refusal.refusal() == Refusal.NO_SUCH_VERSION
+          ? error.with("Key", name.key()).with("VersionId", query.id().orElseThrow())
+          : error;
     }
   }
 

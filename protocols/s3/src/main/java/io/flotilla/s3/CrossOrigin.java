@@ -43,7 +43,8 @@ record CrossOrigin(ObjectStore store) {
    */
   void prepare(Exchange exchange, S3Target target, boolean isForm, S3Reply reply) {
     String origin = exchange.headers().get(ORIGIN);
-    if (origin != null && !allow(target, origin, exchange.method(), List.of(), reply) && isForm && !origin.equals(exchange.origin())) {
+    if (origin != null && !allow(target, origin, exchange.method(), List.of(), reply) && isForm
+        && !origin.equals(exchange.origin())) {
       throw refusal(origin, exchange.method());
     }
   }
@@ -58,7 +59,8 @@ record CrossOrigin(ObjectStore store) {
   /** A missing bucket looks like one without rules, because the caller may be anybody. */
   private Optional<Cors> rulesOf(String bucket) {
     return S3Names.isBucket(bucket)
-        ? StoreErrors.unless(Refusal.NO_SUCH_BUCKET, () -> store.settings().find(bucket, BucketSetting.SettingKind.CORS, Cors.class)).flatMap(cors -> cors)
+        ? StoreErrors.unless(Refusal.NO_SUCH_BUCKET,
+            () -> store.settings().find(bucket, BucketSetting.SettingKind.CORS, Cors.class)).flatMap(cors -> cors)
         : Optional.empty();
   }
 
@@ -77,7 +79,8 @@ record CrossOrigin(ObjectStore store) {
 
   private static S3Exception refusal(String origin, String method) {
     String hint = origin.equals("null") ? ". A page with a strict Referrer-Policy hides its origin from forms" : "";
-    return S3Error.ACCESS_FORBIDDEN.because("No CORS rule of the bucket allows %s from %s with these headers%s".formatted(method, origin, hint))
+    return S3Error.ACCESS_FORBIDDEN.because("No CORS rule of the bucket allows %s from %s with these headers%s"
+        .formatted(method, origin, hint))
         .with("Method", method);
   }
 }

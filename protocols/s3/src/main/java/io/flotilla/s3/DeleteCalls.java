@@ -23,7 +23,8 @@ record DeleteCalls(ObjectStore store) {
 
   void delete(S3Request request, S3Reply reply) throws IOException {
     VersionDeletion deletion =
-        new VersionDeletion(new Deletion(request.access().writableObject(), request.headers().condition()), request.versionId());
+        new VersionDeletion(new Deletion(request.access().writableObject(), request.headers().condition()),
+            request.versionId());
     TableReply.Removal removal = apply(List.of(deletion), request).getFirst();
     if (removal.refusal().isPresent()) {
       throw errorOf(deletion, removal.refusal().get());
@@ -54,7 +55,8 @@ record DeleteCalls(ObjectStore store) {
         addError(result, key, deletion.id(), errorOf(deletion, removal.refusal().get()));
       } else if (!isQuiet) {
         result.begin("Deleted").add("Key", key).addIfPresent("VersionId", deletion.id())
-            .addIfPresent("DeleteMarker", removal.marker().map(_ -> true)).addIfPresent("DeleteMarkerVersionId", removal.marker()).end();
+            .addIfPresent("DeleteMarker", removal.marker().map(_ -> true))
+            .addIfPresent("DeleteMarkerVersionId", removal.marker()).end();
       }
     }
     return result;
@@ -72,7 +74,8 @@ record DeleteCalls(ObjectStore store) {
     Optional<String> versionId = object.find("VersionId").filter(id -> !id.isEmpty());
     Condition condition = object.find("ETag").map(S3Headers::ifMatch).orElse(Condition.NONE);
     try {
-      return Optional.of(new VersionDeletion(new Deletion(access.writableObject(key), condition), versionId.map(S3Names::version)));
+      return Optional.of(new VersionDeletion(new Deletion(access.writableObject(key), condition),
+          versionId.map(S3Names::version)));
     } catch (S3Exception refused) {
       addError(result, key, versionId, refused);
       return Optional.empty();
@@ -82,7 +85,8 @@ record DeleteCalls(ObjectStore store) {
   private static S3Exception errorOf(VersionDeletion deletion, Refusal refusal) {
     ObjectName name = deletion.deletion().name();
     return StoreErrors.of(refusal).because(refusal == Refusal.LOCKED
-        ? "This version of %s is protected by object lock".formatted(name) : name + " does not meet the request's condition");
+        ? "This version of %s is protected by object lock".formatted(name)
+        : name + " does not meet the request's condition");
   }
 
   private static void addError(XmlWriter result, String key, Optional<?> versionId, S3Exception refusal) {

@@ -30,7 +30,8 @@ final class ErrorElements {
   static S3Exception about(S3Exception refusal, String bucket, String key) {
     return switch (refusal.error()) {
       case NO_SUCH_BUCKET, BUCKET_ALREADY_OWNED_BY_YOU, BUCKET_NOT_EMPTY, NO_SUCH_BUCKET_POLICY, NO_SUCH_CORS_CONFIGURATION,
-          NO_SUCH_LIFECYCLE_CONFIGURATION, NO_SUCH_TAG_SET, OBJECT_LOCK_CONFIGURATION_NOT_FOUND -> refusal.with("BucketName", bucket);
+          NO_SUCH_LIFECYCLE_CONFIGURATION, NO_SUCH_TAG_SET,
+          OBJECT_LOCK_CONFIGURATION_NOT_FOUND -> refusal.with("BucketName", bucket);
       case NO_SUCH_KEY, FOLDER_ALREADY_EXISTS -> refusal.with("Key", key);
       default -> refusal;
     };

@@ -70,7 +70,8 @@ record FormCall(ObjectStore store) {
     long maxBytes = Math.min(Math.min(length, policy.maxBytes()), S3Body.MAX_WRITE_BYTES);
     TableReply.Stored stored = store(reader, name, fields, policy.minBytes(), maxBytes);
     TraitHeaders.addTo(reply, stored);
-    answer(reply, Elements.urlOf(exchange.origin(), target, name), name, stored.info(), redirect, fields.getOrDefault(STATUS, ""));
+    answer(reply, Elements.urlOf(exchange.origin(), target, name), name, stored.info(), redirect,
+        fields.getOrDefault(STATUS, ""));
   }
 
   /** As at AWS, the policy applies to the fields with the file's name in them. */
@@ -86,12 +87,14 @@ record FormCall(ObjectStore store) {
       throw S3Error.INVALID_ARGUMENT.forValue("bucket", fields.get("bucket"), bucket + ", the bucket of the form's URL");
     }
     if (fields.getOrDefault("key", "").isEmpty()) {
-      throw S3Error.INVALID_ARGUMENT.because("The form must have the field key before its file").with("ArgumentName", "key");
+      throw S3Error.INVALID_ARGUMENT.because("The form must have the field key before its file")
+          .with("ArgumentName", "key");
     }
     return fields;
   }
 
-  private TableReply.Stored store(FormReader reader, ObjectName name, Map<String, String> fields, long minBytes, long maxBytes)
+  private TableReply.Stored store(FormReader reader, ObjectName name, Map<String, String> fields, long minBytes,
+      long maxBytes)
       throws IOException {
     S3Headers headers = headersOf(fields);
     SortedMap<String, String> stored = headers.toStore();
@@ -150,7 +153,8 @@ record FormCall(ObjectStore store) {
     return REDIRECTS.stream().map(name -> fields.getOrDefault(name, "")).filter(url -> !url.isEmpty()).findFirst().map(url -> {
       try {
         URI uri = new URI(url);
-        if (uri.getRawAuthority() != null && ("http".equalsIgnoreCase(uri.getScheme()) || "https".equalsIgnoreCase(uri.getScheme()))) {
+        if (uri.getRawAuthority() != null
+            && ("http".equalsIgnoreCase(uri.getScheme()) || "https".equalsIgnoreCase(uri.getScheme()))) {
           return uri;
         }
       } catch (URISyntaxException _) {
@@ -160,7 +164,8 @@ record FormCall(ObjectStore store) {
     });
   }
 
-  private static void answer(S3Reply reply, String url, ObjectName name, ObjectInfo info, Optional<URI> redirect, String status)
+  private static void answer(S3Reply reply, String url, ObjectName name, ObjectInfo info, Optional<URI> redirect,
+      String status)
       throws IOException {
     String etag = Etags.quote(info.etag());
     reply.add("ETag", etag);

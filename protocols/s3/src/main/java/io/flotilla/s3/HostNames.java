@@ -38,8 +38,8 @@ final class HostNames {
   }
 
   /**
-   * Without a domain, {@code PUT /logs/a} at {@code photos.example.com} would write into the bucket {@code logs}. Its client may
-   * have meant the key {@code logs/a} in {@code photos}.
+   * Without a domain, {@code PUT /logs/a} at {@code photos.example.com} would write into the bucket {@code logs}. Its
+   * client may have meant the key {@code logs/a} in {@code photos}.
    */
   void refuseIfAmbiguous(Exchange exchange, S3Request request, boolean createsBucket) {
     String host = domain.isEmpty() ? hostOf(exchange) : "";
@@ -49,11 +49,14 @@ final class HostNames {
     for (int dot = host.indexOf('.'), dots = 1; dot >= 0 && dots <= MAX_DOTS; dot = host.indexOf('.', dot + 1), dots++) {
       String name = host.substring(0, dot);
       // A new bucket with this name would make all later requests for other buckets ambiguous.
-      boolean isAmbiguous = S3Names.isBucket(name) && (name.equals(request.target().bucket()) ? createsBucket && !exists(name) : exists(name));
+      boolean isAmbiguous = S3Names.isBucket(name)
+          && (name.equals(request.target().bucket()) ? createsBucket && !exists(name) : exists(name));
       if (isAmbiguous) {
-        throw request.access().isAnonymous() ? request.access().denial("read", request.target().bucket(), request.target().key())
+        throw request.access().isAnonymous()
+            ? request.access().denial("read", request.target().bucket(), request.target().key())
             : S3Error.INVALID_REQUEST.because(("The host name %s begins with a bucket's name. Set %s.domain to %s if it means that "
-                + "bucket, or to %s if the bucket is in the path").formatted(host, S3Settings.BLOCK, host.substring(dot + 1), host));
+                + "bucket, or to %s if the bucket is in the path")
+                    .formatted(host, S3Settings.BLOCK, host.substring(dot + 1), host));
       }
     }
   }

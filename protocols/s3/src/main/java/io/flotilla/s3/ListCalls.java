@@ -21,7 +21,8 @@ record ListCalls(ObjectStore store) {
   XmlWriter withMarker(S3Request request) {
     Question question = Question.of(request, "max-keys", request.parameter("marker"));
     TableReply.ObjectPage page = request.access().list(question.listing, store);
-    XmlWriter xml = question.begin("ListBucketResult", page.next()).add("Marker", question.encode(question.listing.after()));
+    XmlWriter xml = question.begin("ListBucketResult", page.next())
+        .add("Marker", question.encode(question.listing.after()));
     page.next().ifPresent(next -> xml.add("NextMarker", question.encode(next)));
     page.objects().forEach(object -> Elements.addOwner(question.describe(xml.begin("Contents"), object)).end());
     return question.end(xml, page.commonPrefixes());
@@ -32,7 +33,8 @@ record ListCalls(ObjectStore store) {
     String token = request.parameter("continuation-token");
     Question question = Question.of(request, "max-keys", token.isEmpty() ? request.parameter("start-after") : keyOf(token));
     TableReply.ObjectPage page = request.access().list(question.listing, store);
-    XmlWriter xml = question.begin("ListBucketResult", page.next()).add("KeyCount", page.objects().size() + page.commonPrefixes().size());
+    XmlWriter xml = question.begin("ListBucketResult", page.next())
+        .add("KeyCount", page.objects().size() + page.commonPrefixes().size());
     request.target().parameter("continuation-token").ifPresent(given -> xml.add("ContinuationToken", given));
     request.target().parameter("start-after").ifPresent(key -> xml.add("StartAfter", question.encode(key)));
     page.next().ifPresent(next -> xml.add("NextContinuationToken", tokenOf(next)));
@@ -65,7 +67,8 @@ record ListCalls(ObjectStore store) {
       throw S3Error.INVALID_ARGUMENT.forValue("version-id-marker", idMarker, "sent with a key-marker");
     }
     TableReply.VersionPage page = store.versions().list(question.listing, afterId);
-    XmlWriter xml = question.begin("ListVersionsResult", page.next()).add("KeyMarker", question.encode(question.listing.after()))
+    XmlWriter xml = question.begin("ListVersionsResult", page.next())
+        .add("KeyMarker", question.encode(question.listing.after()))
         .add("VersionIdMarker", idMarker);
     // After a common prefix, the id has no effect.
     page.next().ifPresent(next -> xml.add("NextKeyMarker", question.encode(next))
@@ -73,7 +76,8 @@ record ListCalls(ObjectStore store) {
     for (TableReply.ListedVersion version : page.versions()) {
       TableReply.ListedObject object = version.object();
       if (version.isMarker()) {
-        xml.begin("DeleteMarker").add("Key", question.encode(object.key())).add("LastModified", Elements.time(object.modifiedMillis()));
+        xml.begin("DeleteMarker").add("Key", question.encode(object.key()))
+            .add("LastModified", Elements.time(object.modifiedMillis()));
       } else {
         question.describe(xml.begin("Version"), object);
       }

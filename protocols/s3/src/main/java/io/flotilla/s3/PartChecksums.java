@@ -56,7 +56,8 @@ final class PartChecksums {
     if (choice.isComposite()) {
       MessageDigest digest = kind.newDigest();
       parts.forEach(part -> digest.update(hashOf(part, kind)));
-      return Optional.of(new Checksum(kind.name(), Base64.getEncoder().encodeToString(digest.digest()) + "-" + parts.size()));
+      return Optional.of(new Checksum(kind.name(),
+          Base64.getEncoder().encodeToString(digest.digest()) + "-" + parts.size()));
     }
     return JoinedCrc.of(kind).map(crc -> {
       parts.forEach(part -> crc.append(hashOf(part, kind), part.sizeBytes()));
@@ -82,7 +83,8 @@ final class PartChecksums {
   }
 
   static Optional<Checksum> ofPart(ObjectInfo object, PartSummary part) {
-    return object.checksum().filter(_ -> !part.checksum().isEmpty()).map(whole -> new Checksum(whole.algorithm(), part.checksum()));
+    return object.checksum().filter(_ -> !part.checksum().isEmpty())
+        .map(whole -> new Checksum(whole.algorithm(), part.checksum()));
   }
 
   /** Computes the checksum that the upload wants, for a part whose client states none. */
@@ -100,7 +102,8 @@ final class PartChecksums {
     }
 
     Optional<Checksum> result() {
-      return kind.map(chosen -> new Checksum(chosen.name(), Base64.getEncoder().encodeToString(digest.orElseThrow().digest())));
+      return kind.map(chosen ->
+          new Checksum(chosen.name(), Base64.getEncoder().encodeToString(digest.orElseThrow().digest())));
     }
   }
 }

@@ -27,7 +27,8 @@ record ReadCalls(ObjectStore store) {
 
   void get(S3Request request, S3Reply reply, boolean withBody) throws IOException {
     Optional<Integer> part = request.target().parameter("partNumber").map(UploadCalls::partNumber);
-    TableReply.FoundVersion found = WantedVersion.findOrPublic(request, store, part.orElse(1) - 1, part.isPresent() ? 1 : 0, reply);
+    TableReply.FoundVersion found =
+        WantedVersion.findOrPublic(request, store, part.orElse(1) - 1, part.isPresent() ? 1 : 0, reply);
     ObjectInfo info = found.info();
     if (answerIfUnwanted(request, reply, info)) {
       return;
@@ -54,7 +55,8 @@ record ReadCalls(ObjectStore store) {
     ReadConditions conditions = ReadConditions.from(request.headers()::get);
     if (conditions.fails(info.etag(), modified(info))) {
       throw S3Error.PRECONDITION_FAILED
-          .because(S3Permissions.urlOf(request.target().bucket(), request.target().key()) + " does not meet the request's condition")
+          .because(S3Permissions.urlOf(request.target().bucket(), request.target().key())
+              + " does not meet the request's condition")
           .with("Condition", conditions.nameOfFailed(info.etag(), modified(info)));
     }
     boolean isKnown = conditions.isNotModified(info.etag(), modified(info));
@@ -89,10 +91,12 @@ record ReadCalls(ObjectStore store) {
   }
 
   /** Only a checksum of the bytes that the response has. An error must have none, because boto3 would check its body. */
-  private static void addChecksum(S3Request request, ResponseHead head, TableReply.FoundVersion found, boolean isPart, boolean isWhole) {
+  private static void addChecksum(S3Request request, ResponseHead head, TableReply.FoundVersion found, boolean isPart,
+      boolean isWhole) {
     ObjectInfo info = found.info();
     if (request.headers().get("x-amz-checksum-mode").filter("ENABLED"::equalsIgnoreCase).isPresent()) {
-      Optional<Checksum> checksum = isPart && found.parts().count() > 0 ? PartChecksums.ofPart(info, found.parts().range().getFirst())
+      Optional<Checksum> checksum = isPart && found.parts().count() > 0
+          ? PartChecksums.ofPart(info, found.parts().range().getFirst())
           : info.checksum().filter(_ -> isPart || isWhole);
       checksum.ifPresent(present ->
           S3Reply.addChecksum(head.with(PartChecksums.TYPE, PartChecksums.typeOf(info.checksum().orElseThrow())), present));

@@ -86,7 +86,8 @@ record RequestAccess(String caller, S3Permissions permissions, S3Target target, 
 
   TableReply.Bucket see(ObjectStore store) {
     String bucket = S3Names.bucket(target.bucket());
-    return ask(permissions.maySee(bucket) ? store : store.asStranger(), allowed -> allowed.bucket(bucket), "see", bucket, "");
+    return ask(permissions.maySee(bucket) ? store : store.asStranger(), allowed -> allowed.bucket(bucket), "see",
+        bucket, "");
   }
 
   private <T> T ask(ObjectStore store, Function<ObjectStore, T> query, String action, String bucket, String key) {

@@ -50,7 +50,8 @@ record S3Body(Exchange exchange, S3Headers stated, String payloadHash, Optional<
     Optional<UploadTraits.ChecksumChoice> wanted = upload.get().checksum();
     Optional<String> stated = payload.statedAlgorithm();
     if (wanted.isPresent() && stated.isPresent() && !stated.get().equals(wanted.get().algorithm())) {
-      throw S3Error.INVALID_REQUEST.forValue("algorithm of the part's checksum", stated.get(), wanted.get().algorithm() + ", that of the upload");
+      throw S3Error.INVALID_REQUEST.forValue("algorithm of the part's checksum", stated.get(),
+          wanted.get().algorithm() + ", that of the upload");
     }
     return store(store, payload, wanted.filter(_ -> stated.isEmpty()), naming);
   }

@@ -29,7 +29,8 @@ final class S3Handler implements BlockingServer.Handler {
   private final Signatures signatures = new Signatures();
   private final DocumentBudget budget = new DocumentBudget(Runtime.getRuntime().maxMemory(), Quota.USUAL_WAIT);
   /** Requests without a signature have limits of their own, so that slow ones cannot hold up those with one. */
-  private final DocumentBudget budgetOfStrangers = new DocumentBudget(Runtime.getRuntime().maxMemory() / 2, Quota.USUAL_WAIT);
+  private final DocumentBudget budgetOfStrangers =
+      new DocumentBudget(Runtime.getRuntime().maxMemory() / 2, Quota.USUAL_WAIT);
   private final Quota strangers;
   private final Calls calls;
   private final HostNames hosts;
@@ -39,7 +40,8 @@ final class S3Handler implements BlockingServer.Handler {
   private final S3Events events;
 
   S3Handler(ObjectStore store, String domain, S3Keys keys, S3Events events) {
-    this.strangers = new Quota("requests without a signature", Math.max(1, store.bufferBytes() / 2 / Blocks.GROUP_BYTES), Quota.USUAL_WAIT);
+    this.strangers = new Quota("requests without a signature",
+        Math.max(1, store.bufferBytes() / 2 / Blocks.GROUP_BYTES), Quota.USUAL_WAIT);
     this.calls = new Calls(store);
     this.hosts = new HostNames(domain, store);
     this.crossOrigin = new CrossOrigin(store);
@@ -118,7 +120,8 @@ final class S3Handler implements BlockingServer.Handler {
       }
     }
 
-    private void serve(Optional<S3Call> call, S3Target target, S3Headers headers, DocumentBudget.Share memory) throws IOException {
+    private void serve(Optional<S3Call> call, S3Target target, S3Headers headers, DocumentBudget.Share memory)
+        throws IOException {
       if (call.equals(Optional.of(S3Call.PREFLIGHT))) {
         crossOrigin.preflight(target, headers, reply);
         return;
@@ -130,7 +133,8 @@ final class S3Handler implements BlockingServer.Handler {
         forms.post(exchange, target, fields -> admit(target, fields), reply);
         return;
       }
-      boolean isAnonymous = call.filter(S3Call::mayBePublic).isPresent() && Authorization.isAbsent(target, exchange.headers());
+      boolean isAnonymous = call.filter(S3Call::mayBePublic).isPresent()
+          && Authorization.isAbsent(target, exchange.headers());
       if (!isAnonymous) {
         serve(call, authenticate(target, headers, memory));
         return;

@@ -40,7 +40,8 @@ final class S3Reply {
 
   /** SDKs correct their clocks by the date. */
   ResponseHead head(int status) {
-    ResponseHead head = new ResponseHead(status).with("Date", S3Dates.forHeader(Instant.now())).with("x-amz-request-id", requestId);
+    ResponseHead head = new ResponseHead(status).with("Date", S3Dates.forHeader(Instant.now()))
+        .with("x-amz-request-id", requestId);
     added.forEach(head::with);
     return head;
   }

@@ -8,7 +8,10 @@ import io.flotilla.s3.wire.S3Target;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** A request whose signature is right, or a read without one. {@code origin} is the URL of the port, as the client knows it. */
+/**
+ * A request whose signature is right, or a read without one. {@code origin} is the URL of the port, as the client knows
+ * it.
+ */
 record S3Request(String origin, S3Target target, S3Headers headers, RequestAccess access, S3Body body, DocumentBudget.Share memory) {
   /** An entry of a listing is in the heap as a record, as text and as bytes. */
   private static final int BYTES_PER_ENTRY = 4096;

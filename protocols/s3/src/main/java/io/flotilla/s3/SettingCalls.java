@@ -31,7 +31,8 @@ record SettingCalls(ObjectStore store) {
   }
 
   XmlWriter cors(S3Request request) {
-    return CorsDocument.write(require(request, SettingKind.CORS, Cors.class, S3Error.NO_SUCH_CORS_CONFIGURATION, "CORS rules"));
+    return CorsDocument.write(require(request, SettingKind.CORS, Cors.class, S3Error.NO_SUCH_CORS_CONFIGURATION,
+        "CORS rules"));
   }
 
   void putPolicy(S3Request request, S3Reply reply) throws IOException {
@@ -55,23 +56,27 @@ record SettingCalls(ObjectStore store) {
 
   void putTags(S3Request request, S3Reply reply) throws IOException {
     put(request, reply, S3Reply.NO_CONTENT,
-        _ -> new BucketSetting.BucketTags(TagDocument.read(request.body().xml(TagDocument.ROOT), TagDocument.MAX_OF_BUCKET)));
+        _ -> new BucketSetting.BucketTags(TagDocument.read(request.body().xml(TagDocument.ROOT),
+            TagDocument.MAX_OF_BUCKET)));
   }
 
   XmlWriter tags(S3Request request) {
-    return TagDocument.write(require(request, SettingKind.TAGS, BucketSetting.BucketTags.class, S3Error.NO_SUCH_TAG_SET, "tags").tags());
+    return TagDocument.write(require(request, SettingKind.TAGS, BucketSetting.BucketTags.class, S3Error.NO_SUCH_TAG_SET,
+        "tags").tags());
   }
 
   void putLifecycle(S3Request request, S3Reply reply) throws IOException {
     reply.add(TRANSITION_SIZE, USUAL_TRANSITION_SIZE);
     put(request, reply, S3Reply.OK, _ ->
-        store.settings().lifecycleOf(LifecycleDocument.read(request.body().xml(LifecycleDocument.ROOT, LifecycleDocument.MAX_BYTES))));
+        store.settings().lifecycleOf(LifecycleDocument.read(request.body()
+            .xml(LifecycleDocument.ROOT, LifecycleDocument.MAX_BYTES))));
   }
 
   XmlWriter lifecycle(S3Request request, S3Reply reply) {
     reply.add(TRANSITION_SIZE, USUAL_TRANSITION_SIZE);
     return LifecycleDocument.write(
-        require(request, SettingKind.LIFECYCLE, Lifecycle.class, S3Error.NO_SUCH_LIFECYCLE_CONFIGURATION, "lifecycle rules").rules());
+        require(request, SettingKind.LIFECYCLE, Lifecycle.class, S3Error.NO_SUCH_LIFECYCLE_CONFIGURATION,
+            "lifecycle rules").rules());
   }
 
   void putVersioning(S3Request request, S3Reply reply) throws IOException {
@@ -79,7 +84,8 @@ record SettingCalls(ObjectStore store) {
   }
 
   XmlWriter versioning(S3Request request) {
-    return LockDocuments.write(store.settings().find(request.access().visibleBucket(), SettingKind.VERSIONING, BucketSetting.Versioning.class));
+    return LockDocuments.write(store.settings()
+        .find(request.access().visibleBucket(), SettingKind.VERSIONING, BucketSetting.Versioning.class));
   }
 
   void putObjectLock(S3Request request, S3Reply reply) throws IOException {
@@ -102,7 +108,8 @@ record SettingCalls(ObjectStore store) {
     reply.send(reply.head(status));
   }
 
-  private <S extends BucketSetting> S require(S3Request request, SettingKind kind, Class<S> type, S3Error missing, String title) {
+  private <S extends BucketSetting> S require(S3Request request, SettingKind kind, Class<S> type, S3Error missing,
+      String title) {
     return store.settings().find(request.access().visibleBucket(), kind, type)
         .orElseThrow(() -> missing.because("The bucket has no " + title));
   }

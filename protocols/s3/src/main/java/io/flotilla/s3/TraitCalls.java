@@ -23,7 +23,8 @@ record TraitCalls(ObjectStore store) {
 
   void putTags(S3Request request, S3Reply reply) throws IOException {
     ObjectName name = request.access().writableObject();
-    amend(name, new Amendment.SetTags(TagDocument.read(request.body().xml(TagDocument.ROOT), TagDocument.MAX_OF_OBJECT)), request, reply);
+    amend(name, new Amendment.SetTags(TagDocument.read(request.body().xml(TagDocument.ROOT),
+        TagDocument.MAX_OF_OBJECT)), request, reply);
     reply.send(reply.head(S3Reply.OK));
   }
 
@@ -39,7 +40,8 @@ record TraitCalls(ObjectStore store) {
 
   void putRetention(S3Request request, S3Reply reply) throws IOException {
     ObjectName name = request.access().writableObject();
-    Optional<RetentionPeriod> period = LockDocuments.readRetention(request.body().xml(LockDocuments.RETENTION), Instant.now());
+    Optional<RetentionPeriod> period =
+        LockDocuments.readRetention(request.body().xml(LockDocuments.RETENTION), Instant.now());
     amend(name, new Amendment.SetRetention(period, request.bypassesGovernance()), request, reply);
     reply.send(reply.head(S3Reply.OK));
   }
@@ -61,11 +63,13 @@ record TraitCalls(ObjectStore store) {
   }
 
   private void amend(ObjectName name, Amendment amendment, S3Request request, S3Reply reply) {
-    TraitHeaders.addUnlessNull(reply, store.during(Stamps.attemptOf(request)).versions().amend(name, request.versionId(), amendment));
+    TraitHeaders.addUnlessNull(reply,
+        store.during(Stamps.attemptOf(request)).versions().amend(name, request.versionId(), amendment));
   }
 
   private S3Exception lacks(S3Request request, String trait) {
-    return store.settings().find(request.target().bucket(), BucketSetting.SettingKind.OBJECT_LOCK, BucketSetting.class).isEmpty()
+    return store.settings().find(request.target().bucket(), BucketSetting.SettingKind.OBJECT_LOCK, BucketSetting.class)
+        .isEmpty()
         ? S3Error.INVALID_REQUEST.because("The bucket has no object lock")
         : S3Error.NO_SUCH_OBJECT_LOCK_CONFIGURATION.because("The version has no " + trait);
   }

@@ -37,7 +37,8 @@ final class TraitHeaders {
       requirePublic(name, store);
     }
     if (headers.get(MODE).isPresent() != headers.get(UNTIL).isPresent()) {
-      throw S3Error.INVALID_ARGUMENT.because("%s and %s must be sent together".formatted(MODE, UNTIL)).with("ArgumentName", MODE);
+      throw S3Error.INVALID_ARGUMENT.because("%s and %s must be sent together".formatted(MODE, UNTIL))
+          .with("ArgumentName", MODE);
     }
     Optional<RetentionPeriod> retention = headers.get(MODE).map(mode -> new RetentionPeriod(
         RetentionPeriod.LockMode.valueOf(mode.toUpperCase(Locale.ROOT)),

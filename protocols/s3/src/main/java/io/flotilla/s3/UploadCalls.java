@@ -43,7 +43,8 @@ record UploadCalls(ObjectStore store, Quota copies) {
 
   XmlWriter create(S3Request request, S3Reply reply) {
     ObjectName name = request.access().writableObject();
-    UploadTraits traits = new UploadTraits(TraitHeaders.ofWrite(request.headers(), name, store), PartChecksums.choiceOf(request.headers()));
+    UploadTraits traits = new UploadTraits(TraitHeaders.ofWrite(request.headers(), name, store),
+        PartChecksums.choiceOf(request.headers()));
     long id = store.createUpload(name, request.headers().toStore(), traits).id();
     traits.checksum().ifPresent(choice -> {
       reply.add(AcceptedHeaders.ALGORITHM, choice.algorithm());
@@ -72,17 +73,20 @@ record UploadCalls(ObjectStore store, Quota copies) {
     }
   }
 
-  private XmlWriter copyInto(ObjectName name, long id, int number, PartChecksums.Computed checksum, S3Request request, S3Reply reply)
+  private XmlWriter copyInto(ObjectName name, long id, int number, PartChecksums.Computed checksum, S3Request request,
+      S3Reply reply)
       throws IOException {
     CopySource source = CopySource.find(request, store, reply);
     long size = source.info().sizeBytes();
     ByteRange range = request.headers().get(CopySource.HEADER + "-range").map(header -> ByteRange.parseForCopy(header, size))
         .orElse(new ByteRange(0, size));
     S3Body.checkWriteSize(range.length());
-    try (ObjectStream bytes = store.read(source.version().found(), range.first(), range.length()); Draft draft = store.draft(range.length())) {
+    try (ObjectStream bytes = store.read(source.version().found(), range.first(), range.length()); Draft draft =
+        store.draft(range.length())) {
       draft.readFrom(checksum.watching(bytes));
       TableReply.PartInfo part = store.putPart(name, id, number, draft, checksum.result());
-      return Elements.addChecksum(Elements.addVersion(XmlWriter.of("CopyPartResult"), part.modifiedMillis(), part.etag()), part.checksum());
+      return Elements.addChecksum(Elements.addVersion(XmlWriter.of("CopyPartResult"), part.modifiedMillis(),
+          part.etag()), part.checksum());
     }
   }
 
@@ -120,14 +124,16 @@ record UploadCalls(ObjectStore store, Quota copies) {
     }
     TraitHeaders.addTo(reply, stored);
     ObjectInfo info = stored.info();
-    return Elements.addChecksum(resultOf("CompleteMultipartUploadResult", name).add("ETag", Etags.quote(info.etag())), info.checksum())
+    return Elements.addChecksum(resultOf("CompleteMultipartUploadResult", name).add("ETag", Etags.quote(info.etag())),
+        info.checksum())
         .addIfPresent("ChecksumType", info.checksum().map(PartChecksums::typeOf))
         .add("Location", Elements.urlOf(request.origin(), request.target(), name));
   }
 
   /** Checks the claims, and returns the checksum that the upload has asked for. */
   private Optional<Checksum> checksumOf(ObjectName name, long id, List<PartTag> tags, CompletionClaims claims) {
-    Optional<UploadTraits.ChecksumChoice> choice = whileOpen(() -> store.traitsOfUpload(name, id)).flatMap(UploadTraits::checksum);
+    Optional<UploadTraits.ChecksumChoice> choice =
+        whileOpen(() -> store.traitsOfUpload(name, id)).flatMap(UploadTraits::checksum);
     choice.ifPresent(chosen -> PartChecksums.checkType(chosen, claims.headers()));
     if (choice.isEmpty() && !claims.arePresent()) {
       return Optional.empty();

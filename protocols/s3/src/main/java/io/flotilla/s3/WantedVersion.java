@@ -18,12 +18,14 @@ final class WantedVersion {
 
   /** Only for a caller with the permission to read. */
   static TableReply.FoundVersion find(S3Request request, ObjectStore store, int skippedParts, int maxParts, S3Reply reply) {
-    TableQuery.GetVersion query = new TableQuery.GetVersion(request.access().readableObject(), request.versionId(), skippedParts, maxParts);
+    TableQuery.GetVersion query =
+        new TableQuery.GetVersion(request.access().readableObject(), request.versionId(), skippedParts, maxParts);
     return objectIn(store.versions().find(query), query, reply);
   }
 
   /** Also for any caller, if the object is public. */
-  static TableReply.FoundVersion findOrPublic(S3Request request, ObjectStore store, int skippedParts, int maxParts, S3Reply reply) {
+  static TableReply.FoundVersion findOrPublic(S3Request request, ObjectStore store, int skippedParts, int maxParts,
+      S3Reply reply) {
     ObjectName name = S3Names.object(request.target().bucket(), request.target().key());
     TableQuery.GetVersion query = new TableQuery.GetVersion(name, request.versionId(), skippedParts, maxParts);
     return objectIn(request.access().find(query, store), query, reply);

@@ -23,7 +23,8 @@ record WriteCalls(ObjectStore store) {
     Condition condition = request.headers().condition();
     Traits traits = TraitHeaders.ofWrite(request.headers(), name, store);
     TableReply.Stored stored = request.body().store(store, () -> store.bucket(name.bucket()),
-        (draft, checksum) -> store.during(Stamps.attemptOf(request)).put(name, draft, checksum, headers, condition, traits));
+        (draft, checksum) ->
+        store.during(Stamps.attemptOf(request)).put(name, draft, checksum, headers, condition, traits));
     TraitHeaders.addTo(reply, stored);
     reply.stored(stored.info().etag(), stored.info().checksum());
   }
@@ -45,7 +46,8 @@ record WriteCalls(ObjectStore store) {
 
   private static SortedMap<String, String> headersOf(S3Headers headers, CopySource source, ObjectName target) {
     String directive = headers.get(DIRECTIVE).orElse("COPY");
-    boolean changesNothing = source.name().equals(target) && !source.mayBeOld() && headers.get(AcceptedHeaders.STORAGE_CLASS).isEmpty();
+    boolean changesNothing = source.name().equals(target) && !source.mayBeOld()
+        && headers.get(AcceptedHeaders.STORAGE_CLASS).isEmpty();
     if (directive.equals("COPY") && changesNothing) {
       throw S3Error.INVALID_REQUEST.forValue(DIRECTIVE, directive, "REPLACE for a copy of an object onto itself");
     }

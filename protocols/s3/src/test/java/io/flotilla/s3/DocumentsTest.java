@@ -60,7 +60,8 @@ class DocumentsTest {
         document -> TagDocument.read(document, 10), TagDocument::write);
   }
 
-  private static <T> void checkRoundTrips(String sample, String root, Function<XmlElement, T> read, Function<T, XmlWriter> write) {
+  private static <T> void checkRoundTrips(String sample, String root, Function<XmlElement, T> read,
+      Function<T, XmlWriter> write) {
     ThrowingConsumer<String> check = text -> {
       T value = read.apply(XmlElement.parse(text.getBytes(ISO_8859_1), root));
       assertThat(read.apply(XmlElement.parse(write.apply(value).toBytes(), root))).isEqualTo(value);
@@ -70,11 +71,15 @@ class DocumentsTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', value = {"<Prefix></Prefix>||MalformedXML", "<Prefix></Prefix>|<Filter><Prefx>a</Prefx></Filter>|MalformedXML",
-      "<Prefix></Prefix>|<Filter>logs/</Filter>|MalformedXML", "<Prefix></Prefix>|<Filter><And>logs/</And></Filter>|MalformedXML",
-      "<Prefix></Prefix>|<Filter>logs/<Prefix/></Filter>|MalformedXML", "</?And>||MalformedXML", "Disabled|disabled|MalformedXML",
+  @CsvSource(delimiter = '|',
+      value = {"<Prefix></Prefix>||MalformedXML", "<Prefix></Prefix>|<Filter><Prefx>a</Prefx></Filter>|MalformedXML",
+      "<Prefix></Prefix>|<Filter>logs/</Filter>|MalformedXML",
+      "<Prefix></Prefix>|<Filter><And>logs/</And></Filter>|MalformedXML",
+      "<Prefix></Prefix>|<Filter>logs/<Prefix/></Filter>|MalformedXML", "</?And>||MalformedXML",
+      "Disabled|disabled|MalformedXML",
       "<Days>30|<Days>0|InvalidArgument", "<Days>30|<Days>36501|InvalidArgument", "T00:00|T12:00|InvalidArgument",
-      "<ID>b|<ID>a|InvalidArgument", "Versions>3|Versions>101|InvalidArgument", "<Expiration><Days>30</Days></Expiration>||InvalidRequest",
+      "<ID>b|<ID>a|InvalidArgument", "Versions>3|Versions>101|InvalidArgument",
+      "<Expiration><Days>30</Days></Expiration>||InvalidRequest",
       "<Expiration><Days>30</Days></Expiration>|<Transition/>|NotImplemented",
       "<Days>30</Days>|<ExpiredObjectDeleteMarker>true</ExpiredObjectDeleteMarker>|InvalidRequest"})
   void aRuleThatCouldDeleteMoreThanItSaysIsRefused(String pattern, String replacement, String code) {
@@ -118,7 +123,8 @@ class DocumentsTest {
       "s3:GetObject|s3:GetObjectVersion|NotImplemented", "\"Principal\":\"*\"|\"Principal\":\"shop\"|NotImplemented",
       "\"Resource\"|\"NotResource\"|NotImplemented", "pub/*|*/pub|NotImplemented", "pub/*|${aws:username}/*|NotImplemented",
       "StringEquals|StringNotEquals|NotImplemented", "s3:prefix|aws:SourceIp|NotImplemented",
-      "\"Principal\":\"*\"|\"Principal\":\"*\",\"Condition\":{\"Bool\":{}}|NotImplemented", "web/pub|web2/pub|MalformedPolicy",
+      "\"Principal\":\"*\"|\"Principal\":\"*\",\"Condition\":{\"Bool\":{}}|NotImplemented",
+      "web/pub|web2/pub|MalformedPolicy",
       "web/pub/*|web|MalformedPolicy", "\"Sid\":\"\"|\"Effect\":\"Deny\"|MalformedPolicy"})
   void aPolicyThatCannotBeObeyedIsRefused(String text, String replacement, String code) {
     assertRefused(code, () -> PolicyDocument.read("web", POLICY.replace(text, replacement).getBytes(UTF_8)));

@@ -40,7 +40,8 @@ class FormTest {
       Content-Type: text/plain
 
       """.replace("\n", "\r\n");
-  private static final String TAIL = "\r\n--ab\r\nContent-Disposition: form-data; name=\"submit\"\r\n\r\nSend\r\n--ab--\r\n";
+  private static final String TAIL =
+      "\r\n--ab\r\nContent-Disposition: form-data; name=\"submit\"\r\n\r\nSend\r\n--ab--\r\n";
   private static final String POLICY = """
       {"expiration": "2027-01-01T12:00:00.000Z", "conditions": [{"bucket": "web"}, ["starts-with", "$Key", "up/"],
       ["starts-with", "$Content-Type", "image/"], ["content-length-range", 1, 10]]}""";
@@ -54,7 +55,8 @@ class FormTest {
           .get(random.nextInt(7))).limit(random.nextInt(40)).collect(Collectors.joining()).replace("\r\n--ab", "\r\n--a-b");
       FormReader reader = new FormReader(inPieces(HEAD + file + TAIL, random), TYPE);
 
-      assertThat(reader.readFields()).isEqualTo(new FormReader.Form(new TreeMap<>(Map.of("key", "up/${filename}")), "a; name=b.txt"));
+      assertThat(reader.readFields())
+          .isEqualTo(new FormReader.Form(new TreeMap<>(Map.of("key", "up/${filename}")), "a; name=b.txt"));
       assertThat(new String(reader.file().readAllBytes(), ISO_8859_1)).as("seed %d", seed).isEqualTo(file);
       assertThat(reader.readRest()).containsExactly("submit");
     }
@@ -79,20 +81,25 @@ class FormTest {
   @Test
   void aFormThatIsCutOffOrTooLongIsRefused() {
     String whole = HEAD + "bytes" + TAIL;
-    IntStream.range(0, whole.length() - 2).forEach(length -> assertRefused("MalformedPOSTRequest", () -> read(whole.substring(0, length))));
-    assertRefused("MaxPostPreDataLengthExceededError", () -> read(whole.replace("up/", "u".repeat(FormReader.MAX_FIELD_BYTES))));
+    IntStream.range(0, whole.length() - 2)
+        .forEach(length -> assertRefused("MalformedPOSTRequest", () -> read(whole.substring(0, length))));
+    assertRefused("MaxPostPreDataLengthExceededError",
+        () -> read(whole.replace("up/", "u".repeat(FormReader.MAX_FIELD_BYTES))));
     assertRefused("InvalidArgument", () -> read(whole.replace("name=file", "name=key")));
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', value = {"key|up/a|", "x-ignore-me|1|", "content-type|image/png, image/gif|", "key|upper|$key", "bucket|web2|$bucket",
+  @CsvSource(delimiter = '|',
+      value = {"key|up/a|", "x-ignore-me|1|", "content-type|image/png, image/gif|", "key|upper|$key", "bucket|web2|$bucket",
       "content-type|image/png, text/html|$content-type", "acl|public-read|Extra input fields: acl"})
   void eachFieldNeedsAConditionThatHolds(String field, String value, String failure) {
-    Map<String, String> fields = new HashMap<>(Map.of("bucket", "web", "key", "up/", "content-type", "image/", "policy", ""));
+    Map<String, String> fields =
+        new HashMap<>(Map.of("bucket", "web", "key", "up/", "content-type", "image/", "policy", ""));
     fields.put(field, value);
     if (failure == null) {
       policyOf(POLICY).check(fields, NOW);
-      assertThatThrownBy(() -> policyOf(POLICY).check(fields, NOW.plus(Duration.ofDays(1)))).hasMessageContaining("Policy expired");
+      assertThatThrownBy(() -> policyOf(POLICY).check(fields, NOW.plus(Duration.ofDays(1))))
+          .hasMessageContaining("Policy expired");
     } else {
       assertThatThrownBy(() -> policyOf(POLICY).check(fields, NOW)).hasMessageContaining(failure);
     }

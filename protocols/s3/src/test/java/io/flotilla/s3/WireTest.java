@@ -49,7 +49,8 @@ class WireTest {
 
   @ParameterizedTest
   @CsvSource({"GET, /b/k?x-id=GetObject, false, GetObject", "PUT, /b/k, true, CopyObject", "PUT, /b/k?acl, false,",
-      "PUT, /b/k?partNumber=1, false,", "DELETE, /b?website, false,", "DELETE, /b/k?retention, false,", "POST, /b/k, false,",
+      "PUT, /b/k?partNumber=1, false,", "DELETE, /b?website, false,", "DELETE, /b/k?retention, false,",
+          "POST, /b/k, false,",
       "GET, /b/?list-type=2&prefix=, false, ListObjectsV2", "PUT, /b/k?uploadId=1&partNumber=1, true, UploadPartCopy"})
   void anUnknownParameterSelectsNoCall(String method, String target, boolean hasSource, String call) {
     assertThat(S3Call.of(method, S3Target.parse(target), hasSource).map(S3Call::title)).isEqualTo(Optional.ofNullable(call));

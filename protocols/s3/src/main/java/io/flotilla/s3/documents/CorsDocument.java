@@ -22,16 +22,19 @@ public final class CorsDocument {
   private CorsDocument() {}
 
   public static Cors read(XmlElement document) {
-    return new Cors(document.withOnly("CORSRule").requireAll("CORSRule", MAX_RULES).stream().map(CorsDocument::ruleOf).toList());
+    return new Cors(document.withOnly("CORSRule").requireAll("CORSRule", MAX_RULES).stream().map(CorsDocument::ruleOf)
+        .toList());
   }
 
   private static CorsRule ruleOf(XmlElement element) {
-    XmlElement rule = element.withOnly("ID", "AllowedOrigin", "AllowedMethod", "AllowedHeader", "ExposeHeader", "MaxAgeSeconds");
+    XmlElement rule = element.withOnly("ID", "AllowedOrigin", "AllowedMethod", "AllowedHeader", "ExposeHeader",
+        "MaxAgeSeconds");
     CorsRule read = new CorsRule(rule.find("ID"),
         textsOf(rule, "AllowedOrigin", WITH_WILDCARD.asMatchPredicate(), "ASCII without spaces, and have at most one *"),
         textsOf(rule, "AllowedMethod", METHODS::contains, String.join(" or ", METHODS)),
         textsOf(rule, "AllowedHeader", WITH_WILDCARD.asMatchPredicate(), "the name of a header, and have at most one *"),
-        textsOf(rule, "ExposeHeader", name -> WITH_WILDCARD.matcher(name).matches() && !name.contains("*"), "the name of a header"),
+        textsOf(rule, "ExposeHeader", name -> WITH_WILDCARD.matcher(name).matches() && !name.contains("*"),
+            "the name of a header"),
         rule.findNumber("MaxAgeSeconds", 0, Integer.MAX_VALUE).map(Long::intValue));
     if (read.origins().isEmpty() || read.methods().isEmpty()) {
       throw S3Error.MALFORMED_XML.because("Each CORSRule must have an AllowedOrigin and an AllowedMethod");

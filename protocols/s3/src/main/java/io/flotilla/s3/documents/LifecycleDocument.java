@@ -48,7 +48,8 @@ public final class LifecycleDocument {
     Set<String> ids = new HashSet<>();
     for (LifecycleRule rule : rules) {
       if (rule.id().length() > MAX_ID_LENGTH || !ids.add(rule.id())) {
-        throw S3Error.INVALID_ARGUMENT.forValue("ID", rule.id(), "unique, and have at most %d characters".formatted(MAX_ID_LENGTH));
+        throw S3Error.INVALID_ARGUMENT.forValue("ID", rule.id(),
+            "unique, and have at most %d characters".formatted(MAX_ID_LENGTH));
       }
     }
     return rules;
@@ -63,10 +64,12 @@ public final class LifecycleDocument {
     if (filter.isPresent() == rule.find(PREFIX).isPresent()) {
       throw S3Error.MALFORMED_XML.because("Each Rule must have either a Filter or a Prefix. An empty one selects all objects");
     }
-    return checked(new LifecycleRule(rule.find("ID").filter(id -> !id.isEmpty()).orElseGet(() -> UUID.randomUUID().toString()),
+    return checked(new LifecycleRule(rule.find("ID").filter(id -> !id.isEmpty())
+        .orElseGet(() -> UUID.randomUUID().toString()),
         rule.requireChoice("Status", "Enabled", "Disabled").equals("Enabled"),
         filter.map(LifecycleDocument::selectionOf).orElseGet(() -> Selection.of(rule.require(PREFIX))), filter.isPresent(),
-        rule.child("Expiration").map(LifecycleDocument::expirationOf), rule.child(OLD_VERSIONS).map(LifecycleDocument::oldVersionsOf),
+        rule.child("Expiration").map(LifecycleDocument::expirationOf),
+        rule.child(OLD_VERSIONS).map(LifecycleDocument::oldVersionsOf),
         rule.child(UPLOADS).map(abort -> daysOf(abort.withOnly("DaysAfterInitiation"), "DaysAfterInitiation"))));
   }
 
@@ -74,9 +77,11 @@ public final class LifecycleDocument {
     if (rule.expiration().isEmpty() && rule.oldVersions().isEmpty() && rule.uploadDays().isEmpty()) {
       throw S3Error.INVALID_REQUEST.because("The rule %s must have an action".formatted(rule.id()));
     }
-    boolean needsPrefixAlone = rule.uploadDays().isPresent() || rule.expiration().equals(Optional.of(new LoneMarkers(true)));
+    boolean needsPrefixAlone = rule.uploadDays().isPresent()
+        || rule.expiration().equals(Optional.of(new LoneMarkers(true)));
     if (needsPrefixAlone && !rule.selection().isByPrefixAlone()) {
-      throw S3Error.INVALID_REQUEST.because("A rule with %s or %s cannot select by tags or sizes".formatted(UPLOADS, MARKERS));
+      throw S3Error.INVALID_REQUEST.because("A rule with %s or %s cannot select by tags or sizes"
+          .formatted(UPLOADS, MARKERS));
     }
     int prefixBytes = rule.selection().prefix().getBytes(UTF_8).length;
     if (prefixBytes > ObjectName.MAX_KEY_BYTES) {
@@ -90,7 +95,8 @@ public final class LifecycleDocument {
       throw S3Error.MALFORMED_XML.because("A Filter must have at most one element. Put several into And");
     }
     XmlElement terms = filter.child("And").orElse(filter).withOnly(PREFIX, "Tag", ABOVE, BELOW);
-    Selection selection = new Selection(terms.find(PREFIX).orElse(""), TagDocument.tagsOf(terms.all("Tag"), TagDocument.MAX_OF_OBJECT),
+    Selection selection = new Selection(terms.find(PREFIX).orElse(""),
+        TagDocument.tagsOf(terms.all("Tag"), TagDocument.MAX_OF_OBJECT),
         terms.findNumber(ABOVE, 0, Long.MAX_VALUE - 1), terms.findNumber(BELOW, 1, Long.MAX_VALUE - 1));
     if (selection.aboveBytes().orElse(0L) >= selection.belowBytes().orElse(Long.MAX_VALUE)) {
       throw S3Error.INVALID_ARGUMENT.forValue(ABOVE, selection.aboveBytes().orElseThrow(), "less than " + BELOW);
@@ -114,7 +120,8 @@ public final class LifecycleDocument {
 
   private static long midnightOf(String text) {
     return S3Dates.ofIso(text).filter(date -> date.equals(date.truncatedTo(ChronoUnit.DAYS))).map(Instant::toEpochMilli)
-        .orElseThrow(() -> S3Error.INVALID_ARGUMENT.forValue("Date", text, "a midnight in UTC, such as 2027-01-01T00:00:00Z"));
+        .orElseThrow(() -> S3Error.INVALID_ARGUMENT.forValue("Date", text,
+            "a midnight in UTC, such as 2027-01-01T00:00:00Z"));
   }
 
   private static OldVersions oldVersionsOf(XmlElement element) {
@@ -143,8 +150,10 @@ public final class LifecycleDocument {
   }
 
   private static XmlWriter addFilter(XmlWriter xml, Selection selection) {
-    Optional<String> prefix = Optional.of(selection.prefix()).filter(text -> !text.isEmpty() || selection.isByPrefixAlone());
-    long terms = selection.tags().size() + Stream.of(prefix, selection.aboveBytes(), selection.belowBytes()).filter(Optional::isPresent).count();
+    Optional<String> prefix =
+        Optional.of(selection.prefix()).filter(text -> !text.isEmpty() || selection.isByPrefixAlone());
+    long terms = selection.tags().size()
+        + Stream.of(prefix, selection.aboveBytes(), selection.belowBytes()).filter(Optional::isPresent).count();
     xml.begin("Filter");
     TagDocument.addTags((terms > 1 ? xml.begin("And") : xml).addIfPresent(PREFIX, prefix), selection.tags())
         .addIfPresent(ABOVE, selection.aboveBytes()).addIfPresent(BELOW, selection.belowBytes());

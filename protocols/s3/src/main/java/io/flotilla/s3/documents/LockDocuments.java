@@ -32,13 +32,15 @@ public final class LockDocuments {
   }
 
   public static XmlWriter write(Optional<BucketSetting.Versioning> versioning) {
-    return XmlWriter.of(VERSIONING).addIfPresent("Status", versioning.map(state -> state.isEnabled() ? ENABLED : "Suspended"));
+    return XmlWriter.of(VERSIONING)
+        .addIfPresent("Status", versioning.map(state -> state.isEnabled() ? ENABLED : "Suspended"));
   }
 
   public static BucketSetting.ObjectLock readObjectLock(XmlElement document) {
     var _ = document.withOnly("ObjectLockEnabled", "Rule").requireChoice("ObjectLockEnabled", ENABLED);
     return new BucketSetting.ObjectLock(document.child("Rule")
-        .map(rule -> defaultOf(rule.withOnly("DefaultRetention").requireChild("DefaultRetention").withOnly("Mode", "Days", "Years"))));
+        .map(rule -> defaultOf(rule.withOnly("DefaultRetention").requireChild("DefaultRetention")
+            .withOnly("Mode", "Days", "Years"))));
   }
 
   private static DefaultRetention defaultOf(XmlElement retention) {
@@ -60,7 +62,8 @@ public final class LockDocuments {
   /** An empty document removes the retention. */
   public static Optional<RetentionPeriod> readRetention(XmlElement document, Instant now) {
     return document.withOnly("Mode", "RetainUntilDate").children().isEmpty() ? Optional.empty()
-        : Optional.of(new RetentionPeriod(modeOf(document), untilOf("RetainUntilDate", document.require("RetainUntilDate"), now)));
+        : Optional.of(new RetentionPeriod(modeOf(document),
+            untilOf("RetainUntilDate", document.require("RetainUntilDate"), now)));
   }
 
   private static LockMode modeOf(XmlElement parent) {
@@ -70,12 +73,15 @@ public final class LockDocuments {
   /** A mistyped year could not be undone, so there is a latest date. */
   public static long untilOf(String name, String text, Instant now) {
     Instant latest = now.atZone(ZoneOffset.UTC).plusYears(MAX_YEARS + 1).toInstant();
-    return S3Dates.ofIso(text).filter(date -> date.isAfter(now) && date.isBefore(latest)).map(Instant::toEpochMilli).orElseThrow(() ->
-        S3Error.INVALID_ARGUMENT.forValue(name, text, "a time such as 2027-01-01T00:00:00Z, in the next %d years".formatted(MAX_YEARS)));
+    return S3Dates.ofIso(text).filter(date -> date.isAfter(now) && date.isBefore(latest)).map(Instant::toEpochMilli)
+        .orElseThrow(() ->
+        S3Error.INVALID_ARGUMENT.forValue(name, text,
+            "a time such as 2027-01-01T00:00:00Z, in the next %d years".formatted(MAX_YEARS)));
   }
 
   public static XmlWriter write(RetentionPeriod period) {
-    return XmlWriter.of(RETENTION).add("Mode", period.mode()).add("RetainUntilDate", Instant.ofEpochMilli(period.untilMillis()));
+    return XmlWriter.of(RETENTION).add("Mode", period.mode())
+        .add("RetainUntilDate", Instant.ofEpochMilli(period.untilMillis()));
   }
 
   public static boolean readLegalHold(XmlElement document) {

@@ -67,7 +67,8 @@ public final class PolicyDocument {
     List<KeyPattern> objects = resources.stream().filter(arn -> !arn.equals(bucketArn)).map(this::objectsOf).toList();
     for (String action : actions) {
       if (action.equals(GET_OBJECT) ? objects.isEmpty() : !resources.contains(bucketArn)) {
-        throw S3Error.MALFORMED_POLICY.because("The Action %s does not apply to any Resource of its statement".formatted(action));
+        throw S3Error.MALFORMED_POLICY.because("The Action %s does not apply to any Resource of its statement"
+            .formatted(action));
       }
       switch (action) {
         case GET_OBJECT -> keys.addAll(objects);

@@ -43,7 +43,8 @@ public final class TagDocument {
 
   private static void add(SortedMap<String, String> tags, String key, String value, int most) {
     if (key.isEmpty() || key.length() > MAX_KEY_LENGTH || key.startsWith("aws:")) {
-      throw S3Error.INVALID_TAG.forValue("key of a tag", key, "1 to %d characters, and not begin with aws:".formatted(MAX_KEY_LENGTH));
+      throw S3Error.INVALID_TAG.forValue("key of a tag", key,
+          "1 to %d characters, and not begin with aws:".formatted(MAX_KEY_LENGTH));
     }
     if (value.length() > MAX_VALUE_LENGTH) {
       throw S3Error.INVALID_TAG.forValue("length of the tag " + key, value.length(), "at most " + MAX_VALUE_LENGTH);

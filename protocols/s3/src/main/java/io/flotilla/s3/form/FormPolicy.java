@@ -25,7 +25,9 @@ public record FormPolicy(Instant expiration, List<FieldCondition> conditions, lo
     /** Browsers obey the last type of a list, so each one must match. */
     boolean holdsFor(String value) {
       List<String> items = field.equals("content-type") ? List.of(value.split(",", -1)) : List.of(value);
-      return isPrefix ? items.stream().allMatch(item -> (items.size() > 1 ? item.strip() : item).startsWith(text)) : value.equals(text);
+      return isPrefix
+          ? items.stream().allMatch(item -> (items.size() > 1 ? item.strip() : item).startsWith(text))
+          : value.equals(text);
     }
   }
 
@@ -36,7 +38,8 @@ public record FormPolicy(Instant expiration, List<FieldCondition> conditions, lo
     }
     String expiration = policy.require("expiration").text();
     FormPolicy read = new FormPolicy(S3Dates.ofIso(expiration).orElseThrow(() ->
-        MALFORMED.forValue("expiration", expiration, "a time such as 2027-01-01T12:00:00.000Z")), List.of(), 0, Long.MAX_VALUE);
+        MALFORMED.forValue("expiration", expiration, "a time such as 2027-01-01T12:00:00.000Z")), List.of(), 0,
+            Long.MAX_VALUE);
     for (JsonValue condition : policy.require("conditions").items()) {
       read = condition.isObject() ? read.withEquality(condition.fields())
           : read.with(condition.items().stream().map(JsonValue::text).toList());
@@ -63,12 +66,14 @@ public record FormPolicy(Instant expiration, List<FieldCondition> conditions, lo
   private FormPolicy with(List<String> words) {
     String operator = words.size() == 3 ? words.getFirst().toLowerCase(Locale.ROOT) : "";
     if (operator.equals("content-length-range")) {
-      return new FormPolicy(expiration, conditions, Math.max(minBytes, sizeOf(words.get(1))), Math.min(maxBytes, sizeOf(words.get(2))));
+      return new FormPolicy(expiration, conditions, Math.max(minBytes, sizeOf(words.get(1))),
+          Math.min(maxBytes, sizeOf(words.get(2))));
     }
     if (!Set.of("eq", "starts-with").contains(operator) || !words.get(1).startsWith("$")) {
       throw MALFORMED.forValue("condition", words, "[eq or starts-with, $field, text] or [content-length-range, min, max]");
     }
-    FieldCondition added = new FieldCondition(words.get(1).substring(1).toLowerCase(Locale.ROOT), !operator.equals("eq"), words.get(2));
+    FieldCondition added = new FieldCondition(words.get(1).substring(1).toLowerCase(Locale.ROOT),
+        !operator.equals("eq"), words.get(2));
     return new FormPolicy(expiration, Stream.concat(conditions.stream(), Stream.of(added)).toList(), minBytes, maxBytes);
   }
 
@@ -93,7 +98,8 @@ public record FormPolicy(Instant expiration, List<FieldCondition> conditions, lo
     }
     Set<String> covered = conditions.stream().map(FieldCondition::field).collect(Collectors.toSet());
     List<String> extra = fields.keySet().stream()
-        .filter(name -> !covered.contains(name) && !NEED_NO_CONDITION.contains(name) && !name.startsWith("x-ignore-")).toList();
+        .filter(name -> !covered.contains(name) && !NEED_NO_CONDITION.contains(name) && !name.startsWith("x-ignore-"))
+        .toList();
     if (!extra.isEmpty()) {
       throw refusal("Extra input fields: " + String.join(", ", extra));
     }

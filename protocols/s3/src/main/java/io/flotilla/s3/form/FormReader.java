@@ -32,7 +32,8 @@ public final class FormReader {
   private static final String FILE = "file";
   private static final Pattern TYPE =
       Pattern.compile("(?i)multipart/form-data\\s*;(?:.*;)?\\s*boundary=(?:\"([^\"]{1,70})\"|([^\";\\s]{1,70}))\\s*(?:;.*)?");
-  private static final Pattern DISPOSITION = Pattern.compile("(?im)^content-disposition:\\s*form-data\\s*(;.*)$", Pattern.UNIX_LINES);
+  private static final Pattern DISPOSITION =
+      Pattern.compile("(?im)^content-disposition:\\s*form-data\\s*(;.*)$", Pattern.UNIX_LINES);
   private static final Pattern PARAMETER = Pattern.compile("\\G\\s*;\\s*([\\w*]+)=(?:\"([^\"]*)\"|([^\";\\s]*))");
 
   /** The names of {@code fields} are in lower case. {@code fileName} is without folders. */
@@ -62,7 +63,8 @@ public final class FormReader {
         return new Form(fields, path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1));
       }
       if (fields.put(name, textUpTo(boundary)) != null) {
-        throw S3Error.INVALID_ARGUMENT.because("The form must have the field %s only once".formatted(name)).with("ArgumentName", name);
+        throw S3Error.INVALID_ARGUMENT.because("The form must have the field %s only once".formatted(name))
+            .with("ArgumentName", name);
       }
     }
     throw S3Error.INVALID_ARGUMENT.because("The form must have a field with the name file").with("ArgumentName", FILE);

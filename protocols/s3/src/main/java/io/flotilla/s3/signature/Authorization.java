@@ -51,7 +51,8 @@ public record Authorization(String accessKeyId, String scope, String timestamp, 
       throw otherAlgorithm();
     }
     Map<String, String> values = new HashMap<>(Map.of("x-amz-SignedHeaders", ""));
-    Stream.of("Credential", "Signature", "Date").forEach(name -> values.put("x-amz-" + name, form.get("x-amz-" + name.toLowerCase(Locale.ROOT))));
+    Stream.of("Credential", "Signature", "Date")
+        .forEach(name -> values.put("x-amz-" + name, form.get("x-amz-" + name.toLowerCase(Locale.ROOT))));
     Fields fields = new Fields(values, "x-amz-", S3Error.INVALID_ARGUMENT);
     return fields.read(fields.get("Date"), UNSIGNED_PAYLOAD, Optional.empty());
   }

@@ -47,7 +47,8 @@ public final class S3Dates {
   /** Such as {@code 2013-05-24T00:00:00Z}, also with a fraction or an offset. Empty if the text is malformed. */
   public static Optional<Instant> ofIso(String text) {
     try {
-      return Optional.of(OffsetDateTime.parse(text.strip())).filter(time -> time.getYear() >= 0 && time.getYear() <= LAST_YEAR)
+      return Optional.of(OffsetDateTime.parse(text.strip()))
+          .filter(time -> time.getYear() >= 0 && time.getYear() <= LAST_YEAR)
           .map(OffsetDateTime::toInstant);
     } catch (DateTimeException _) {
       return Optional.empty();

@@ -61,7 +61,8 @@ public final class Swarm {
         RangeSwarm.scenario(), TableScenarios.swarm(), FileScenarios.swarm(),
         new Scenario("SWARM15", "RaftWithWitness", Swarm::playWitness), WithWitness.swarm(),
         RegisterScenarios.swarm(), RecoverySwarm.scenario(),
-        new Scenario("SWARM19", "RaftWithLostNodes", Swarm::playLostNodes), EtcdScenarios.swarm(), FileScenarios.versionSwarm());
+        new Scenario("SWARM19", "RaftWithLostNodes", Swarm::playLostNodes), EtcdScenarios.swarm(),
+        FileScenarios.versionSwarm());
   }
 
   /** A Raft group with clients that propose and read. */

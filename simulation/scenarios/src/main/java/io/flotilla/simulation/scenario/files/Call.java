@@ -140,7 +140,8 @@ sealed interface Call {
     public String run(Client client) {
       ObjectInfo found = client.store.find(nameOf(source)).object().info();
       client.dawdle.run();
-      TableCommand.Copy copy = new TableCommand.Copy(nameOf(source), found.version(), found.etag(), nameOf(target), client.headers(), condition);
+      TableCommand.Copy copy =
+          new TableCommand.Copy(nameOf(source), found.version(), found.etag(), nameOf(target), client.headers(), condition);
       return client.store.copy(copy, false, Traits.NONE).info().etag();
     }
 

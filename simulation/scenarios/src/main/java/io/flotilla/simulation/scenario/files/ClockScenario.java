@@ -17,7 +17,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The clock of one node is a year ahead or behind. It ends no retention, and makes no object seem old. Nor does a snapshot. */
+/**
+ * The clock of one node is a year ahead or behind. It ends no retention, and makes no object seem old. Nor does a
+ * snapshot.
+ */
 final class ClockScenario {
   private static final Duration YEAR = Duration.ofDays(365);
   private static final Duration RETENTION = Duration.ofSeconds(3);
@@ -41,17 +44,20 @@ final class ClockScenario {
     story.expectDone(right, calls.put("old/a", Traits.NONE, Condition.NONE));
     story.expectDone(isAhead ? right : wrong, calls.put("log", Traits.NONE, Condition.NONE));
     story.expectDone(wrong, VersionCalls.configure(new Lifecycle(List.of(new LifecycleRule("logs", true,
-        LifecycleRule.Selection.of("log"), true, Optional.of(new AfterDays(DAYS)), Optional.empty(), Optional.empty())), VersionCalls.DAY, 10)));
+        LifecycleRule.Selection.of("log"), true, Optional.of(new AfterDays(DAYS)), Optional.empty(), Optional.empty())),
+        VersionCalls.DAY, 10)));
 
     story.expect(() -> laws.model.object("log").isEmpty(), "the rule does not end the object");
     long ageMillis = story.trueMillis() - startMillis;
-    require(ageMillis >= DAYS * VersionCalls.DAY.toMillis(), VersionLaws.NAMED_BY_RULES, "the object has ended after %d ms", ageMillis);
+    require(ageMillis >= DAYS * VersionCalls.DAY.toMillis(), VersionLaws.NAMED_BY_RULES,
+        "the object has ended after %d ms", ageMillis);
     Optional<VersionId> id = laws.model.object("locked").map(VersionModel.Entry::id);
     story.expect(() -> {
       story.expectDone(wrong, store -> store.versions().delete(List.of(VersionCalls.deletionOf("locked", id)), true));
       return laws.model.object("locked").isEmpty();
     }, "the retention does not end");
-    story.expectDone(right, store -> store.snapshot(new FolderName(Call.BUCKET, "old/"), Call.nameOf("log/"), Optional.empty()));
+    story.expectDone(right, store ->
+        store.snapshot(new FolderName(Call.BUCKET, "old/"), Call.nameOf("log/"), Optional.empty()));
     story.expect(() -> laws.model.object("log/a").isEmpty(), "the rule does not end the snapshot");
   }
 }

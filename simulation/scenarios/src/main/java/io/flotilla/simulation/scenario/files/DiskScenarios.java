@@ -49,8 +49,8 @@ final class DiskScenarios {
   }
 
   /**
-   * A piece has lost its copies, and a member of its chunk is drained. The other pieces move. In some runs one member has a good
-   * copy, but is silent for a while, or cannot read it. Then nothing may give the piece up.
+   * A piece has lost its copies, and a member of its chunk is drained. The other pieces move. In some runs one member
+   * has a good copy, but is silent for a while, or cannot read it. Then nothing may give the piece up.
    */
   static void lostPiece(World world) {
     FileStory story = new FileStory(world, Stage.SINGLE_REPLICA.withSpare());

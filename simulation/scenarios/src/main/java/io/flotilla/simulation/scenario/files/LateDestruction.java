@@ -64,8 +64,8 @@ final class LateDestruction {
     delay(put("a"), DONE, put("a"));
     delay(store -> {
       ObjectInfo source = store.find(name("b")).object().info();
-      store.copy(new TableCommand.Copy(name("b"), source.version(), source.etag(), name("a"), new TreeMap<>(), Condition.NONE),
-          false, Traits.NONE);
+      store.copy(new TableCommand.Copy(name("b"), source.version(), source.etag(), name("a"), new TreeMap<>(),
+          Condition.NONE), false, Traits.NONE);
     }, DONE, put("a"));
   }
 

@@ -38,7 +38,9 @@ final class LatestNamespace {
   /** A replica on disk has another snapshot and another size. */
   private record State(int checksum, long sizeBytes, Answers answers) {
     boolean isThatOf(StateMachine machine) {
-      return machine.spilling().orElseThrow().usage().isOnDisk() ? answers.equals(answersOf(machine)) : equals(stateOf(machine));
+      return machine.spilling().orElseThrow().usage().isOnDisk()
+          ? answers.equals(answersOf(machine))
+          : equals(stateOf(machine));
     }
   }
 
@@ -61,7 +63,8 @@ final class LatestNamespace {
         try {
           byte[] reply = super.apply(index, timeMillis, command);
           byte[] expected = replies.computeIfAbsent(index, _ -> follow(index, timeMillis, command));
-          boolean isEqual = Arrays.equals(reply, expected) && (!states.containsKey(index) || states.get(index).isThatOf(this));
+          boolean isEqual = Arrays.equals(reply, expected)
+              && (!states.containsKey(index) || states.get(index).isThatOf(this));
           world.check(isEqual, EQUAL_NAMESPACES, "at index %d, a replica differs from a restored namespace", index);
           return reply;
         } catch (RuntimeException bug) { // The sessions would turn it into a reply.
@@ -92,7 +95,8 @@ final class LatestNamespace {
 
   private static Answers answersOf(StateMachine machine) {
     return new Answers(machine.alarm().map(StateMachine.Alarm::timeMillis),
-        List.of(ask(machine, new TableQuery.Summarize()), ask(machine, new TableQuery.ListVersions(Call.ALL, Optional.empty()))));
+        List.of(ask(machine, new TableQuery.Summarize()),
+            ask(machine, new TableQuery.ListVersions(Call.ALL, Optional.empty()))));
   }
 
   TableReply ask(TableQuery query) {

@@ -18,7 +18,8 @@ record RuleModel(Optional<Lifecycle> lifecycle, long nowMillis) {
   private static boolean selects(LifecycleRule.Selection selection, String key, Entry entry) {
     Optional<Long> size = entry.content().map(Content::sizeBytes);
     return key.startsWith(selection.prefix())
-        && selection.tags().entrySet().stream().allMatch(tag -> tag.getValue().equals(entry.traits().tags().get(tag.getKey())))
+        && selection.tags().entrySet().stream()
+        .allMatch(tag -> tag.getValue().equals(entry.traits().tags().get(tag.getKey())))
         && selection.aboveBytes().stream().allMatch(bound -> size.isPresent() && size.get() > bound)
         && selection.belowBytes().stream().allMatch(bound -> size.isPresent() && size.get() < bound);
   }
@@ -26,7 +27,8 @@ record RuleModel(Optional<Lifecycle> lifecycle, long nowMillis) {
   private boolean ends(LifecycleRule rule, List<Entry> versions, Entry entry) {
     int newer = versions.indexOf(entry);
     if (newer > 0) {
-      return rule.oldVersions().filter(old -> newer > old.keptCount() && isOlder(entry.replacedMillis(), old.days())).isPresent();
+      return rule.oldVersions().filter(old -> newer > old.keptCount() && isOlder(entry.replacedMillis(), old.days()))
+          .isPresent();
     }
     return (!entry.isMarker() || versions.size() == 1) && rule.expiration().map(expiration -> switch (expiration) {
       case LifecycleRule.AfterDays(int days) -> isOlder(entry.writtenMillis(), days);

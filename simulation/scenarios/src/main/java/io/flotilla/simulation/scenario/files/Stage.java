@@ -21,7 +21,8 @@ record Stage(int replicas, int nodes, int spares, List<String> zones, String con
 
   /** Any node may fail, and a hold outlasts an election. */
   static final Stage REPLICATED =
-      new Stage(3, 3, 0, List.of(""), COMMON, Duration.ZERO).withConfig("flotilla.files { hold-time = 3 s, upload-lifetime = 1 s }");
+      new Stage(3, 3, 0, List.of(""), COMMON, Duration.ZERO)
+          .withConfig("flotilla.files { hold-time = 3 s, upload-lifetime = 1 s }");
 
   /** Only n1 has the namespace. Raft's messages are most of the cost of a run, and scenarios about chunks do not need them. */
   static final Stage SINGLE_REPLICA = new Stage(1, 3, 0, List.of(""), COMMON, Duration.ZERO)

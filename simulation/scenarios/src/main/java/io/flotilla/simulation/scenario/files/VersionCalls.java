@@ -69,7 +69,9 @@ final class VersionCalls {
       case 12, 13, 14 -> amend(name, id, anyAmendment());
       case 15, 16, 17, 18 -> configure(anySetting());
       case 19 -> unconfigure(story.anyOf(List.of(BucketSetting.SettingKind.values())));
-      case 20 -> rename(random.nextInt(3) == 0 ? List.of(key, anyKey()) : List.of(story.anyOf(FOLDERS), story.anyOf(FOLDERS)));
+      case 20 -> rename(random.nextInt(3) == 0
+          ? List.of(key, anyKey())
+          : List.of(story.anyOf(FOLDERS), story.anyOf(FOLDERS)));
       case 21 -> snapshot(story.anyOf(FOLDERS), story.anyOf(FOLDERS));
       case 22 -> model.hasLock() ? append(name) : store -> createAgain(store);
       default -> put(key, anyTraits(), random.nextInt(8) == 0 ? new Condition.IfAbsent() : Condition.NONE);
@@ -79,7 +81,8 @@ final class VersionCalls {
   Consumer<ObjectStore> put(String key, Traits traits, Condition condition) {
     Body body = Body.random(random, story.anyOf(List.of(20, 21, 22, 600)));
     bodies.put(body.etag(), body);
-    return store -> body.write(store, draft -> store.put(Call.nameOf(key), draft, Optional.empty(), new TreeMap<>(), condition, traits));
+    return store -> body.write(store,
+        draft -> store.put(Call.nameOf(key), draft, Optional.empty(), new TreeMap<>(), condition, traits));
   }
 
   /** The bytes must be those that were written, however old the version is. */
@@ -97,8 +100,8 @@ final class VersionCalls {
   private static Consumer<ObjectStore> copy(ObjectName source, Optional<VersionId> id, ObjectName target, Traits traits) {
     return store -> {
       if (store.versions().find(new TableQuery.GetVersion(source, id)) instanceof TableReply.FoundVersion found) {
-        store.copy(new TableCommand.Copy(source, found.info().version(), found.info().etag(), target, new TreeMap<>(), Condition.NONE),
-            id.isPresent(), traits);
+        store.copy(new TableCommand.Copy(source, found.info().version(), found.info().etag(), target, new TreeMap<>(),
+            Condition.NONE), id.isPresent(), traits);
       }
     };
   }
@@ -124,7 +127,8 @@ final class VersionCalls {
   }
 
   private static Consumer<ObjectStore> rename(List<String> keys) {
-    return store -> store.rename(Call.nameOf(keys.getFirst()), Condition.NONE, Call.nameOf(keys.getLast()), Condition.NONE, Optional.empty());
+    return store -> store.rename(Call.nameOf(keys.getFirst()), Condition.NONE, Call.nameOf(keys.getLast()),
+        Condition.NONE, Optional.empty());
   }
 
   private static Consumer<ObjectStore> snapshot(String source, String target) {
@@ -134,7 +138,8 @@ final class VersionCalls {
   /** The model has no appends, so this is only for a bucket that refuses them for life. */
   private Consumer<ObjectStore> append(ObjectName name) {
     Body record = Body.random(random, 10);
-    return store -> record.write(store, draft -> store.append(name, draft, new TreeMap<>(), Condition.NONE, Optional.empty(), Optional.empty()));
+    return store -> record.write(store,
+        draft -> store.append(name, draft, new TreeMap<>(), Condition.NONE, Optional.empty(), Optional.empty()));
   }
 
   private void createAgain(ObjectStore store) {
@@ -152,7 +157,8 @@ final class VersionCalls {
   }
 
   private Optional<VersionId> anyId(String key) {
-    List<VersionId> ids = Stream.concat(Stream.of(VersionId.NULL), model.versionsOf(key).stream().map(VersionModel.Entry::id)).toList();
+    List<VersionId> ids = Stream.concat(Stream.of(VersionId.NULL),
+        model.versionsOf(key).stream().map(VersionModel.Entry::id)).toList();
     return random.nextInt(4) == 0 ? Optional.empty() : Optional.of(story.anyOf(ids));
   }
 
@@ -172,8 +178,11 @@ final class VersionCalls {
 
   private Amendment anyAmendment() {
     return switch (random.nextInt(model.hasLock() ? 5 : 3)) {
-      case 0, 1 -> random.nextInt(3) == 0 ? new Amendment.SetLegalHold(random.nextBoolean()) : new Amendment.SetTags(anyTags());
-      default -> new Amendment.SetRetention(Optional.of(anyPeriod()).filter(_ -> random.nextInt(4) > 0), random.nextInt(3) == 0);
+      case 0, 1 -> random.nextInt(3) == 0
+          ? new Amendment.SetLegalHold(random.nextBoolean())
+          : new Amendment.SetTags(anyTags());
+      default -> new Amendment.SetRetention(Optional.of(anyPeriod()).filter(_ -> random.nextInt(4) > 0),
+          random.nextInt(3) == 0);
     };
   }
 
@@ -181,9 +190,11 @@ final class VersionCalls {
     return switch (random.nextInt(mayLock ? 8 : 6)) {
       case 0, 1 -> new BucketSetting.Versioning(random.nextBoolean());
       case 2, 3 -> new PublicAccess("", List.of(anyPattern()), List.of(anyPattern()), false);
-      case 4, 5 -> new Lifecycle(Stream.generate(this::anyRule).limit(random.nextInt(1, 4)).toList(), DAY, random.nextInt(1, 12));
+      case 4, 5 -> new Lifecycle(Stream.generate(this::anyRule).limit(random.nextInt(1, 4)).toList(), DAY,
+          random.nextInt(1, 12));
       default -> new BucketSetting.ObjectLock(
-          Optional.of(new DefaultRetention(story.anyOf(List.of(LockMode.values())), 1, 0)).filter(_ -> random.nextInt(4) == 0));
+          Optional.of(new DefaultRetention(story.anyOf(List.of(LockMode.values())), 1, 0))
+              .filter(_ -> random.nextInt(4) == 0));
     };
   }
 
@@ -192,13 +203,15 @@ final class VersionCalls {
   }
 
   private LifecycleRule anyRule() {
-    LifecycleRule.Selection selection = new LifecycleRule.Selection(story.anyOf(PREFIXES), random.nextBoolean() ? anyTags() : new TreeMap<>(),
+    LifecycleRule.Selection selection =
+        new LifecycleRule.Selection(story.anyOf(PREFIXES), random.nextBoolean() ? anyTags() : new TreeMap<>(),
         Optional.of(21L).filter(_ -> random.nextInt(8) == 0), Optional.of(22L).filter(_ -> random.nextInt(8) == 0));
     List<LifecycleRule.Expiration> expirations = List.of(new LifecycleRule.AfterDays(random.nextInt(1, 5)),
         new LifecycleRule.AtDate(story.trueMillis() + random.nextInt(2_000)), new LifecycleRule.LoneMarkers(true));
     return new LifecycleRule("rule", random.nextInt(5) > 0, selection, true,
         Optional.of(story.anyOf(expirations)).filter(_ -> random.nextInt(3) > 0),
-        Optional.of(new LifecycleRule.OldVersions(random.nextInt(1, 4), random.nextInt(3))).filter(_ -> random.nextInt(3) > 0),
+        Optional.of(new LifecycleRule.OldVersions(random.nextInt(1, 4), random.nextInt(3)))
+        .filter(_ -> random.nextInt(3) > 0),
         Optional.empty());
   }
 }

@@ -22,11 +22,15 @@ import java.util.stream.IntStream;
  * true time, so a retention may hold for longer.
  */
 record VersionChanges(VersionModel model, LatestNamespace.Applied applied, long nowMillis) {
-  /** Returns the refusals that the reply must have, one for each deletion. Empty for a command that is not about the bucket. */
+  /**
+   * Returns the refusals that the reply must have, one for each deletion. Empty for a command that is not about the
+   * bucket.
+   */
   List<Optional<Refusal>> apply() {
     return switch (applied.command()) {
       case TableCommand.Delete(var deletions) ->
-          delete(deletions.stream().map(deletion -> new TableCommand.VersionDeletion(deletion, Optional.empty())).toList(), false);
+          delete(deletions.stream().map(deletion -> new TableCommand.VersionDeletion(deletion, Optional.empty()))
+              .toList(), false);
       case TableCommand.DeleteVersions(var deletions, boolean bypasses) -> delete(deletions, bypasses);
       case TableCommand.Put put -> one(() -> put(put, Traits.NONE));
       case TableCommand.PutWithTraits(var put, var traits) -> one(() -> put(put, traits));

@@ -42,7 +42,8 @@ final class VersionLaws {
 
   private void onApplied(LatestNamespace.Applied applied) {
     boolean isAlarm = applied.command() instanceof TableCommand.Expire;
-    boolean isOfMissingBucket = applied.reply() instanceof TableReply.Refused(var refusal, _) && refusal == Refusal.NO_SUCH_BUCKET;
+    boolean isOfMissingBucket = applied.reply() instanceof TableReply.Refused(var refusal, _)
+        && refusal == Refusal.NO_SUCH_BUCKET;
     if (!isOfMissingBucket && (isAlarm || isAboutObjects(applied.command()))) {
       checkLocks(applied.command());
       if (isAlarm) {
@@ -50,7 +51,8 @@ final class VersionLaws {
       } else {
         VersionChanges changes = new VersionChanges(model, applied, story.trueMillis());
         List<Optional<Refusal>> expected = changes.apply();
-        check(expected.equals(changes.refusalsOfReply()), EQUAL_VERSIONS, "%s gets %s instead of %s", applied.command(), applied.reply(), expected);
+        check(expected.equals(changes.refusalsOfReply()), EQUAL_VERSIONS, "%s gets %s instead of %s", applied.command(),
+            applied.reply(), expected);
       }
       compare();
       story.laws.onNamesChanged(model.keys.values().stream().flatMap(List::stream).flatMap(entry -> entry.content().stream())
@@ -60,8 +62,8 @@ final class VersionLaws {
 
   private static boolean isAboutObjects(TableCommand command) {
     return switch (command) {
-      case TableCommand.Announce _, TableCommand.ReportClock _, TableCommand.Open _, TableCommand.Hold _, TableCommand.Seal _,
-          TableCommand.Join _, TableCommand.CreateBucket _ -> false;
+      case TableCommand.Announce _, TableCommand.ReportClock _, TableCommand.Open _, TableCommand.Hold _,
+          TableCommand.Seal _, TableCommand.Join _, TableCommand.CreateBucket _ -> false;
       default -> true;
     };
   }
@@ -69,7 +71,8 @@ final class VersionLaws {
   /** The model still has the state before the command. */
   private void checkLocks(TableCommand command) {
     boolean bypasses = command instanceof TableCommand.DeleteVersions(_, boolean ofDeletion) && ofDeletion;
-    boolean mayShorten = command instanceof TableCommand.Amend(_, _, Amendment.SetRetention(_, boolean ofChange)) && ofChange;
+    boolean mayShorten = command instanceof TableCommand.Amend(_, _, Amendment.SetRetention(_, boolean ofChange))
+        && ofChange;
     long nowMillis = story.trueMillis();
     model.keys.forEach((key, versions) -> versions.stream().filter(entry -> entry.isLocked(nowMillis, bypasses)).forEach(entry -> {
       Optional<Traits> stored = lookUp(key, Optional.of(entry.id())).map(TableReply.FoundVersion::traits);
@@ -93,7 +96,8 @@ final class VersionLaws {
       for (Entry entry : List.copyOf(model.versionsOf(key))) {
         if (!sequences.contains(entry.sequence())) {
           checkNamed(rules, key, entry);
-          check(!model.hasVersioning() || !model.object(key).equals(Optional.of(entry)), NAMED_BY_RULES, "%s ends without a marker", key);
+          check(!model.hasVersioning() || !model.object(key).equals(Optional.of(entry)), NAMED_BY_RULES,
+              "%s ends without a marker", key);
           model.remove(key, entry);
         }
       }
@@ -101,7 +105,8 @@ final class VersionLaws {
   }
 
   private long lookUpTime(String key) {
-    return listAll().stream().filter(version -> version.object().key().equals(key)).findFirst().orElseThrow().object().modifiedMillis();
+    return listAll().stream().filter(version -> version.object().key().equals(key)).findFirst().orElseThrow().object()
+        .modifiedMillis();
   }
 
   private void checkNamed(RuleModel rules, String key, Entry entry) {
@@ -119,24 +124,34 @@ final class VersionLaws {
   private void compare() {
     List<?> listed = listAll().stream().map(version -> List.of(version.object().key(), version.id(), version.isCurrent(),
         version.isMarker(), version.object().etag())).toList();
-    List<?> expected = model.keys.keySet().stream().flatMap(key -> model.versionsOf(key).stream().map(entry -> List.of(key, entry.id(),
-        entry.equals(model.versionsOf(key).getFirst()), entry.isMarker(), entry.content().map(Content::etag).orElse("")))).toList();
+    List<?> expected = model.keys.keySet().stream()
+        .flatMap(key -> model.versionsOf(key).stream().map(entry -> List.of(key, entry.id(),
+        entry.equals(model.versionsOf(key).getFirst()), entry.isMarker(),
+        entry.content().map(Content::etag).orElse("")))).toList();
     check(listed.equals(expected), EQUAL_VERSIONS, "the namespace has %s instead of %s", listed, expected);
-    if (namespace.ask(new TableQuery.ListObjects(new Listing(Call.BUCKET, "", "/", "", Listing.MAX_ITEMS))) instanceof TableReply.ObjectPage page) {
-      List<String> top = Stream.concat(page.objects().stream().map(TableReply.ListedObject::key), page.commonPrefixes().stream()).sorted().toList();
-      List<String> wanted = model.objectsIn("").stream().map(key -> key.replaceFirst("/.*", "/")).distinct().sorted().toList();
+    if (namespace.ask(new TableQuery.ListObjects(new Listing(Call.BUCKET, "", "/", "",
+        Listing.MAX_ITEMS))) instanceof TableReply.ObjectPage page) {
+      List<String> top = Stream.concat(page.objects().stream().map(TableReply.ListedObject::key),
+          page.commonPrefixes().stream()).sorted().toList();
+      List<String> wanted = model.objectsIn("").stream().map(key -> key.replaceFirst("/.*", "/")).distinct().sorted()
+          .toList();
       check(top.equals(wanted), EQUAL_VERSIONS, "a listing has %s instead of %s", top, wanted);
     }
-    model.keys.forEach((key, versions) -> versions.stream().filter(entry -> !entry.isMarker()).forEach(entry -> compareTraits(key, entry)));
+    model.keys.forEach((key, versions) ->
+        versions.stream().filter(entry -> !entry.isMarker()).forEach(entry -> compareTraits(key, entry)));
     compareForStrangers();
   }
 
-  /** A default retention begins at the namespace's time of day, which may be later than the sender's. So the model takes it over. */
+  /**
+   * A default retention begins at the namespace's time of day, which may be later than the sender's. So the model takes
+   * it over.
+   */
   private void compareTraits(String key, Entry entry) {
     Traits stored = lookUp(key, Optional.of(entry.id())).map(TableReply.FoundVersion::traits).orElse(Traits.NONE);
     boolean isRetained = entry.traits().retention().map(least -> VersionChanges.isAtLeast(stored.retention(), least))
         .orElse(stored.retention().isEmpty());
-    check(isRetained && stored.equals(entry.traits().withRetention(stored.retention())), EQUAL_VERSIONS, "%s has %s, not %s", key, stored, entry);
+    check(isRetained && stored.equals(entry.traits().withRetention(stored.retention())), EQUAL_VERSIONS,
+        "%s has %s, not %s", key, stored, entry);
     model.replace(key, entry, entry.withTraits(stored));
   }
 
@@ -146,14 +161,16 @@ final class VersionLaws {
       Optional<String> allowed = model.object(key).flatMap(Entry::content).map(Content::etag)
           .filter(_ -> isAllowed(policy.map(PublicAccess::keys), key));
       Optional<TableReply.FoundVersion> read = asStranger(key, Optional.empty());
-      check(read.map(found -> found.info().etag()).equals(allowed) && read.stream().allMatch(found -> found.traits().equals(Traits.NONE)),
+      check(read.map(found -> found.info().etag()).equals(allowed)
+          && read.stream().allMatch(found -> found.traits().equals(Traits.NONE)),
           PUBLIC, "under %s, a stranger reads %s as %s", policy, key, read);
       check(asStranger(key, Optional.of(versions.getLast().id())).isEmpty(), PUBLIC, "a stranger reads %s by its id", key);
     });
     for (String prefix : PREFIXES) {
       Listing listing = new Listing(Call.BUCKET, prefix, "", "", 1);
       boolean isListed = namespace.ask(new TableQuery.AsStranger(new TableQuery.ListObjects(listing))) instanceof TableReply.ObjectPage;
-      check(isListed == isAllowed(policy.map(PublicAccess::prefixes), prefix), PUBLIC, "under %s, the listing of '%s' is wrong", policy, prefix);
+      check(isListed == isAllowed(policy.map(PublicAccess::prefixes), prefix), PUBLIC,
+          "under %s, the listing of '%s' is wrong", policy, prefix);
     }
   }
 

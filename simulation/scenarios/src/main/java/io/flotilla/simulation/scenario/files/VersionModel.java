@@ -16,10 +16,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What a bucket with versions should contain: a list for each key, the newest version first. It uses no rule of the product. */
+/**
+ * What a bucket with versions should contain: a list for each key, the newest version first. It uses no rule of the
+ * product.
+ */
 final class VersionModel {
   /** A delete marker has no body. The times are the earliest ones that the namespace may have stored. */
-  record Entry(long sequence, VersionId id, Optional<Content> content, Traits traits, long writtenMillis, long replacedMillis) {
+  record Entry(long sequence, VersionId id, Optional<Content> content, Traits traits, long writtenMillis,
+      long replacedMillis) {
     boolean isMarker() {
       return content.isEmpty();
     }
@@ -110,7 +114,8 @@ final class VersionModel {
     List<Entry> versions = keys.computeIfAbsent(key, _ -> new ArrayList<>());
     if (!versions.isEmpty()) {
       Entry former = versions.getFirst();
-      versions.set(0, new Entry(former.sequence, former.id, former.content, former.traits, former.writtenMillis, wallMillis));
+      versions.set(0, new Entry(former.sequence, former.id, former.content, former.traits, former.writtenMillis,
+          wallMillis));
     }
     versions.removeIf(entry -> entry.id.equals(id));
     versions.addFirst(new Entry(sequence, id, content, traits, wallMillis, 0));

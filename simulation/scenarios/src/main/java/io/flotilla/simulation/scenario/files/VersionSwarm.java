@@ -12,13 +12,14 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Random calls about versions, locks, rules and policies. Meanwhile nodes fail, one clock may be far ahead, and commands arrive
- * late or twice. Some replicas have their names on disk.
+ * Random calls about versions, locks, rules and policies. Meanwhile nodes fail, one clock may be far ahead, and
+ * commands arrive late or twice. Some replicas have their names on disk.
  */
 final class VersionSwarm {
   private static final int TURNS = 90;
   private static final List<Class<? extends TableCommand>> DELAYED = List.of(TableCommand.Delete.class,
-      TableCommand.DeleteVersions.class, TableCommand.Amend.class, TableCommand.Configure.class, TableCommand.PutWithTraits.class);
+      TableCommand.DeleteVersions.class, TableCommand.Amend.class, TableCommand.Configure.class,
+      TableCommand.PutWithTraits.class);
 
   private final World world;
   private final RandomGenerator random;
@@ -33,7 +34,8 @@ final class VersionSwarm {
     random = world.newRandom();
     hasFastClock = random.nextInt(4) == 0;
     story = new FileStory(world, Stage.REPLICATED.withClockOfN2(hasFastClock ? Duration.ofDays(2) : Duration.ZERO)
-        .withConfig("flotilla.raft { snapshot-after-entries = %d, retain-log-size = 0 }".formatted(10 + random.nextInt(100))));
+        .withConfig("flotilla.raft { snapshot-after-entries = %d, retain-log-size = 0 }"
+            .formatted(10 + random.nextInt(100))));
     laws = new VersionLaws(story);
     calls = new VersionCalls(story, laws.model, random);
   }
@@ -66,7 +68,8 @@ final class VersionSwarm {
   /** A rule may delete a version meanwhile. Any other refusal is a fault. */
   private void readVersionsOf(String key) {
     for (VersionModel.Entry entry : List.copyOf(laws.model.versionsOf(key))) {
-      story.expect(() -> world.kernel().await(story.start(story.anyNode(), store -> calls.read(store, Call.nameOf(key), Optional.of(entry.id()))))
+      story.expect(() -> world.kernel()
+          .await(story.start(story.anyNode(), store -> calls.read(store, Call.nameOf(key), Optional.of(entry.id()))))
           || laws.model.find(key, Optional.of(entry.id())).isEmpty(), "a version of %s cannot be read".formatted(key));
     }
   }
