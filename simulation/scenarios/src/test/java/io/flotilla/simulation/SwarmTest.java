@@ -42,7 +42,7 @@ class SwarmTest {
       "clients", List.of("SWARM10"),
       "tools", List.of("SWARM7", "SWARM8"));
   private static final Set<String> WITHOUT_STORE =
-      Set.of("SWARM1", "SWARM11", "SWARM14", "SWARM15", "SWARM17", "SWARM19", "SWARM20");
+      Set.of("SWARM1", "SWARM11", "SWARM14", "SWARM15", "SWARM17", "SWARM19", "SWARM20", "SWARM21");
 
   /**
    * Seeds that once found a mistake in the product or in a law, in this order:
