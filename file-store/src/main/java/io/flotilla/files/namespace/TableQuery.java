@@ -66,7 +66,7 @@ public sealed interface TableQuery {
   @Since(3)
   record GetUpload(ObjectName name, long uploadId) implements TableQuery {}
 
-  /** Refused, unless the bucket's policy allows the query for everybody. */
+  /** Refused, unless the bucket's policy allows the query for everyone. */
   @Since(3)
   record AsStranger(TableQuery query) implements TableQuery {}
 }
