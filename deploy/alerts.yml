@@ -32,6 +32,11 @@ groups:
         expr: max by (instance) (max_over_time(jvm_gc_pause_seconds_max[1h]) and on (instance) flotilla_build_info) > 0.35
         labels: { severity: warning }
         annotations: { summary: "Within the last hour, a garbage collection stopped {{ $labels.instance }} long enough to start an election. Give it more heap or processors." }
+      - alert: FlotillaBackupIsLate
+        expr: time() - max(flotilla_backup_last_timestamp_seconds) > 26 * 3600
+        for: 1h
+        labels: { severity: warning }
+        annotations: { summary: "No 'flotilla backup create' has succeeded for 26 hours. See the log of its timer or CronJob." }
       - alert: FlotillaCertificateExpires
         expr: flotilla_tls_certificate_expiry_seconds - time() < 14 * 24 * 3600
         for: 1h

@@ -12,42 +12,52 @@ import { verdict } from './verdict.js';
 import { card, empty, figures, marked, note } from './widgets.js';
 
 const MAX_CHANGES = 8;
-const PLACEMENT_WAIT_MILLIS = 1000;
+const META_WAIT_MILLIS = 1000;
+const HOUR_MILLIS = 3_600_000;
+const MAX_BACKUP_HOURS = 26;
 
 export function overview({ session, refresh }) {
-  const readPlacement = placementReader();
+  const readPlacement = optionalReader('nodes');
+  const readBackup = optionalReader('backup/state');
   const changesOf = changeLog();
   const chartsOf = charts(refresh);
   let groups = [];
   return async () => {
-    const [cluster, samples, placement] = await Promise.all([get('cluster'), readSamples(), readPlacement()]);
+    const [cluster, samples, placement, backup] =
+      await Promise.all([get('cluster'), readSamples(), readPlacement(), readBackup()]);
     const nodes = sortedById(cluster.nodes).map((node, i) => ({
       ...node,
       colour: colourAt(i),
       load: { samples: [], ...samples.get(node.id), ...!isUp(node) && { current: undefined } },
-      placement: placement.find(each => each.id === node.id),
+      placement: placement?.nodes.find(each => each.id === node.id),
     }));
     groups = withHealth(sortedById(cluster.groups), groups);
     return [html.div({ role: 'status' }, verdict(nodes, groups)), groups.length > 0 && [
-      summary(nodes, groups), nodeCards(nodes, groups, session),
+      summary(nodes, groups, backup), nodeCards(nodes, groups, session),
       html.div({ class: 'columns level replicas-and-changes' },
         replicaGrid(nodes, groups, session), changesOf(nodes, groups)),
       chartsOf(nodes), cluster.id && note('Cluster ', marked('key', cluster.id))]];
   };
 }
 
-/** Only the leader of meta knows which nodes drain. The overview does not wait long for it, and works without it. */
-function placementReader() {
-  let latest = [];
+/** Only the leader of meta knows drains and backups. The overview does not wait long for it, and works without it. */
+function optionalReader(path) {
+  let latest;
   let reading;
   return async () => {
-    reading ??= get('nodes').then(({ nodes }) => latest = nodes, () => latest = []).finally(() => reading = undefined);
-    await Promise.race([reading, new Promise(resolve => setTimeout(resolve, PLACEMENT_WAIT_MILLIS))]);
+    reading ??= get(path).then(answer => latest = answer, () => latest = undefined).finally(() => reading = undefined);
+    await Promise.race([reading, new Promise(resolve => setTimeout(resolve, META_WAIT_MILLIS))]);
     return latest;
   };
 }
 
-function summary(nodes, groups) {
+function lastBackup({ closed, lastBackup: time }) {
+  const hours = (Date.now() - Date.parse(time)) / HOUR_MILLIS;
+  return closed ? marked('warning', 'Awaits a restore') : !time ? 'None'
+    : marked(hours > MAX_BACKUP_HOURS && 'warning', hours < 1 ? 'Within the hour' : `${count(Math.floor(hours))} h ago`);
+}
+
+function summary(nodes, groups, backup) {
   const share = (all, isGood, tone) => {
     const good = all.filter(isGood).length;
     return [marked(good < all.length && tone, count(good)), html.small(` of ${count(all.length)}`)];
@@ -58,6 +68,7 @@ function summary(nodes, groups) {
     'Groups with a leader': share(groups, group => group.leader, 'failure'),
     'Replicas up to date': share(groups.flatMap(group => group.members), member => member.isUpToDate, 'warning'),
     'Requests per second': rounded(rate),
+    ...backup && { 'Last backup': lastBackup(backup) },
   });
 }
 

@@ -14,9 +14,15 @@ paths:
           in: query
           description: Any text. The backup replaces an unfinished one with the same id.
           schema: {type: string}
+        - name: parts
+          in: query
+          description: |
+            The parts to add, with commas between; see `listBackupParts`. `all` stands for the registers and the application's
+            state machines. It needs level 3, and release 1.0.0 cannot read such a file.
+          schema: {type: string}
         - name: keys-only
           in: query
-          description: Must be true if the cluster has groups of an application's state machines, because the file lacks them.
+          description: Must be true if `parts` leaves out any of an application's state machines.
           schema: {type: boolean, default: false}
         - name: without-tree
           in: query
@@ -123,8 +129,188 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
         default: {$ref: '#/components/responses/Problem'}
 
+  /v1/backup/state:
+    get:
+      operationId: getBackupState
+      tags: [backup]
+      summary: Show the last backup, and whether this node awaits a restore
+      security: [token: []]
+      responses:
+        '200':
+          description: The state.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupState'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: noteBackup
+      tags: [backup]
+      summary: Record a backup that is verified and stored
+      security: [token: [admin]]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BackupNote'}
+      responses:
+        '200':
+          description: The state. It keeps a later time that it has.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupState'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/backup/parts:
+    get:
+      operationId: listBackupParts
+      tags: [backup]
+      summary: List the parts that the cluster can save and load
+      security: [token: [admin]]
+      responses:
+        '200':
+          description: The parts.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ServiceParts'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/backup/pins/{pin}:
+    parameters:
+      - name: pin
+        in: path
+        required: true
+        description: The `id` of a backup with the part `files`.
+        schema: {type: string}
+    put:
+      operationId: renewBackupPin
+      tags: [backup]
+      summary: Keep all bytes of the files for longer
+      security: [token: [admin]]
+      responses:
+        '200':
+          description: The pin is renewed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupPin'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: endBackupPin
+      tags: [backup]
+      summary: Let deleted bytes be reclaimed again
+      security: [token: [admin]]
+      responses:
+        '200':
+          description: The pin has ended.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupPin'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/backup/pieces:
+    post:
+      operationId: readPieces
+      tags: [backup]
+      summary: Read pieces of objects
+      security: [token: [admin]]
+      requestBody:
+        description: For each piece, its chunk as eight bytes, and its offset and length as four bytes each. At most 4 MiB in all.
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        '200':
+          description: Their bytes, one after another.
+          content:
+            application/octet-stream:
+              schema: {type: string, format: binary}
+        '404': {$ref: '#/components/responses/NotFound'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/restore/pieces:
+    post:
+      operationId: restorePieces
+      tags: [backup]
+      summary: Store pieces that a load has reported as missing
+      security: [token: [admin]]
+      parameters:
+        - $ref: '#/components/parameters/BackupId'
+      requestBody:
+        description: Pieces as for `readPieces`, each followed by its bytes.
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        '200':
+          description: The pieces are stored.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PieceCount'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/restore/part:
+    post:
+      operationId: restorePart
+      tags: [backup]
+      summary: Load the next records of a part
+      security: [token: [admin]]
+      parameters:
+        - $ref: '#/components/parameters/BackupId'
+        - name: name
+          in: query
+          required: true
+          description: The name of the part.
+          schema: {type: string}
+        - name: after
+          in: query
+          description: The number of earlier records. For `files`, that of the bucket's earlier versions.
+          schema: {type: integer, format: int64, minimum: 0, default: 0}
+        - name: last
+          in: query
+          description: Whether these records end the part, or for `files` the bucket.
+          schema: {type: boolean, default: false}
+      requestBody:
+        description: Lines of the part, about 256 KiB. For `files`, the line of a bucket comes first. Without further lines, it only asks.
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        '200':
+          description: The position of the restore.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PartPosition'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/restore/open:
+    post:
+      operationId: openAfterRestore
+      tags: [backup]
+      summary: Open the nodes that await a restore
+      security: [token: [admin]]
+      responses:
+        '200':
+          description: The other nodes follow within a second.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupState'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
+
 components:
   parameters:
+    BackupId:
+      name: backup
+      in: query
+      required: true
+      description: Any text that identifies the backup.
+      schema: {type: string}
     Restore:
       name: restore
       in: path
@@ -141,6 +327,49 @@ components:
           schema: {type: string, format: binary}
 
   schemas:
+    BackupState:
+      type: object
+      required: [closed, restored]
+      properties:
+        closed: {type: boolean, description: This node serves no clients until a restore ends.}
+        restored: {type: boolean, description: A restore has ended in this cluster.}
+        lastBackup: {type: [string, 'null'], format: date-time}
+    BackupNote:
+      type: object
+      required: [lastBackup]
+      properties:
+        lastBackup: {type: string, format: date-time}
+    BackupPin:
+      type: object
+      required: [lifetimeMillis]
+      properties:
+        lifetimeMillis: {type: integer, format: int64, description: The pin ends after this time without a renewal.}
+    ServiceParts:
+      type: object
+      required: [cluster, parts]
+      properties:
+        cluster: {type: string}
+        parts:
+          type: array
+          items: {$ref: '#/components/schemas/ServicePart'}
+    ServicePart:
+      type: object
+      required: [name, hasData]
+      properties:
+        name: {type: string}
+        hasData: {type: boolean}
+    PartPosition:
+      type: object
+      required: [records, done, missing]
+      properties:
+        records: {type: integer, format: int64}
+        done: {type: boolean}
+        missing: {type: array, items: {type: string, format: byte}, description: 'Pieces to store, before the request is repeated.'}
+    PieceCount:
+      type: object
+      required: [pieces]
+      properties:
+        pieces: {type: integer}
     BackupOutline:
       type: object
       required: [sha256, time, revision, keys, largestValueBytes]

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -15,6 +16,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.planner.Planner;
 import io.flotilla.cluster.upgrade.Upgrader;
+import io.flotilla.raft.machine.StateMachine;
 import java.time.Duration;
 
 /** Checks that dependencies between modules go in one direction, and that the pure packages depend on no actors, clocks or I/O. */
@@ -69,6 +71,16 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.flotilla.(**)").should().beFreeOfCycles()
       .ignoreDependency("io.flotilla.simulation.law.LawBroken", "io.flotilla.simulation.LawBroken"); // its former name
+
+  /**
+   * A service that stores data must be in backups. Name a new state machine here once it has its {@code BackupPart}. The last
+   * three describe only their own cluster.
+   */
+  @ArchTest
+  static final ArchRule EACH_STATE_MACHINE_IS_IN_BACKUPS = classes().that().areAssignableTo(StateMachine.class)
+      .and().resideOutsideOfPackages("io.flotilla.raft..", "io.flotilla.simulation..", "io.flotilla.bench..", "io.flotilla.kv.salvage")
+      .should().haveNameMatching(".*\\.(KvState|TreeState|Etcd|Namespace|Copied|Session|AccessState|S3Secrets|Epoch"
+          + "|RegistryState|JobsState|BackupNotes)Machine");
 
   @ArchTest
   static final ArchRule THE_THIN_CLIENT_NEEDS_ONLY_THE_JDK = noClasses().that().resideInAPackage("io.flotilla.client..")

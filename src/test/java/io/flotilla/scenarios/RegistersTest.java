@@ -60,7 +60,7 @@ class RegistersTest {
         run register delete 'site/ä b' --if-version 2
         run register get 'site/ä b' --json
         run register list
-        run backup create all.gz > /dev/null
+        run backup create all.gz --without registers > /dev/null
         """);
 
     assertThat(result.out()).as(result.err()).isEqualTo("""
@@ -69,7 +69,7 @@ class RegistersTest {
         {"name":"site/ä b","value":"Yf8K","version":1}
         site/ä b
         """);
-    assertThat(result.err()).contains("the register has version 1", "leaves out the registers");
+    assertThat(result.err()).contains("the register has version 1", "lacks the registers");
     cluster.expect(404, "GET", "/v1/kv/site/%C3%A4%20b", "");
     assertThat(registers.deleteIfVersion("site/ä b", 1).toCompletableFuture().join()).isEqualTo(new RegisterReply.Deleted(true));
     cluster.expect(404, "GET", "/v1/registers/site/%C3%A4%20b", "");

@@ -54,6 +54,10 @@ class BackupCreateTest {
       exchange.getResponseBody().write(body, 0, requests.size() <= brokenResponses ? body.length / 2 : body.length);
       exchange.close();
     });
+    node.createContext("/v1/backup/parts", exchange -> {
+      exchange.sendResponseHeaders(404, -1); // as a node of 1.0.0
+      exchange.close();
+    });
     node.start();
     return cli.run("backup", "create", folder.resolve("shop.gz").toString(),
         "--endpoint", "http://127.0.0.1:" + node.getAddress().getPort());

@@ -62,6 +62,10 @@ class BackupRestoreTest {
       exchange.getResponseBody().write(bytesOf(answer));
       exchange.close();
     });
+    node.createContext("/v1/backup/parts", exchange -> {
+      exchange.sendResponseHeaders(404, -1); // as a node of 1.0.0
+      exchange.close();
+    });
     node.start();
   }
 

@@ -2,6 +2,7 @@ package io.flotilla.files;
 
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.machines.SessionMachine;
+import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.planner.ChunkMeter;
@@ -42,6 +43,7 @@ public final class FileService implements Service {
   private final Scrubber scrubber;
   private final ObjectStore objects;
   private final FileAdmin admin;
+  private final FileBackups backups;
 
   private FileService(NodeContext context, FileNode node) {
     this.context = context;
@@ -51,6 +53,7 @@ public final class FileService implements Service {
     scrubber = new Scrubber(node);
     objects = new ObjectStore(node, streams);
     admin = new FileAdmin(node, streams, reconciler, scrubber);
+    backups = new FileBackups(node, streams);
   }
 
   /** {@code groups} is the node's own client, unless a simulation wants to delay commands. The service closes the platform. */
@@ -86,6 +89,15 @@ public final class FileService implements Service {
 
   public FileAdmin admin() {
     return admin;
+  }
+
+  public FileBackups backups() {
+    return backups;
+  }
+
+  @Override
+  public List<BackupPart> parts() {
+    return List.of(new FilePart(backups, node.threads()));
   }
 
   @Override

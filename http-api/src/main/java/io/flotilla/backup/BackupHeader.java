@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.etcd.store.Saved;
 import io.flotilla.zookeeper.tree.SavedZnode;
 import java.time.Instant;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 
 /**
  * The first line of a backup.
@@ -14,12 +16,28 @@ import java.util.OptionalLong;
  * @param revision at least the highest revision of any group
  * @param treeZxid that of ZooKeeper's tree, if the backup has one
  * @param etcdRevision that of etcd's keys, if the backup has them
+ * @param parts the names of the services' parts, whose records lie between etcd's keys and the store's
+ * @param lacks what the cluster had, but the backup has not. Formats below 4 do not say
  */
-public record BackupHeader(Instant time, String version, long revision, OptionalLong treeZxid, OptionalLong etcdRevision) {
+public record BackupHeader(Instant time, String version, long revision, OptionalLong treeZxid, OptionalLong etcdRevision,
+    List<String> parts, List<String> lacks) {
   /** A backup has the lowest format that can hold it, so that older programs can read it. */
   private static final int FORMAT = 1;
   private static final int FORMAT_WITH_TREE = 2;
   private static final int FORMAT_WITH_ETCD = 3;
+  private static final int FORMAT_WITH_PARTS = 4;
+
+  private static final Pattern PART = Pattern.compile("[a-z][a-z0-9-]{0,63}");
+
+  public BackupHeader {
+    parts = List.copyOf(parts);
+    lacks = List.copyOf(lacks);
+  }
+
+  /** For a backup without parts. */
+  public BackupHeader(Instant time, String version, long revision, OptionalLong treeZxid, OptionalLong etcdRevision) {
+    this(time, version, revision, treeZxid, etcdRevision, List.of(), List.of());
+  }
 
   /** For a backup without a tree and without etcd's keys. */
   public BackupHeader(Instant time, String version, long revision) {
@@ -32,11 +50,16 @@ public record BackupHeader(Instant time, String version, long revision, Optional
   }
 
   byte[] toLine() {
-    int format = etcdRevision.isPresent() ? FORMAT_WITH_ETCD : treeZxid.isPresent() ? FORMAT_WITH_TREE : FORMAT;
+    int format = !parts.isEmpty() || !lacks.isEmpty() ? FORMAT_WITH_PARTS
+        : etcdRevision.isPresent() ? FORMAT_WITH_ETCD : treeZxid.isPresent() ? FORMAT_WITH_TREE : FORMAT;
     ObjectNode line = Fields.newObject().put("flotilla", "backup").put("format", format)
         .put("time", time.toString()).put("version", version).put("revision", revision);
     treeZxid.ifPresent(zxid -> line.put("zxid", zxid));
     etcdRevision.ifPresent(ofEtcd -> line.put("etcdRevision", ofEtcd));
+    if (format == FORMAT_WITH_PARTS) {
+      parts.forEach(line.putArray("parts")::add);
+      lacks.forEach(line.putArray("lacks")::add);
+    }
     return Fields.lineOf(line);
   }
 
@@ -45,22 +68,34 @@ public record BackupHeader(Instant time, String version, long revision, Optional
       throw line.wrong("flotilla", "must be \"backup\"");
     }
     long format = line.number("format", 1, Integer.MAX_VALUE);
-    if (format > FORMAT_WITH_ETCD) { // Comes before the other fields, because a newer format may have others.
+    if (format > FORMAT_WITH_PARTS) { // Comes before the other fields, because a newer format may have others.
       throw line.refused("the backup has format %s, but this version reads only up to format %s; use a newer version of Flotilla"
-          .formatted(format, FORMAT_WITH_ETCD));
+          .formatted(format, FORMAT_WITH_PARTS));
     }
     if (format == FORMAT) {
       line.allowOnly("flotilla", "format", "time", "version", "revision");
     } else if (format == FORMAT_WITH_TREE) {
       line.allowOnly("flotilla", "format", "time", "version", "revision", "zxid");
-    } else {
+    } else if (format == FORMAT_WITH_ETCD) {
       line.allowOnly("flotilla", "format", "time", "version", "revision", "zxid", "etcdRevision");
+    } else {
+      line.allowOnly("flotilla", "format", "time", "version", "revision", "zxid", "etcdRevision", "parts", "lacks");
     }
     boolean hasTree = format == FORMAT_WITH_TREE || line.has("zxid");
     return new BackupHeader(line.time("time"), line.text("version"), line.number("revision", 0, KeyLines.MAX_REVISION),
         hasTree ? OptionalLong.of(line.number("zxid", 0, SavedZnode.MAX_ZXID)) : OptionalLong.empty(),
-        format == FORMAT_WITH_ETCD
+        format == FORMAT_WITH_ETCD || line.has("etcdRevision")
         ? OptionalLong.of(line.number("etcdRevision", 1, Saved.MAX_REVISION / 2))
-        : OptionalLong.empty());
+        : OptionalLong.empty(),
+        format == FORMAT_WITH_PARTS ? namesIn(line, "parts") : List.of(),
+        format == FORMAT_WITH_PARTS ? namesIn(line, "lacks") : List.of());
+  }
+
+  private static List<String> namesIn(Fields line, String field) throws BadFileException {
+    List<String> names = line.texts(field);
+    if (!names.stream().allMatch(PART.asMatchPredicate())) {
+      throw line.wrong(field, "must be names of lower-case letters, digits and hyphens");
+    }
+    return names;
   }
 }

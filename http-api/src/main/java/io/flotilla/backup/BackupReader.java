@@ -9,6 +9,7 @@ import io.flotilla.zookeeper.tree.Tally;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -31,6 +32,7 @@ public final class BackupReader implements Closeable {
   private Tally znodes = Tally.EMPTY;
   private long znodeBytes;
   private EtcdTally etcd = EtcdTally.EMPTY;
+  private final Map<String, Long> records = new TreeMap<>();
 
   /** Reads the header, the names and the tokens. Closes the stream if that fails. */
   public static BackupReader open(InputStream in) throws IOException {
@@ -77,7 +79,7 @@ public final class BackupReader implements Closeable {
 
   /** The next znode of ZooKeeper's tree. Empty after the last one. They come before the keys. */
   public Optional<SavedZnode> nextZnode() throws IOException {
-    if (keys > 0 || etcd.items() > 0 || header.treeZxid().isEmpty() || !ZnodeLines.isOne(line)) {
+    if (keys > 0 || etcd.items() > 0 || !records.isEmpty() || header.treeZxid().isEmpty() || !ZnodeLines.isOne(line)) {
       return Optional.empty();
     }
     SavedZnode znode = ZnodeLines.read(line);
@@ -95,7 +97,7 @@ public final class BackupReader implements Closeable {
     while (nextZnode().isPresent()) {
       // They are verified and counted.
     }
-    if (keys > 0 || header.etcdRevision().isEmpty() || !EtcdLines.isOne(line)) {
+    if (keys > 0 || !records.isEmpty() || header.etcdRevision().isEmpty() || !EtcdLines.isOne(line)) {
       return Optional.empty();
     }
     Saved saved = EtcdLines.read(line);
@@ -104,15 +106,26 @@ public final class BackupReader implements Closeable {
     return Optional.of(saved);
   }
 
-  /**
-   * The next key, after any unread znodes and keys of etcd. Empty once the last line and the end of the input are
-   * verified.
-   */
+  /** The next record of a part, after any unread znodes and keys of etcd. Empty after the last one. */
+  public Optional<PartRecord> nextRecord() throws IOException {
+    while (nextOfEtcd().isPresent()) {
+      // They are verified and counted.
+    }
+    if (keys > 0 || header.parts().isEmpty() || !PartRecord.isOne(line)) {
+      return Optional.empty();
+    }
+    PartRecord record = PartRecord.read(line, header.parts());
+    records.merge(record.part(), 1L, Long::sum);
+    advance();
+    return Optional.of(record);
+  }
+
+  /** The next key, after all unread lines of other kinds. Empty once the last line and the end of the input are verified. */
   public Optional<SavedKey> next() throws IOException {
     if (summary.isPresent()) {
       return Optional.empty();
     }
-    while (nextOfEtcd().isPresent()) {
+    while (nextRecord().isPresent()) {
       // They are verified and counted.
     }
     if (keys > 0) {
@@ -187,6 +200,7 @@ public final class BackupReader implements Closeable {
     if (lines.next().isPresent()) {
       throw new BadFileException("line " + lines.number(), "nothing may follow the line with the checksum");
     }
-    summary = Optional.of(new BackupSummary(header, keys, bytes, access.names().size(), znodes, znodeBytes, etcd, sha256));
+    summary = Optional.of(new BackupSummary(header, keys, bytes, access.names().size(), znodes, znodeBytes, etcd,
+        Map.copyOf(records), sha256));
   }
 }

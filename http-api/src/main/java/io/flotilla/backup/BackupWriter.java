@@ -41,6 +41,11 @@ public final class BackupWriter implements AutoCloseable {
     add(EtcdLines.write(saved));
   }
 
+  /** Adds a record of one of the header's parts. They must come between etcd's keys and the store's. */
+  public void write(PartRecord record) throws IOException {
+    add(record.toLine());
+  }
+
   /**
    * Adds a key. Some of its bytes may reach the stream only with later keys.
    *

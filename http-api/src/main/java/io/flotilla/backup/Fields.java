@@ -7,8 +7,10 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvLimits;
@@ -39,7 +41,8 @@ public final class Fields {
   private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactory.builder()
       .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH)
           .maxStringLength(Lines.MAX_BYTES).build())
-      .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build());
+      .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build())
+      .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
 
   private final String place;
   /** The names of the enclosing fields, each with a dot. */
@@ -117,6 +120,24 @@ public final class Fields {
 
   public String text(String name) throws BadFileException {
     return textOf(name, required(name));
+  }
+
+  /** A string, a number or a boolean, as text. */
+  public String scalar(String name) throws BadFileException {
+    JsonNode node = required(name);
+    if (node.isContainerNode()) {
+      throw wrong(name, "must be a string, a number, true or false");
+    }
+    return node.isTextual() ? text(name) : node.asText();
+  }
+
+  public boolean isArray(String name) {
+    return object.path(name).isArray();
+  }
+
+  /** In the order of the file. */
+  public List<String> fieldNames() {
+    return object.propertyStream().map(Map.Entry::getKey).toList();
   }
 
   /** A key that is given as text. */
@@ -204,7 +225,7 @@ public final class Fields {
     return new Fields(place, path + name + ".", required(name));
   }
 
-  List<Fields> objects(String name) throws BadFileException {
+  public List<Fields> objects(String name) throws BadFileException {
     if (!required(name).isArray() || !required(name).valueStream().allMatch(JsonNode::isObject)) {
       throw wrong(name, "must be an array of objects");
     }
@@ -213,7 +234,7 @@ public final class Fields {
 
   /** The names of the fields, for a message. */
   String names() {
-    return shown(object.propertyStream().map(Map.Entry::getKey).toList().toString());
+    return shown(fieldNames().toString());
   }
 
   private JsonNode required(String name) throws BadFileException {

@@ -8,7 +8,7 @@ import java.util.Map;
 
 /** Builds responses with JSON and with problems. Each family of typed replies has a class that maps it to these. */
 public final class Answers {
-  static final String OCTET_STREAM = "application/octet-stream";
+  public static final String OCTET_STREAM = "application/octet-stream";
 
   /** The body of RFC 9457. {@code members} follow the other fields, at the same level. */
   private record ProblemJson(String type, String title, int status, String detail, String outcome, @JsonAnyGetter Map<String, Object> members) {}

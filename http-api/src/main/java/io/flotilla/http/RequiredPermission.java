@@ -6,6 +6,11 @@ import io.flotilla.cluster.access.Permissions;
 public enum RequiredPermission {
   NOTHING, NAME, READ, WRITE, OPERATE, JOBS, ADMIN;
 
+  /** Whether the route is for clients, and not for operators. */
+  public boolean isForData() {
+    return this == READ || this == WRITE || this == JOBS;
+  }
+
   boolean isMetBy(Permissions permissions) {
     return permissions.admin() || switch (this) {
       case NOTHING, NAME -> true;

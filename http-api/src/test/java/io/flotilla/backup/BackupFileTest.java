@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ class BackupFileTest {
     assertThat(Samples.keysOf(golden)).usingRecursiveComparison().isEqualTo(Samples.KEYS);
     try (BackupReader reader = BackupReader.open(new ByteArrayInputStream(golden))) {
       assertThat(reader.access()).isEqualTo(Samples.ACCESS);
-      assertThat(reader.summary()).isEqualTo(new BackupSummary(Samples.HEADER, 6, 240, 2, Tally.EMPTY, 0, EtcdTally.EMPTY,
+      assertThat(reader.summary()).isEqualTo(new BackupSummary(Samples.HEADER, 6, 240, 2, Tally.EMPTY, 0, EtcdTally.EMPTY, Map.of(),
           "6dde8786228b72819beaf9daa451f1d21f001a16690378c56f38c546cd4b6a2a"));
     }
     // The compressed bytes depend on the JDK's zlib.

@@ -2,6 +2,7 @@ package io.flotilla.http;
 
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.host.ClusterIdentity;
+import io.flotilla.cluster.node.ClientAdmission;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A fake cluster with one group. It records the changes and returns the replies that the test sets. */
 final class FakeCluster implements ClusterAdmin {
+  final ClientAdmission admission = new ClientAdmission();
   volatile ClusterIdentity identity = ClusterIdentity.UNKNOWN;
   private final List<String> changes = new CopyOnWriteArrayList<>();
   private volatile AdminReply reply = new AdminReply.Done();

@@ -10,6 +10,7 @@ import io.flotilla.cluster.access.AccessService;
 import io.flotilla.cluster.access.S3KeyClient;
 import io.flotilla.cluster.admin.PlacementAdmin;
 import io.flotilla.cluster.admin.Samples;
+import io.flotilla.cluster.backup.BackupNotesClient;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
@@ -22,6 +23,8 @@ import io.flotilla.http.access.AccessRoutes;
 import io.flotilla.http.access.Credentials;
 import io.flotilla.http.access.Logins;
 import io.flotilla.http.backup.BackupRoutes;
+import io.flotilla.http.backup.ClusterParts;
+import io.flotilla.http.backup.PartRoutes;
 import io.flotilla.http.backup.RestoreRoutes;
 import io.flotilla.http.cluster.ClusterRoutes;
 import io.flotilla.http.cluster.ConsoleRoutes;
@@ -33,6 +36,7 @@ import io.flotilla.http.etcd.EtcdImportRoutes;
 import io.flotilla.http.etcd.EtcdRoutes;
 import io.flotilla.http.files.BucketRoutes;
 import io.flotilla.http.files.FileStatusRoutes;
+import io.flotilla.http.files.PieceRoutes;
 import io.flotilla.http.jobs.JobRoutes;
 import io.flotilla.http.openapi.OpenApiRoutes;
 import io.flotilla.http.register.RegisterRoutes;
@@ -142,13 +146,17 @@ final class TestServer implements AutoCloseable {
     Logins logins = new Logins(settings);
     Supplier<List<String>> whyNotReady =
         () -> settings.controlsAccess() && access.copy().isEmpty() ? List.of(AccessService.NO_NAMES) : List.of();
+    ClusterParts parts = new ClusterParts(List::of, Set::of);
+    BackupNotesClient notes = new BackupNotesClient(meta);
     List<Route> routes = Stream.of(
         StoreRoutes.of(client, new ShardAdmin(NO_GROUPS, NO_PLANNER, clock), directory, http, metrics),
         new TableRoutes(tables, http).routes(),
         new RegisterRoutes(registers, http).routes(),
         new CacheRoutes(new NearCaches(store, NO_GROUPS, directory), http, metrics).routes(),
-        new BackupRoutes(new Backups(NO_GROUPS, new ClientTime(system, clock), Random::new), access, Set::of, Optional.empty(),
-            new EtcdGroup(NO_GROUPS, Duration.ofSeconds(1)), registers, Runnable::run).routes(),
+        new BackupRoutes(new Backups(NO_GROUPS, new ClientTime(system, clock), Random::new), access, parts, Optional.empty(),
+            new EtcdGroup(NO_GROUPS, Duration.ofSeconds(1)), notes, Runnable::run).routes(),
+        new PartRoutes(parts, notes, cluster.admission, () -> cluster.identity, http.bodies()).routes(),
+        new PieceRoutes(Optional.empty(), http).routes(),
         new RestoreRoutes(new Restores(NO_GROUPS, NO_PLANNER, new ClientTime(system, clock), settings.maxValueBytes()),
             access, http, Runnable::run).routes(),
         new ImportRoutes(new TreeClient(NO_GROUPS, new ClientTime(system, clock)), directory, ZnodeLimits.from(config),
@@ -167,10 +175,11 @@ final class TestServer implements AutoCloseable {
             new Samples(system, directory, actors), http.bodies()).routes(),
         new UpgradeRoutes(new Upgrades(system, directory, actors, NO_GROUPS)).routes(),
         new RecoveryRoutes(_ -> new RecoveryReply.Finished(List.of("meta"), List.of("g1")).now(), http.bodies()).routes(),
-        new OperationsRoutes(cluster, whyNotReady, metrics, GaugeRefresh.NONE).routes(),
+        new OperationsRoutes(cluster, whyNotReady, cluster.admission, metrics, GaugeRefresh.NONE).routes(),
         OpenApiRoutes.routes(),
         ConsoleRoutes.routes()).flatMap(List::stream).toList();
-    return new HttpServer.Setup(http, routes, new Credentials(settings, access, LOCAL_TOKEN, logins), () -> cluster.identity, metrics);
+    return new HttpServer.Setup(http, routes, new Credentials(settings, access, LOCAL_TOKEN, logins), () -> cluster.identity,
+        cluster.admission, metrics);
   }
 
   int port() {

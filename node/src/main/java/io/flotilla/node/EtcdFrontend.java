@@ -76,7 +76,7 @@ final class EtcdFrontend implements ServiceFrontend {
       MeterRegistry registry) {
     EtcdMetrics metrics = new EtcdMetrics(registry);
     Gateway gateway = new Gateway(node, settings.gateway(), access, metrics);
-    EtcdPort port = new EtcdPort(settings.port(), gateway);
+    EtcdPort port = new EtcdPort(settings.port(), gateway, node.admission()::isOpen);
     metrics.show(port, gateway);
     String url = settings.advertisedUrl().map(URI::toString).orElseGet(() -> urlOf(settings.port(), node));
     return List.of(EtcdService.withGateway(node, gateway, url, PageLimits.USUAL), port);

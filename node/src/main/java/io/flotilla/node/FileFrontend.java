@@ -6,6 +6,7 @@ import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.S3KeyClient;
 import io.flotilla.cluster.access.Secrets;
+import io.flotilla.cluster.node.ClientAdmission;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.files.FileService;
 import io.flotilla.files.FilesOff;
@@ -22,6 +23,7 @@ import io.flotilla.http.Route;
 import io.flotilla.http.access.S3Access;
 import io.flotilla.http.files.BucketRoutes;
 import io.flotilla.http.files.FileStatusRoutes;
+import io.flotilla.http.files.PieceRoutes;
 import io.flotilla.metrics.FileGauges;
 import io.flotilla.metrics.S3Metrics;
 import io.flotilla.net.ConnectionMemory;
@@ -99,7 +101,7 @@ final class FileFrontend implements ServiceFrontend {
     S3Access access = new S3Access(keys);
     FileService files = FileService.start(node, node.groups(), openPlatform(node.self()), settings);
     objects = Optional.of(files.objects());
-    S3Port port = openS3Port(files, access, new S3Metrics(metrics));
+    S3Port port = openS3Port(files, access, new S3Metrics(metrics), node.admission());
     return new Started(List.of(files, ChunkEraser.start(node, folder), access, port), routesOf(Optional.of(files), http),
         new FileGauges(metrics, files.admin()));
   }
@@ -113,13 +115,14 @@ final class FileFrontend implements ServiceFrontend {
   private static List<Route> routesOf(Optional<FileService> files, HttpContext http) {
     return Stream.of(
         new FileStatusRoutes(files.map(FileService::admin), http.reads()).routes(),
-        new BucketRoutes(files.map(FileService::objects), http.reads()).routes()).flatMap(List::stream).toList();
+        new BucketRoutes(files.map(FileService::objects), http.reads()).routes(),
+        new PieceRoutes(files.map(FileService::backups), http).routes()).flatMap(List::stream).toList();
   }
 
   /** The node stops only the services that it has received. Without this stop, the store would live on in an application's JVM. */
-  private S3Port openS3Port(FileService files, S3Keys keys, S3Events events) {
+  private S3Port openS3Port(FileService files, S3Keys keys, S3Events events, ClientAdmission admission) {
     try {
-      return new S3Port(s3.orElseThrow(), files.objects(), keys, events);
+      return new S3Port(s3.orElseThrow(), files.objects(), keys, events, admission::isOpen);
     } catch (RuntimeException unusable) {
       Background.watch("The stop of the file store", files.stop());
       throw unusable;

@@ -2,13 +2,14 @@ package io.flotilla.node;
 
 import com.typesafe.config.Config;
 import io.flotilla.cluster.access.AccessClient;
+import io.flotilla.cluster.backup.BackupNotesClient;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.placement.PlacementSettings;
-import io.flotilla.cluster.register.RegisterClient;
 import io.flotilla.etcd.gateway.EtcdGroup;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.Route;
 import io.flotilla.http.backup.BackupRoutes;
+import io.flotilla.http.backup.ClusterParts;
 import io.flotilla.http.backup.RestoreRoutes;
 import io.flotilla.http.store.CacheRoutes;
 import io.flotilla.http.store.StoreRoutes;
@@ -39,10 +40,8 @@ final class KvFrontend implements ServiceFrontend {
   private final KvSettings settings;
   private final long moveBytesPerSecond;
   private final ZnodeLimits znodeLimits;
-  private final Supplier<RegisterClient> registers;
 
-  KvFrontend(Config config, Supplier<RegisterClient> registers) {
-    this.registers = registers;
+  KvFrontend(Config config) {
     settings = KvSettings.from(config);
     moveBytesPerSecond = PlacementSettings.from(config).moveBytesPerSecond();
     znodeLimits = ZnodeLimits.from(config);
@@ -61,8 +60,8 @@ final class KvFrontend implements ServiceFrontend {
         StoreRoutes.of(store.client(), store.shards(), node.directory(), http, metrics),
         new TableRoutes(store.tables(), http).routes(),
         new CacheRoutes(store.caches(), http, metrics).routes(),
-        new BackupRoutes(store.backups(), access, () -> BackupRoutes.groupIdsIn(node.directory()), Optional.of(trees),
-            new EtcdGroup(node.groups(), ETCD_LIMIT), registers.get(), blocking).routes(),
+        new BackupRoutes(store.backups(), access, ClusterParts.of(node), Optional.of(trees),
+            new EtcdGroup(node.groups(), ETCD_LIMIT), new BackupNotesClient(node.groups()), blocking).routes(),
         new RestoreRoutes(store.restores(), access, http, blocking).routes()).flatMap(List::stream).toList();
     return new Started(List.of(store), routes, new StoreGauges(metrics, node.groups()));
   }

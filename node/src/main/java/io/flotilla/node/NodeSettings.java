@@ -49,6 +49,9 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   /** The most groups for keys that a cluster can have. */
   public static final int MAX_GROUPS = Registry.MAX_GROUPS;
 
+  /** The key that keeps a new cluster closed until a restore ends. */
+  public static final String AWAIT_RESTORE = "flotilla.cluster.await-restore";
+
   static final String REMOTING_TLS = "flotilla.remoting.tls";
 
   private static final String NODE_CONFIG = "flotilla-node.conf";
@@ -116,6 +119,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
         founding(reader, self.id(), initial), http, kv, PlacementSettings.from(config), raft, services,
         ConfigFactory.parseMap(ClusterMembers.settingsOf(self.id())).withFallback(config));
     settings.refuseOpenDoors(reader);
+    var _ = settings.awaitsRestore();
     AdvertisedAddresses.checkRemoting(config);
     return settings;
   }
@@ -131,6 +135,10 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     return isEnabled(config, "flotilla.http") ? Optional.of(httpUrl) : Optional.empty();
   }
 
+  boolean awaitsRestore() {
+    return SettingsReader.of(config).isOn(AWAIT_RESTORE);
+  }
+
   NodeCore.Settings core() {
     return new NodeCore.Settings(self, servedUrl(), zone, contacts, founding, raft, kv.routing(), placement,
         BuildInfo.version());
@@ -140,8 +148,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   private static Stream<ServiceFrontend> servicesOf(Config given, boolean isWitness) {
     Config config = isWitness ? OFF_ON_A_WITNESS.withFallback(given) : given;
     FileFrontend files = new FileFrontend(config);
-    RegisterFrontend registers = new RegisterFrontend(config);
-    return Stream.of(registers, new KvFrontend(config, registers::client), files,
+    return Stream.of(new RegisterFrontend(config), new KvFrontend(config), files,
         JobFrontend.read(config, files::objects, isWitness), new ZooKeeperFrontend(config), new EtcdFrontend(config));
   }
 

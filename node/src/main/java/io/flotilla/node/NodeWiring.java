@@ -58,6 +58,7 @@ final class NodeWiring {
     NodeContext node = core.context();
     http = HttpContext.of(system, settings.http(), new LoadMeter(settings.folder()));
 
+    add(BackupFrontend.start(core, settings.awaitsRestore(), http, metrics));
     AccessFrontend access = AccessFrontend.start(node, http, settings.folder());
     credentials = access.credentials();
     add(access.started());
@@ -100,7 +101,8 @@ final class NodeWiring {
 
   /** Throws an {@link IllegalArgumentException} if two routes overlap. */
   CompletionStage<HttpServer.Binding> serveHttp() {
-    return HttpServer.start(system, new HttpServer.Setup(http, routes, credentials, core::identity, metrics));
+    return HttpServer.start(system, new HttpServer.Setup(http, routes, credentials, core::identity,
+        core.context().admission(), metrics));
   }
 
   List<Route> routes() {
@@ -114,7 +116,7 @@ final class NodeWiring {
         new PlacementRoutes(running.placement(), running.admin(), samples, http.bodies()).routes(),
         new UpgradeRoutes(running.upgrades()).routes(),
         new RecoveryRoutes(running.recovery()::recover, http.bodies()).routes(),
-        new OperationsRoutes(running.admin(), core::whyNotReady, metrics, gauges).routes(),
+        new OperationsRoutes(running.admin(), core::whyNotReady, core.context().admission(), metrics, gauges).routes(),
         OpenApiRoutes.routes(),
         ConsoleRoutes.routes());
     return Stream.concat(services.stream().map(ServiceFrontend.Started::routes), own).flatMap(List::stream).toList();

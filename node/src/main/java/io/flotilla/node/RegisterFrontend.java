@@ -2,7 +2,6 @@ package io.flotilla.node;
 
 import com.typesafe.config.Config;
 import io.flotilla.cluster.node.NodeContext;
-import io.flotilla.cluster.register.RegisterClient;
 import io.flotilla.cluster.register.RegisterService;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.register.RegisterRoutes;
@@ -11,12 +10,10 @@ import io.flotilla.metrics.RegisterMetrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** The registers on a real node. Their requests have the same time limit as those for keys. */
 final class RegisterFrontend implements ServiceFrontend {
   private final Duration requestLimit;
-  private volatile Optional<RegisterClient> client = Optional.empty();
 
   RegisterFrontend(Config config) {
     requestLimit = KvSettings.from(config).requestTimeout();
@@ -25,12 +22,6 @@ final class RegisterFrontend implements ServiceFrontend {
   @Override
   public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
     RegisterService registers = new RegisterService(node, requestLimit, new RegisterMetrics(metrics));
-    client = Optional.of(registers.client());
     return new Started(List.of(registers), new RegisterRoutes(registers.client(), http).routes());
-  }
-
-  /** For the services that start after this one. */
-  RegisterClient client() {
-    return client.orElseThrow();
   }
 }

@@ -111,7 +111,7 @@ final class ZooKeeperFrontend implements ServiceFrontend {
     ServerStates states = new ServerStates(node, gateway, latencies);
     var server = new FourLetterWords.Server(node.self().id(), BuildInfo.version(), BuildInfo.time());
     ZooKeeperPort port = new ZooKeeperPort(settings.port(), gateway,
-        new FourLetterWords(settings.port(), settings.gateway(), server, states::ask));
+        new FourLetterWords(settings.port(), settings.gateway(), server, states::ask), node.admission()::isOpen);
     GaugeRefresh portGauges = metrics.show(port, gateway);
     return new Started(List.of(service, port), routes,
         groupIds -> treeGauges.refresh(groupIds).thenAcceptBoth(portGauges.refresh(groupIds), (_, _) -> {}));

@@ -44,14 +44,16 @@ class DeploymentTest {
     Path work = installation.newWorkingFolder();
     boolean isRequired = System.getenv().getOrDefault("FLOTILLA_REQUIRE_LINTERS", "").contains("systemd-analyze");
     assumeTrue(isRequired || installation.run(work, "hash systemd-analyze").status() == 0, "needs systemd-analyze");
-    String unit = Files.readString(installation.home().resolve("deploy/flotilla.service"));
-    Files.writeString(work.resolve("flotilla.service"),
-        unit.replaceAll("/opt/flotilla(/bin/\\S*)", "\"%s$1\"".formatted(installation.home())));
+    String[] units = {"flotilla.service", "flotilla-backup.service", "flotilla-backup.timer"};
+    for (String name : units) {
+      String unit = Files.readString(installation.home().resolve("deploy").resolve(name));
+      Files.writeString(work.resolve(name), unit.replaceAll("/opt/flotilla(/bin/\\S*)", "\"%s$1\"".formatted(installation.home())));
+    }
 
-    Cli.Result result = installation.run(work, "systemd-analyze verify ./flotilla.service");
+    Cli.Result result = installation.run(work, "systemd-analyze verify ./" + String.join(" ./", units));
 
     assertThat(result.status()).as(result.err()).isZero();
-    assertThat(result.err()).doesNotContain("flotilla.service");
+    assertThat(result.err()).doesNotContain(units);
   }
 
   /** The option MaxRAM stands for the container's memory limit. */

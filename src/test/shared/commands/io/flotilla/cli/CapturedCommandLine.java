@@ -5,12 +5,12 @@ import java.io.StringWriter;
 import picocli.CommandLine;
 
 /** The real command line. Captures its output and its error messages. */
-final class CapturedCommandLine {
+public final class CapturedCommandLine {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
 
   /** Runs a command and returns its exit status. */
-  int run(String... arguments) {
+  public int run(String... arguments) {
     CommandLine commandLine = FlotillaCommand.commandLineFor(arguments);
     commandLine.setOut(new PrintWriter(out, true));
     commandLine.setErr(new PrintWriter(err, true));
@@ -18,12 +18,12 @@ final class CapturedCommandLine {
   }
 
   /** The output of all commands so far. */
-  String out() {
+  public String out() {
     return out.toString();
   }
 
   /** The error messages and progress messages of all commands so far. */
-  String err() {
+  public String err() {
     return err.toString();
   }
 }

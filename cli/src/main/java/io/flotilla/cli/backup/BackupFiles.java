@@ -15,6 +15,8 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** Verifies and describes backups, for all subcommands. */
 public final class BackupFiles {
@@ -22,8 +24,14 @@ public final class BackupFiles {
 
   /** Reads the whole file, and shows the progress. A failure names the file, the line and the reason. */
   public static BackupSummary verify(Path file, PrintWriter err) throws IOException {
-    try {
-      return read(file, err);
+    return verifyContents(file, err).summary();
+  }
+
+  /** The same, with the tally of the files. */
+  static Contents verifyContents(Path file, PrintWriter err) throws IOException {
+    try (ProgressDisplay progress = ProgressDisplay.ofFile(err, "verifying", file);
+        BackupReader reader = BackupReader.open(progress.counting(InputFile.open(file)))) {
+      return Contents.read(reader, _ -> { });
     } catch (BadFileException bad) {
       throw new CommandFailedException(InputFile.nameOf(file) + ": " + bad.getMessage(), bad);
     }
@@ -31,13 +39,14 @@ public final class BackupFiles {
 
   /** Such as "2 keys (14 B) and 1 name, from 2030-01-31T12:00:00Z". */
   public static String describe(BackupSummary summary) {
-    return describe(summary, summary.header().treeZxid().isPresent(), summary.header().etcdRevision().isPresent());
+    return describe(summary, summary.header().treeZxid().isPresent(), summary.header().etcdRevision().isPresent(), List.of());
   }
 
-  static String describe(BackupSummary summary, boolean withTree, boolean withEtcd) {
-    return "%s (%s)%s%s and %s, from %s"
+  static String describe(BackupSummary summary, boolean withTree, boolean withEtcd, List<String> parts) {
+    return "%s (%s)%s%s%s and %s, from %s"
         .formatted(Quantities.count(summary.keys(), "key"), Quantities.bytes(summary.bytes()),
         withTree ? ", " + describeTree(summary) : "", withEtcd ? ", " + describeEtcd(summary) : "",
+        parts.stream().map(part -> ", " + part).collect(Collectors.joining()),
         Quantities.count(summary.names(), "name"), timeOf(summary));
   }
 

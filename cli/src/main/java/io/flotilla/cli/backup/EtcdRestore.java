@@ -18,17 +18,26 @@ record EtcdRestore(RemoteEtcd store, Path file, BackupSummary backup, Consumer<S
   /**
    * Loads the keys, runs the step, and only then opens their store. So if the cluster refuses either, it has no part of
    * the backup.
-   *
-   * @param mayContinue whether only the step runs if an earlier run has restored the keys
+   * If an earlier run has restored the keys, only the step runs.
    */
-  <T> T around(TreeRestore.Step<T> step, boolean mayContinue) throws IOException {
+  <T> T around(TreeRestore.Step<T> step) throws IOException {
+    return around(step, true);
+  }
+
+  /** Restores nothing else. */
+  BackupSummary alone() throws IOException {
+    return around(() -> backup, false);
+  }
+
+  private <T> T around(TreeRestore.Step<T> step, boolean isPartOfMore) throws IOException {
+    String orLeaveOut = isPartOfMore ? ", or leave out etcd's keys with --without-etcd" : "";
     String source = "backup " + backup.sha256();
-    RemoteEtcd.ImportState state = store.state(", or leave out etcd's keys with --without-etcd");
-    if (mayContinue && state.hasImported(source) && state.isInUse()) {
+    RemoteEtcd.ImportState state = store.state(orLeaveOut);
+    if (isPartOfMore && state.hasImported(source) && state.isInUse()) {
       notes.accept("etcd's keys have already been restored from this backup, and stay as they are.");
       return step.run();
     }
-    state.requireUnused("stop them and delete those, restore into a new cluster, or leave out etcd's keys with --without-etcd");
+    state.requireUnused("stop them and delete those, " + (isPartOfMore ? "" : "or ") + "restore into a new cluster" + orLeaveOut);
     try (BackupReader reader = BackupReader.open(InputFile.open(file)); EtcdUpload upload = store.begin(state, source)) {
       EtcdTally sent = upload.send(reader::nextOfEtcd, backup.etcd().keys());
       if (!sent.equals(backup.etcd()) || !reader.summary().sha256().equals(backup.sha256())) {

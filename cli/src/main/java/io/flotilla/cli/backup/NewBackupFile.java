@@ -82,15 +82,18 @@ public final class NewBackupFile implements Closeable {
    * @throws BadFileException the bytes are not a whole backup
    */
   public BackupSummary commit(PrintWriter err) throws IOException {
+    BackupSummary summary = BackupFiles.read(temporary, err);
+    commitVerified();
+    return summary;
+  }
+
+  /** The same for bytes that were verified as they were written. */
+  void commitVerified() {
     try {
       file.getChannel().force(true);
       file.close();
-      BackupSummary summary = BackupFiles.read(temporary, err);
       name();
       syncFolder();
-      return summary;
-    } catch (BadFileException bad) {
-      throw bad;
     } catch (FileAlreadyExistsException _) {
       throw exists(target);
     } catch (IOException e) {

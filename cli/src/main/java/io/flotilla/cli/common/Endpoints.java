@@ -168,6 +168,11 @@ public final class Endpoints {
     this.trusted = trusted;
   }
 
+  /** For a command that sends many small requests at once. Call it before the first request. */
+  public static void keepConnections(int count) {
+    System.setProperty("http.maxConnections", Integer.toString(count));
+  }
+
   /** A client of the running nodes of a local cluster, with their own tokens. */
   public static Endpoints ofLocal(List<LocalNode> nodes, Duration timeout, Path folder) {
     return new Endpoints(nodes.stream().map(node -> URI.create(node.entry().http())).toList(), timeout, Optional.empty(),

@@ -23,7 +23,7 @@ public final class ProgressDisplay implements AutoCloseable {
   private static final long MEBIBYTE = 1 << 20;
 
   /** What a step counts. */
-  public enum Unit { BYTES, KEYS, ZNODES, CHUNKS }
+  public enum Unit { BYTES, KEYS, ZNODES, CHUNKS, ROWS }
 
   private final PrintWriter err;
   private final String step;
@@ -87,6 +87,7 @@ public final class ProgressDisplay implements AutoCloseable {
       case KEYS   -> "key";
       case ZNODES -> "znode";
       case CHUNKS -> "chunk";
+      case ROWS   -> "row";
     };
   }
 

@@ -1,5 +1,6 @@
 package io.flotilla.cli.files;
 
+import io.flotilla.cli.common.ParallelTasks;
 import io.flotilla.cli.files.StoreCalls.ListedObject;
 import io.flotilla.text.Printable;
 import java.io.FileDescriptor;

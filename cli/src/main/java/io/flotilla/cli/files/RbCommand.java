@@ -1,6 +1,7 @@
 package io.flotilla.cli.files;
 
 import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.ParallelTasks;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Quantities;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.flotilla.cli.files;
 
+import io.flotilla.cli.common.ParallelTasks;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.files.StoreCalls.ListedObject;

@@ -14,13 +14,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The options that select an S3 store. */
-final class S3Options {
+public final class S3Options {
   /** What a command does with the store. */
   interface Work {
     void run(StoreCalls store) throws IOException, InterruptedException;
@@ -65,10 +66,15 @@ final class S3Options {
   }
 
   private Optional<SSLContext> trusted() {
+    return trusting(Optional.ofNullable(authorities), spec.commandLine());
+  }
+
+  /** Reads the file of an option with the certificates to trust. */
+  public static Optional<SSLContext> trusting(Optional<Path> authorities, CommandLine command) {
     try {
-      return Optional.ofNullable(authorities).map(file -> new TlsFiles(new TlsSettings("", "", file.toString(), false)).context());
+      return authorities.map(file -> new TlsFiles(new TlsSettings("", "", file.toString(), false)).context());
     } catch (IllegalArgumentException unusable) {
-      throw new ParameterException(spec.commandLine(), unusable.getMessage());
+      throw new ParameterException(command, unusable.getMessage());
     }
   }
 }

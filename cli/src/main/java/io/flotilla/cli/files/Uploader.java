@@ -1,6 +1,7 @@
 package io.flotilla.cli.files;
 
 import io.flotilla.cli.common.InputFile;
+import io.flotilla.cli.common.ParallelTasks;
 import io.flotilla.terminal.Pause;
 import java.io.Closeable;
 import java.io.IOException;

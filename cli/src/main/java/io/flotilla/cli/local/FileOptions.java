@@ -38,6 +38,10 @@ final class FileOptions {
     }
   }
 
+  void turnOn() {
+    files = true;
+  }
+
   /** Adds only what is new, so that a repeated command does not speak of a restart. */
   void addTo(Map<String, String> settings, Optional<ClusterPlan> before) {
     Map<String, String> saved = before.map(ClusterPlan::settings).orElse(Map.of());

@@ -17,6 +17,9 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,8 @@ import picocli.CommandLine.Spec;
     footer = {"", "Exit status: 0 all nodes are running, 1 some are not, 2 wrong usage."})
 public final class StatusCommand implements Callable<Integer> {
   private static final Endpoints.Request CLUSTER = Endpoints.Request.get("/v1/cluster");
+  private static final Endpoints.Request BACKUP = Endpoints.Request.get("/v1/backup/state");
+  private static final Duration BACKUP_LIMIT = Duration.ofSeconds(2);
 
   /** Only a node that {@code up} has started has a known pid and a known URL for S3. */
   private record Row(String id, boolean isRunning, Optional<Long> pid, String url, Optional<String> s3) {}
@@ -54,7 +59,7 @@ public final class StatusCommand implements Callable<Integer> {
     if (folder.isPresent()) {
       return showLocal(new LocalCluster(folder.get()));
     }
-    JsonNode cluster = Endpoints.ok(endpoints.open().send(CLUSTER));
+    JsonNode cluster = describe(endpoints.open());
     return show(reportedIn(cluster), Optional.of(cluster), true);
   }
 
@@ -87,10 +92,30 @@ public final class StatusCommand implements Callable<Integer> {
 
   private Optional<JsonNode> ask(List<ClusterPlan.Node> nodes) {
     try {
-      return Optional.of(Endpoints.ok(endpoints.openLocal(nodes.stream().map(node -> URI.create(node.url())).toList()).send(CLUSTER)));
+      return Optional.of(describe(endpoints.openLocal(nodes.stream().map(node -> URI.create(node.url())).toList())));
     } catch (IOException | CommandFailedException _) {
       return Optional.empty();
     }
+  }
+
+  /** The field {@code backup} is missing if the cluster cannot say, as below level 3. */
+  private static JsonNode describe(Endpoints nodes) throws IOException {
+    ObjectNode cluster = (ObjectNode) Endpoints.ok(nodes.send(CLUSTER));
+    boolean hasMeta = cluster.path("groups").valueStream()
+        .anyMatch(group -> group.path("id").asText().equals("meta") && group.hasNonNull("leader"));
+    try {
+      return hasMeta ? cluster.set("backup", Endpoints.ok(nodes.withTimeout(BACKUP_LIMIT).send(BACKUP))) : cluster;
+    } catch (IOException | CommandFailedException _) {
+      return cluster;
+    }
+  }
+
+  private static String describeBackup(JsonNode state) {
+    if (state.path("closed").asBoolean()) {
+      return "The cluster is closed until a restore ends.";
+    }
+    return Optional.ofNullable(state.path("lastBackup").textValue()).map(Instant::parse)
+        .map(time -> "The last backup is from %s.".formatted(time.truncatedTo(ChronoUnit.SECONDS))).orElse("There is no backup yet.");
   }
 
   private static List<Row> reportedIn(JsonNode cluster) {
@@ -121,6 +146,7 @@ public final class StatusCommand implements Callable<Integer> {
     out.println();
     groups.ifPresentOrElse(found -> Tables.groups(found).print(out), () -> out.println("No node answers, so the groups are unknown."));
     groups.filter(found -> !found.path("groups").isEmpty()).ifPresent(found -> out.printf("%n%s%n", tolerance(found.path("nodes"))));
+    groups.map(found -> found.get("backup")).map(StatusCommand::describeBackup).ifPresent(out::println);
   }
 
   private static String tolerance(JsonNode nodes) {
@@ -141,6 +167,7 @@ public final class StatusCommand implements Callable<Integer> {
       row.s3.ifPresent(url -> entry.put("s3", url));
     }
     all.set("groups", groups.map(found -> found.path("groups")).orElseGet(JSON::createArrayNode));
+    groups.map(found -> found.get("backup")).ifPresent(backup -> all.set("backup", backup));
     return all;
   }
 }

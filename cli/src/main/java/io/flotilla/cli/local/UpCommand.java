@@ -3,6 +3,7 @@ package io.flotilla.cli.local;
 import static io.flotilla.cli.common.Json.JSON;
 
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.cli.backup.FoundingRestore;
 import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints;
@@ -103,6 +104,9 @@ public final class UpCommand implements Callable<Integer> {
   @Mixin
   private FileOptions files;
 
+  @Mixin
+  private FoundingRestore restore;
+
   @Option(names = "--groups", paramLabel = "N", defaultValue = "1",
       description = "number of Raft groups g1 to gN of a new cluster, in addition to meta; see 'flotilla shards' (default: 1)")
   private int groups;
@@ -136,7 +140,11 @@ public final class UpCommand implements Callable<Integer> {
     LocalCluster cluster = new LocalCluster(data);
     List<LocalNode> toStop = new ArrayList<>();
     try {
-      Ready ready = cluster.alone(() -> bringUp(cluster, toStop::add));
+      Ready ready;
+      try (FoundingRestore founding = restore) {
+        founding.prepare();
+        ready = cluster.alone(() -> bringUp(cluster, toStop::add));
+      }
       print(ready);
       if (!detach) {
         toStop.clear();
@@ -197,8 +205,11 @@ public final class UpCommand implements Callable<Integer> {
     if (before.isEmpty()) {
       cluster.refuseForeignFiles();
     }
-    addPort(before, ZooKeeperSettings.PORT, zookeeper, zookeeperPort, DEFAULT_ZOOKEEPER_PORT);
-    addPort(before, EtcdSettings.PORT, etcd, etcdPort, DEFAULT_ETCD_PORT);
+    if (restore.isWanted()) {
+      closeForRestore(cluster.folder(), before);
+    }
+    addPort(before, ZooKeeperSettings.PORT, zookeeper || restore.needsTree(), zookeeperPort, DEFAULT_ZOOKEEPER_PORT);
+    addPort(before, EtcdSettings.PORT, etcd || restore.needsEtcd(), etcdPort, DEFAULT_ETCD_PORT);
     files.addTo(settings, before);
     List<LocalNode> running = cluster.running();
     running.forEach(node -> say("%s is already running (pid %d, %s)".formatted(node.id(), node.entry().pid(), node.entry().http())));
@@ -240,7 +251,36 @@ public final class UpCommand implements Callable<Integer> {
     List<LocalNode> all = new ClusterStart(cluster, plan, removed, onStarted, spec.commandLine().getErr()).run(running, inDoubt);
     plan.whenFormed().write(cluster.folder());
     requireAccessControl(cluster.folder(), plan, all);
+    if (ClosedStart.isSet(plan) && !open(cluster.folder(), plan.whenFormed(), all)) {
+      say("The cluster is closed until a restore ends: run 'up --restore' or 'backup restore'.");
+      return new Ready(all, List.of());
+    }
     return new Ready(all, hasFiles ? new FileStoreStart(cluster.folder(), all, this::say).finish(files.areAskedFor(settings)) : List.of());
+  }
+
+  private void closeForRestore(Path folder, Optional<ClusterPlan> before) {
+    if (before.isPresent() && !ClosedStart.isSet(before.get())) {
+      throw new CommandFailedException(("%s already has a cluster, and --restore founds a new one. Name another folder with --data, "
+          + "or bring back a part with 'backup restore'.").formatted(folder));
+    }
+    if (before.isEmpty()) {
+      settings.put(NodeSettings.AWAIT_RESTORE, "on");
+    }
+    if (restore.needsFiles()) {
+      files.turnOn();
+    }
+  }
+
+  /** Returns whether a restore has ended. From then on, the nodes start open. */
+  private boolean open(Path folder, ClusterPlan plan, List<LocalNode> all) throws IOException, InterruptedException {
+    if (restore.isWanted()) {
+      restore.run(folder);
+    }
+    boolean isOpen = new ClosedStart(folder, all).awaitOpening();
+    if (isOpen) {
+      plan.with(Optional.empty(), List.of(), Map.of(NodeSettings.AWAIT_RESTORE, "off")).write(folder);
+    }
+    return isOpen;
   }
 
   /** The plan remembers the port like any other setting. */

@@ -9,6 +9,8 @@ import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.store.KvCommand;
+import io.flotilla.cli.transfer.TableExport;
+import io.flotilla.cli.transfer.TableImport;
 import io.flotilla.text.Printable;
 import io.flotilla.text.RawText;
 import java.io.IOException;
@@ -153,6 +155,19 @@ public final class TableCommand {
     return 0;
   }
 
+  @Command(name = "import", mixinStandardHelpOptions = true, description = "Writes rows from CSV or JSON Lines. Checks all input first.",
+      footer = {"", "A header names the columns, such as page:title. The first column has the names of the rows.",
+        "An empty cell changes nothing. Each row is written at once, but the import as a whole is not."})
+  int importRows(@Mixin TableImport work) throws IOException, InterruptedException {
+    return work.run(tableName());
+  }
+
+  @Command(name = "export", mixinStandardHelpOptions = true, description = "Prints the rows as CSV or JSON Lines, which 'import' reads.",
+      footer = {"", "Example: flotilla table web export > web.csv", "An export is a scan, so it does not show one moment."})
+  int export(@Mixin TableExport work) throws IOException {
+    return work.run(tableName());
+  }
+
   /** Returns the first row beyond the limit. Only that row shows that the one before it is complete. */
   private Optional<String> printRows(ReadOptions options, Map<String, Object> range, int limit) throws IOException {
     String path = rowsPath();
@@ -195,10 +210,14 @@ public final class TableCommand {
   }
 
   private String rowsPath() {
+    return TablesCommand.pathOf(tableName()) + "/rows";
+  }
+
+  private String tableName() {
     if (table == null) {
       throw usage("TABLE is missing: it must come before the command");
     }
-    return TablesCommand.pathOf(table) + "/rows";
+    return table;
   }
 
   private ParameterException usage(String message) {

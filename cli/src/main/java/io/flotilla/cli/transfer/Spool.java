@@ -60,12 +60,6 @@ final class Spool implements Closeable {
     out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_BYTES));
   }
 
-  /** {@code $TMPDIR}, which the JVM itself ignores, or else the usual folder. */
-  static Path usualFolder() {
-    String chosen = System.getenv().getOrDefault("TMPDIR", "");
-    return Path.of(chosen.isEmpty() ? System.getProperty("java.io.tmpdir") : chosen);
-  }
-
   /** Must not be called after {@link #read}. */
   void add(Entry entry) {
     try {

@@ -1,5 +1,6 @@
 package io.flotilla.cluster.access;
 
+import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.raft.machine.StateMachine;
@@ -13,11 +14,13 @@ public final class AccessService implements Service {
 
   private final AccessClient client;
   private final boolean isOn;
+  private final BackupPart s3Keys;
 
   /** {@code isOn} says whether this node checks requests. If not, it keeps no copy, but operators can still change the names. */
   public AccessService(NodeContext node, boolean isOn) {
     this.client = new AccessClient(node.groups());
     this.isOn = isOn;
+    this.s3Keys = new S3KeyPart(node.groups());
     if (isOn) {
       client.follow(node.time());
     }
@@ -30,6 +33,11 @@ public final class AccessService implements Service {
   @Override
   public Map<Byte, Supplier<StateMachine>> sections() {
     return Map.of(AccessStateMachine.TAG, AccessStateMachine::new);
+  }
+
+  @Override
+  public List<BackupPart> parts() {
+    return List.of(s3Keys);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.flotilla.cluster.client;
 
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterView;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -15,9 +16,16 @@ public sealed interface ViewProtocol {
 
   /** The actor that answers. */
   static Behavior<ViewProtocol> serve(ClusterDirectory directory) {
+    return serve(directory, _ -> true);
+  }
+
+  /** The same, but it answers only these askers. */
+  static Behavior<ViewProtocol> serve(ClusterDirectory directory, Predicate<ActorRef<?>> isAdmitted) {
     return Behaviors.receiveMessage(message -> switch (message) {
       case GetView(var replyTo) -> {
-        replyTo.tell(directory.latest());
+        if (isAdmitted.test(replyTo)) {
+          replyTo.tell(directory.latest());
+        }
         yield Behaviors.same();
       }
     });

@@ -50,21 +50,27 @@ public final class MachineService implements Service {
     this.guards = new MachineClient.Guards(node::folderLevel, maxSessionBytes);
     RandomGenerator random = node.newRandom();
     sessionId = new UUID(random.nextLong(), random.nextLong());
-    machines.forEach((name, machine) -> kinds.put(checked(name), (_, generation) -> new SessionMachine(name, generation, machine.get())));
+    machines.forEach((name, machine) -> kinds.put(checked(name),
+        (_, generation) -> new CopiedMachine(() -> new SessionMachine(name, generation, machine.get()))));
   }
 
   /** Returns the name, or throws an {@link IllegalArgumentException} with the rule. */
   public static String checked(String name) {
-    if (!GroupKinds.isOfService(GroupKinds.firstGroupOf(name)) || name.startsWith(RESERVED) || BUILT_IN.contains(name)) {
+    if (!isOfApplication(GroupKinds.firstGroupOf(name))) {
       throw new IllegalArgumentException(("machine '%s': a name must be 1 to 27 lower-case letters, digits and hyphens, a letter "
           + "first. It must not be kv, meta, zk or files, or begin with %s").formatted(name, RESERVED));
     }
     return name;
   }
 
+  static boolean isOfApplication(String groupId) {
+    return GroupKinds.isOfService(groupId) && !groupId.startsWith(RESERVED) && !BUILT_IN.contains(GroupKinds.of(groupId));
+  }
+
   /** The client of a machine. This node need not have the machine itself. */
   public MachineClient client(String name) {
-    return clients.computeIfAbsent(checked(name), _ -> new MachineClient(name, node.groups(), node.directory(), sessionId, guards));
+    return clients.computeIfAbsent(checked(name), _ ->
+        new MachineClient(name, node.groupsForClients(), node.directory(), sessionId, guards));
   }
 
   /** Removes the group of a machine with its data. See {@link GroupDeletion}. */

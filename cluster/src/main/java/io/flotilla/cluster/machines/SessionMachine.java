@@ -40,6 +40,7 @@ public final class SessionMachine implements StateMachine {
   private final StateMachine machine;
   private MachineSessions sessions = new MachineSessions();
   private int level;
+  private boolean mayHaveData;
 
   public SessionMachine(String name, StateMachine machine) {
     this(name, 0, machine);
@@ -74,6 +75,7 @@ public final class SessionMachine implements StateMachine {
   }
 
   private byte[] runOnce(long index, long timeMillis, Stamped stamped) {
+    mayHaveData = true;
     return sessions.once(stamped, timeMillis, () -> run(index, timeMillis, stamped.command()));
   }
 
@@ -153,6 +155,12 @@ public final class SessionMachine implements StateMachine {
     int length = new DataInputStream(content).readInt();
     sessions = MachineSessions.of(MachineSessions.Saved.CODEC.decode(content.readNBytes(length)));
     machine.restore(content);
+    mayHaveData = true;
+  }
+
+  /** Only for queries, because a replica that has started from a snapshot cannot know. */
+  boolean mayHaveData() {
+    return mayHaveData;
   }
 
   @Override

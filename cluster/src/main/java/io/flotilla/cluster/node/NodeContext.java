@@ -13,6 +13,7 @@ import io.flotilla.persistence.FolderLevel;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftPeer;
+import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -29,15 +30,18 @@ public final class NodeContext {
   private final NodeActors actors;
   private final GroupClient groups;
   private final FolderLevel folder;
+  private final ServiceList services;
+  private final ClientAdmission admission = new ClientAdmission();
 
   NodeContext(Platform platform, Contact self, ClusterDirectory directory, NodeActors actors, GroupClient groups,
-      FolderLevel folder) {
+      FolderLevel folder, ServiceList services) {
     this.platform = platform;
     this.self = self;
     this.directory = directory;
     this.actors = actors;
     this.groups = groups;
     this.folder = folder;
+    this.services = services;
   }
 
   public Contact self() {
@@ -62,6 +66,20 @@ public final class NodeContext {
   /** Sends commands and queries to the leader of any group. */
   public GroupClient groups() {
     return groups;
+  }
+
+  /** The same for the requests of an application. It sends none while the node awaits a restore. */
+  public GroupClient groupsForClients() {
+    return admission.guard(groups, time());
+  }
+
+  public ClientAdmission admission() {
+    return admission;
+  }
+
+  /** What all services of this node bring to backups. */
+  public List<BackupPart> parts() {
+    return services.parts();
   }
 
   /** The level of the data folder. It is raised only once all nodes run a program that knows the level. */

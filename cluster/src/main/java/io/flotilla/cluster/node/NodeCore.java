@@ -92,7 +92,7 @@ public final class NodeCore {
     ClusterDirectory directory = new ClusterDirectory(Views.configured(settings.contacts()));
     gate = platform.installGate(directory);
     NodeActors actors = actorsAt(gate::mayAsk);
-    node = new NodeContext(platform, settings.self(), directory, actors, startRouter(directory, actors), gate.folder());
+    node = new NodeContext(platform, settings.self(), directory, actors, startRouter(directory, actors), gate.folder(), services);
     followViews();
     reachability = platform.watchNodes(node, gate);
     budget = new NodeBudget(settings.raft());
@@ -114,8 +114,13 @@ public final class NodeCore {
 
   private void followViews() {
     List<String> contacts = Stream.concat(Stream.of(settings.self()), settings.contacts().stream()).map(Contact::address).toList();
-    node.spawn(ViewProtocol.serve(node.directory()), ViewProtocol.NAME);
+    node.spawn(ViewProtocol.serve(node.directory(), this::maySeeView), ViewProtocol.NAME);
     node.spawn(ViewFollower.create(actorsAt(gate::isTrusted), contacts, node.directory(), ViewFollower.REFRESH), "view-follower");
+  }
+
+  /** A cluster client sends its requests straight to the replicas. Without a view, it knows none. */
+  private boolean maySeeView(ActorRef<?> asker) {
+    return node.admission().isOpen() || asker.path().address().system().equals(node.system().name());
   }
 
   public NodeContext context() {

@@ -73,6 +73,11 @@ public interface Service {
     return Optional.empty();
   }
 
+  /** What the service brings to backups. Each service that stores users' data needs a part, or lines of its own in the file. */
+  default List<BackupPart> parts() {
+    return List.of();
+  }
+
   /** The reasons that {@code /readyz} shows. Empty if the service is ready. */
   default List<String> whyNotReady() {
     return List.of();

@@ -103,6 +103,10 @@ final class ServiceList {
     return meter;
   }
 
+  List<BackupPart> parts() {
+    return services.stream().flatMap(service -> service.parts().stream()).toList();
+  }
+
   List<String> whyNotReady() {
     return services.stream().flatMap(service -> service.whyNotReady().stream()).toList();
   }

@@ -11,8 +11,10 @@ record Proposal(RegisterContent content, RegisterReply reply, boolean isWrite) {
    *
    * @param writes the request's earlier attempts that have sent a write, with their replies. Another proposer may have
    *     completed one of them
+   * @param firstVersion that of a new register
    */
-  static Proposal of(RegisterRequest request, RegisterContent latest, Ballot ballot, NavigableMap<Ballot, RegisterReply> writes) {
+  static Proposal of(RegisterRequest request, RegisterContent latest, Ballot ballot, NavigableMap<Ballot, RegisterReply> writes,
+      long firstVersion) {
     Optional<Ballot> completed = latest.marks().stream().filter(writes::containsKey).findFirst();
     if (completed.isPresent()) {
       return unchanged(latest, writes.get(completed.get()));
@@ -22,8 +24,10 @@ record Proposal(RegisterContent content, RegisterReply reply, boolean isWrite) {
     }
     return switch (request) {
       case RegisterRequest.Get _ -> unchanged(latest, read(latest));
-      case RegisterRequest.Put put -> mismatch(latest, put.ifVersion()).orElseGet(() ->
-          new Proposal(latest.withValue(put.value(), ballot), new RegisterReply.Written(latest.version() + 1), true));
+      case RegisterRequest.Put put -> mismatch(latest, put.ifVersion()).orElseGet(() -> {
+        long version = latest.hasValue() ? latest.version() + 1 : firstVersion;
+        return new Proposal(latest.withValue(version, put.value(), ballot), new RegisterReply.Written(version), true);
+      });
       case RegisterRequest.Delete delete -> mismatch(latest, delete.ifVersion()).orElseGet(() -> latest.hasValue()
           ? new Proposal(latest.deleted(ballot), new RegisterReply.Deleted(true), true)
           : unchanged(latest, new RegisterReply.Deleted(false)));

@@ -38,6 +38,7 @@ final class Proposer {
 
   private final RegisterRequest request;
   private final boolean isSweep;
+  private final long firstVersion;
   private final NavigableMap<Ballot, RegisterReply> writes = new TreeMap<>();
   private final Map<AcceptorId, Answer.Holds> holdings = new HashMap<>();
   private final Set<AcceptorId> withoutRoom = new HashSet<>();
@@ -49,9 +50,10 @@ final class Proposer {
   private Reason obstacle = Reason.NO_QUORUM;
 
   /** The request of a sweep is a read that always runs a whole round. */
-  Proposer(RegisterRequest request, boolean isSweep) {
+  Proposer(RegisterRequest request, boolean isSweep, long firstVersion) {
     this.request = request;
     this.isSweep = isSweep;
+    this.firstVersion = firstVersion;
   }
 
   /** Begins an attempt. Its ballot must be above all earlier ones with the same random number. */
@@ -106,7 +108,7 @@ final class Proposer {
 
   /** Even a reply that changes nothing needs an Accept, because it reveals a content that may not be chosen yet. */
   private Step propose(RegisterContent latest) {
-    Proposal next = Proposal.of(request, latest, ballot, writes);
+    Proposal next = Proposal.of(request, latest, ballot, writes, firstVersion);
     boolean needsRoom = next.isWrite() && next.content().hasValue() && writes.isEmpty();
     if (needsRoom && !hasQuorumWithRoom(latest)) {
       return waitForRoom();

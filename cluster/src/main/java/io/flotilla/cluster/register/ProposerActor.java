@@ -23,7 +23,8 @@ final class ProposerActor extends AbstractMatchingBehavior<ProposerActor.Command
   sealed interface Command {}
 
   /** The caller must know an epoch already, and must limit the number of its requests. */
-  record Run(RegisterRequest request, boolean isSweep, long untilNanos, CompletableFuture<Proposer.Finish> result)
+  record Run(RegisterRequest request, boolean isSweep, long firstVersion, long untilNanos,
+      CompletableFuture<Proposer.Finish> result)
       implements Command {}
 
   private record Replied(AcceptorProtocol.Reply reply) implements Command {}
@@ -43,7 +44,7 @@ final class ProposerActor extends AbstractMatchingBehavior<ProposerActor.Command
 
     Running(Run run) {
       this.run = run;
-      this.proposer = new Proposer(run.request(), run.isSweep());
+      this.proposer = new Proposer(run.request(), run.isSweep(), run.firstVersion());
       this.timeouts = run.isSweep() ? SWEEP_DOUBLINGS : 0;
     }
   }

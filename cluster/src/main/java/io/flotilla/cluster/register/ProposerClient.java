@@ -12,6 +12,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,6 +24,7 @@ import org.apache.pekko.actor.typed.Props;
 /** A client that is its own proposer, on a node or in another JVM. It checks and limits the requests. */
 public final class ProposerClient implements RegisterClient {
   private static final int MAX_REQUESTS = 1024;
+  private static final long FIRST_VERSION = 1;
   /** A list may have megabytes, so it counts as this many requests. */
   private static final int WEIGHT_OF_LIST = 32;
   private static final Duration EPOCH_POLL = Duration.ofMillis(10);
@@ -53,9 +55,18 @@ public final class ProposerClient implements RegisterClient {
 
   @Override
   public CompletionStage<RegisterReply> execute(RegisterRequest request) {
+    return execute(request, FIRST_VERSION);
+  }
+
+  /** For a restore: writes a register that has no value, with this version. */
+  CompletionStage<RegisterReply> create(String name, byte[] value, long version) {
+    return execute(new RegisterRequest.Put(name, value, OptionalLong.of(0)), version);
+  }
+
+  private CompletionStage<RegisterReply> execute(RegisterRequest request, long firstVersion) {
     Optional<RegisterReply> refusal = request.refusal();
     return refusal.isPresent() ? completedFuture(refusal.get())
-        : admit(1, () -> runWithEpoch(request, time.nanos()));
+        : admit(1, () -> runWithEpoch(request, firstVersion, time.nanos()));
   }
 
   @Override
@@ -65,7 +76,7 @@ public final class ProposerClient implements RegisterClient {
 
   /** Runs a round that changes nothing. The sweep limits the number of these itself. */
   CompletionStage<Proposer.Finish> rewrite(String name) {
-    return run(new RegisterRequest.Get(name), true, time.nanos() + limit.toNanos());
+    return run(new RegisterRequest.Get(name), true, FIRST_VERSION, time.nanos() + limit.toNanos());
   }
 
   private CompletionStage<RegisterReply> admit(int weight, Supplier<CompletionStage<RegisterReply>> work) {
@@ -73,22 +84,22 @@ public final class ProposerClient implements RegisterClient {
         : notApplied(Reason.OVERLOADED);
   }
 
-  private CompletionStage<RegisterReply> runWithEpoch(RegisterRequest request, long startNanos) {
+  private CompletionStage<RegisterReply> runWithEpoch(RegisterRequest request, long firstVersion, long startNanos) {
     long untilNanos = startNanos + limit.toNanos();
     if (acceptors.epoch().exists()) {
-      return run(request, false, untilNanos).thenApply(Proposer.Finish::reply);
+      return run(request, false, firstVersion, untilNanos).thenApply(Proposer.Finish::reply);
     }
     boolean isLevelTooLow = acceptors.meta().isLevelTooLow();
     if (time.until(untilNanos).isZero() || (isLevelTooLow && time.nanos() - startNanos >= LEVEL_WAIT.toNanos())) {
       return notApplied(isLevelTooLow ? Reason.LEVEL_TOO_LOW : Reason.NO_QUORUM);
     }
     acceptors.refresh();
-    return time.after(EPOCH_POLL).thenCompose(_ -> runWithEpoch(request, startNanos));
+    return time.after(EPOCH_POLL).thenCompose(_ -> runWithEpoch(request, firstVersion, startNanos));
   }
 
-  private CompletionStage<Proposer.Finish> run(RegisterRequest request, boolean isSweep, long untilNanos) {
+  private CompletionStage<Proposer.Finish> run(RegisterRequest request, boolean isSweep, long firstVersion, long untilNanos) {
     CompletableFuture<Proposer.Finish> result = new CompletableFuture<>();
-    proposer.tell(new ProposerActor.Run(request, isSweep, untilNanos, result));
+    proposer.tell(new ProposerActor.Run(request, isSweep, firstVersion, untilNanos, result));
     return result;
   }
 

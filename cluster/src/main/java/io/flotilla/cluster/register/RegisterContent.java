@@ -28,8 +28,8 @@ public record RegisterContent(long version, byte[] value, List<Ballot> marks, Ba
     return version > 0;
   }
 
-  RegisterContent withValue(byte[] next, Ballot ballot) {
-    return marked(version + 1, next, ballot);
+  RegisterContent withValue(long nextVersion, byte[] next, Ballot ballot) {
+    return marked(nextVersion, next, ballot);
   }
 
   RegisterContent deleted(Ballot ballot) {

@@ -1,5 +1,6 @@
 package io.flotilla.cluster.register;
 
+import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.planner.DrainCheck;
@@ -44,6 +45,11 @@ public final class RegisterService implements Service {
   @Override
   public Map<Byte, Supplier<StateMachine>> sections() {
     return Map.of(EpochMachine.TAG, EpochMachine::new);
+  }
+
+  @Override
+  public List<BackupPart> parts() {
+    return List.of(new RegisterPart(client));
   }
 
   @Override

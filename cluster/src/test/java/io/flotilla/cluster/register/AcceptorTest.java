@@ -70,7 +70,7 @@ class AcceptorTest {
       Question question = switch (random.nextInt(4)) {
         case 0 -> new Question.Prepare(name, ballot, false);
         case 1 -> new Question.Accept(name, ballot, EMPTY);
-        case 2 -> new Question.Accept(name, ballot, EMPTY.withValue(new byte[1], ballot));
+        case 2 -> new Question.Accept(name, ballot, EMPTY.withValue(1, new byte[1], ballot));
         default -> new Question.Count();
       };
       assertThat(ask(rebuilt, FIRST, question)).isEqualTo(ask(acceptor, FIRST, question));

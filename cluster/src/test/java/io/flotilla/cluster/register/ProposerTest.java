@@ -17,7 +17,7 @@ class ProposerTest {
   private static final Ballot FIRST = new Ballot(1, 1, 0);
   private static final Answer NOTHING = new Answer.Holds(Ballot.NONE, Optional.empty(), Room.ENOUGH);
 
-  private final Proposer put = new Proposer(new RegisterRequest.Put("r", new byte[1], OptionalLong.empty()), false);
+  private final Proposer put = new Proposer(new RegisterRequest.Put("r", new byte[1], OptionalLong.empty()), false, 1);
 
   private static Proposer.Step fromQuorum(Proposer proposer, Answer answer) {
     assertThat(proposer.onAnswer(EPOCH.acceptors().getFirst(), answer)).isEqualTo(new Proposer.Wait());
@@ -27,7 +27,7 @@ class ProposerTest {
 
   @Test
   void aReadTakesOneRoundTripIfAQuorumAgrees() {
-    Proposer get = new Proposer(new RegisterRequest.Get("r"), false);
+    Proposer get = new Proposer(new RegisterRequest.Get("r"), false, 1);
 
     assertThat(get.begin(EPOCH, FIRST)).isEqualTo(new Proposer.Send(new Question.Read("r")));
     assertThat(fromQuorum(get, NOTHING)).isEqualTo(new Proposer.Finish(new RegisterReply.NotFound()));
@@ -57,7 +57,7 @@ class ProposerTest {
     put.begin(EPOCH, FIRST);
     RegisterContent content = ((Question.Accept) ((Proposer.Send) fromQuorum(put, NOTHING)).question()).content();
     for (int write = 0; write < 2 * otherProposers; write++) {
-      content = content.withValue(new byte[1], new Ballot(1, 2 + write, 1 + write % otherProposers));
+      content = content.withValue(content.version() + 1, new byte[1], new Ballot(1, 2 + write, 1 + write % otherProposers));
     }
     put.begin(EPOCH, new Ballot(1, 100, 0));
     fromQuorum(put, new Answer.Holds(content.marks().getLast(), Optional.of(content), Room.ENOUGH));
@@ -68,7 +68,7 @@ class ProposerTest {
   @CsvSource({"0, false", "1, true", "2, false"})
   void aConditionalDeletionNeedsTheCurrentVersion(long version, boolean deletes) {
     Proposal proposal = Proposal.of(new RegisterRequest.Delete("r", OptionalLong.of(version)),
-        RegisterContent.fromNothing(1).withValue(new byte[0], FIRST), new Ballot(1, 2, 0), new TreeMap<>());
+        RegisterContent.fromNothing(1).withValue(1, new byte[0], FIRST), new Ballot(1, 2, 0), new TreeMap<>(), 1);
 
     assertThat(proposal.reply()).isEqualTo(deletes ? new RegisterReply.Deleted(true) : new RegisterReply.VersionMismatch(1));
     assertThat(proposal.content().hasValue()).isEqualTo(!deletes);

@@ -1,6 +1,7 @@
 package io.flotilla.embedded;
 
 import io.flotilla.cluster.admin.ClusterAdmin.AdminReply;
+import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.machines.MachineService;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.register.ProposerClient;
@@ -48,9 +49,11 @@ final class ApplicationFrontend implements ServiceFrontend {
   @Override
   public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
     KvSettings settings = KvSettings.from(node.system().settings().config());
-    KvClient store = new Store(KvClients.inNode(node.groups(), node.directory(), settings, node.time(), node.newRandom()),
-        () -> ProposerClient.start(node.time(), node.directory(), node.actors(), node.groups(), settings.requestTimeout()));
-    CoordinationClient client = new CoordinationClient(store, node.groups(), node.directory(), node.time(), node.newRandom(),
+    GroupClient groups = node.groupsForClients();
+    KvClient store = new Store(KvClients.inNode(groups, node.directory(), settings, node.time(), node.newRandom()),
+        () -> new AdmittedRegisters(node.admission(),
+            ProposerClient.start(node.time(), node.directory(), node.actors(), node.groups(), settings.requestTimeout())));
+    CoordinationClient client = new CoordinationClient(store, groups, node.directory(), node.time(), node.newRandom(),
         (hub, name) -> node.system().systemActorOf(hub, name, Props.empty()));
     long maxStateBytes = RaftGroupSettings.from(node.system().settings().config()).maxStateBytes();
     MachineService service = new MachineService(node, machines, retired, maxStateBytes / STATE_BYTES_PER_SESSION_BYTE);

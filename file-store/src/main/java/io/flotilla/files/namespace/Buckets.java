@@ -16,6 +16,9 @@ final class Buckets {
   /** The buckets from or to which a snapshot is copying. */
   final Set<String> frozen = new HashSet<>();
 
+  /** The buckets into which a restore is loading. */
+  final Set<String> restoring = new HashSet<>();
+
   private final FolderIds ids;
   private final Versions versions;
   private final Settings settings;
@@ -27,15 +30,19 @@ final class Buckets {
   }
 
   TableReply create(TableCommand.CreateBucket create, Moment now) {
-    byte[] key = KeyBytes.of(create.bucket());
+    create(create.bucket(), create.maxBuckets(), now.wallMillis());
+    return new TableReply.Done();
+  }
+
+  void create(String bucket, int maxBuckets, long createdMillis) {
+    byte[] key = KeyBytes.of(bucket);
     if (rows.get(key).isPresent()) {
-      throw Refusal.BUCKET_EXISTS.because("the bucket %s already exists", create.bucket());
+      throw Refusal.BUCKET_EXISTS.because("the bucket %s already exists", bucket);
     }
-    if (rows.count() >= create.maxBuckets()) {
+    if (rows.count() >= maxBuckets) {
       throw Refusal.TOO_MANY_BUCKETS.because("there are already %s buckets, which is the maximum", rows.count());
     }
-    rows.put(key, new StoredBucket(ids.next(), now.wallMillis()));
-    return new TableReply.Done();
+    rows.put(key, new StoredBucket(ids.next(), createdMillis));
   }
 
   TableReply createWithLock(TableCommand.CreateBucket create, Moment now) {
@@ -76,6 +83,9 @@ final class Buckets {
   long folderToChange(String bucket) {
     if (frozen.contains(bucket)) {
       throw Refusal.FROZEN.because("the bucket %s takes no changes until a snapshot is complete", bucket);
+    }
+    if (restoring.contains(bucket)) {
+      throw Refusal.BUCKET_STATE.because("the bucket %s takes no changes until its restore is complete", bucket);
     }
     return folderOf(bucket);
   }

@@ -92,6 +92,10 @@ final class Chunks {
     unnamed.forEach(piece -> addNames(piece, -1, now));
   }
 
+  boolean isLive(Piece piece) {
+    return pieces.get(keyOf(piece)).isPresent();
+  }
+
   private boolean mayUse(Piece piece) {
     return pieces.get(keyOf(piece)).map(live -> live.length == piece.length())
         .orElseGet(() -> find(piece.chunk()).filter(Chunk::isOpen).isPresent());
@@ -107,12 +111,15 @@ final class Chunks {
     }
   }
 
-  void expire(Moment now) {
+  void endPieces(Moment now) {
     for (Rows.Row<LivePiece> row : pieces.due(now.timeMillis())) {
       Piece piece = pieceOf(row);
       pieces.remove(row.key());
       addLive(piece.chunk(), -piece.storedBytes());
     }
+  }
+
+  void sealDue(Moment now) {
     chunks.due(now.timeMillis()).forEach(row -> store(row.value().sealed()));
   }
 
@@ -160,7 +167,7 @@ final class Chunks {
     return KeyBytes.of(piece.chunk(), piece.offset());
   }
 
-  private static Piece pieceOf(Rows.Row<LivePiece> row) {
+  static Piece pieceOf(Rows.Row<LivePiece> row) {
     ByteBuffer key = ByteBuffer.wrap(row.key());
     return new Piece(key.getLong(), key.getInt(), row.value().length);
   }

@@ -29,16 +29,19 @@ final class Namespace {
   final Snapshots snapshots = new Snapshots(ids, versions, chunks, buckets, this::countedBytes);
   final Receipts receipts = new Receipts();
   final Attempts attempts = new Attempts();
+  final BackupPins pins = new BackupPins();
+  final BucketLoads loads = new BucketLoads(store, buckets, versions, settings, chunks, expirations);
   TableReply.Nodes nodes = new TableReply.Nodes(Optional.empty(), new TreeMap<>());
 
   private final List<Rows<?>> inHeap = List.of(chunks.chunks, buckets.rows, settings.rows, uploads.abandoned,
-      expirations.passes, snapshots.running, snapshots.outcomes, receipts.rows, attempts.rows);
+      expirations.passes, snapshots.running, snapshots.outcomes, receipts.rows, attempts.rows, pins.rows, loads.rows);
   private final List<Rows<?>> inStore =
-      List.of(versions.current.entries, chunks.pieces, uploads.open, uploads.parts, uploads.completed);
+      List.of(versions.current.entries, chunks.pieces, uploads.open, uploads.parts, uploads.completed, loads.notes);
 
   TableReply apply(long index, long timeMillis, Proposal proposal, int level) {
     chunks.changes.begin(index);
-    return apply(proposal.command(), Moment.of(index, timeMillis, proposal, calendar.dateAt(timeMillis), level));
+    return apply(proposal.command(),
+        Moment.of(index + loads.indexShift, timeMillis, proposal, calendar.dateAt(timeMillis), level));
   }
 
   private TableReply apply(TableCommand command, Moment now) {
@@ -68,6 +71,12 @@ final class Namespace {
       case TableCommand.CompleteUpload complete  -> uploads.complete(complete, Optional.empty(), now);
       case TableCommand.CompleteWithChecksum with -> uploads.complete(with.complete(), Optional.of(with.checksum()), now);
       case TableCommand.AbortUpload abort        -> uploads.abort(abort, now);
+      case TableCommand.BeginBackup begin        -> pins.begin(begin, now, () -> new BackupView(this));
+      case TableCommand.RenewBackup renew        -> pins.renew(renew, now);
+      case TableCommand.DropBackupView(long index) -> pins.dropView(index);
+      case TableCommand.EndBackup(var id)        -> pins.end(id);
+      case TableCommand.LoadVersions load        -> loads.load(load, now);
+      case TableCommand.LoadPiece load           -> loads.note(load, now);
       case TableCommand.Repeatable repeatable    -> receipts.once(repeatable, now, () -> applyFirst(repeatable, now));
       case TableCommand.Attempted attempted      -> attempts.once(attempted, now, () -> apply(attempted.command(), now));
     };
@@ -102,6 +111,7 @@ final class Namespace {
       case TableQuery.GetUpload get            -> uploads.describe(get);
       case TableQuery.ListUploads list         -> uploads.list(list);
       case TableQuery.ListParts list           -> uploads.listParts(list);
+      case TableQuery.ReadBackup read          -> pins.read(read);
       case TableQuery.AsStranger(var inner)    -> new PublicReads(buckets, settings, reads, listings).answer(inner);
     };
   }
@@ -119,13 +129,19 @@ final class Namespace {
     receipts.expire(now);
     attempts.removeUpTo(now.timeMillis());
     uploads.expire(now);
-    chunks.expire(now);
+    loads.expire(now);
+    pins.expire(now);
+    if (!pins.holdPieces()) {
+      chunks.endPieces(now);
+    }
+    chunks.sealDue(now);
     return new TableReply.Done();
   }
 
   private TableReply deleteBucket(String bucket, Moment now) {
     long folder = buckets.folderOf(bucket);
     buckets.remove(bucket);
+    loads.forget(bucket);
     uploads.abortAllIn(folder, now);
     expirations.onRulesChanged(bucket, now);
     return new TableReply.Done();
@@ -163,7 +179,8 @@ final class Namespace {
 
   /** {@code Long.MAX_VALUE} if nothing ends. */
   long nextDeadlineMillis() {
-    return Stream.concat(inHeap.stream(), inStore.stream()).mapToLong(Rows::nextDeadlineMillis).min().orElseThrow();
+    return Stream.concat(inHeap.stream(), inStore.stream()).filter(rows -> !pins.holdPieces() || !rows.equals(chunks.pieces))
+        .mapToLong(Rows::nextDeadlineMillis).min().orElseThrow();
   }
 
   /** The memory that this replica uses. */

@@ -26,7 +26,13 @@ public final class NamespaceMachine implements StateMachine {
   private Namespace namespace = new Namespace();
   private int level = Level.FIRST;
   private final LayersSpilling spilling =
-      new LayersSpilling(() -> namespace.store.records, () -> level >= Namespace.LEVEL_ON_DISK);
+      new LayersSpilling(() -> namespace.store.records, () -> level >= Namespace.LEVEL_ON_DISK) {
+        @Override
+        public void close() {
+          namespace.pins.closeViews();
+          super.close();
+        }
+      };
 
   @Override
   public byte[] apply(long index, long timeMillis, byte[] bytes) {

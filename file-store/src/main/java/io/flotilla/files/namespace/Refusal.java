@@ -33,7 +33,9 @@ public enum Refusal {
   VERSIONED,
   NOT_PUBLIC,
   /** The namespace is below the level of the call. */
-  NEEDS_UPGRADE;
+  NEEDS_UPGRADE,
+  /** The backup has ended, or was not renewed in time. */
+  NO_SUCH_PIN;
 
   public StoreException because(String format, Object... values) {
     return new StoreException(this, format.formatted(values));

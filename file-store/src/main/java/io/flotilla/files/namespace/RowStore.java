@@ -11,6 +11,7 @@ import io.flotilla.raft.machine.layers.Span;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -30,9 +31,29 @@ final class RowStore {
   /** One command or query may seek a thousand times, and a new view costs much more than a seek. */
   private final Map<Byte, RecordsView<byte[]>> views = new HashMap<>();
 
+  /** Present in a store that only shows an earlier moment of another one. */
+  private final Optional<RecordsView<byte[]>> kept;
+
+  RowStore() {
+    this(Optional.empty());
+  }
+
+  private RowStore(Optional<RecordsView<byte[]>> kept) {
+    this.kept = kept;
+  }
+
+  /** A store that shows this moment, and cannot change. Create its collections, and then {@link #restore} their totals. */
+  RowStore keep() {
+    return new RowStore(Optional.of(records.keep(new Span(new byte[] {'A'}, new byte[] {'z' + 1}))));
+  }
+
+  void closeKept() {
+    kept.ifPresent(RecordsView::close);
+  }
+
   /** See {@link Rows} for the two functions. */
   <V> Rows<V> newRows(char letter, RecordCodec<V> codec, ToLongFunction<V> bytesOf, ToLongFunction<V> deadlineOf) {
-    return add(letter, new Section<>(letter, codec::encode, codec::decodeTrusted), bytesOf, deadlineOf);
+    return add(letter, section(letter, codec::encode, codec::decodeTrusted), bytesOf, deadlineOf);
   }
 
   <V> Rows<V> newRows(char letter, RecordCodec<V> codec) {
@@ -50,7 +71,11 @@ final class RowStore {
   }
 
   private RowMap<byte[]> plain(char letter) {
-    return new Section<>(letter, Function.identity(), Function.identity());
+    return section(letter, Function.identity(), Function.identity());
+  }
+
+  private <V> RowMap<V> section(char letter, Function<V, byte[]> encode, Function<byte[], V> decode) {
+    return kept.isPresent() ? new KeptRows<>(kept.get(), (byte) letter, decode) : new Section<>(letter, encode, decode);
   }
 
   /** Call this after each command and query. Otherwise a scan would miss what a spill has moved meanwhile. */
@@ -68,7 +93,11 @@ final class RowStore {
 
   void open(RecordDatabase database, SortedMap<String, Rows.Totals> totals) {
     records.open(database);
-    totals.forEach((letter, saved) -> collections.get(letter.charAt(0)).restore(saved));
+    restore(totals);
+  }
+
+  void restore(SortedMap<String, Rows.Totals> totals) {
+    collections.forEach((letter, rows) -> Optional.ofNullable(totals.get(letter.toString())).ifPresent(rows::restore));
   }
 
   private final class Section<V> implements RowMap<V> {

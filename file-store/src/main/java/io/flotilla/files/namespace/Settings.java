@@ -6,6 +6,7 @@ import io.flotilla.files.rules.BucketSetting.SettingKind;
 import io.flotilla.files.rules.Lifecycle;
 import io.flotilla.files.rules.PublicAccess;
 import io.flotilla.files.rules.Traits;
+import java.util.List;
 import java.util.Optional;
 
 /** The settings of buckets, by the ids of their top folders. */
@@ -24,7 +25,16 @@ final class Settings {
     if (setting.equals(new BucketSetting.Versioning(false)) && objectLock(top).isPresent()) {
       throw Refusal.BUCKET_STATE.because("a bucket with object lock cannot suspend its versioning");
     }
+    load(top, setting);
+  }
+
+  /** For the settings of a backup, which fit together. */
+  void load(long top, BucketSetting setting) {
     rows.put(keyOf(top, setting.kind()), setting);
+  }
+
+  List<BucketSetting> allOf(long top) {
+    return rows.allWith(KeyBytes.of(top)).stream().map(Rows.Row::value).toList();
   }
 
   void remove(long top, SettingKind kind) {

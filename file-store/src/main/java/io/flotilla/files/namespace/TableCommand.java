@@ -112,6 +112,39 @@ public sealed interface TableCommand {
 
   record AbortUpload(ObjectName name, long uploadId) implements Reclaiming {}
 
+  /** Sets the pin of a backup, and keeps a view of this moment. It replaces a backup with the same id. */
+  @Since(3)
+  record BeginBackup(UUID id, Duration lifetime) implements Reclaiming {}
+
+  @Since(3)
+  record RenewBackup(UUID id, Duration lifetime) implements Reclaiming {}
+
+  @Since(3)
+  record DropBackupView(long index) implements Reclaiming {}
+
+  @Since(3)
+  record EndBackup(UUID id) implements Reclaiming {}
+
+  /**
+   * Creates the bucket if needed, and adds the versions if it has exactly {@code after} of this backup. See
+   * {@link BucketLoads}.
+   *
+   * @param firstIndex later versions get at least this number
+   */
+  @Since(3)
+  record LoadVersions(UUID backup, SavedRecord.SavedBucket bucket, long after, List<SavedRecord.SavedVersion> versions,
+      boolean isLast, long firstIndex, int maxBuckets) implements TableCommand {
+    public LoadVersions {
+      versions.forEach(saved -> {
+        var _ = new ObjectName(bucket.name(), saved.key());
+      });
+    }
+  }
+
+  /** These pieces have the bytes that the backup's versions know as {@code former}. */
+  @Since(3)
+  record LoadPiece(UUID backup, Piece former, List<Piece> pieces) implements TableCommand {}
+
   /**
    * Applies the command, unless the namespace knows the outcome of its call.
    *

@@ -66,6 +66,16 @@ public sealed interface TableQuery {
   @Since(3)
   record GetUpload(ObjectName name, long uploadId) implements TableQuery {}
 
+  /** A page of the view that the entry with this index has kept. */
+  @Since(3)
+  record ReadBackup(long index, BackupPlace place) implements TableQuery {}
+
+  /** Where a page of a backup begins. Without a bucket, it lies among the pieces. */
+  @Since(3)
+  record BackupPlace(String bucket, byte[] from) {
+    public static final BackupPlace START = new BackupPlace("", KeyBytes.NONE);
+  }
+
   /** Refused, unless the bucket's policy allows the query for everyone. */
   @Since(3)
   record AsStranger(TableQuery query) implements TableQuery {}

@@ -175,4 +175,15 @@ public sealed interface TableReply {
   record PartInfo(int number, long sizeBytes, long modifiedMillis, String etag, Optional<Checksum> checksum) implements TableReply {}
 
   record PartPage(List<PartInfo> parts, boolean hasMore) implements TableReply {}
+
+  @Since(3)
+  record BackupBegun(long index) implements TableReply {}
+
+  /** It may be empty although there is a next page. */
+  @Since(3)
+  record SavedPage(List<SavedRecord> records, Optional<TableQuery.BackupPlace> next) implements TableReply {}
+
+  /** The bucket has this many versions of the backup. {@code missing} are some of the pieces that the next ones need. */
+  @Since(3)
+  record LoadState(long versions, boolean isDone, List<Piece> missing) implements TableReply {}
 }

@@ -62,6 +62,18 @@ final class TableSnapshot {
   @Since(3)
   record ClocksItem(Calendar.Clocks clocks) implements Item {}
 
+  @Since(3)
+  record PinRow(byte[] key, BackupPins.BackupPin pin) implements Item {}
+
+  @Since(3)
+  record LoadRow(byte[] key, BucketLoads.BucketLoad load) implements Item {}
+
+  @Since(3)
+  record NoteRow(byte[] key, BucketLoads.PieceNote note) implements Item {}
+
+  @Since(3)
+  record IndexShift(long shift) implements Item {}
+
   /** Stands for all rows of the {@link RowStore}, which are in the snapshot's files. */
   @Since(3)
   record RowsInFiles(SortedMap<String, Rows.Totals> totals) implements Item {}
@@ -90,6 +102,12 @@ final class TableSnapshot {
     namespace.uploads.traits.addTo(items, UploadTraitsRow::new);
     namespace.uploads.abandoned.addTo(items, AbandonedRow::new);
     namespace.expirations.passes.addTo(items, PassRow::new);
+    namespace.pins.rows.addTo(items, PinRow::new);
+    namespace.loads.rows.addTo(items, LoadRow::new);
+    namespace.loads.notes.addTo(items, NoteRow::new);
+    if (namespace.loads.indexShift != 0) {
+      items.add(new IndexShift(namespace.loads.indexShift));
+    }
     if (!namespace.calendar.clocks().equals(Calendar.Clocks.NONE)) {
       items.add(new ClocksItem(namespace.calendar.clocks()));
     }
@@ -123,6 +141,10 @@ final class TableSnapshot {
         case UploadTraitsRow(var key, var traits)   -> namespace.uploads.traits.put(key, traits);
         case AbandonedRow(var key, var abandoned)   -> namespace.uploads.abandoned.put(key, abandoned);
         case PassRow(var key, var pass)             -> namespace.expirations.passes.put(key, pass);
+        case PinRow(var key, var pin)               -> namespace.pins.rows.put(key, pin);
+        case LoadRow(var key, var load)             -> namespace.loads.keep(KeyBytes.text(key), load);
+        case NoteRow(var key, var note)             -> namespace.loads.notes.put(key, note);
+        case IndexShift(long shift)                 -> namespace.loads.indexShift = shift;
         case ClocksItem(var clocks)                 -> namespace.calendar.use(clocks);
         case RowsInFiles(var totals) -> namespace.store.open(
             files.orElseThrow(() -> new IOException("the snapshot of the namespace lacks its files")).open(), totals);

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** One version of a key: an object, or the marker of a deletion. */
-sealed interface Version {
+public sealed interface Version {
   /** Higher for each later version of the key. */
   long sequence();
 
@@ -78,6 +78,10 @@ sealed interface Version {
 
     StoredVersion withTraits(Traits next) {
       return new StoredVersion(object, hasId, next, parts, copiedMillis);
+    }
+
+    StoredVersion withPieces(List<Piece> others) {
+      return new StoredVersion(new StoredObject(info(), others, object.appends()), hasId, traits, parts, copiedMillis);
     }
 
     StoredVersion copiedAt(long wallMillis) {

@@ -5,7 +5,6 @@ import io.flotilla.files.namespace.Chunk;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
-import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.Copies;
 import io.flotilla.files.node.FileNode;
 import java.io.IOException;
@@ -38,15 +37,20 @@ public final class ObjectStream extends InputStream {
   private Optional<Copies> copies = Optional.empty();
   private boolean isClosed;
 
-  ObjectStream(Streams streams, TableReply.Found found, long from, long length) {
-    Objects.checkFromToIndex(from, from + length, found.object().info().sizeBytes());
+  ObjectStream(Streams streams, List<Piece> pieces, List<Chunk> knownChunks, long from, long length) {
+    long sizeBytes = Piece.lengthOf(pieces);
+    Objects.checkFromToIndex(from, from + length, sizeBytes);
     this.streams = streams;
-    this.pieces = found.object().pieces();
-    this.knownChunks = found.chunks();
+    this.pieces = pieces;
+    this.knownChunks = knownChunks;
     this.positionInPiece = from;
     this.remainingBytes = length;
-    this.buffer = streams.buffers.take(found.object().info().sizeBytes());
+    this.buffer = streams.buffers.take(sizeBytes);
+  }
+
+  ObjectStream pinned() {
     streams.pins.add(owner);
+    return this;
   }
 
   private List<Piece> remainingPieces() {

@@ -1,7 +1,9 @@
 package io.flotilla.files.stream;
 
+import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.TableReply;
 import io.flotilla.files.node.FileNode;
+import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.random.RandomGenerator;
 
@@ -27,7 +29,12 @@ public final class Streams {
   }
 
   public ObjectStream read(TableReply.Found found, long from, long length) {
-    return new ObjectStream(this, found, from, length);
+    return new ObjectStream(this, found.object().pieces(), found.chunks(), from, length).pinned();
+  }
+
+  /** For a backup, whose own pin holds all pieces. It may read slices of them. */
+  public ObjectStream readUnpinned(List<Piece> pieces) {
+    return new ObjectStream(this, pieces, List.of(), 0, Piece.lengthOf(pieces));
   }
 
   /** Renews the pins when it is time, and seals the chunks that the node has left. Only one thread may call this. */

@@ -1,9 +1,13 @@
 package io.flotilla.http.backup;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.flotilla.cluster.node.PartRefusal;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Problem;
 import io.flotilla.http.Response;
 import io.flotilla.kv.backup.Answer;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -18,6 +22,13 @@ final class BackupAnswers {
       case Answer.Unavailable<T>(var detail, var mayHaveChanged) ->
           Answers.problem(mayHaveChanged ? Problem.outcomeUnknown(detail) : Problem.unavailable(detail, 1));
     });
+  }
+
+  static CompletionStage<Response> ofPart(CompletionStage<Response> step) {
+    return step.exceptionallyCompose(failure -> PartRefusal.in(failure)
+        .map(refusal -> refusal.isTemporary() ? Problem.unavailable(refusal.getMessage(), 1)
+            : Problem.of(Problem.Kind.CONFLICT, refusal.getMessage()))
+        .map(Answers::problem).map(CompletableFuture::completedFuture).orElseGet(() -> CompletableFuture.failedFuture(failure)));
   }
 
   static <T> CompletionStage<Response> json(CompletionStage<Answer<T>> step, Function<T, Object> document) {

@@ -2,17 +2,17 @@ package io.flotilla.http.backup;
 
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.cluster.Background;
-import io.flotilla.cluster.ClusterDirectory;
-import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.access.AccessClient;
 import io.flotilla.cluster.access.AccessList;
-import io.flotilla.cluster.register.RegisterClient;
-import io.flotilla.cluster.register.RegisterReply;
+import io.flotilla.cluster.backup.BackupNotesClient;
+import io.flotilla.cluster.machines.MachinePart;
+import io.flotilla.cluster.node.BackupPart;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.etcd.gateway.EtcdGroup;
 import io.flotilla.etcd.transfer.EtcdBackup;
 import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.http.AdminAnswers;
+import io.flotilla.http.BackupIds;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.http.Call;
 import io.flotilla.http.Content;
@@ -28,7 +28,6 @@ import io.flotilla.kv.backup.Backups;
 import io.flotilla.zookeeper.gateway.TreeClient;
 import io.flotilla.zookeeper.transfer.TreeBackup;
 import java.net.HttpURLConnection;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,47 +38,41 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** {@code GET /v1/backup}: all keys of one moment, the names, ZooKeeper's tree and etcd's keys, as a file. */
+/** {@code GET /v1/backup}: all keys of one moment, the names, ZooKeeper's tree, etcd's keys and the services' parts, as a file. */
 public final class BackupRoutes {
   private static final String GZIP = "application/gzip";
   private static final String WITHOUT_TREE = "; to save the rest, add --without-tree, or without-tree=true in a URL";
   private static final String WITHOUT_ETCD = "; to save the rest, add --without-etcd, or without-etcd=true in a URL";
 
-  /** What a backup has beside the keys and the names. */
-  private record Parts(boolean hasTree, Optional<EtcdBackup> etcd, List<String> leftOut) {}
+  /**
+   * What a backup has apart from the keys and the names.
+   *
+   * @param lacks for the file's header. It is empty unless the client knows parts, because release 1.0.0 cannot read it
+   */
+  private record Parts(UUID id, boolean hasTree, Optional<EtcdBackup> etcd, List<BackupPart> ofServices, List<String> leftOut,
+      List<String> lacks) {}
 
   private final Backups backups;
   private final AccessClient access;
-  private final Supplier<? extends Set<String>> groupIds;
+  private final ClusterParts parts;
   private final Optional<Supplier<TreeBackup>> trees;
   private final EtcdGroup etcd;
-  private final RegisterClient registers;
+  private final BackupNotesClient notes;
   private final Executor blocking;
 
   /** {@code trees} creates a reader of ZooKeeper's tree for each backup. {@code blocking} compresses the file. */
-  public BackupRoutes(Backups backups, AccessClient access, Supplier<? extends Set<String>> groupIds,
-      Optional<Supplier<TreeBackup>> trees, EtcdGroup etcd, RegisterClient registers, Executor blocking) {
-    this.groupIds = groupIds;
+  public BackupRoutes(Backups backups, AccessClient access, ClusterParts parts,
+      Optional<Supplier<TreeBackup>> trees, EtcdGroup etcd, BackupNotesClient notes, Executor blocking) {
+    this.parts = parts;
     this.trees = trees;
     this.etcd = etcd;
-    this.registers = registers;
+    this.notes = notes;
     this.backups = backups;
     this.access = access;
     this.blocking = blocking;
-  }
-
-  /**
-   * Refuses a request until the node has the list of groups. Otherwise a backup would lack the groups that the node
-   * does not know.
-   */
-  public static Set<String> groupIdsIn(ClusterDirectory directory) {
-    ClusterView view = directory.latest();
-    if (view.version() <= 0) {
-      throw Problem.unavailable("this node has not received the list of groups yet", 1).refused();
-    }
-    return view.members().keySet();
   }
 
   public List<Route> routes() {
@@ -87,27 +80,60 @@ public final class BackupRoutes {
   }
 
   private CompletionStage<Response> backup(Call call) {
-    QueryParameters query = call.query("id", "keys-only", "without-tree", "without-etcd");
-    boolean hasTree = !isTrue(query, "without-tree") && groupIds.get().stream().anyMatch(this::isTree);
-    boolean hasEtcd = !isTrue(query, "without-etcd") && groupIds.get().contains(EtcdGroup.ID);
-    List<String> lacking = groupIds.get().stream()
-        .filter(id -> GroupKinds.isOfService(id) && !isTree(id) && !id.equals(NamespaceClient.GROUP)
-            && !id.equals(EtcdGroup.ID)).toList();
-    if (!isTrue(query, "keys-only") && !lacking.isEmpty()) {
-      throw Problem.of(Problem.Kind.CONFLICT, ("a backup cannot contain the state of %s; to save the keys and names without it, "
-          + "add --keys-only, or keys-only=true in a URL").formatted(String.join(", ", lacking))).refused();
+    QueryParameters query = call.query("id", "keys-only", "without-tree", "without-etcd", "parts");
+    boolean hasTree = !isTrue(query, "without-tree") && groupIds().stream().anyMatch(this::isTree);
+    boolean hasEtcd = !isTrue(query, "without-etcd") && groupIds().contains(EtcdGroup.ID);
+    boolean acceptsLoss = isTrue(query, "keys-only");
+    UUID owner = query.string("id").map(BackupIds::of).orElseGet(UUID::randomUUID);
+    Optional<String> wanted = query.string("parts");
+    CompletionStage<?> level = wanted.isPresent() ? notes.requireLevel() : CompletableFuture.completedFuture(null);
+    return BackupAnswers.ofPart(level.thenCompose(_ -> parts.survey()).thenCompose(survey -> {
+      List<BackupPart> chosen = parts.chosen(wanted.orElse(""), survey);
+      List<String> names = chosen.stream().map(BackupPart::name).toList();
+      if (!acceptsLoss) {
+        requireAllGroups(names);
+      }
+      List<String> leftOut = survey.keySet().stream().filter(name -> survey.get(name) && !names.contains(name)).toList();
+      if (call.request().method().equals("HEAD")) {
+        // The body would never be read, so the backup would block others for a minute.
+        return CompletableFuture.completedFuture(fileOf(Pieces.NONE, leftOut));
+      }
+      List<String> lacks = wanted.isEmpty() ? List.of() : lacks(leftOut, hasTree, hasEtcd);
+      return backup(owner, hasEtcd, begun -> new Parts(owner, hasTree, begun, chosen, leftOut, lacks));
+    }));
+  }
+
+  private Set<String> groupIds() {
+    return parts.groupIds().get();
+  }
+
+  private void requireAllGroups(List<String> chosen) {
+    List<String> lacking = groupIds().stream().filter(id -> GroupKinds.isOfService(id) && !isTree(id))
+        .filter(id -> !id.equals(NamespaceClient.GROUP) && !id.equals(EtcdGroup.ID) && !chosen.contains(MachinePart.nameOf(id)))
+        .toList();
+    if (!lacking.isEmpty()) {
+      throw Problem.of(Problem.Kind.CONFLICT, ("this backup cannot contain the state of %s; to save the keys and names without "
+          + "it, add --keys-only, or keys-only=true in a URL. From level 3 on, parts=all saves it")
+          .formatted(String.join(", ", lacking))).refused();
     }
-    UUID owner = query.string("id").map(id -> UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8)))
-        .orElseGet(UUID::randomUUID);
-    if (call.request().method().equals("HEAD")) {
-      // The body would never be read, so the backup would block others for a minute.
-      return leftOut().thenApply(leftOut -> fileOf(Pieces.NONE, leftOut));
+  }
+
+  private List<String> lacks(List<String> leftOut, boolean hasTree, boolean hasEtcd) {
+    List<String> lacks = new ArrayList<>(leftOut);
+    if (!hasTree && groupIds().stream().anyMatch(this::isTree)) {
+      lacks.add("tree");
     }
+    if (!hasEtcd && groupIds().contains(EtcdGroup.ID)) {
+      lacks.add("etcd");
+    }
+    return lacks;
+  }
+
+  private CompletionStage<Response> backup(UUID owner, boolean hasEtcd, Function<Optional<EtcdBackup>, Parts> partsWith) {
     CompletionStage<Optional<EtcdBackup>> ofEtcd = hasEtcd
         ? beginEtcd().thenApply(Optional::of)
         : CompletableFuture.completedFuture(Optional.empty());
-    return leftOut().thenCombine(ofEtcd, (leftOut, begun) -> new Parts(hasTree, begun, leftOut))
-        .thenCompose(parts -> begin(owner, parts))
+    return ofEtcd.thenCompose(begun -> begin(owner, partsWith.apply(begun)))
         .whenComplete((response, _) -> {
           if (response == null || response.status() != HttpURLConnection.HTTP_OK) {
             var _ = ofEtcd.thenAccept(begun -> begun.ifPresent(EtcdBackup::end));
@@ -124,25 +150,6 @@ public final class BackupRoutes {
       return begun.orElseThrow(() ->
           Problem.of(Problem.Kind.CONFLICT, "an import of etcd's keys is in progress" + WITHOUT_ETCD).refused());
     });
-  }
-
-  /** What the cluster has, but the file will not. */
-  private CompletionStage<List<String>> leftOut() {
-    return registers.list().thenApply(listed -> {
-      List<String> parts = new ArrayList<>();
-      if (groupIds.get().contains(NamespaceClient.GROUP)) {
-        parts.add("files");
-      }
-      if (mayHaveRegisters(listed)) {
-        parts.add("registers");
-      }
-      return parts;
-    });
-  }
-
-  private static boolean mayHaveRegisters(RegisterReply reply) {
-    return reply instanceof RegisterReply.Listed listed ? !listed.names().isEmpty()
-        : !reply.equals(new RegisterReply.NotApplied(RegisterReply.Reason.LEVEL_TOO_LOW));
   }
 
   private CompletionStage<Response> begin(UUID owner, Parts parts) {
@@ -176,8 +183,9 @@ public final class BackupRoutes {
   private BackupStream streamOf(Backup keys, Optional<BackupStream.Tree> tree, Parts parts, AccessList names) {
     OptionalLong zxid = tree.stream().mapToLong(read -> read.first().zxid()).findAny();
     BackupHeader header = new BackupHeader(Instant.now(), BuildInfo.version(), keys.revision(), zxid,
-        parts.etcd().stream().mapToLong(EtcdBackup::revision).findAny());
-    return new BackupStream(keys, tree, parts.etcd(), header, names, blocking);
+        parts.etcd().stream().mapToLong(EtcdBackup::revision).findAny(),
+        parts.ofServices().stream().map(BackupPart::name).toList(), parts.lacks());
+    return new BackupStream(keys, tree, parts.etcd(), new PartSequence(parts.id(), parts.ofServices()), header, names, blocking);
   }
 
   static boolean isTrue(QueryParameters query, String name) {
@@ -190,6 +198,7 @@ public final class BackupRoutes {
 
   private static Response fileOf(Pieces bytes, List<String> leftOut) {
     Response file = Response.of(new Content.Streamed(GZIP, bytes, false));
-    return leftOut.isEmpty() ? file : file.withHeader("Flotilla-Left-Out", String.join(", ", leftOut));
+    List<String> known = leftOut.stream().filter(Set.of("files", "registers")::contains).toList();
+    return known.isEmpty() ? file : file.withHeader("Flotilla-Left-Out", String.join(", ", known));
   }
 }

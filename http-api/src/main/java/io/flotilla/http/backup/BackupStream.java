@@ -2,8 +2,10 @@ package io.flotilla.http.backup;
 
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupWriter;
+import io.flotilla.backup.PartRecord;
 import io.flotilla.cluster.Background;
 import io.flotilla.cluster.access.AccessList;
+import io.flotilla.cluster.node.PartRefusal;
 import io.flotilla.etcd.store.Saved;
 import io.flotilla.etcd.transfer.EtcdBackup;
 import io.flotilla.etcd.wire.EtcdError;
@@ -34,6 +36,7 @@ final class BackupStream implements Pieces {
   private final BackupWriter writer;
   private final Optional<Tree> tree;
   private final Optional<EtcdBackup> etcd;
+  private final PartSequence parts;
   private volatile Part next;
   private long keys;
   private boolean isEnded;
@@ -42,13 +45,14 @@ final class BackupStream implements Pieces {
   record Tree(TreeBackup backup, TreeBackup.Page first) {}
 
   /** What the file needs next. */
-  private enum Part { FIRST_ZNODES, ZNODES, ETCD, KEYS, NOTHING }
+  private enum Part { FIRST_ZNODES, ZNODES, ETCD, RECORDS, KEYS, NOTHING }
 
-  BackupStream(Backup backup, Optional<Tree> tree, Optional<EtcdBackup> etcd, BackupHeader header, AccessList names,
-      Executor blocking) {
+  BackupStream(Backup backup, Optional<Tree> tree, Optional<EtcdBackup> etcd, PartSequence parts, BackupHeader header,
+      AccessList names, Executor blocking) {
     this.backup = backup;
     this.tree = tree;
     this.etcd = etcd;
+    this.parts = parts;
     this.blocking = blocking;
     this.next = tree.isPresent() ? Part.FIRST_ZNODES : afterTree();
     try {
@@ -65,6 +69,7 @@ final class BackupStream implements Pieces {
       case FIRST_ZNODES -> CompletableFuture.supplyAsync(() -> onZnodes(tree.orElseThrow().first()), blocking);
       case ZNODES       -> tree.orElseThrow().backup().nextPage().thenApplyAsync(this::onZnodes, blocking);
       case ETCD         -> etcd.orElseThrow().nextPage().handleAsync(this::onEtcd, blocking);
+      case RECORDS      -> parts.nextPage().handleAsync(this::onRecords, blocking);
       case KEYS         -> backup.nextPage().thenApplyAsync(this::onPage, blocking);
       case NOTHING      -> afterLastPage();
     };
@@ -96,7 +101,7 @@ final class BackupStream implements Pieces {
   }
 
   private Part afterTree() {
-    return etcd.isPresent() ? Part.ETCD : Part.KEYS;
+    return etcd.isPresent() ? Part.ETCD : Part.RECORDS;
   }
 
   private synchronized Optional<byte[]> onEtcd(List<? extends Saved> page, Throwable failure) {
@@ -118,7 +123,27 @@ final class BackupStream implements Pieces {
     if (page.isEmpty()) {
       releaseEtcd();
     }
-    next = page.isEmpty() ? Part.KEYS : Part.ETCD;
+    next = page.isEmpty() ? Part.RECORDS : Part.ETCD;
+    return Optional.of(takeUnsent());
+  }
+
+  private synchronized Optional<byte[]> onRecords(List<PartRecord> page, Throwable failure) {
+    if (failure != null) {
+      throw new FailedException("The backup has failed in a part: "
+          + PartRefusal.in(failure).map(PartRefusal::getMessage).orElseGet(failure::toString));
+    }
+    if (isEnded) {
+      return Optional.empty();
+    }
+    backup.maybeRenew();
+    try {
+      for (PartRecord record : page) {
+        writer.write(record);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("writing to memory", e);
+    }
+    next = page.isEmpty() ? Part.KEYS : Part.RECORDS;
     return Optional.of(takeUnsent());
   }
 
@@ -177,6 +202,7 @@ final class BackupStream implements Pieces {
     writer.close();
     releaseTree();
     releaseEtcd();
+    parts.close();
     Background.watch("The end of a backup", backup.end());
   }
 

@@ -76,15 +76,15 @@ public final class RestoreRoutes {
     if (!body.string("sha256").matches("[0-9a-f]{64}")) {
       throw body.refused("sha256", "must be 64 hexadecimal digits");
     }
-    return new Outline(body.string("sha256"), timeOf(body), body.number("revision"), body.number("keys"),
+    return new Outline(body.string("sha256"), timeOf(body, "time"), body.number("revision"), body.number("keys"),
         body.number("largestValueBytes"), partsOf(body));
   }
 
-  private static Instant timeOf(JsonFields body) {
+  static Instant timeOf(JsonFields body, String name) {
     try {
-      return Instant.parse(body.string("time"));
+      return Instant.parse(body.string(name));
     } catch (DateTimeParseException _) {
-      throw body.refused("time", "must be a time such as 2030-01-31T12:00:00Z");
+      throw body.refused(name, "must be a time such as 2030-01-31T12:00:00Z");
     }
   }
 

@@ -1,6 +1,7 @@
 package io.flotilla.http.cluster;
 
 import io.flotilla.cluster.admin.ClusterAdmin;
+import io.flotilla.cluster.node.ClientAdmission;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.Problem;
@@ -27,14 +28,17 @@ public final class OperationsRoutes {
 
   private final ClusterAdmin admin;
   private final Supplier<List<String>> whyNotReady;
+  private final ClientAdmission admission;
   private final PrometheusMeterRegistry registry;
   private final ReplicaGauges gauges;
   private final GaugeRefresh refresh;
 
   /** {@code whyNotReady} and {@code refresh} ask the node's services. */
-  public OperationsRoutes(ClusterAdmin admin, Supplier<List<String>> whyNotReady, PrometheusMeterRegistry registry, GaugeRefresh refresh) {
+  public OperationsRoutes(ClusterAdmin admin, Supplier<List<String>> whyNotReady, ClientAdmission admission,
+      PrometheusMeterRegistry registry, GaugeRefresh refresh) {
     this.admin = admin;
     this.whyNotReady = whyNotReady;
+    this.admission = admission;
     this.registry = registry;
     this.gauges = new ReplicaGauges(registry);
     this.refresh = refresh;
@@ -44,13 +48,17 @@ public final class OperationsRoutes {
     return List.of(
         Route.get("/livez", RequiredPermission.NOTHING, this::livez),
         Route.get("/readyz", RequiredPermission.NOTHING, call -> readyz(call, UnaryOperator.identity())),
-        Route.get("/readyz/traffic", RequiredPermission.NOTHING, call -> readyz(call, ClusterAdmin.Readiness::forTraffic)),
+        Route.get("/readyz/traffic", RequiredPermission.NOTHING, call -> readyz(call, this::forTraffic)),
         Route.get("/metrics", RequiredPermission.NAME, this::metrics));
   }
 
   private CompletionStage<Response> livez(Call call) {
     call.query();
     return CompletableFuture.completedFuture(status("alive"));
+  }
+
+  private ClusterAdmin.Readiness forTraffic(ClusterAdmin.Readiness readiness) {
+    return readiness.forTraffic().withServices(admission.isOpen() ? List.of() : List.of(ClientAdmission.CLOSED));
   }
 
   private CompletionStage<Response> readyz(Call call, UnaryOperator<ClusterAdmin.Readiness> purpose) {

@@ -10,7 +10,7 @@ import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.Problem;
 import io.flotilla.http.Response;
-import io.flotilla.http.backup.BackupRoutes;
+import io.flotilla.http.backup.ClusterParts;
 import java.util.concurrent.CompletionStage;
 
 /** Turns the replies of etcd's group into responses. */
@@ -19,7 +19,7 @@ final class GroupAnswers {
 
   /** Refuses the request in a cluster without the group. A node that has just started does not know yet. */
   static void requireGroup(ClusterDirectory directory) {
-    if (!BackupRoutes.groupIdsIn(directory).contains(EtcdGroup.ID)) {
+    if (!ClusterParts.groupIdsIn(directory).contains(EtcdGroup.ID)) {
       throw Problem.of(Problem.Kind.NOT_FOUND,
           "the cluster has no keys of etcd; a node creates their group if flotilla.etcd.port is set").refused();
     }

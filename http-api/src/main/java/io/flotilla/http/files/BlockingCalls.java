@@ -9,6 +9,7 @@ import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.Response;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -41,6 +42,11 @@ final class BlockingCalls<T> {
 
   /** A call that is late gets 503, but counts until it ends. */
   CompletionStage<Response> answer(Duration limit, Function<T, Object> call) {
+    return respond(limit, call.andThen(Answers::json));
+  }
+
+  /** The same for any response. */
+  CompletionStage<Response> respond(Duration limit, Function<T, Response> call) {
     T target = part.orElseThrow(() -> Problem.of(Problem.Kind.NOT_FOUND, "the file store is off on this node; set "
         + "flotilla.files.enabled = on, or start a local cluster with 'flotilla up --files'. A witness never has it").refused());
     if (!permits.tryAcquire()) {
@@ -52,9 +58,9 @@ final class BlockingCalls<T> {
         .completeOnTimeout(Answers.problem(late), limit.toMillis(), TimeUnit.MILLISECONDS).thenApply(reads::counted);
   }
 
-  private Response run(Function<T, Object> call, T target) {
+  private Response run(Function<T, Response> call, T target) {
     try {
-      return Answers.json(call.apply(target));
+      return call.apply(target);
     } catch (StoreException refused) {
       return Answers.problem(problemOf(refused));
     } catch (CancellationException _) {
@@ -65,7 +71,7 @@ final class BlockingCalls<T> {
   }
 
   private static Problem problemOf(StoreException refused) {
-    boolean isMissing = refused.refusal() == Refusal.NO_SUCH_BUCKET || refused.refusal() == Refusal.NO_SUCH_KEY;
+    boolean isMissing = Set.of(Refusal.NO_SUCH_BUCKET, Refusal.NO_SUCH_KEY, Refusal.NO_SUCH_PIN).contains(refused.refusal());
     return isMissing ? Problem.of(Problem.Kind.NOT_FOUND, refused.getMessage()) : Problem.unavailable(refused.getMessage(), 1);
   }
 }

@@ -1,6 +1,7 @@
 package io.flotilla.http.server;
 
 import io.flotilla.cluster.host.ClusterIdentity;
+import io.flotilla.cluster.node.ClientAdmission;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.Caller;
@@ -38,6 +39,7 @@ final class Api {
   private final HttpMetrics metrics;
   private final LoadMeter load;
   private final Supplier<ClusterIdentity> identity;
+  private final ClientAdmission admission;
 
   Api(HttpServer.Setup setup, HttpMetrics metrics) {
     this.routes = new RouteTable(setup.routes());
@@ -48,6 +50,7 @@ final class Api {
     this.metrics = metrics;
     this.load = setup.http().load();
     this.identity = setup.identity();
+    this.admission = setup.admission();
   }
 
   /** Answers a request. */
@@ -120,6 +123,9 @@ final class Api {
     call.caller().check(route.template().toString(), route.required());
     if (route.required() != RequiredPermission.NOTHING && route.required() != RequiredPermission.NAME) {
       checkIdentity();
+    }
+    if (!admission.isOpen() && route.required().isForData()) {
+      throw Problem.unavailable(ClientAdmission.CLOSED, 1).refused();
     }
     return route.handler().handle(call);
   }

@@ -1,6 +1,7 @@
 package io.flotilla.http.server;
 
 import io.flotilla.cluster.host.ClusterIdentity;
+import io.flotilla.cluster.node.ClientAdmission;
 import io.flotilla.http.ConnectionBudget;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.HttpSettings;
@@ -34,7 +35,7 @@ public final class HttpServer {
    * @param identity while the node is refused by its cluster, only the routes that need no more than a name work
    */
   public record Setup(HttpContext http, List<Route> routes, Credentials credentials, Supplier<ClusterIdentity> identity,
-      MeterRegistry metrics) {}
+      ClientAdmission admission, MeterRegistry metrics) {}
 
   /** A server that accepts connections. */
   public interface Binding {

@@ -59,7 +59,7 @@ final class RestoreStart {
   private CompletionStage<Answer<Restores.Begun>> start(States states) {
     Optional<String> used = states.first(state -> !state.contents().isUnused());
     if (used.isPresent()) {
-      return conflict(states.any(this::hasRestoredThisBackup) ? "this backup has already been restored into the cluster"
+      return conflict(states.any(this::hasRestoredThisBackup) ? Restores.ALREADY_DONE
           : "the cluster is not empty: the group %s has keys, leases or locks; restore into a new cluster"
               .formatted(used.get()));
     }

@@ -43,6 +43,11 @@ public final class TcpServer {
     /** Sets further options of the connections, such as their buffers. */
     void configure(ServerBootstrap bootstrap);
 
+    /** If not, a new connection is closed before any of its bytes are read. So its client tries again. */
+    default boolean isOpen() {
+      return true;
+    }
+
     /**
      * Adds the protocol's handlers to a new connection, on its thread.
      *
@@ -66,6 +71,10 @@ public final class TcpServer {
         .childHandler(new ChannelInitializer<SocketChannel>() {
           @Override
           protected void initChannel(SocketChannel channel) {
+            if (!protocol.isOpen()) {
+              var _ = channel.close();
+              return;
+            }
             Link link = new Link(channel, setup.tls(), setup.limit());
             var _ = protocol.serve(link).thenRun(link::releasePlace);
           }

@@ -8,6 +8,7 @@ import io.flotilla.tls.TlsFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,11 +19,11 @@ public final class S3Port implements Service {
   private final BlockingServer server;
 
   /** Throws an {@link IllegalArgumentException} if the port or a file of TLS cannot be used. */
-  public S3Port(S3Settings settings, ObjectStore store, S3Keys keys, S3Events events) {
+  public S3Port(S3Settings settings, ObjectStore store, S3Keys keys, S3Events events, BooleanSupplier admitsClients) {
     ConnectionLimit limit = new ConnectionLimit(S3Settings.BLOCK + ".max-connections", settings::maxConnections, System::nanoTime);
     try {
       server = new BlockingServer(new InetSocketAddress(settings.host(), settings.port()), settings.tls().map(TlsFiles::new), limit,
-          settings.silenceTimeout(), new S3Handler(store, settings.domain(), keys, events));
+          settings.silenceTimeout(), new S3Handler(store, settings.domain(), keys, events), admitsClients);
     } catch (IOException unusable) {
       throw new IllegalArgumentException("port %d of %s, for S3 clients, cannot be used: %s"
           .formatted(settings.port(), settings.host(), unusable.getMessage()), unusable);

@@ -55,7 +55,7 @@ final class StoreErrors {
       case BUCKET_STATE -> S3Error.INVALID_BUCKET_STATE;
       case VERSIONED, NEEDS_UPGRADE -> S3Error.NOT_IMPLEMENTED;
       case FULL -> S3Error.INSUFFICIENT_STORAGE;
-      case UNREADABLE -> S3Error.INTERNAL_ERROR;
+      case UNREADABLE, NO_SUCH_PIN -> S3Error.INTERNAL_ERROR;
       case OUTCOME_UNKNOWN -> S3Error.SERVICE_UNAVAILABLE;
     };
   }

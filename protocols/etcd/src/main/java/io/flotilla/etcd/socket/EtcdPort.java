@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,10 +45,15 @@ public final class EtcdPort implements Service {
   private final TcpServer server;
 
   /** Throws an {@link IllegalArgumentException} if the port or a file of TLS cannot be used. */
-  public EtcdPort(PortSettings settings, Gateway gateway) {
+  public EtcdPort(PortSettings settings, Gateway gateway, BooleanSupplier admitsClients) {
     this.gateway = gateway;
     requests = new Requests(settings, gateway);
     server = listen(settings, new TcpServer.Protocol() {
+      @Override
+      public boolean isOpen() {
+        return admitsClients.getAsBoolean();
+      }
+
       @Override
       public void configure(ServerBootstrap bootstrap) {
         // A client may be silent for days, so only this finds a dead one.

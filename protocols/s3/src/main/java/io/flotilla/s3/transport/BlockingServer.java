@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 /** Listens on a port, and gives each connection a virtual thread. Thread-safe. */
 public final class BlockingServer {
@@ -38,10 +39,15 @@ public final class BlockingServer {
 
   /** Throws an {@link IOException} if the port cannot be used. */
   public BlockingServer(InetSocketAddress address, Optional<TlsFiles> tls, ConnectionLimit limit, Duration silenceTimeout,
-      Handler handler) throws IOException {
+      Handler handler, BooleanSupplier admitsClients) throws IOException {
     TcpServer.Setup setup = new TcpServer.Setup("flotilla-s3-port", THREADS, address, BACKLOG,
         tls.map(files -> new ServerTls(files, false)), Optional.of(limit));
     server = new TcpServer(setup, new TcpServer.Protocol() {
+      @Override
+      public boolean isOpen() {
+        return admitsClients.getAsBoolean();
+      }
+
       @Override
       public void configure(ServerBootstrap bootstrap) {
         setBuffers(bootstrap.childOption(ChannelOption.ALLOW_HALF_CLOSURE, true));

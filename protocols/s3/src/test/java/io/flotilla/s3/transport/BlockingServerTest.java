@@ -49,7 +49,7 @@ class BlockingServerTest {
           } catch (IOException e) {
             failure.complete(e);
           }
-        });
+        }, () -> true);
   }
 
   private static void handle(Exchange exchange) throws IOException {

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,9 +32,14 @@ public final class ZooKeeperPort implements Service {
   private final TcpServer server;
 
   /** Throws an {@link IllegalArgumentException} if the port or a file of TLS cannot be used. */
-  public ZooKeeperPort(PortSettings settings, Gateway gateway, FourLetterWords words) {
+  public ZooKeeperPort(PortSettings settings, Gateway gateway, FourLetterWords words, BooleanSupplier admitsClients) {
     sockets = new OpenSockets(settings);
     server = listen(settings, new TcpServer.Protocol() {
+      @Override
+      public boolean isOpen() {
+        return admitsClients.getAsBoolean();
+      }
+
       @Override
       public void configure(ServerBootstrap bootstrap) {
         bootstrap.childOption(ChannelOption.AUTO_CLOSE, false) // After a failed write, the client's last requests may still be unread.

@@ -69,7 +69,8 @@ public final class MachineScenarios {
         new Scenario("UM2", "StampKeepsItsOutcome", world -> new MachineScenarios(world, "n1", "n2", "n3").repeatStamps()),
         new Scenario("UM3", "MachineFollowsItsCode", world -> new MachineScenarios(world, "n2").followCode()),
         new Scenario("UM4", "WitnessNeedsNoCode", world -> new MachineScenarios(world, "n1", "n2", WITNESS).failOver()).withWitnesses(3),
-        new Scenario("UM5", "SessionsAreLimited", world -> new MachineScenarios(world, "n1", "n2", "n3").fillSessions()));
+        new Scenario("UM5", "SessionsAreLimited", world -> new MachineScenarios(world, "n1", "n2", "n3").fillSessions()),
+        new Scenario("UM6", "RestoredMachine", MachineBackup::play));
   }
 
   /** Bursts of commands on a bad network, while leaders crash and a new node replaces an old one. */

@@ -25,7 +25,9 @@ public final class FileScenarios {
         new Scenario("FS14", "ChangesDuringSnapshot", FolderScenarios::changesDuringSnapshot),
         new Scenario("FS15", "LateDestruction", LateDestruction::play),
         new Scenario("FS16", "LostPiece", DiskScenarios::lostPiece),
-        new Scenario("FS17", "WrongClock", ClockScenario::play));
+        new Scenario("FS17", "WrongClock", ClockScenario::play),
+        new Scenario("FS18", "SlowBackupOfFiles", BackupOfFiles::slowBackup),
+        new Scenario("FS19", "RestoredBucket", BackupOfFiles::restoreBucket));
   }
 
   public static Scenario swarm() {

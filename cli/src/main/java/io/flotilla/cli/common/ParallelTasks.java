@@ -1,7 +1,8 @@
-package io.flotilla.cli.files;
+package io.flotilla.cli.common;
 
 import io.flotilla.terminal.Interruption;
 import java.io.IOException;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
@@ -11,9 +12,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
 /** Runs a few tasks at once, for one thread that starts them. A task's failure is thrown in that thread. */
-final class ParallelTasks implements AutoCloseable {
+public final class ParallelTasks implements AutoCloseable {
   /** Work without a result. */
-  interface Task {
+  public interface Task {
     void run() throws IOException, InterruptedException;
   }
 
@@ -22,12 +23,12 @@ final class ParallelTasks implements AutoCloseable {
   private final int limit;
   private int running;
 
-  ParallelTasks(int limit) {
+  public ParallelTasks(int limit) {
     this.limit = limit;
   }
 
   /** Returns once there is room for another task. */
-  void start(Task task) throws IOException, InterruptedException {
+  public void start(Task task) throws IOException, InterruptedException {
     var _ = ended.submit(() -> {
       task.run();
       return null;
@@ -36,7 +37,7 @@ final class ParallelTasks implements AutoCloseable {
     awaitAtMost(limit - 1);
   }
 
-  void awaitAll() throws IOException, InterruptedException {
+  public void awaitAll() throws IOException, InterruptedException {
     awaitAtMost(0);
   }
 
@@ -54,13 +55,20 @@ final class ParallelTasks implements AutoCloseable {
   }
 
   /** Lets Ctrl-C end a command that waits for a pipe. An interrupt does not end such a wait, so another thread waits. */
-  static <T> T interruptibly(Interruption.Work<T> work) throws IOException, InterruptedException {
+  public static <T> T interruptibly(Interruption.Work<T> work) throws IOException, InterruptedException {
     FutureTask<T> task = new FutureTask<>(work::run);
     Thread.ofPlatform().name("pipe").daemon().start(task);
     return resultOf(task);
   }
 
-  private static <T> T resultOf(Future<T> task) throws IOException, InterruptedException {
+  public static <T> Future<T> inBackground(Callable<T> work) {
+    FutureTask<T> task = new FutureTask<>(work);
+    Thread.startVirtualThread(task);
+    return task;
+  }
+
+  /** Waits for the task, and throws its failure. */
+  public static <T> T resultOf(Future<T> task) throws IOException, InterruptedException {
     try {
       return task.get();
     } catch (ExecutionException failed) {

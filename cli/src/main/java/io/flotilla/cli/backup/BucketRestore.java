@@ -1,0 +1,168 @@
+package io.flotilla.cli.backup;
+
+import io.flotilla.backup.BackupReader;
+import io.flotilla.backup.PartRecord;
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.ProgressDisplay;
+import io.flotilla.cli.repository.Pack;
+import io.flotilla.cli.repository.Slice;
+import io.flotilla.cli.repository.SliceIndex;
+import io.flotilla.cli.repository.SliceReader;
+import io.flotilla.files.namespace.Piece;
+import io.flotilla.files.namespace.SavedRecord;
+import io.flotilla.text.Printable;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+
+/** Restores buckets from the records of a backup, one after another. */
+final class BucketRestore implements Closeable {
+  private static final int PAGE_VERSIONS = 1_000;
+  private static final long PAGE_DATA_BYTES = 128 << 20;
+
+  /** The cuts of a restore add at most so many pieces to an object. Otherwise a huge one would not fit into a message. */
+  private static final int MAX_CUTS = 10_000;
+
+  private final PartsApi cluster;
+  private final String backup;
+  private final Function<String, Optional<String>> targets;
+  private final boolean acceptsLoss;
+  private final PrintWriter err;
+  private final SliceIndex index;
+  private final PieceUpload upload;
+  private final ProgressDisplay progress;
+  private final List<SavedRecord.SavedVersion> page = new ArrayList<>();
+  private Optional<PartLoad> load = Optional.empty();
+  private String bucket = "";
+  private long pageBytes;
+  private long pageDataBytes;
+  private long lostVersions;
+  private boolean hasLoaded;
+
+  /** {@code targets} gives the name under which a bucket is restored, if it is. {@code tally} counts those buckets. */
+  BucketRestore(PartsApi cluster, OpenedBackup.Packs packs, Function<String, Optional<String>> targets, FileTally tally,
+      boolean acceptsLoss, PrintWriter err) throws IOException {
+    this.cluster = cluster;
+    this.backup = packs.manifest().dataSha256();
+    this.targets = targets;
+    this.acceptsLoss = acceptsLoss;
+    this.err = err;
+    this.index = packs.repository().index(packs.manifest());
+    this.upload = new PieceUpload(cluster, backup, index, new SliceReader(packs.repository().storage()));
+    this.progress = new ProgressDisplay(err, "restoring files", ProgressDisplay.Unit.BYTES, tally.bytes());
+  }
+
+  static String nameOf(String bucket, SavedRecord.SavedVersion saved) {
+    return Printable.line("s3://" + bucket + "/" + saved.key()) + (saved.version().hasId() ? " (version " + saved.version().id() + ")" : "");
+  }
+
+  void run(OpenedBackup source) throws IOException, InterruptedException {
+    try (BackupReader reader = source.read()) {
+      for (Optional<PartRecord> next = reader.nextRecord(); next.isPresent(); next = reader.nextRecord()) {
+        Optional<SavedRecord> record = FileTally.decode(next.get());
+        if (record.isPresent()) {
+          add(record.get());
+        }
+      }
+    }
+    sendPage(true);
+  }
+
+  long lostVersions() {
+    return lostVersions;
+  }
+
+  /** False if an earlier command has restored all the buckets. */
+  boolean hasLoaded() {
+    return hasLoaded;
+  }
+
+  private void add(SavedRecord record) throws IOException, InterruptedException {
+    switch (record) {
+      case SavedRecord.SavedPiece _ -> { }
+      case SavedRecord.SavedBucket saved -> begin(saved);
+      case SavedRecord.SavedVersion saved -> {
+        if (load.isPresent() && load.get().skipsNext()) {
+          progress.advance(Piece.lengthOf(saved.pieces()));
+        } else if (load.isPresent()) {
+          addToPage(cut(saved));
+        }
+      }
+    }
+  }
+
+  private void begin(SavedRecord.SavedBucket saved) throws IOException, InterruptedException {
+    sendPage(true);
+    bucket = saved.name();
+    Optional<String> target = targets.apply(bucket);
+    load = target.isEmpty() ? Optional.empty() : Optional.of(new PartLoad(cluster, Parts.FILES, backup,
+        List.of(SavedRecord.CODEC.encode(saved.named(target.get())))));
+    hasLoaded |= load.isPresent() && !load.get().wasDone();
+  }
+
+  /** A request carries whole pieces, so large ones are cut. */
+  static SavedRecord.SavedVersion cut(SavedRecord.SavedVersion saved) {
+    int slices = 1 + (int) (Piece.lengthOf(saved.pieces()) / MAX_CUTS / Slice.MAX_BYTES);
+    int bytes = Math.min(slices, PieceUpload.MAX_SLICES_PER_PIECE) * Slice.MAX_BYTES;
+    return saved.withPieces(saved.pieces().stream().flatMap(piece -> Slice.cut(piece, bytes).stream()).toList());
+  }
+
+  private void addToPage(SavedRecord.SavedVersion saved) throws IOException, InterruptedException {
+    int bytes = SavedRecord.CODEC.encode(saved).length;
+    boolean isFull = page.size() == PAGE_VERSIONS || pageBytes + bytes > PartLoad.PAGE_BYTES || pageDataBytes >= PAGE_DATA_BYTES;
+    if (isFull && !page.isEmpty()) {
+      sendPage(false);
+    }
+    page.add(saved);
+    pageBytes += bytes;
+    pageDataBytes += Piece.lengthOf(saved.pieces());
+  }
+
+  private void sendPage(boolean isLast) throws IOException, InterruptedException {
+    long uploaded = 0;
+    for (List<Piece> missing = offerPage(isLast); !missing.isEmpty(); missing = offerPage(isLast)) {
+      for (List<Piece> some : missing.stream().gather(Gatherers.windowFixed(stepOf(missing))).toList()) {
+        giveUp(upload.send(some));
+        progress.advance(Piece.lengthOf(some));
+        uploaded += Piece.lengthOf(some);
+      }
+    }
+    progress.advance(Math.max(0, pageDataBytes - uploaded));
+    page.clear();
+    pageBytes = 0;
+    pageDataBytes = 0;
+  }
+
+  /** So many pieces make one step of the progress. */
+  private static int stepOf(List<Piece> missing) {
+    return Math.ceilDiv(missing.size(), (int) Math.ceilDiv(Piece.lengthOf(missing), 2 * PAGE_DATA_BYTES));
+  }
+
+  private List<Piece> offerPage(boolean isLast) throws IOException {
+    return load.isEmpty() ? List.of() : load.get().send(page.stream().map(SavedRecord.CODEC::encode).toList(), isLast);
+  }
+
+  private void giveUp(Map<Piece, Pack> lost) {
+    page.replaceAll(saved -> saved.pieces().stream().filter(lost::containsKey).findFirst().map(piece -> {
+      String loss = "%s is lost, because %s is damaged or missing".formatted(nameOf(bucket, saved), lost.get(piece).name());
+      if (!acceptsLoss) {
+        throw new CommandFailedException(loss + ". To go on without such objects, repeat the command with --accept-loss");
+      }
+      err.println(loss + ".");
+      lostVersions++;
+      return saved.asMarker();
+    }).orElse(saved));
+  }
+
+  @Override
+  public void close() throws IOException {
+    progress.close();
+    index.close();
+  }
+}

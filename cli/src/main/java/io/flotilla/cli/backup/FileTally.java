@@ -1,0 +1,61 @@
+package io.flotilla.cli.backup;
+
+import static io.flotilla.cli.common.Json.JSON;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.PartRecord;
+import io.flotilla.cli.common.Quantities;
+import io.flotilla.codec.MalformedException;
+import io.flotilla.files.namespace.Piece;
+import io.flotilla.files.namespace.SavedRecord;
+import io.flotilla.files.namespace.Version;
+import java.util.Optional;
+
+/** Counts the buckets and versions of a backup, as its records pass. */
+final class FileTally {
+  private long buckets;
+  private long objects;
+  private long oldVersions;
+  private long bytes;
+
+  /** Empty for a record of another part. */
+  static Optional<SavedRecord> decode(PartRecord record) throws BadFileException {
+    try {
+      return record.part().equals(Parts.FILES) ? Optional.of(SavedRecord.CODEC.decode(record.data())) : Optional.empty();
+    } catch (MalformedException malformed) {
+      throw new BadFileException("a record of the files cannot be read (%s); use a newer version of Flotilla"
+          .formatted(malformed.getMessage()));
+    }
+  }
+
+  void add(SavedRecord record) {
+    switch (record) {
+      case SavedRecord.SavedPiece _ -> { }
+      case SavedRecord.SavedBucket _ -> buckets++;
+      case SavedRecord.SavedVersion saved -> {
+        if (saved.replacedMillis().isEmpty() && saved.version() instanceof Version.StoredVersion) {
+          objects++;
+        } else {
+          oldVersions++;
+        }
+        bytes += Piece.lengthOf(saved.pieces());
+      }
+    }
+  }
+
+  long bytes() {
+    return bytes;
+  }
+
+  /** Such as "3 objects and 1 old version (2.0 MiB) in 1 bucket". Delete markers count as old versions. */
+  String describe() {
+    return "%s%s (%s) in %s".formatted(Quantities.count(objects, "object"),
+        oldVersions == 0 ? "" : " and " + Quantities.count(oldVersions, "old version"), Quantities.bytes(bytes),
+        Quantities.count(buckets, "bucket"));
+  }
+
+  ObjectNode toJson() {
+    return JSON.createObjectNode().put("buckets", buckets).put("objects", objects).put("oldVersions", oldVersions).put("bytes", bytes);
+  }
+}

@@ -1,0 +1,89 @@
+package io.flotilla.cli.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.backup.PartRecord;
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.Endpoints;
+import io.flotilla.cli.common.Retries;
+import io.flotilla.files.PieceLists;
+import io.flotilla.files.namespace.Piece;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The requests about a backup's parts and pieces. Each of them is safe to repeat. Thread-safe. */
+final class PartsApi {
+  private static final Map<String, String> LINES = Map.of("Content-Type", "application/jsonl");
+  private static final Map<String, String> BYTES = Map.of("Content-Type", "application/octet-stream");
+
+  /** {@code hasData} has all parts that the cluster can save or load. */
+  record Cluster(String id, SortedMap<String, Boolean> hasData) {}
+
+  record Loaded(long records, boolean isDone, List<Piece> missing) {}
+
+  private final Retries nodes;
+
+  PartsApi(Retries nodes) {
+    this.nodes = nodes;
+  }
+
+  /** Empty below level 3, where backups have no parts. */
+  Optional<Cluster> cluster() throws IOException {
+    Endpoints.Answer answer = nodes.send(Endpoints.Request.get("/v1/backup/parts"));
+    if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND || answer.status() == HttpURLConnection.HTTP_CONFLICT) {
+      return Optional.empty();
+    }
+    JsonNode json = Endpoints.ok(answer);
+    SortedMap<String, Boolean> parts = new TreeMap<>();
+    json.path("parts").forEach(part -> parts.put(part.path("name").asText(), part.path("hasData").asBoolean()));
+    return Optional.of(new Cluster(json.path("cluster").asText(), parts));
+  }
+
+  static CommandFailedException needsLevel(String what) {
+    return new CommandFailedException(what + " needs a cluster at level 3; see 'flotilla upgrade'");
+  }
+
+  void noteBackup(Instant time) throws IOException {
+    Endpoints.ok(nodes.send(Endpoints.Request.json("PUT", "/v1/backup/state", Map.of("lastBackup", time.toString()))));
+  }
+
+  void open() throws IOException {
+    Endpoints.ok(nodes.send(Endpoints.Request.of("POST", "/v1/restore/open")));
+  }
+
+  boolean hasObject(String bucket, String key) throws IOException {
+    return nodes.send(Endpoints.Request.get("/v1/files/buckets/%s/object?key=%s".formatted(bucket, Endpoints.encode(key)))).isOk();
+  }
+
+  byte[] bytesOf(List<Piece> slices) throws IOException {
+    Endpoints.Answer answer = nodes.send(new Endpoints.Request("POST", "/v1/backup/pieces", BYTES, PieceLists.write(slices)));
+    if (!answer.isOk() || answer.body().length != Piece.lengthOf(slices)) {
+      throw new CommandFailedException(answer.isOk() ? "a node has sent too few bytes" : answer.problem());
+    }
+    return answer.body();
+  }
+
+  /** The body has pieces, each followed by its bytes. */
+  void storePieces(String backup, byte[] body) throws IOException {
+    Endpoints.ok(nodes.send(new Endpoints.Request("POST", "/v1/restore/pieces?backup=" + backup, BYTES, body)));
+  }
+
+  Loaded load(String part, String backup, long after, List<byte[]> records, boolean isLast) throws IOException {
+    ByteArrayOutputStream lines = new ByteArrayOutputStream();
+    records.forEach(record -> lines.writeBytes(new PartRecord(part, record).toLine()));
+    JsonNode loaded = Endpoints.ok(nodes.send(new Endpoints.Request("POST",
+        "/v1/restore/part?name=%s&backup=%s&after=%s&last=%s".formatted(part, backup, after, isLast), LINES, lines.toByteArray())));
+    List<Piece> missing = new ArrayList<>();
+    for (JsonNode piece : loaded.path("missing")) {
+      missing.addAll(PieceLists.read(piece.binaryValue()));
+    }
+    return new Loaded(loaded.path("records").asLong(), loaded.path("done").asBoolean(), missing);
+  }
+}

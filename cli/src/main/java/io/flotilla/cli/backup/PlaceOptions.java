@@ -1,0 +1,69 @@
+package io.flotilla.cli.backup;
+
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.files.S3Options;
+import io.flotilla.cli.files.S3Storage;
+import io.flotilla.cli.repository.FolderStorage;
+import io.flotilla.cli.repository.Repository;
+import io.flotilla.os.UserPaths;
+import io.flotilla.signer.S3Endpoint;
+import io.flotilla.text.Printable;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Turns the argument that names a backup into a file or a repository. */
+public final class PlaceOptions {
+  @Option(names = "--s3-endpoint", converter = S3Endpoint.class, split = ",", paramLabel = "URL",
+      description = "the store of a repository at s3:// (default: $AWS_ENDPOINT_URL). Its key comes from $AWS_ACCESS_KEY_ID and "
+          + "$AWS_SECRET_ACCESS_KEY, $AWS_SHARED_CREDENTIALS_FILE or $AWS_PROFILE")
+  private List<URI> endpoints = List.of();
+
+  @Option(names = "--s3-cacert", paramLabel = "FILE", description = "PEM file of the certificates to trust for that store")
+  private Path authorities;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  /** A folder counts if it exists, or is written with a final slash. */
+  boolean isRepository(String place) {
+    return S3Storage.isMeant(place) || place.endsWith("/") || Files.isDirectory(UserPaths.of(place));
+  }
+
+  Repository repositoryAt(String place) throws IOException {
+    return new Repository(S3Storage.isMeant(place) ? S3Storage.open(place, endpoints, trusted(), spec.commandLine().getErr())
+        : new FolderStorage(fileAt(place)));
+  }
+
+  Path fileAt(String place) {
+    if (!endpoints.isEmpty() || authorities != null) {
+      throw new ParameterException(spec.commandLine(), "--s3-endpoint and --s3-cacert need a repository at s3://.");
+    }
+    if (place.isEmpty() || place.matches("[a-zA-Z][a-zA-Z0-9+]+://.*")) {
+      throw new ParameterException(spec.commandLine(), "'%s': must be a file, a folder or s3://BUCKET/FOLDER".formatted(Printable.line(place)));
+    }
+    return UserPaths.of(place);
+  }
+
+  /** For a command that needs a repository. */
+  Repository existingAt(String place) throws IOException {
+    if (!isRepository(place)) {
+      throw new CommandFailedException(Printable.line(place) + " is not a folder, so it is not a repository of backups");
+    }
+    Repository repository = repositoryAt(place);
+    repository.requireExisting();
+    return repository;
+  }
+
+  private Optional<SSLContext> trusted() {
+    return S3Options.trusting(Optional.ofNullable(authorities), spec.commandLine());
+  }
+}

@@ -1,0 +1,81 @@
+package io.flotilla.cli.backup;
+
+import static io.flotilla.cli.common.Json.JSON;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.flotilla.cli.common.Quantities;
+import io.flotilla.cli.repository.Pruning;
+import io.flotilla.cli.repository.Repository;
+import io.flotilla.cli.repository.Retention;
+import io.flotilla.terminal.Interruption;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.IntSummaryStatistics;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code flotilla backup prune}. */
+@Command(name = "prune", description = "Deletes old backups of a repository, and the packs that no backup needs. Needs no cluster.",
+    footer = {"", "A backup stays if any rule keeps it, and the newest always stays. Days are those of UTC.",
+      "Example: flotilla backup prune /mnt/backups/shop --keep-daily 7 --keep-weekly 4"})
+final class PruneCommand implements Callable<Integer> {
+  @Spec
+  private CommandSpec spec;
+
+  @Mixin
+  private PlaceOptions places;
+
+  @Parameters(paramLabel = "REPOSITORY", description = "a folder, or s3://BUCKET/FOLDER")
+  private String place;
+
+  @Option(names = "--keep-last", paramLabel = "N", description = "keep the last N backups")
+  private int last;
+
+  @Option(names = "--keep-daily", paramLabel = "N", description = "keep the newest backup of each of the last N days that have any")
+  private int days;
+
+  @Option(names = "--keep-weekly", paramLabel = "N", description = "the same for weeks")
+  private int weeks;
+
+  @Option(names = "--keep-monthly", paramLabel = "N", description = "the same for months")
+  private int months;
+
+  @Option(names = "--dry-run", description = "only show what would be deleted")
+  private boolean isDryRun;
+
+  @Option(names = "--json", description = "print JSON")
+  private boolean json;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    IntSummaryStatistics counts = IntStream.of(last, days, weeks, months).summaryStatistics();
+    if (counts.getMin() < 0 || counts.getMax() == 0) {
+      throw new ParameterException(spec.commandLine(), "Name what stays, such as --keep-daily 7. No number may be negative.");
+    }
+    try (Repository repository = places.existingAt(place)) {
+      Pruning pruning = new Pruning(repository, new Retention(last, days, weeks, months), spec.commandLine().getErr());
+      print(isDryRun ? pruning.plan() : Interruption.reaching(pruning::run), spec.commandLine().getOut());
+    }
+    return 0;
+  }
+
+  private void print(Pruning.Plan plan, PrintWriter out) {
+    if (json) {
+      ObjectNode result = JSON.createObjectNode().put("kept", plan.kept()).put("freedBytes", plan.freedBytes());
+      plan.removed().forEach(result.putArray("removed")::add);
+      out.println(result);
+      return;
+    }
+    String verb = isDryRun ? "Would remove" : "Removed";
+    plan.removed().forEach(id -> out.println(verb + " " + id));
+    out.println("%s %s with %s. %s.".formatted(verb, Quantities.count(plan.removed().size(), "backup"),
+        Quantities.bytes(plan.freedBytes()), Quantities.count(plan.kept(), "stays", "stay")));
+  }
+}

@@ -1,0 +1,153 @@
+package io.flotilla.cli.files;
+
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.ProgressDisplay;
+import io.flotilla.cli.common.Retries;
+import io.flotilla.cli.common.TemporaryFolder;
+import io.flotilla.cli.repository.LocalFile;
+import io.flotilla.cli.repository.Storage;
+import io.flotilla.signer.S3Target;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import picocli.CommandLine.TypeConversionException;
+
+/** A repository in a bucket of any S3 store. Drafts and copies lie in this machine's folder for temporary files. */
+public final class S3Storage implements Storage {
+  private static final int READ_BYTES = 8 << 20;
+  private static final Duration MAX_SILENCE = Duration.ofSeconds(60);
+
+  private interface Call<T> {
+    T run() throws IOException, InterruptedException;
+  }
+
+  private final S3Transport transport;
+  private final StoreCalls calls;
+  private final S3Url root;
+  private final PrintWriter err;
+
+  private S3Storage(S3Transport transport, S3Url root, PrintWriter err) {
+    this.transport = transport;
+    this.calls = new StoreCalls(transport);
+    this.root = root.asFolder();
+    this.err = err;
+  }
+
+  public static boolean isMeant(String place) {
+    return S3Url.isMeant(place);
+  }
+
+  /** Unlike the commands for files, it never uses the local cluster or its key. */
+  public static S3Storage open(String url, List<URI> endpoints, Optional<SSLContext> trusted, PrintWriter err) throws IOException {
+    S3Url root;
+    try {
+      root = S3Url.parse(url);
+    } catch (TypeConversionException invalid) {
+      throw new CommandFailedException(invalid.getMessage(), invalid);
+    }
+    Map<String, String> environment = System.getenv();
+    if (endpoints.isEmpty() && Stream.of("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL").allMatch(name -> environment.getOrDefault(name, "").isBlank())) {
+      throw new CommandFailedException(root + ": name its store with --s3-endpoint or AWS_ENDPOINT_URL");
+    }
+    S3Target target = new S3Target.Search(endpoints, Path.of("/dev/null"), false, environment).find();
+    return new S3Storage(new S3Transport(target, trusted, MAX_SILENCE, Retries.USUAL_LIMIT, err), root, err);
+  }
+
+  public String bucket() {
+    return root.bucket();
+  }
+
+  public String keyOf(String name) {
+    return root.resolve(name).key();
+  }
+
+  @Override
+  public List<Item> list(String folder) throws IOException {
+    List<Item> items = new ArrayList<>();
+    run(() -> calls.list(root.resolve(folder), false, row -> items.add(row instanceof StoreCalls.ListedObject object
+        ? new Item(row.url().below(root), object.size(), object.modified()) : new Item(row.url().below(root), 0, Instant.EPOCH))));
+    items.removeIf(item -> item.name().equals(folder)); // Some programs store a folder as an empty object.
+    return items;
+  }
+
+  @Override
+  public byte[] read(String name, long from, int length) throws IOException {
+    S3Url url = root.resolve(name);
+    try {
+      return run(() -> transport.send(StoreRequest.of("GET", url).withHeader("range", "bytes=" + from + "-" + (from + length - 1)))).body();
+    } catch (StoreRefusal refusal) {
+      if (refusal.hasCode("InvalidRange")) {
+        return new byte[0];
+      }
+      throw refusal.hasCode("NoSuchKey") ? new NoSuchFileException(url.toString()) : refusal;
+    }
+  }
+
+  @Override
+  public LocalFile fetch(String name) throws IOException {
+    LocalFile copy = newDraft();
+    try (OutputStream out = copy.write();
+        ProgressDisplay progress = new ProgressDisplay(err, "fetching", ProgressDisplay.Unit.BYTES, ProgressDisplay.UNKNOWN)) {
+      for (long from = 0;; from += READ_BYTES) {
+        byte[] bytes = read(name, from, READ_BYTES);
+        out.write(bytes);
+        progress.advance(bytes.length);
+        if (bytes.length < READ_BYTES) {
+          return copy;
+        }
+      }
+    } catch (IOException | RuntimeException failure) {
+      copy.close();
+      throw failure;
+    }
+  }
+
+  @Override
+  public LocalFile newDraft() throws IOException {
+    return LocalFile.createIn(TemporaryFolder.usual());
+  }
+
+  @Override
+  public void store(LocalFile draft, String name) throws IOException {
+    run(() -> {
+      new Uploader(calls, err).upload(draft.path(), root.resolve(name), "application/octet-stream", _ -> { });
+      return name;
+    });
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    run(() -> transport.send(StoreRequest.of("DELETE", root.resolve(name))));
+  }
+
+  private static <T> T run(Call<T> call) throws IOException {
+    try {
+      return call.run();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    }
+  }
+
+  @Override
+  public void close() {
+    transport.close();
+  }
+
+  @Override
+  public String toString() {
+    return root.toString();
+  }
+}

@@ -1,0 +1,118 @@
+package io.flotilla.cli.repository;
+
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.text.Printable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** A repository in a folder. Only its owner may read the files. */
+public record FolderStorage(Path root) implements Storage {
+  @Override
+  public List<Item> list(String folder) throws IOException {
+    List<Item> items = new ArrayList<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(root.resolve(folder))) {
+      for (Path file : files) {
+        itemOf(folder, file).ifPresent(items::add);
+      }
+    } catch (NoSuchFileException _) {
+      return List.of();
+    }
+    return items;
+  }
+
+  /** Empty if another command has just deleted the file. */
+  private static Optional<Item> itemOf(String folder, Path file) throws IOException {
+    try {
+      BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
+      return Optional.of(new Item(folder + file.getFileName() + (found.isDirectory() ? "/" : ""), found.size(),
+          found.lastModifiedTime().toInstant()));
+    } catch (NoSuchFileException _) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public byte[] read(String name, long from, int length) throws IOException {
+    try (FileChannel file = FileChannel.open(root.resolve(name))) {
+      ByteBuffer bytes = ByteBuffer.allocate(Math.clamp(file.size() - from, 0, length));
+      while (bytes.hasRemaining() && file.read(bytes, from + bytes.position()) >= 0) {
+        // The next call reads the rest.
+      }
+      return bytes.hasRemaining() ? Arrays.copyOf(bytes.array(), bytes.position()) : bytes.array();
+    }
+  }
+
+  @Override
+  public LocalFile fetch(String name) throws IOException {
+    Path file = root.resolve(name);
+    if (!Files.exists(file)) {
+      throw new NoSuchFileException(file.toString());
+    }
+    return new LocalFile(file, false);
+  }
+
+  @Override
+  public LocalFile newDraft() throws IOException {
+    return LocalFile.createIn(createFolder(root.resolve(DRAFTS)));
+  }
+
+  @Override
+  public void store(LocalFile draft, String name) throws IOException {
+    try (FileChannel file = FileChannel.open(draft.path(), StandardOpenOption.WRITE)) {
+      file.force(true);
+    }
+    Path target = root.resolve(name);
+    Path folder = createFolder(target.getParent());
+    Files.move(draft.path(), target, StandardCopyOption.ATOMIC_MOVE);
+    sync(folder);
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    Path file = root.resolve(name);
+    if (Files.deleteIfExists(file)) {
+      sync(file.getParent()); // Otherwise a power cut could bring back a manifest whose packs are gone.
+    }
+  }
+
+  /** It creates only the repository's own folder and those within. A missing parent may be a disk that is not mounted. */
+  private Path createFolder(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      Path parent = folder.equals(root) ? root.toAbsolutePath().getParent() : createFolder(root);
+      if (!Files.isDirectory(parent)) {
+        throw new CommandFailedException("cannot create %s: there is no folder %s".formatted(root, parent));
+      }
+      Files.createDirectories(folder);
+      sync(parent);
+    }
+    return folder;
+  }
+
+  private static void sync(Path folder) {
+    try (FileChannel channel = FileChannel.open(folder)) {
+      channel.force(true);
+    } catch (IOException _) {
+      // Some file systems cannot sync a folder.
+    }
+  }
+
+  @Override
+  public void close() {}
+
+  @Override
+  public String toString() {
+    return Printable.line(root.toString());
+  }
+}

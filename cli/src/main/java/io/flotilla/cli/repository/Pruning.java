@@ -1,0 +1,125 @@
+package io.flotilla.cli.repository;
+
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.ProgressDisplay;
+import io.flotilla.terminal.Pause;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Deletes the backups that a {@link Retention} does not keep, and the files that no other backup needs. It may stop at any
+ * step. The order of the steps makes it safe while backups are created:
+ *
+ * <ol>
+ *   <li>It sets its mark, and lists what it may delete. A later {@code create} uses only its own packs, and those of the newest
+ *       backup, which stays.
+ *   <li>It begins again if a {@code create} is running, and deletes the marks of dead ones.
+ *   <li>It reads all manifests, also those that are new since the first step, and spares their files.
+ *   <li>It deletes manifests before their files, so each backup that is listed is whole.
+ * </ol>
+ */
+public record Pruning(Repository repository, Retention retention, PrintWriter err) {
+  private static final Duration LOOK_AGAIN = Duration.ofSeconds(2);
+
+  /** {@code files} has the manifests first. */
+  public record Plan(List<String> removed, int kept, List<Storage.Item> files) {
+    public long freedBytes() {
+      return files.stream().mapToLong(Storage.Item::sizeBytes).sum();
+    }
+  }
+
+  /** Changes nothing. */
+  public Plan plan() throws IOException {
+    return planOf(candidates());
+  }
+
+  public Plan run() throws IOException, InterruptedException {
+    try (RunMark mark = RunMark.ofPrune(repository.storage())) {
+      for (boolean isFirst = true;; isFirst = false) {
+        List<Storage.Item> candidates = candidates();
+        List<RunMark.Other> others = mark.others();
+        if (others.stream().noneMatch(other -> other.isAlive() && other.creates())) {
+          return delete(candidates, others);
+        }
+        if (isFirst) {
+          err.println("Waiting for a 'backup create'. One that was killed counts as ended after %d minutes."
+              .formatted(RunMark.DEAD_AFTER.toMinutes()));
+          err.flush();
+        }
+        Pause.of(LOOK_AGAIN);
+      }
+    }
+  }
+
+  private Plan delete(List<Storage.Item> candidates, List<RunMark.Other> others) throws IOException {
+    deleteMarks(others.stream().filter(RunMark.Other::creates));
+    boolean isAlone = others.stream().noneMatch(RunMark.Other::isAlive);
+    Plan plan = planOf(candidates.stream().filter(item -> isAlone || !LocalFile.isNameOfDraft(item.name())).toList());
+    try (ProgressDisplay progress = new ProgressDisplay(err, "deleting", ProgressDisplay.Unit.BYTES, plan.freedBytes())) {
+      for (Storage.Item file : plan.files) {
+        repository.storage().delete(file.name());
+        progress.advance(file.sizeBytes());
+      }
+    }
+    // Only now, because a prune that merely seems dead may still delete what was unnamed when it began.
+    deleteMarks(others.stream().filter(other -> !other.isAlive()));
+    return plan;
+  }
+
+  private void deleteMarks(Stream<RunMark.Other> dead) throws IOException {
+    for (Storage.Item file : dead.flatMap(other -> other.files().stream()).toList()) {
+      repository.storage().delete(file.name());
+    }
+  }
+
+  /** Only files with our own kinds of names. */
+  private List<Storage.Item> candidates() throws IOException {
+    Storage storage = repository.storage();
+    return Stream.of(repository.packs().values().stream(),
+        storage.list(Manifest.FOLDER).stream().filter(item -> Manifest.isOfBackup(item.name())),
+        storage.list(Storage.DRAFTS).stream().filter(item -> LocalFile.isNameOfDraft(item.name()))).flatMap(items -> items).toList();
+  }
+
+  private Plan planOf(List<Storage.Item> candidates) throws IOException {
+    List<String> listed = candidates.stream().map(Storage.Item::name).filter(Pruning::isManifest).map(Manifest::idOf).sorted().toList();
+    Set<String> wanted = retention.keptOf(listed);
+    List<String> removed = listed.stream().filter(id -> !wanted.contains(id)).toList();
+    List<String> kept = repository.ids().stream().filter(id -> !removed.contains(id)).toList();
+    Set<String> existing = candidates().stream().map(Storage.Item::name).collect(Collectors.toSet());
+    Set<String> needed = new HashSet<>();
+    for (String id : kept) {
+      needed.addAll(filesOf(id, existing));
+    }
+    return new Plan(removed, kept.size(), candidates.stream().filter(item -> !needed.contains(item.name()))
+        .sorted(Comparator.comparing(item -> !isManifest(item.name()))).toList());
+  }
+
+  /** Refuses a backup that is not whole. Otherwise it could displace the last good one. */
+  private List<String> filesOf(String id, Set<String> existing) throws IOException {
+    try {
+      Manifest backup = repository.manifest(id);
+      List<String> files = Stream.concat(Stream.of(Manifest.nameOf(id), backup.dataName(), backup.indexName()),
+          backup.packs().keySet().stream()).toList();
+      Optional<String> missing = files.stream().filter(name -> !existing.contains(name)).findFirst();
+      if (missing.isPresent()) {
+        throw new DamagedException(missing.get(), true);
+      }
+      return files;
+    } catch (DamagedException damaged) {
+      throw new CommandFailedException("%s, so nothing was deleted. To give up that backup, delete %s"
+          .formatted(damaged.getMessage(), Manifest.nameOf(id)), damaged);
+    }
+  }
+
+  private static boolean isManifest(String name) {
+    return name.endsWith(".json");
+  }
+}

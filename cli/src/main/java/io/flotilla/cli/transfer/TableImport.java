@@ -1,0 +1,172 @@
+package io.flotilla.cli.transfer;
+
+import static io.flotilla.cli.common.Json.JSON;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.Content;
+import io.flotilla.backup.Lines;
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.cli.common.Endpoints;
+import io.flotilla.cli.common.InputFile;
+import io.flotilla.cli.common.ProgressDisplay;
+import io.flotilla.cli.common.Quantities;
+import io.flotilla.cli.common.Retries;
+import io.flotilla.cli.common.TemporaryFolder;
+import io.flotilla.kv.Key;
+import io.flotilla.terminal.Interruption;
+import io.flotilla.text.FileKind;
+import io.flotilla.text.Printable;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.HttpURLConnection;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
+
+/** The options and the work of {@code flotilla table TABLE import}. */
+public final class TableImport {
+  /** Reads the value of {@code --delimiter}. */
+  static final class Delimiter implements ITypeConverter<Character> {
+    @Override
+    public Character convert(String text) {
+      String plain = text.equals("tab") || text.equals("\\t") ? "\t" : text;
+      if (!plain.matches("[^\"\r\n]") || plain.length() != 1) {
+        throw new TypeConversionException("'%s': must be 'tab', or one character other than a quotation mark".formatted(Printable.line(text)));
+      }
+      return plain.charAt(0);
+    }
+  }
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  @Mixin
+  private EndpointOptions endpoints;
+
+  @Parameters(paramLabel = "FILE", description = "CSV or JSON Lines, gzipped or not; '-': standard input")
+  private Path file;
+
+  @Option(names = "--row-column", paramLabel = "NAME", description = "the column with the names of the rows (default: the first)")
+  private String key;
+
+  @Option(names = "--family", paramLabel = "FAMILY", description = "the family of columns that name none (default: the only one)")
+  private String family;
+
+  @Option(names = "--delimiter", paramLabel = "CHAR", converter = Delimiter.class,
+      description = "of a CSV file, such as ';' or tab (default: as the first lines show)")
+  private Character delimiter;
+
+  @Option(names = "--header-line", paramLabel = "N", description = "of a CSV file (default: the first with two cells)")
+  private Long headerLine;
+
+  @Option(names = "--encoding", paramLabel = "NAME", description = "of a CSV file, such as windows-1252 (default: UTF-8 or UTF-16)")
+  private Charset encoding;
+
+  private long cells;
+
+  /** Returns the exit status. */
+  public int run(String table) throws IOException, InterruptedException {
+    if (headerLine != null && headerLine < 1) {
+      throw new ParameterException(spec.commandLine(), "--header-line = " + headerLine + ": must be at least 1");
+    }
+    Endpoints.keepConnections(RowWriter.AT_ONCE);
+    Retries nodes = new Retries(endpoints.open(), Retries.USUAL_LIMIT, err());
+    TableColumns columns = columnsOf(table, nodes);
+    try (Spool spool = new Spool(TemporaryFolder.usual())) {
+      try {
+        read(columns, spool);
+      } catch (BadFileException bad) {
+        throw new CommandFailedException("%s: %s\nNothing was imported.".formatted(InputFile.nameOf(file), bad.getMessage()), bad);
+      }
+      return Interruption.reaching(() -> write(new RowWriter(nodes, table), spool));
+    }
+  }
+
+  private TableColumns columnsOf(String table, Retries nodes) throws IOException {
+    Endpoints.Answer answer = nodes.send(Endpoints.Request.get("/v1/tables/" + Endpoints.encode(table)));
+    if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+      throw new CommandFailedException(answer.problem() + "; 'flotilla tables create' creates a table");
+    }
+    SortedSet<String> families = new TreeSet<>(Endpoints.ok(answer).path("families").propertyStream().map(Map.Entry::getKey).toList());
+    if (family != null && !families.contains(family)) {
+      throw new CommandFailedException("--family = %s: must be one of %s".formatted(Printable.line(family), String.join(", ", families)));
+    }
+    return new TableColumns(families, Optional.ofNullable(family));
+  }
+
+  private void read(TableColumns columns, Spool spool) throws IOException {
+    Duplicates duplicates = new Duplicates(Runtime.getRuntime().maxMemory() / 4);
+    TableRow.Sink sink = row -> {
+      Entry entry = new Entry(row.place(), new Key(row.row().getBytes(UTF_8)), JSON.writeValueAsBytes(row.sets()));
+      duplicates.note(entry.key());
+      spool.add(entry);
+      cells += row.sets().size();
+    };
+    try (ProgressDisplay progress = ProgressDisplay.ofFile(err(), "reading", file);
+        Content content = Content.of(progress.counting(InputFile.open(file)))) {
+      if (content.kind() == Content.Kind.EMPTY) {
+        throw new BadFileException("line 1", "the input is empty");
+      }
+      read(new BufferedInputStream(content), content.kind(), columns, sink);
+    }
+    duplicates.requireNone(spool);
+  }
+
+  private void read(BufferedInputStream text, Content.Kind kind, TableColumns columns, TableRow.Sink sink) throws IOException {
+    text.mark(FileKind.HEAD_BYTES);
+    boolean isJson = new String(text.readNBytes(FileKind.HEAD_BYTES), ISO_8859_1).matches("(?s)\\s*\\{\\s*\".*");
+    text.reset();
+    if (kind == Content.Kind.BACKUP || kind == Content.Kind.CONSUL) {
+      throw new BadFileException("line 1", kind == Content.Kind.BACKUP ? "the file is a backup; use 'backup restore --table'"
+          : "the file is a JSON array, but must have one object in each line");
+    }
+    if (isJson && Stream.of(delimiter, headerLine, encoding).anyMatch(Objects::nonNull)) {
+      throw new BadFileException("line 1", "the file is JSON, but --delimiter, --header-line and --encoding are for CSV");
+    }
+    if (isJson) {
+      new JsonRows(columns, Optional.ofNullable(key)).read(new Lines(text), sink);
+      return;
+    }
+    long header = new CsvRows(columns, Optional.ofNullable(key), Optional.ofNullable(delimiter), Optional.ofNullable(headerLine))
+        .read(new TextLines(text, Objects.requireNonNullElse(encoding, UTF_8)), sink);
+    if (header > 1) {
+      err().println("The header is in line %d. The lines above it are left out.".formatted(header));
+    }
+  }
+
+  /** Prints a failure itself, because after Ctrl-C the process ends as soon as this returns. */
+  private int write(RowWriter writer, Spool spool) {
+    try {
+      writer.write(spool, err());
+      spec.commandLine().getOut().println("Imported %s with %s.".formatted(Quantities.count(writer.rows(), "row"), Quantities.count(cells, "cell")));
+      return 0;
+    } catch (IOException | CommandFailedException | InterruptedException failure) {
+      err().println(failure instanceof InterruptedException ? "Interrupted." : InputFile.nameOf(file) + ": " + failure.getMessage());
+      err().println(String.format(Locale.ROOT, "The import has stopped after at least %,d of %s. A repetition writes all of them again.",
+          writer.rows(), Quantities.count(spool.count(), "row")));
+      return 1;
+    }
+  }
+
+  private PrintWriter err() {
+    return spec.commandLine().getErr();
+  }
+}

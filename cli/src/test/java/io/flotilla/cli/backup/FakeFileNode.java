@@ -1,0 +1,130 @@
+package io.flotilla.cli.backup;
+
+import com.sun.net.httpserver.HttpServer;
+import io.flotilla.backup.BackupHeader;
+import io.flotilla.backup.BackupWriter;
+import io.flotilla.backup.PartRecord;
+import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.cli.common.Endpoints;
+import io.flotilla.cli.common.Retries;
+import io.flotilla.cli.repository.Manifest;
+import io.flotilla.cli.repository.Repository;
+import io.flotilla.cli.repository.Storage;
+import io.flotilla.cluster.access.AccessList;
+import io.flotilla.files.PieceLists;
+import io.flotilla.files.namespace.ObjectInfo;
+import io.flotilla.files.namespace.Piece;
+import io.flotilla.files.namespace.SavedRecord;
+import io.flotilla.files.namespace.StoredObject;
+import io.flotilla.files.namespace.Version;
+import io.flotilla.files.rules.Traits;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Answers the requests of {@code backup create} for a cluster with one bucket. Each object is one piece. */
+final class FakeFileNode implements AutoCloseable {
+  static final int OBJECT_BYTES = 1_000;
+
+  @Command
+  private static final class Target {
+    @Mixin
+    private EndpointOptions endpoints;
+  }
+
+  /** The chunk of each object, which also gives its bytes. */
+  final SortedMap<String, Long> objects = new ConcurrentSkipListMap<>();
+  final AtomicLong sentPieces = new AtomicLong();
+  volatile long seed = 1;
+
+  private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  private final AtomicLong chunks = new AtomicLong();
+  private final AtomicLong days = new AtomicLong();
+
+  FakeFileNode() throws IOException {
+    server.createContext("/", exchange -> {
+      byte[] body = exchange.getRequestURI().getPath().equals("/v1/backup") ? file()
+          : bytesOf(PieceLists.read(exchange.getRequestBody().readAllBytes()));
+      exchange.getResponseHeaders().add("Connection", "close");
+      exchange.sendResponseHeaders(200, body.length);
+      exchange.getResponseBody().write(body);
+      exchange.close();
+    });
+    server.start();
+  }
+
+  /** Writes the objects with these numbers again. */
+  void write(int from, int to) {
+    IntStream.range(from, to).forEach(number -> objects.put("o%03d".formatted(number), chunks.incrementAndGet()));
+  }
+
+  /** Each backup is a day later than the one before. A pack holds ten objects. */
+  Manifest backUp(Storage storage) throws IOException, InterruptedException {
+    Endpoints nodes = CommandLine.populateCommand(new Target(), "--endpoint=http://127.0.0.1:" + server.getAddress().getPort())
+        .endpoints.open();
+    PrintWriter err = new PrintWriter(Writer.nullWriter());
+    return new RepositoryCreate(new Repository(storage), new PartsApi(new Retries(nodes, Duration.ZERO, err)),
+        new Download(nodes, "id=test", err), false, 10 * OBJECT_BYTES, err).run(new PartsApi.Cluster("one", new TreeMap<>())).manifest();
+  }
+
+  private byte[] file() throws IOException {
+    List<SavedRecord> records = new ArrayList<>();
+    objects.values().stream().sorted().forEach(chunk -> records.add(new SavedRecord.SavedPiece(pieceOf(chunk), seed)));
+    records.add(new SavedRecord.SavedBucket("b", "b", 0, List.of()));
+    objects.forEach((key, chunk) -> records.add(versionOf(key, List.of(pieceOf(chunk)))));
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    BackupHeader header = new BackupHeader(Instant.EPOCH.plus(Duration.ofDays(days.incrementAndGet())), "1.1.0", 1,
+        OptionalLong.empty(), OptionalLong.empty(), List.of("files"), List.of());
+    try (BackupWriter writer = new BackupWriter(file, header, AccessList.EMPTY)) {
+      for (SavedRecord record : records) {
+        writer.write(new PartRecord("files", SavedRecord.CODEC.encode(record)));
+      }
+      writer.finish();
+    }
+    return file.toByteArray();
+  }
+
+  static SavedRecord.SavedVersion versionOf(String key, List<Piece> pieces) {
+    ObjectInfo info = new ObjectInfo(1, Piece.lengthOf(pieces), 0, "", Optional.empty(), new TreeMap<>());
+    return new SavedRecord.SavedVersion(key,
+        new Version.StoredVersion(new StoredObject(info, pieces, 0), false, Traits.NONE, List.of(), 0), Optional.empty());
+  }
+
+  private static Piece pieceOf(long chunk) {
+    return new Piece(chunk, 0, OBJECT_BYTES);
+  }
+
+  private byte[] bytesOf(List<Piece> pieces) {
+    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    for (Piece piece : pieces) {
+      byte[] bytes = new byte[piece.length()];
+      new Random(piece.chunk()).nextBytes(bytes);
+      all.writeBytes(bytes);
+    }
+    sentPieces.addAndGet(pieces.size());
+    return all.toByteArray();
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}

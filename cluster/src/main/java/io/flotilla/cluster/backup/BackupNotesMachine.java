@@ -1,0 +1,35 @@
+package io.flotilla.cluster.backup;
+
+import io.flotilla.cluster.node.BackupPart;
+import io.flotilla.codec.MalformedException;
+import io.flotilla.codec.Since;
+import io.flotilla.raft.machine.RecordStateMachine;
+import java.io.UncheckedIOException;
+
+/** The {@link BackupNotes} as a section of {@code meta}. Each reply has the whole state. */
+@Since(BackupPart.LEVEL)
+public final class BackupNotesMachine extends RecordStateMachine<BackupNotes, BackupNotes, BackupNotes> {
+  public static final byte TAG = -6;
+
+  private static final long BYTES = 64;
+
+  public BackupNotesMachine() {
+    super(BackupNotes.NONE, BackupNotes.CODEC, BackupNotes.CODEC, BackupNotes.CODEC);
+  }
+
+  @Override
+  protected RecordStateMachine.Outcome<BackupNotes, BackupNotes> apply(BackupNotes current, BackupNotes news) {
+    BackupNotes next = current.with(news);
+    return new RecordStateMachine.Outcome<>(next, next);
+  }
+
+  @Override
+  protected BackupNotes refuse(MalformedException malformed) {
+    throw new UncheckedIOException(malformed);
+  }
+
+  @Override
+  protected long sizeBytes(BackupNotes current) {
+    return BYTES;
+  }
+}

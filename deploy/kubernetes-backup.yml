@@ -1,0 +1,55 @@
+# A nightly backup of the cluster of kubernetes.yml into a bucket of another store: see docs/backup.md.
+# The secret flotilla-backup has the keys REPOSITORY, FLOTILLA_ACCESS_TOKEN, AWS_ENDPOINT_URL, AWS_ACCESS_KEY_ID and
+# AWS_SECRET_ACCESS_KEY.
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: flotilla-backup
+spec:
+  schedule: "0 2 * * *"
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      # A further attempt uses the packs of the failed one.
+      backoffLimit: 2
+      template:
+        spec:
+          restartPolicy: Never
+          enableServiceLinks: false
+          automountServiceAccountToken: false
+          securityContext:
+            runAsNonRoot: true
+            seccompProfile: { type: RuntimeDefault }
+          containers:
+            - name: backup
+              image: registry.invalid/flotilla:1.1.0
+              command:
+                - sh
+                - -ec
+                - |
+                  /opt/flotilla/bin/flotilla backup create "$REPOSITORY" --cacert /etc/flotilla/ca.crt
+                  /opt/flotilla/bin/flotilla backup prune "$REPOSITORY" --keep-daily 7 --keep-weekly 4
+              envFrom:
+                - secretRef: { name: flotilla-backup }
+              env:
+                - name: NAMESPACE
+                  valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
+                - { name: FLOTILLA_ENDPOINT, value: "https://flotilla-api.$(NAMESPACE).svc:8080" }
+              resources:
+                requests: { cpu: "1", memory: 512Mi }
+                limits: { memory: 512Mi }
+              securityContext:
+                allowPrivilegeEscalation: false
+                readOnlyRootFilesystem: true
+                capabilities: { drop: [ALL] }
+              volumeMounts:
+                - { name: ca, mountPath: /etc/flotilla, readOnly: true }
+                - { name: tmp, mountPath: /tmp }
+          volumes:
+            - name: ca
+              secret:
+                secretName: flotilla-tls
+                items: [{ key: ca.crt, path: ca.crt }]
+            # It holds the backup's file and two packs until they are uploaded.
+            - name: tmp
+              emptyDir: {}

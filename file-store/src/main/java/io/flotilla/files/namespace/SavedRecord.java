@@ -1,0 +1,54 @@
+package io.flotilla.files.namespace;
+
+import io.flotilla.codec.RecordCodec;
+import io.flotilla.codec.Since;
+import io.flotilla.files.rules.BucketSetting;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a backup has of the namespace: first all pieces in the order of their places, and then each bucket with its versions.
+ * Those are ordered by key, and then from the newest to the oldest.
+ */
+public sealed interface SavedRecord {
+  RecordCodec<SavedRecord> CODEC = RecordCodec.of(SavedRecord.class);
+
+  /** A namespace gives out the ids of chunks again if it is new or an old copy. The chunk's seed tells them apart. */
+  @Since(3)
+  record SavedPiece(Piece piece, long seed) implements SavedRecord {}
+
+  /** A restore may give it another {@code name}. {@code formerName} is that in the backup. */
+  @Since(3)
+  record SavedBucket(String name, String formerName, long createdMillis, List<BucketSetting> settings) implements SavedRecord {
+    public SavedBucket {
+      ObjectName.checkBucket(name);
+    }
+
+    public SavedBucket named(String other) {
+      return new SavedBucket(other, formerName, createdMillis, settings);
+    }
+
+    public boolean hasVersioning() {
+      return settings.stream().anyMatch(BucketSetting.Versioning.class::isInstance);
+    }
+  }
+
+  /** {@code replacedMillis} is empty for the current version. */
+  @Since(3)
+  record SavedVersion(String key, Version version, Optional<Long> replacedMillis) implements SavedRecord {
+    public List<Piece> pieces() {
+      return version.pieces();
+    }
+
+    /** The same bytes in other pieces. */
+    public SavedVersion withPieces(List<Piece> others) {
+      return version instanceof Version.StoredVersion stored ? new SavedVersion(key, stored.withPieces(others), replacedMillis) : this;
+    }
+
+    /** Takes the place of a version whose bytes are lost. Otherwise an older version would pass as the current one. */
+    public SavedVersion asMarker() {
+      return new SavedVersion(key, new Version.DeleteMarker(version.sequence(), version.hasId(), version.modifiedMillis()),
+          replacedMillis);
+    }
+  }
+}

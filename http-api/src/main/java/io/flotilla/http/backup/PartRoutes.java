@@ -1,0 +1,126 @@
+package io.flotilla.http.backup;
+
+import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.PartRecord;
+import io.flotilla.cluster.backup.BackupNotes;
+import io.flotilla.cluster.backup.BackupNotesClient;
+import io.flotilla.cluster.host.ClusterIdentity;
+import io.flotilla.cluster.node.BackupPart;
+import io.flotilla.cluster.node.ClientAdmission;
+import io.flotilla.cluster.node.PartRefusal;
+import io.flotilla.http.Answers;
+import io.flotilla.http.BackupIds;
+import io.flotilla.http.Bodies;
+import io.flotilla.http.Call;
+import io.flotilla.http.Problem;
+import io.flotilla.http.QueryParameters;
+import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
+import io.flotilla.http.Route;
+import io.flotilla.kv.move.ShardAdmin;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** The parts of backups, the time of the last backup, and the end of a restore. Each request may be repeated, on any node. */
+public final class PartRoutes {
+  private static final long MAX_BODY_BYTES = 4L << 20;
+
+  /** A time from a clock that is far ahead would silence the alert. */
+  private static final Duration MAX_LEAD = Duration.ofHours(1);
+
+  private record PartJson(String name, boolean hasData) {}
+
+  private record PartsJson(String cluster, List<PartJson> parts) {}
+
+  private record StateJson(boolean closed, boolean restored, Optional<String> lastBackup) {}
+
+  private record LoadedJson(long records, boolean done, List<byte[]> missing) {}
+
+  private final ClusterParts parts;
+  private final BackupNotesClient notes;
+  private final ClientAdmission admission;
+  private final Supplier<ClusterIdentity> identity;
+  private final Bodies bodies;
+
+  public PartRoutes(ClusterParts parts, BackupNotesClient notes, ClientAdmission admission, Supplier<ClusterIdentity> identity,
+      Bodies bodies) {
+    this.parts = parts;
+    this.notes = notes;
+    this.admission = admission;
+    this.identity = identity;
+    this.bodies = bodies;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.get("/v1/backup/state", RequiredPermission.NAME, this::state),
+        Route.put("/v1/backup/state", RequiredPermission.ADMIN, this::noteBackup),
+        Route.get("/v1/backup/parts", RequiredPermission.ADMIN, this::list),
+        Route.post("/v1/restore/part", RequiredPermission.ADMIN, this::load),
+        Route.post("/v1/restore/open", RequiredPermission.ADMIN, this::open));
+  }
+
+  private CompletionStage<Response> state(Call call) {
+    call.query();
+    return BackupAnswers.ofPart(notes.read().thenApply(this::stateOf));
+  }
+
+  private CompletionStage<Response> noteBackup(Call call) {
+    return bodies.readObject(call, List.of("lastBackup"), body -> {
+      Instant time = RestoreRoutes.timeOf(body, "lastBackup");
+      if (time.isBefore(Instant.EPOCH) || time.isAfter(Instant.now().plus(MAX_LEAD))) {
+        throw body.refused("lastBackup", "must lie between 1970 and the node's time");
+      }
+      return BackupAnswers.ofPart(notes.noteBackup(time).thenApply(this::stateOf));
+    });
+  }
+
+  private CompletionStage<Response> open(Call call) {
+    call.query();
+    return BackupAnswers.ofPart(notes.noteRestore().thenApply(known -> {
+      admission.open();
+      return stateOf(known);
+    }));
+  }
+
+  private Response stateOf(BackupNotes known) {
+    return Answers.json(new StateJson(!admission.isOpen(), known.isRestored(),
+        known.lastBackupMillis().map(Instant::ofEpochMilli).map(Instant::toString)));
+  }
+
+  private CompletionStage<Response> list(Call call) {
+    call.query();
+    return BackupAnswers.ofPart(notes.requireLevel().thenCompose(_ -> parts.survey()).thenApply(found -> {
+      String cluster = identity.get().clusterId().orElseThrow(() -> PartRefusal.temporary("the cluster has no id yet")).toString();
+      return Answers.json(new PartsJson(cluster, found.keySet().stream().map(name -> new PartJson(name, found.get(name))).toList()));
+    }));
+  }
+
+  private CompletionStage<Response> load(Call call) {
+    QueryParameters query = call.query("name", "backup", "after", "last");
+    String name = query.string("name").orElseThrow(() -> Problem.badRequest("query parameter name: must be given").refused());
+    UUID backup = BackupIds.required(query);
+    long after = query.number("after", 0, Long.MAX_VALUE).orElse(0);
+    boolean isLast = BackupRoutes.isTrue(query, "last");
+    BackupPart part = parts.named(name);
+    return bodies.read(call.request(), "body", MAX_BODY_BYTES, body -> {
+      BackupPart.Load load =
+          new BackupPart.Load(backup, after, recordsOf(name, body), isLast, ShardAdmin.unusedRevision(Instant.now()));
+      return BackupAnswers.ofPart(notes.requireLevel().thenCompose(_ -> part.load(load))
+          .thenApply(loaded -> Answers.json(new LoadedJson(loaded.records(), loaded.isDone(), loaded.missing()))));
+    });
+  }
+
+  private static List<byte[]> recordsOf(String part, byte[] body) {
+    try {
+      return PartRecord.readAll(part, body);
+    } catch (BadFileException bad) {
+      throw Problem.badRequest("body: " + bad.getMessage()).refused();
+    }
+  }
+}

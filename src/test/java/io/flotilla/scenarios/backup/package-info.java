@@ -1,0 +1,2 @@
+/** Backups of all services, in repositories. */
+package io.flotilla.scenarios.backup;
