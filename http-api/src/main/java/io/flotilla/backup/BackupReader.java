@@ -25,6 +25,9 @@ public final class BackupReader implements Closeable {
   private final AccessList access;
   /** The first line that is not used yet. */
   private Fields line;
+
+  /** Present if that line is a usual key's after the first one. Then {@link #line} is an earlier one. */
+  private Optional<SavedKey> plain = Optional.empty();
   private Optional<Key> previous = Optional.empty();
   private Optional<BackupSummary> summary = Optional.empty();
   private long keys;
@@ -131,11 +134,11 @@ public final class BackupReader implements Closeable {
     if (keys > 0) {
       advance();
     }
-    if (isLast(line)) {
+    if (plain.isEmpty() && isLast(line)) {
       verifyEnd();
       return Optional.empty();
     }
-    return Optional.of(readKey());
+    return Optional.of(count(plain.isPresent() ? plain.get() : readKey()));
   }
 
   /** The line of the key that {@link #next} has just returned. */
@@ -160,7 +163,10 @@ public final class BackupReader implements Closeable {
   private void advance() throws IOException {
     byte[] text = lines.next().orElseThrow(() -> new BadFileException("line " + (lines.number() + 1),
         "the file is cut off: the last line, with the checksum, is missing"));
-    line = lines.parse(text);
+    plain = keys == 0 ? Optional.empty() : PlainKeyLine.read(text).filter(saved -> isInOrder(saved) && !isTooNew(saved));
+    if (plain.isEmpty()) {
+      line = lines.parse(text);
+    }
     if (!isLast(line)) {
       checksum.add(text);
     }
@@ -176,12 +182,24 @@ public final class BackupReader implements Closeable {
           : "unknown kind of line, with the fields " + line.names());
     }
     SavedKey saved = KeyLines.read(line);
-    if (previous.isPresent() && previous.get().compareTo(saved.key()) >= 0) {
+    if (!isInOrder(saved)) {
       throw line.wrong("key", "must be above the previous key, " + Fields.quoted(previous.get().toString()));
     }
-    if (saved.revision() > header.revision()) {
+    if (isTooNew(saved)) {
       throw line.wrong("revision", "must be at most the header's revision, " + header.revision());
     }
+    return saved;
+  }
+
+  private boolean isInOrder(SavedKey saved) {
+    return previous.isEmpty() || previous.get().compareTo(saved.key()) < 0;
+  }
+
+  private boolean isTooNew(SavedKey saved) {
+    return saved.revision() > header.revision();
+  }
+
+  private SavedKey count(SavedKey saved) {
     previous = Optional.of(saved.key());
     keys++;
     bytes += saved.key().utf8().length + saved.value().length;

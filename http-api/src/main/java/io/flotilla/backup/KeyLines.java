@@ -18,6 +18,10 @@ public final class KeyLines {
 
   /** Returns UTF-8 with a final line feed. The time that a lease has left is limited to the range from 0 to its TTL. */
   public static byte[] write(SavedKey saved) {
+    return PlainKeyLine.write(saved).orElseGet(() -> writeAny(saved));
+  }
+
+  static byte[] writeAny(SavedKey saved) {
     ObjectNode line = Fields.newObject().put("key", saved.key().toString()).put("value", saved.value())
         .put("version", saved.version()).put("revision", saved.revision()).put("createdRevision", saved.createdRevision());
     // The number is a string, because tools such as jq would round it.
@@ -30,9 +34,10 @@ public final class KeyLines {
   /** Reads plain lines of keys, in any order. */
   public static List<SavedKey> read(byte[] text) throws BadFileException {
     List<SavedKey> keys = new ArrayList<>();
-    for (Fields line : Lines.parseAll(text)) {
-      keys.add(read(line));
-    }
+    Lines.forEach(text, (lines, line) -> {
+      Optional<SavedKey> plain = PlainKeyLine.read(line);
+      keys.add(plain.isPresent() ? plain.get() : read(lines.parse(line)));
+    });
     return keys;
   }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,14 +31,23 @@ public final class Lines {
     this.in = in;
   }
 
+  /** Gets the line that was read last. */
+  interface Action {
+    void run(Lines lines, byte[] line) throws BadFileException;
+  }
+
   static List<Fields> parseAll(byte[] text) throws BadFileException {
-    Lines lines = new Lines(new ByteArrayInputStream(text));
     List<Fields> all = new ArrayList<>();
+    forEach(text, (lines, line) -> all.add(lines.parse(line)));
+    return all;
+  }
+
+  static void forEach(byte[] text, Action action) throws BadFileException {
+    Lines lines = new Lines(new ByteArrayInputStream(text));
     try {
-      for (Optional<Fields> line = lines.nextObject(); line.isPresent(); line = lines.nextObject()) {
-        all.add(line.get());
+      for (Optional<byte[]> line = lines.next(); line.isPresent(); line = lines.next()) {
+        action.run(lines, line.get());
       }
-      return all;
     } catch (BadFileException refused) {
       throw refused;
     } catch (IOException e) {
@@ -84,12 +94,18 @@ public final class Lines {
   }
 
   private byte[] readLine() throws IOException {
+    int lineEnd = nextLineEnd();
+    if (lineEnd < end && buffer[lineEnd] == '\n') {
+      byte[] whole = Arrays.copyOfRange(buffer, position, lineEnd + 1);
+      position = lineEnd + 1;
+      isAfterCr = false;
+      number++;
+      return whole;
+    }
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     do {
       int from = position;
-      while (position < end && buffer[position] != '\n' && buffer[position] != '\r') {
-        position++;
-      }
+      position = nextLineEnd();
       if (line.size() + position - from >= MAX_BYTES) {
         throw new BadFileException("line " + (number + 1), "too long: must have at most %s MiB".formatted(MAX_BYTES >> 20));
       }
@@ -99,6 +115,15 @@ public final class Lines {
     number++;
     line.write('\n');
     return line.toByteArray();
+  }
+
+  /** The buffer's end if it has none. */
+  private int nextLineEnd() {
+    int at = position;
+    while (at < end && buffer[at] != '\n' && buffer[at] != '\r') {
+      at++;
+    }
+    return at;
   }
 
   private boolean hasInput() throws IOException {

@@ -29,6 +29,9 @@ final class SealedGzip {
   private static final byte[] HEADER = header("Flotilla backup");
   private static final int SEAL_BYTES = seal(0).length;
 
+  private static final int STRETCH_BYTES = 1 << 20;
+  private static final int STRETCHES_PER_SAMPLE = 32;
+
   private SealedGzip() {}
 
   /** Compresses. It never closes its target. */
@@ -39,17 +42,36 @@ final class SealedGzip {
     private final DeflaterOutputStream deflated;
     private final OutputStream text;
     private long textBytes;
+    private long stretches;
+    private long packedBytesBefore;
+    private long textBytesBefore;
 
     Output(OutputStream target) throws IOException {
       file = new CheckedOutputStream(target, new CRC32());
       deflated = new DeflaterOutputStream(file, deflater, BlockStream.BLOCK_BYTES);
-      text = new BufferedOutputStream(new CheckedOutputStream(deflated, ofText));
+      text = new BufferedOutputStream(new CheckedOutputStream(deflated, ofText), BlockStream.BLOCK_BYTES);
       file.write(HEADER);
     }
 
     void write(byte[] bytes) throws IOException {
       text.write(bytes);
       textBytes += bytes.length;
+      if (textBytes - textBytesBefore >= STRETCH_BYTES) {
+        chooseStrategy();
+      }
+    }
+
+    /** The search for repetitions takes most of the time. If a sample has few, as with compressed values, it pauses. */
+    private void chooseStrategy() {
+      long packedBytes = deflater.getBytesWritten() - packedBytesBefore;
+      long stretch = stretches++ % STRETCHES_PER_SAMPLE;
+      if (stretch == 0 && 2 * packedBytes > textBytes - textBytesBefore) {
+        deflater.setStrategy(Deflater.HUFFMAN_ONLY);
+      } else if (stretch == STRETCHES_PER_SAMPLE - 1) {
+        deflater.setStrategy(Deflater.DEFAULT_STRATEGY);
+      }
+      packedBytesBefore += packedBytes;
+      textBytesBefore = textBytes;
     }
 
     void finish() throws IOException {

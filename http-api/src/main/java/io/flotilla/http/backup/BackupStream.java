@@ -26,7 +26,7 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The file of one backup. It reads a page only when the client has taken the previous one. */
+/** The file of one backup. It reads at most one page ahead of the client. */
 final class BackupStream implements Pieces {
   private static final Logger LOG = LoggerFactory.getLogger(BackupStream.class);
 
@@ -38,6 +38,7 @@ final class BackupStream implements Pieces {
   private final Optional<EtcdBackup> etcd;
   private final PartSequence parts;
   private volatile Part next;
+  private Optional<CompletionStage<Answer<List<SavedKey>>>> keysAhead = Optional.empty();
   private long keys;
   private boolean isEnded;
 
@@ -70,9 +71,16 @@ final class BackupStream implements Pieces {
       case ZNODES       -> tree.orElseThrow().backup().nextPage().thenApplyAsync(this::onZnodes, blocking);
       case ETCD         -> etcd.orElseThrow().nextPage().handleAsync(this::onEtcd, blocking);
       case RECORDS      -> parts.nextPage().handleAsync(this::onRecords, blocking);
-      case KEYS         -> backup.nextPage().thenApplyAsync(this::onPage, blocking);
+      case KEYS         -> nextKeys().thenApplyAsync(this::onPage, blocking);
       case NOTHING      -> afterLastPage();
     };
+  }
+
+  /** A group reads the following page while this one is written. */
+  private CompletionStage<Answer<List<SavedKey>>> nextKeys() {
+    CompletionStage<Answer<List<SavedKey>>> page = keysAhead.orElseGet(backup::nextPage);
+    keysAhead = Optional.of(Answer.after(page, _ -> backup.nextPage()));
+    return page;
   }
 
   private synchronized Optional<byte[]> onZnodes(TreeBackup.Step step) {
