@@ -73,12 +73,13 @@ class ArchitectureTest {
       .ignoreDependency("io.flotilla.simulation.law.LawBroken", "io.flotilla.simulation.LawBroken"); // its former name
 
   /**
-   * A service that stores data must be in backups. Name a new state machine here once it has its {@code BackupPart}. The last
-   * three describe only their own cluster.
+   * A service that stores data must be in backups. Name a new state machine here once it has its {@code BackupPart}.
+   * The last three describe only their own cluster.
    */
   @ArchTest
   static final ArchRule EACH_STATE_MACHINE_IS_IN_BACKUPS = classes().that().areAssignableTo(StateMachine.class)
-      .and().resideOutsideOfPackages("io.flotilla.raft..", "io.flotilla.simulation..", "io.flotilla.bench..", "io.flotilla.kv.salvage")
+      .and().resideOutsideOfPackages("io.flotilla.raft..", "io.flotilla.simulation..", "io.flotilla.bench..",
+          "io.flotilla.kv.salvage")
       .should().haveNameMatching(".*\\.(KvState|TreeState|Etcd|Namespace|Copied|Session|AccessState|S3Secrets|Epoch"
           + "|RegistryState|JobsState|BackupNotes)Machine");
 

@@ -18,7 +18,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 
-/** The file store's side of backups and restores. Calls block and throw as those of the {@link ObjectStore} do. Thread-safe. */
+/**
+ * The file store's side of backups and restores. Calls block and throw as those of the {@link ObjectStore} do.
+ * Thread-safe.
+ */
 public final class FileBackups {
   /** A small piece waits mostly for its sync, which several can share. */
   private static final int WRITERS = 16;
@@ -86,7 +89,8 @@ public final class FileBackups {
   public void store(UUID backup, List<PieceBytes> pieces) {
     Queue<PieceBytes> left = new ConcurrentLinkedQueue<>(pieces);
     CompletableFuture<?> all = CompletableFuture.allOf(IntStream.range(0, Math.min(WRITERS, pieces.size()))
-        .mapToObj(_ -> CompletableFuture.runAsync(() -> storeEach(backup, left), work -> node.threads().start("restore", work)))
+        .mapToObj(_ -> CompletableFuture.runAsync(() -> storeEach(backup, left),
+            work -> node.threads().start("restore", work)))
         .toArray(CompletableFuture<?>[]::new));
     var _ = node.threads().await(all, FOREVER);
     if (all.isCompletedExceptionally() && all.exceptionNow() instanceof RuntimeException failure) {

@@ -21,8 +21,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * The namespace in a backup, as {@link SavedRecord}s. The bytes travel apart, through {@link FileBackups}. A load is about one
- * bucket: its first record is the bucket, its position counts only the versions, and what it misses are pieces.
+ * The namespace in a backup, as {@link SavedRecord}s. The bytes travel apart, through {@link FileBackups}. A load is
+ * about one bucket: its first record is the bucket, its position counts only the versions, and what it misses are
+ * pieces.
  */
 public final class FilePart implements BackupPart {
   public static final String NAME = "files";
@@ -63,7 +64,8 @@ public final class FilePart implements BackupPart {
   }
 
   private static TableCommand.LoadVersions commandOf(Load load) {
-    List<SavedRecord> records = load.records().stream().map(record -> PartRefusal.decode(SavedRecord.CODEC, record)).toList();
+    List<SavedRecord> records =
+        load.records().stream().map(record -> PartRefusal.decode(SavedRecord.CODEC, record)).toList();
     List<SavedRecord.SavedVersion> versions = records.stream().filter(SavedRecord.SavedVersion.class::isInstance)
         .map(SavedRecord.SavedVersion.class::cast).toList();
     if (records.size() != versions.size() + 1 || !(records.getFirst() instanceof SavedRecord.SavedBucket bucket)) {

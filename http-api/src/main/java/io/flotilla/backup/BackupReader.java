@@ -123,7 +123,10 @@ public final class BackupReader implements Closeable {
     return Optional.of(record);
   }
 
-  /** The next key, after all unread lines of other kinds. Empty once the last line and the end of the input are verified. */
+  /**
+   * The next key, after all unread lines of other kinds. Empty once the last line and the end of the input are
+   * verified.
+   */
   public Optional<SavedKey> next() throws IOException {
     if (summary.isPresent()) {
       return Optional.empty();

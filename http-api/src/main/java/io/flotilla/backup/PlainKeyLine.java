@@ -11,8 +11,8 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * Reads and writes the usual line of a key without a JSON library, which took most of the time of a backup. The line is exactly
- * as the library writes it, has no lease, and its key needs no escape other than that of a table's keys.
+ * Reads and writes the usual line of a key without a JSON library, which took most of the time of a backup. The line is
+ * exactly as the library writes it, has no lease, and its key needs no escape other than that of a table's keys.
  */
 final class PlainKeyLine {
   private static final byte[] KEY = bytesOf("{\"key\":\"");
@@ -42,10 +42,12 @@ final class PlainKeyLine {
       escapes += next == 1 ? 1 : 0;
     }
     byte[] value = Base64.getEncoder().encode(saved.value());
-    byte[] rest = bytesOf("\",\"version\":" + saved.version() + ",\"revision\":" + saved.revision() + ",\"createdRevision\":"
+    byte[] rest = bytesOf("\",\"version\":" + saved.version() + ",\"revision\":" + saved.revision()
+        + ",\"createdRevision\":"
         + saved.createdRevision() + "}\n");
     ByteBuffer line =
-        ByteBuffer.allocate(KEY.length + key.length + escapes * (ESCAPED_ONE.length - 1) + VALUE.length + value.length + rest.length);
+        ByteBuffer.allocate(KEY.length + key.length + escapes * (ESCAPED_ONE.length - 1) + VALUE.length + value.length
+            + rest.length);
     line.put(KEY);
     for (byte next : key) {
       var _ = next == 1 ? line.put(ESCAPED_ONE) : line.put(next);

@@ -14,6 +14,7 @@ public final class BackupIds {
 
   /** From the query parameter {@code backup}. */
   public static UUID required(QueryParameters query) {
-    return of(query.string("backup").orElseThrow(() -> Problem.badRequest("query parameter backup: must be given").refused()));
+    return of(query.string("backup")
+        .orElseThrow(() -> Problem.badRequest("query parameter backup: must be given").refused()));
   }
 }

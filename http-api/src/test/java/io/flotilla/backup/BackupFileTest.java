@@ -37,7 +37,8 @@ class BackupFileTest {
     assertThat(Samples.keysOf(golden)).usingRecursiveComparison().isEqualTo(Samples.KEYS);
     try (BackupReader reader = BackupReader.open(new ByteArrayInputStream(golden))) {
       assertThat(reader.access()).isEqualTo(Samples.ACCESS);
-      assertThat(reader.summary()).isEqualTo(new BackupSummary(Samples.HEADER, 6, 240, 2, Tally.EMPTY, 0, EtcdTally.EMPTY, Map.of(),
+      assertThat(reader.summary())
+          .isEqualTo(new BackupSummary(Samples.HEADER, 6, 240, 2, Tally.EMPTY, 0, EtcdTally.EMPTY, Map.of(),
           "6dde8786228b72819beaf9daa451f1d21f001a16690378c56f38c546cd4b6a2a"));
     }
     // The compressed bytes depend on the JDK's zlib.
@@ -107,7 +108,7 @@ class BackupFileTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      "format":1,            | "format":4,"x":0,     | line 1: the backup has format 4, but this version reads only up to format 3
+      "format":1,            | "format":5,"x":0,     | line 1: the backup has format 5, but this version reads only up to format 4
       "time":"2026           | "time":"26            | line 1: time = "26-12-26T17:00:00.250Z": must be a time
       "name":"ops","read"    | "name":"o s","read"   | line 2: name = "o s": must be a letter or digit
       "name":"shop","read"   | "name":"ops","read"   | line 3: name = "ops": must appear only once

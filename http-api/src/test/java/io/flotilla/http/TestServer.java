@@ -153,8 +153,8 @@ final class TestServer implements AutoCloseable {
         new TableRoutes(tables, http).routes(),
         new RegisterRoutes(registers, http).routes(),
         new CacheRoutes(new NearCaches(store, NO_GROUPS, directory), http, metrics).routes(),
-        new BackupRoutes(new Backups(NO_GROUPS, new ClientTime(system, clock), Random::new), access, parts, Optional.empty(),
-            new EtcdGroup(NO_GROUPS, Duration.ofSeconds(1)), notes, Runnable::run).routes(),
+        new BackupRoutes(new Backups(NO_GROUPS, new ClientTime(system, clock), Random::new), access, parts,
+            Optional.empty(), new EtcdGroup(NO_GROUPS, Duration.ofSeconds(1)), notes, Runnable::run).routes(),
         new PartRoutes(parts, notes, cluster.admission, () -> cluster.identity, http.bodies()).routes(),
         new PieceRoutes(Optional.empty(), http).routes(),
         new RestoreRoutes(new Restores(NO_GROUPS, NO_PLANNER, new ClientTime(system, clock), settings.maxValueBytes()),
@@ -178,8 +178,8 @@ final class TestServer implements AutoCloseable {
         new OperationsRoutes(cluster, whyNotReady, cluster.admission, metrics, GaugeRefresh.NONE).routes(),
         OpenApiRoutes.routes(),
         ConsoleRoutes.routes()).flatMap(List::stream).toList();
-    return new HttpServer.Setup(http, routes, new Credentials(settings, access, LOCAL_TOKEN, logins), () -> cluster.identity,
-        cluster.admission, metrics);
+    return new HttpServer.Setup(http, routes, new Credentials(settings, access, LOCAL_TOKEN, logins),
+        () -> cluster.identity, cluster.admission, metrics);
   }
 
   int port() {

@@ -52,7 +52,8 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 @Tag("tools")
 class EverythingTest {
   private static final String BUCKET = "vault";
-  private static final List<String> OF_KEYS = List.of("/v1/kv/key", "/v1/tables/web/rows?versions=3", "/v1/registers/leader");
+  private static final List<String> OF_KEYS =
+      List.of("/v1/kv/key", "/v1/tables/web/rows?versions=3", "/v1/registers/leader");
 
   static {
     System.setProperty("aws.disableEc2Metadata", "true");
@@ -79,10 +80,12 @@ class EverythingTest {
     try (FullCluster second = new FullCluster(folder.resolve("second"), 2, port, true)) {
       assertClosed(second);
       CompletableFuture<HttpResponse<String>> firstAnswer = CompletableFuture.supplyAsync(() -> Await.value("an answer",
-          () -> Optional.of(second.send("GET", "/v1/kv/key", "")).filter(answer -> answer.statusCode() != 503)), Thread::startVirtualThread);
+          () -> Optional.of(second.send("GET", "/v1/kv/key", "")).filter(answer -> answer.statusCode() != 503)),
+          Thread::startVirtualThread);
       Cli.Result restored = run(second, "restore", "all", "--tokens");
 
-      assertThat(restored.out()).as(restored.err()).contains("1 register", "1 S3 key", "the state machine sum", "2 buckets");
+      assertThat(restored.out()).as(restored.err())
+          .contains("1 register", "1 S3 key", "the state machine sum", "2 buckets");
       assertThat(firstAnswer.join().body()).isEqualTo("value");
       assertThat(stateOf(second)).isEqualTo(before);
       assertThat(Long.parseLong(second.send("GET", "/v1/kv/load", "").body())).isGreaterThanOrEqualTo(acknowledged);
@@ -97,7 +100,8 @@ class EverythingTest {
     cluster.expect("PUT", "/v1/registers/leader", "east");
     cluster.expect("PUT", "/v1/tables/web", "{'families':{'f':{'versions':3}}}");
     for (String value : List.of("MQ==", "Mg==")) {
-      cluster.expect("POST", "/v1/tables/web/rows/r", "{'ops':[{'op':'set','column':'f:c','value':'%s'}]}".formatted(value));
+      cluster.expect("POST", "/v1/tables/web/rows/r",
+          "{'ops':[{'op':'set','column':'f:c','value':'%s'}]}".formatted(value));
     }
     cluster.node().group("sum").propose(new byte[42]).join();
     try (JsonClient etcd = new JsonClient(cluster.etcd())) {
@@ -118,10 +122,13 @@ class EverythingTest {
     s3.createBucket(request -> request.bucket("load"));
     s3.createBucket(request -> request.bucket(BUCKET).objectLockEnabledForBucket(true));
     LifecycleRule rule =
-        LifecycleRule.builder().id("old").status("Enabled").filter(filter -> filter.prefix("tmp/")).expiration(end -> end.days(30)).build();
-    s3.putBucketLifecycleConfiguration(request -> request.bucket(BUCKET).lifecycleConfiguration(rules -> rules.rules(rule)));
+        LifecycleRule.builder().id("old").status("Enabled").filter(filter -> filter.prefix("tmp/"))
+            .expiration(end -> end.days(30)).build();
+    s3.putBucketLifecycleConfiguration(request ->
+        request.bucket(BUCKET).lifecycleConfiguration(rules -> rules.rules(rule)));
     s3.putObject(request -> request.bucket(BUCKET).key("a/locked").objectLockMode(ObjectLockMode.COMPLIANCE).tagging("k=v")
-        .objectLockRetainUntilDate(Instant.now().plus(Duration.ofDays(1))).metadata(Map.of("by", "test")), RequestBody.fromString("1"));
+        .objectLockRetainUntilDate(Instant.now().plus(Duration.ofDays(1))).metadata(Map.of("by", "test")),
+            RequestBody.fromString("1"));
     s3.putObject(request -> request.bucket(BUCKET).key("a/locked"), RequestBody.fromString("2"));
     byte[] large = new byte[9 << 20];
     new Random(1).nextBytes(large);
@@ -137,7 +144,8 @@ class EverythingTest {
     FutureTask<Long> load = new FutureTask<>(() -> {
       try (S3Client s3 = cluster.s3(key)) {
         while (!isSaved.get()) {
-          s3.putObject(request -> request.bucket("load").key("o" + count.get() % 5), RequestBody.fromString("x".repeat(1_000)));
+          s3.putObject(request -> request.bucket("load").key("o" + count.get() % 5),
+              RequestBody.fromString("x".repeat(1_000)));
           cluster.expect("PUT", "/v1/kv/load", Long.toString(count.get() + 1));
           count.incrementAndGet();
         }
@@ -173,7 +181,8 @@ class EverythingTest {
           s3.getBucketLifecycleConfiguration(request -> request.bucket(BUCKET)).rules(),
           s3.getObjectLockConfiguration(request -> request.bucket(BUCKET)).objectLockConfiguration()));
       for (ObjectVersion version : listed.versions()) {
-        ResponseBytes<GetObjectResponse> object = s3.getObjectAsBytes(request -> request.bucket(BUCKET).key(version.key()).versionId(version.versionId()));
+        ResponseBytes<GetObjectResponse> object =
+            s3.getObjectAsBytes(request -> request.bucket(BUCKET).key(version.key()).versionId(version.versionId()));
         state.add(List.of(object.response().toString(), Arrays.hashCode(object.asByteArray())));
       }
     }
@@ -194,10 +203,12 @@ class EverythingTest {
 
   private void assertThatLocksAndVersionsGoOn(FullCluster cluster) {
     try (S3Client s3 = cluster.s3(key)) {
-      String added = s3.putObject(request -> request.bucket(BUCKET).key("a/locked"), RequestBody.fromString("3")).versionId();
+      String added = s3.putObject(request -> request.bucket(BUCKET).key("a/locked"), RequestBody.fromString("3"))
+          .versionId();
       List<ObjectVersion> versions = s3.listObjectVersions(request -> request.bucket(BUCKET).prefix("a/")).versions();
       assertThat(versions).map(ObjectVersion::versionId).hasSize(3).startsWith(added);
-      assertThatThrownBy(() -> s3.deleteObject(request -> request.bucket(BUCKET).key("a/locked").versionId(versions.getLast().versionId())))
+      assertThatThrownBy(() ->
+          s3.deleteObject(request -> request.bucket(BUCKET).key("a/locked").versionId(versions.getLast().versionId())))
           .isInstanceOf(S3Exception.class);
     }
   }

@@ -27,7 +27,10 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** Embedded nodes with every service and the state machine {@code sum}. Each cluster of one {@code firstPort} has the same ports. */
+/**
+ * Embedded nodes with every service and the state machine {@code sum}. Each cluster of one {@code firstPort} has the
+ * same ports.
+ */
 final class FullCluster implements AutoCloseable {
   static final int PORTS = 10;
 
@@ -71,7 +74,8 @@ final class FullCluster implements AutoCloseable {
   /** At most two nodes. */
   FullCluster(Path folder, int size, int firstPort, boolean awaitsRestore) {
     this.firstPort = firstPort;
-    String all = IntStream.range(0, size).mapToObj(i -> "{ id = n%d, host = 127.0.0.1, port = %d }".formatted(i + 1, firstPort + 5 * i)).collect(Collectors.joining(","));
+    String all = IntStream.range(0, size).mapToObj(i ->
+        "{ id = n%d, host = 127.0.0.1, port = %d }".formatted(i + 1, firstPort + 5 * i)).collect(Collectors.joining(","));
     for (int i = 0; i < size; i++) {
       int port = firstPort + 5 * i;
       nodes.add(FlotillaNode.builder(ConfigFactory.parseString("""
@@ -115,7 +119,8 @@ final class FullCluster implements AutoCloseable {
   HttpResponse<String> send(String method, String path, String body) throws IOException, InterruptedException {
     try (HttpClient http = HttpClient.newHttpClient()) {
       return http.send(HttpRequest.newBuilder(URI.create(url() + path)).header("Content-Type", "application/json")
-          .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'))).build(), HttpResponse.BodyHandlers.ofString());
+          .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'))).build(),
+              HttpResponse.BodyHandlers.ofString());
     }
   }
 

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands for repositories on real nodes: a bucket of another cluster, parts of a backup, and {@code up --restore}. */
+/**
+ * The commands for repositories on real nodes: a bucket of another cluster, parts of a backup, and {@code up
+ * --restore}.
+ */
 @Tag("slow")
 @Tag("tools")
 class RepositoryCommandsTest {
@@ -74,7 +77,8 @@ class RepositoryCommandsTest {
   /** The first attempt stops at a damaged pack, and the second one continues it. */
   private void foundAgain() throws Exception {
     int port = LocalCluster.freePorts(8);
-    String up = "run up --detach --nodes 1 --data new --http-port %d --s3-port %d --restore local".formatted(port, port + 4);
+    String up = "run up --detach --nodes 1 --data new --http-port %d --s3-port %d --restore local"
+        .formatted(port, port + 4);
     try {
       assertThat(script("""
           run files cp -r s3://backups/shop/ local --data store

@@ -47,7 +47,8 @@ class DeploymentTest {
     String[] units = {"flotilla.service", "flotilla-backup.service", "flotilla-backup.timer"};
     for (String name : units) {
       String unit = Files.readString(installation.home().resolve("deploy").resolve(name));
-      Files.writeString(work.resolve(name), unit.replaceAll("/opt/flotilla(/bin/\\S*)", "\"%s$1\"".formatted(installation.home())));
+      Files.writeString(work.resolve(name),
+          unit.replaceAll("/opt/flotilla(/bin/\\S*)", "\"%s$1\"".formatted(installation.home())));
     }
 
     Cli.Result result = installation.run(work, "systemd-analyze verify ./" + String.join(" ./", units));

@@ -39,7 +39,8 @@ public final class BackupFiles {
 
   /** Such as "2 keys (14 B) and 1 name, from 2030-01-31T12:00:00Z". */
   public static String describe(BackupSummary summary) {
-    return describe(summary, summary.header().treeZxid().isPresent(), summary.header().etcdRevision().isPresent(), List.of());
+    return describe(summary, summary.header().treeZxid().isPresent(), summary.header().etcdRevision().isPresent(),
+        List.of());
   }
 
   static String describe(BackupSummary summary, boolean withTree, boolean withEtcd, List<String> parts) {

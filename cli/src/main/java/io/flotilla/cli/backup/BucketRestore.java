@@ -59,7 +59,8 @@ final class BucketRestore implements Closeable {
   }
 
   static String nameOf(String bucket, SavedRecord.SavedVersion saved) {
-    return Printable.line("s3://" + bucket + "/" + saved.key()) + (saved.version().hasId() ? " (version " + saved.version().id() + ")" : "");
+    return Printable.line("s3://" + bucket + "/" + saved.key())
+        + (saved.version().hasId() ? " (version " + saved.version().id() + ")" : "");
   }
 
   void run(OpenedBackup source) throws IOException, InterruptedException {
@@ -115,7 +116,8 @@ final class BucketRestore implements Closeable {
 
   private void addToPage(SavedRecord.SavedVersion saved) throws IOException, InterruptedException {
     int bytes = SavedRecord.CODEC.encode(saved).length;
-    boolean isFull = page.size() == PAGE_VERSIONS || pageBytes + bytes > PartLoad.PAGE_BYTES || pageDataBytes >= PAGE_DATA_BYTES;
+    boolean isFull = page.size() == PAGE_VERSIONS || pageBytes + bytes > PartLoad.PAGE_BYTES
+        || pageDataBytes >= PAGE_DATA_BYTES;
     if (isFull && !page.isEmpty()) {
       sendPage(false);
     }

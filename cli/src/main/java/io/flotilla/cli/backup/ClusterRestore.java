@@ -52,7 +52,8 @@ final class ClusterRestore {
   private final RestoreApi keys;
   private final PartsApi parts;
 
-  ClusterRestore(EndpointOptions endpoints, OpenedBackup backup, RestoreOptions options, PrintWriter err) throws IOException {
+  ClusterRestore(EndpointOptions endpoints, OpenedBackup backup, RestoreOptions options, PrintWriter err)
+      throws IOException {
     this.endpoints = endpoints;
     this.backup = backup;
     this.options = options;
@@ -118,10 +119,12 @@ final class ClusterRestore {
       throw new CommandFailedException(subject + ", which needs a cluster at level 3: finish its upgrade" + orElse);
     }
     if (part.equals(Parts.FILES) && backup.packs().isEmpty()) {
-      throw new CommandFailedException(subject + ", whose bytes are in a repository: name that instead of this file" + orElse);
+      throw new CommandFailedException(subject + ", whose bytes are in a repository: name that instead of this file"
+          + orElse);
     }
     if (!cluster.get().hasData().containsKey(part)) {
-      throw new CommandFailedException(subject + (part.equals(Parts.FILES) ? ", but the cluster has no file store: start it with --files"
+      throw new CommandFailedException(subject
+          + (part.equals(Parts.FILES) ? ", but the cluster has no file store: start it with --files"
           : ", but the cluster lacks it: start the program that has it") + orElse);
     }
     if (Parts.isMachine(part)) {
@@ -140,7 +143,9 @@ final class ClusterRestore {
     TreeRestore.Step<Optional<Restores.Begun>> continuation =
         () -> outline.keys() > 0 ? Optional.of(begin.run()) : keys.resume(outline).map(this::announce);
     Contents contents = verified.contents;
-    TreeRestore.Step<Restores.Begun> withTree = contents.has(Parts.TREE) ? () -> tree(contents).around(begin, continuation) : begin;
+    TreeRestore.Step<Restores.Begun> withTree = contents.has(Parts.TREE)
+        ? () -> tree(contents).around(begin, continuation)
+        : begin;
     return Interruption.reaching(() -> contents.has(Parts.ETCD) ? etcd(contents).around(withTree) : withTree.run());
   }
 
@@ -187,7 +192,8 @@ final class ClusterRestore {
   private void addNames(byte[] lines) throws IOException {
     List<String> differing = keys.addNames(lines);
     if (!differing.isEmpty()) {
-      say("These names exist with other permissions, so they stay as they are: %s.".formatted(String.join(", ", differing)));
+      say("These names exist with other permissions, so they stay as they are: %s."
+          .formatted(String.join(", ", differing)));
     }
     if (!options.withTokens) {
       say("The backup's tokens are left out, because --tokens is not given. Create new ones with 'flotilla access'.");
@@ -206,7 +212,8 @@ final class ClusterRestore {
   private void loadPart(String part, Contents contents) throws IOException {
     PartLoad load = new PartLoad(parts, part, contents.summary().sha256(), List.of());
     try (BackupReader reader = backup.read();
-        ProgressDisplay progress = new ProgressDisplay(err, "restoring " + part, ProgressDisplay.Unit.BYTES, ProgressDisplay.UNKNOWN)) {
+        ProgressDisplay progress =
+            new ProgressDisplay(err, "restoring " + part, ProgressDisplay.Unit.BYTES, ProgressDisplay.UNKNOWN)) {
       List<byte[]> page = new ArrayList<>();
       long bytes = 0;
       for (Optional<PartRecord> next = reader.nextRecord(); next.isPresent(); next = reader.nextRecord()) {

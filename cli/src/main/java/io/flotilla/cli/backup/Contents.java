@@ -56,7 +56,8 @@ record Contents(BackupSummary summary, FileTally files, Set<String> leftOut) {
 
   /** Such as "2 keys (14 B), 3 registers and 1 name, from 2030-01-31T12:00:00Z". */
   String describe() {
-    return BackupFiles.describe(summary, has(Parts.TREE), has(Parts.ETCD), parts().stream().map(part -> part.equals(Parts.FILES)
+    return BackupFiles.describe(summary, has(Parts.TREE), has(Parts.ETCD),
+        parts().stream().map(part -> part.equals(Parts.FILES)
         ? files.describe() : Parts.describe(part, summary.records().getOrDefault(part, 0L))).toList());
   }
 

@@ -84,10 +84,13 @@ final class CreateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Optional<Repository> repository = places.isRepository(place) ? Optional.of(places.repositoryAt(place)) : Optional.empty();
+    Optional<Repository> repository = places.isRepository(place)
+        ? Optional.of(places.repositoryAt(place))
+        : Optional.empty();
     require(!isFull || repository.isPresent(), "--full needs a repository.");
     require(!withSecrets || !without.contains(Parts.S3_KEYS), "--with-secrets cannot be combined with --without s3-keys.");
-    require(!place.equals("-") || !Terminal.showsOutput(), "A backup is not text: send standard output to a pipe or a file.");
+    require(!place.equals("-") || !Terminal.showsOutput(),
+        "A backup is not text: send standard output to a pipe or a file.");
     Endpoints nodes = endpoints.open(ANSWER_LIMIT);
     PartsApi api = new PartsApi(new Retries(nodes, Retries.USUAL_LIMIT, err()));
     Optional<PartsApi.Cluster> cluster = api.cluster();
@@ -141,7 +144,8 @@ final class CreateCommand implements Callable<Integer> {
       err().println(json ? contents.toJson() : "Wrote %s.".formatted(contents.describe()));
       return contents;
     } catch (Download.BrokenException broken) {
-      throw new CommandFailedException("the backup broke off (%s), so the output is incomplete".formatted(broken.getMessage()), broken);
+      throw new CommandFailedException("the backup broke off (%s), so the output is incomplete"
+          .formatted(broken.getMessage()), broken);
     }
   }
 

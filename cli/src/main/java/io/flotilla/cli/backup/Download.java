@@ -30,7 +30,10 @@ record Download(Endpoints nodes, String query, PrintWriter err) {
     }
   }
 
-  /** All attempts have the same id in the query. Otherwise one whose node has died would block the next one for a minute. */
+  /**
+   * All attempts have the same id in the query. Otherwise one whose node has died would block the next one for a
+   * minute.
+   */
   <T> T repeating(Attempt<T> attempt) throws IOException {
     for (int number = 1;; number++) {
       try {

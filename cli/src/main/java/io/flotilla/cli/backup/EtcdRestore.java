@@ -37,7 +37,8 @@ record EtcdRestore(RemoteEtcd store, Path file, BackupSummary backup, Consumer<S
       notes.accept("etcd's keys have already been restored from this backup, and stay as they are.");
       return step.run();
     }
-    state.requireUnused("stop them and delete those, " + (isPartOfMore ? "" : "or ") + "restore into a new cluster" + orLeaveOut);
+    state.requireUnused("stop them and delete those, " + (isPartOfMore ? "" : "or ") + "restore into a new cluster"
+        + orLeaveOut);
     try (BackupReader reader = BackupReader.open(InputFile.open(file)); EtcdUpload upload = store.begin(state, source)) {
       EtcdTally sent = upload.send(reader::nextOfEtcd, backup.etcd().keys());
       if (!sent.equals(backup.etcd()) || !reader.summary().sha256().equals(backup.sha256())) {

@@ -56,6 +56,7 @@ final class FileTally {
   }
 
   ObjectNode toJson() {
-    return JSON.createObjectNode().put("buckets", buckets).put("objects", objects).put("oldVersions", oldVersions).put("bytes", bytes);
+    return JSON.createObjectNode().put("buckets", buckets).put("objects", objects).put("oldVersions", oldVersions)
+        .put("bytes", bytes);
   }
 }

@@ -60,7 +60,8 @@ public final class FoundingRestore implements Closeable {
     }
     verified.get().contents().parts().stream().filter(Parts::isMachine).findFirst().ifPresent(part -> {
       throw new CommandFailedException(("the backup has %s, and only your own program has its code. Start that with "
-          + "flotilla.cluster.await-restore = on, and run 'backup restore'. Or add --without %s").formatted(Parts.describe(part), part));
+          + "flotilla.cluster.await-restore = on, and run 'backup restore'. Or add --without %s")
+              .formatted(Parts.describe(part), part));
     });
   }
 

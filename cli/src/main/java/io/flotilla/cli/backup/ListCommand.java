@@ -59,7 +59,8 @@ final class ListCommand implements Callable<Integer> {
       out.println(JSON.createArrayNode().addAll(backups.stream().map(ListCommand::jsonOf).toList()));
     } else {
       Tables table = new Tables("BACKUP", "ADDED", "CONTENTS");
-      backups.forEach(backup -> table.row(backup.id(), Quantities.bytes(backup.writtenBytes()), Printable.line(backup.contents())));
+      backups.forEach(backup ->
+          table.row(backup.id(), Quantities.bytes(backup.writtenBytes()), Printable.line(backup.contents())));
       table.print(out);
     }
   }

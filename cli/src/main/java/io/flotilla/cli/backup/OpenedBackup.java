@@ -34,7 +34,8 @@ record OpenedBackup(String name, LocalFile file, Optional<Packs> packs) implemen
   static OpenedBackup of(Repository repository, Optional<String> id) throws IOException {
     try {
       Manifest manifest = repository.manifest(repository.choose(id));
-      return new OpenedBackup("backup " + manifest.id(), repository.data(manifest), Optional.of(new Packs(repository, manifest)));
+      return new OpenedBackup("backup " + manifest.id(), repository.data(manifest),
+          Optional.of(new Packs(repository, manifest)));
     } catch (IOException | RuntimeException failure) {
       repository.close();
       throw failure;

@@ -42,11 +42,13 @@ final class PartLoad {
     if (before.isDone()) {
       return List.of();
     }
-    PartsApi.Loaded loaded = cluster.load(part, backup, position, Stream.concat(head.stream(), page.stream()).toList(), isLast);
+    PartsApi.Loaded loaded =
+        cluster.load(part, backup, position, Stream.concat(head.stream(), page.stream()).toList(), isLast);
     if (loaded.missing().isEmpty()) {
       position += page.size();
       if (isLast ? !loaded.isDone() : loaded.records() != position) {
-        throw new CommandFailedException("another command is restoring %s too; repeat this one".formatted(Parts.describe(part)));
+        throw new CommandFailedException("another command is restoring %s too; repeat this one"
+            .formatted(Parts.describe(part)));
       }
     }
     return loaded.missing();

@@ -59,11 +59,13 @@ final class PartsApi {
   }
 
   boolean hasObject(String bucket, String key) throws IOException {
-    return nodes.send(Endpoints.Request.get("/v1/files/buckets/%s/object?key=%s".formatted(bucket, Endpoints.encode(key)))).isOk();
+    return nodes.send(Endpoints.Request.get("/v1/files/buckets/%s/object?key=%s"
+        .formatted(bucket, Endpoints.encode(key)))).isOk();
   }
 
   byte[] bytesOf(List<Piece> slices) throws IOException {
-    Endpoints.Answer answer = nodes.send(new Endpoints.Request("POST", "/v1/backup/pieces", BYTES, PieceLists.write(slices)));
+    Endpoints.Answer answer =
+        nodes.send(new Endpoints.Request("POST", "/v1/backup/pieces", BYTES, PieceLists.write(slices)));
     if (!answer.isOk() || answer.body().length != Piece.lengthOf(slices)) {
       throw new CommandFailedException(answer.isOk() ? "a node has sent too few bytes" : answer.problem());
     }
@@ -79,7 +81,8 @@ final class PartsApi {
     ByteArrayOutputStream lines = new ByteArrayOutputStream();
     records.forEach(record -> lines.writeBytes(new PartRecord(part, record).toLine()));
     JsonNode loaded = Endpoints.ok(nodes.send(new Endpoints.Request("POST",
-        "/v1/restore/part?name=%s&backup=%s&after=%s&last=%s".formatted(part, backup, after, isLast), LINES, lines.toByteArray())));
+        "/v1/restore/part?name=%s&backup=%s&after=%s&last=%s".formatted(part, backup, after, isLast), LINES,
+        lines.toByteArray())));
     List<Piece> missing = new ArrayList<>();
     for (JsonNode piece : loaded.path("missing")) {
       missing.addAll(PieceLists.read(piece.binaryValue()));

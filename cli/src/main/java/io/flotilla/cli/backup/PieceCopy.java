@@ -102,7 +102,8 @@ final class PieceCopy {
   }
 
   private void fetchOpenBatch() {
-    List<Piece> lacking = open.stream().filter(wanted -> wanted.copy.isEmpty()).map(wanted -> wanted.slice.piece()).toList();
+    List<Piece> lacking = open.stream().filter(wanted -> wanted.copy.isEmpty()).map(wanted -> wanted.slice.piece())
+        .toList();
     ahead.add(new Batch(open, ParallelTasks.inBackground(() -> lacking.isEmpty() ? List.of() : fetch(lacking))));
     open = new ArrayList<>();
     openBytes = 0;

@@ -72,7 +72,8 @@ record PieceUpload(PartsApi cluster, String backup, SliceIndex index, SliceReade
     List<Optional<ByteBuffer>> read = new ArrayList<>();
     packs.read(batch.stream().flatMap(located -> located.slices.stream()).toList(), (_, bytes) -> read.add(bytes));
     Iterator<Optional<ByteBuffer>> next = read.iterator();
-    ByteBuffer body = ByteBuffer.allocate(batch.stream().mapToInt(located -> PieceLists.PIECE_BYTES + located.piece.length()).sum());
+    ByteBuffer body = ByteBuffer.allocate(batch.stream()
+        .mapToInt(located -> PieceLists.PIECE_BYTES + located.piece.length()).sum());
     for (Located located : batch) {
       int start = body.position();
       PieceLists.put(body, located.piece);

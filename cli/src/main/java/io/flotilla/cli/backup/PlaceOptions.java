@@ -39,7 +39,8 @@ public final class PlaceOptions {
   }
 
   Repository repositoryAt(String place) throws IOException {
-    return new Repository(S3Storage.isMeant(place) ? S3Storage.open(place, endpoints, trusted(), spec.commandLine().getErr())
+    return new Repository(S3Storage.isMeant(place)
+        ? S3Storage.open(place, endpoints, trusted(), spec.commandLine().getErr())
         : new FolderStorage(fileAt(place)));
   }
 
@@ -48,7 +49,8 @@ public final class PlaceOptions {
       throw new ParameterException(spec.commandLine(), "--s3-endpoint and --s3-cacert need a repository at s3://.");
     }
     if (place.isEmpty() || place.matches("[a-zA-Z][a-zA-Z0-9+]+://.*")) {
-      throw new ParameterException(spec.commandLine(), "'%s': must be a file, a folder or s3://BUCKET/FOLDER".formatted(Printable.line(place)));
+      throw new ParameterException(spec.commandLine(),
+          "'%s': must be a file, a folder or s3://BUCKET/FOLDER".formatted(Printable.line(place)));
     }
     return UserPaths.of(place);
   }

@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code flotilla backup prune}. */
-@Command(name = "prune", description = "Deletes old backups of a repository, and the packs that no backup needs. Needs no cluster.",
+@Command(name = "prune", description =
+    "Deletes old backups of a repository, and the packs that no backup needs. Needs no cluster.",
     footer = {"", "A backup stays if any rule keeps it, and the newest always stays. Days are those of UTC.",
       "Example: flotilla backup prune /mnt/backups/shop --keep-daily 7 --keep-weekly 4"})
 final class PruneCommand implements Callable<Integer> {
@@ -38,7 +39,8 @@ final class PruneCommand implements Callable<Integer> {
   @Option(names = "--keep-last", paramLabel = "N", description = "keep the last N backups")
   private int last;
 
-  @Option(names = "--keep-daily", paramLabel = "N", description = "keep the newest backup of each of the last N days that have any")
+  @Option(names = "--keep-daily", paramLabel = "N",
+      description = "keep the newest backup of each of the last N days that have any")
   private int days;
 
   @Option(names = "--keep-weekly", paramLabel = "N", description = "the same for weeks")
@@ -57,7 +59,8 @@ final class PruneCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     IntSummaryStatistics counts = IntStream.of(last, days, weeks, months).summaryStatistics();
     if (counts.getMin() < 0 || counts.getMax() == 0) {
-      throw new ParameterException(spec.commandLine(), "Name what stays, such as --keep-daily 7. No number may be negative.");
+      throw new ParameterException(spec.commandLine(),
+          "Name what stays, such as --keep-daily 7. No number may be negative.");
     }
     try (Repository repository = places.existingAt(place)) {
       Pruning pruning = new Pruning(repository, new Retention(last, days, weeks, months), spec.commandLine().getErr());

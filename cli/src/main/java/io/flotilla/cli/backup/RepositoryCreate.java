@@ -46,7 +46,8 @@ record RepositoryCreate(Repository repository, PartsApi cluster, Download downlo
 
   private void refuseInsideDataFolder(Storage storage) throws IOException {
     if (storage instanceof FolderStorage(Path root)) {
-      Path existing = Stream.iterate(root.toAbsolutePath(), Path::getParent).filter(Files::exists).findFirst().orElseThrow();
+      Path existing = Stream.iterate(root.toAbsolutePath(), Path::getParent).filter(Files::exists).findFirst()
+          .orElseThrow();
       boolean isInside = Stream.iterate(existing.toRealPath(), Objects::nonNull, Path::getParent).anyMatch(folder ->
           Files.exists(folder.resolve(LocalToken.FILE)) || Files.exists(folder.resolve("n1").resolve(LocalToken.FILE)));
       if (isInside) {
@@ -66,8 +67,8 @@ record RepositoryCreate(Repository repository, PartsApi cluster, Download downlo
       Contents contents = download.repeating(() -> fetch(data, pieces));
       SortedMap<String, Long> sizes = new TreeMap<>();
       long written = copyPieces(pieces, index, mark, sizes) + Files.size(data.path()) + Files.size(index.path());
-      Manifest manifest = new Manifest(Manifest.idAt(contents.summary().header().time()), contents.describe(), contents.toJson(),
-          written, data.sha256(), index.sha256(), sizes);
+      Manifest manifest = new Manifest(Manifest.idAt(contents.summary().header().time()), contents.describe(),
+          contents.toJson(), written, data.sha256(), index.sha256(), sizes);
       repository.commit(manifest, data, index, mark);
       return new Created(manifest, contents);
     }
@@ -90,7 +91,8 @@ record RepositoryCreate(Repository repository, PartsApi cluster, Download downlo
         PackWriter packs = mark.newPacks(packBytes); IndexWriter index = new IndexWriter(draft)) {
       new PieceCopy(cluster, packs, index).run(pieces, stock, err);
       Map<Pack, Long> written = packs.finish();
-      index.packs().forEach(pack -> sizes.put(pack.name(), written.containsKey(pack) ? written.get(pack) : stock.sizeOf(pack)));
+      index.packs().forEach(pack ->
+          sizes.put(pack.name(), written.containsKey(pack) ? written.get(pack) : stock.sizeOf(pack)));
       return written.values().stream().mapToLong(Long::longValue).sum();
     }
   }

@@ -35,7 +35,8 @@ final class RepositoryVerify {
   private String bucket = "";
   private long lostVersions;
 
-  RepositoryVerify(Repository repository, boolean readsPacks, boolean json, PrintWriter out, PrintWriter err) throws IOException {
+  RepositoryVerify(Repository repository, boolean readsPacks, boolean json, PrintWriter out, PrintWriter err)
+      throws IOException {
     this.repository = repository;
     this.packs = new PackCheck(repository, readsPacks, err);
     this.readsPacks = readsPacks;

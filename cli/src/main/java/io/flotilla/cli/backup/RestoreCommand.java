@@ -94,7 +94,8 @@ final class RestoreCommand implements Callable<Integer> {
   }
 
   private void validate() {
-    require(!onlyTree || (!withoutTree && !options.withTokens), "--only-tree cannot be combined with --without-tree or --tokens.");
+    require(!onlyTree || (!withoutTree && !options.withTokens),
+        "--only-tree cannot be combined with --without-tree or --tokens.");
     require(!onlyEtcd || (!withoutEtcd && !options.withTokens && !onlyTree),
         "--only-etcd cannot be combined with --without-etcd, --only-tree or --tokens.");
     List<String> single = SINGLE.stream().filter(this::isGiven).toList();
@@ -126,7 +127,8 @@ final class RestoreCommand implements Callable<Integer> {
       restoreOnlyEtcd(restore, verified.contents());
     } else {
       ClusterRestore.Restored restored = restore.run(verified);
-      print(restored.contents().toJson().put("continuesAtRevision", restored.revision()).put("lostObjects", restored.lostVersions()),
+      print(restored.contents().toJson().put("continuesAtRevision", restored.revision())
+          .put("lostObjects", restored.lostVersions()),
           restored.describe());
     }
     return 0;
@@ -134,9 +136,12 @@ final class RestoreCommand implements Callable<Integer> {
 
   private int restoreKeys(OpenedBackup backup) throws IOException, InterruptedException {
     KeyImport.Source source = new KeyImport.Source(backup.path(), backup.name());
-    KeyImport work = new KeyImport(new Retries(endpoints.open(), Retries.USUAL_LIMIT, err()), overwrites, json, spec.commandLine());
+    KeyImport work = new KeyImport(new Retries(endpoints.open(), Retries.USUAL_LIMIT, err()), overwrites, json,
+        spec.commandLine());
     backup.read().close(); // An import would also take files that are not backups.
-    return table != null ? work.ofTable(source, table, as == null ? table : as) : work.ofPrefix(source, prefix, Optional.ofNullable(as));
+    return table != null
+        ? work.ofTable(source, table, as == null ? table : as)
+        : work.ofPrefix(source, prefix, Optional.ofNullable(as));
   }
 
   private void restoreBucket(OpenedBackup backup) throws IOException, InterruptedException {

@@ -11,7 +11,8 @@ import picocli.CommandLine.Option;
 /** The options that {@code backup restore} and {@code up --restore} share. */
 public final class RestoreOptions {
   /** Their names, and those of the mixin. */
-  static final List<String> NAMES = List.of("--backup", "--tokens", "--without", "--accept-loss", "--s3-endpoint", "--s3-cacert");
+  static final List<String> NAMES =
+      List.of("--backup", "--tokens", "--without", "--accept-loss", "--s3-endpoint", "--s3-cacert");
 
   @Mixin
   private PlaceOptions places;

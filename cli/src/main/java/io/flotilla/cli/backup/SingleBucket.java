@@ -32,12 +32,14 @@ final class SingleBucket {
   }
 
   Restored restore(String bucket, String target) throws IOException, InterruptedException {
-    OpenedBackup.Packs packs = backup.packs().orElseThrow(() -> new CommandFailedException("--bucket needs a repository, not a file"));
+    OpenedBackup.Packs packs =
+        backup.packs().orElseThrow(() -> new CommandFailedException("--bucket needs a repository, not a file"));
     count(bucket);
     if (!cluster.cluster().orElseThrow(() -> PartsApi.needsLevel("--bucket")).hasData().containsKey(Parts.FILES)) {
       throw new CommandFailedException("the cluster has no file store; start it with --files");
     }
-    try (BucketRestore restore = new BucketRestore(cluster, packs, name -> Optional.of(target).filter(_ -> name.equals(bucket)),
+    try (BucketRestore restore =
+        new BucketRestore(cluster, packs, name -> Optional.of(target).filter(_ -> name.equals(bucket)),
         tally, acceptsLoss, err)) {
       restore.run(backup);
       if (!restore.hasLoaded()) {

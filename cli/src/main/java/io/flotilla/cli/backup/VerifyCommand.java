@@ -45,7 +45,8 @@ final class VerifyCommand implements Callable<Integer> {
     if (id != null || isQuick || places.isRepository(place)) {
       try (Repository repository = places.existingAt(place)) {
         String chosen = repository.choose(Optional.ofNullable(id));
-        return new RepositoryVerify(repository, !isQuick, json, out, err).run(id == null ? repository.ids() : List.of(chosen)) ? 0 : 1;
+        return new RepositoryVerify(repository, !isQuick, json, out, err)
+            .run(id == null ? repository.ids() : List.of(chosen)) ? 0 : 1;
       }
     }
     Path file = places.fileAt(place);

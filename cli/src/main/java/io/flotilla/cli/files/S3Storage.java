@@ -50,7 +50,8 @@ public final class S3Storage implements Storage {
   }
 
   /** Unlike the commands for files, it never uses the local cluster or its key. */
-  public static S3Storage open(String url, List<URI> endpoints, Optional<SSLContext> trusted, PrintWriter err) throws IOException {
+  public static S3Storage open(String url, List<URI> endpoints, Optional<SSLContext> trusted, PrintWriter err)
+      throws IOException {
     S3Url root;
     try {
       root = S3Url.parse(url);
@@ -77,7 +78,8 @@ public final class S3Storage implements Storage {
   public List<Item> list(String folder) throws IOException {
     List<Item> items = new ArrayList<>();
     run(() -> calls.list(root.resolve(folder), false, row -> items.add(row instanceof StoreCalls.ListedObject object
-        ? new Item(row.url().below(root), object.size(), object.modified()) : new Item(row.url().below(root), 0, Instant.EPOCH))));
+        ? new Item(row.url().below(root), object.size(), object.modified())
+        : new Item(row.url().below(root), 0, Instant.EPOCH))));
     items.removeIf(item -> item.name().equals(folder)); // Some programs store a folder as an empty object.
     return items;
   }
@@ -86,7 +88,8 @@ public final class S3Storage implements Storage {
   public byte[] read(String name, long from, int length) throws IOException {
     S3Url url = root.resolve(name);
     try {
-      return run(() -> transport.send(StoreRequest.of("GET", url).withHeader("range", "bytes=" + from + "-" + (from + length - 1)))).body();
+      return run(() -> transport.send(StoreRequest.of("GET", url)
+          .withHeader("range", "bytes=" + from + "-" + (from + length - 1)))).body();
     } catch (StoreRefusal refusal) {
       if (refusal.hasCode("InvalidRange")) {
         return new byte[0];
@@ -99,7 +102,8 @@ public final class S3Storage implements Storage {
   public LocalFile fetch(String name) throws IOException {
     LocalFile copy = newDraft();
     try (OutputStream out = copy.write();
-        ProgressDisplay progress = new ProgressDisplay(err, "fetching", ProgressDisplay.Unit.BYTES, ProgressDisplay.UNKNOWN)) {
+        ProgressDisplay progress =
+            new ProgressDisplay(err, "fetching", ProgressDisplay.Unit.BYTES, ProgressDisplay.UNKNOWN)) {
       for (long from = 0;; from += READ_BYTES) {
         byte[] bytes = read(name, from, READ_BYTES);
         out.write(bytes);

@@ -115,7 +115,8 @@ public final class StatusCommand implements Callable<Integer> {
       return "The cluster is closed until a restore ends.";
     }
     return Optional.ofNullable(state.path("lastBackup").textValue()).map(Instant::parse)
-        .map(time -> "The last backup is from %s.".formatted(time.truncatedTo(ChronoUnit.SECONDS))).orElse("There is no backup yet.");
+        .map(time -> "The last backup is from %s.".formatted(time.truncatedTo(ChronoUnit.SECONDS)))
+        .orElse("There is no backup yet.");
   }
 
   private static List<Row> reportedIn(JsonNode cluster) {

@@ -7,7 +7,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the slices that a repository already has. It goes through sorted lists once, so the questions must come in order. */
+/**
+ * Finds the slices that a repository already has. It goes through sorted lists once, so the questions must come in
+ * order.
+ */
 public final class KnownSlices {
   /** A sorted list of slices. */
   interface Source {

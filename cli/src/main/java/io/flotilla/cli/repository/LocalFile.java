@@ -24,7 +24,8 @@ public record LocalFile(Path path, boolean isTemporary) implements Closeable {
     try {
       return new LocalFile(Files.createTempFile(folder, "flotilla-backup-", ".partial"), true);
     } catch (FileSystemException refused) {
-      throw new CommandFailedException("cannot write in %s: %s".formatted(folder, CommandFailedException.describe(refused)), refused);
+      throw new CommandFailedException("cannot write in %s: %s"
+          .formatted(folder, CommandFailedException.describe(refused)), refused);
     }
   }
 
@@ -36,7 +37,10 @@ public record LocalFile(Path path, boolean isTemporary) implements Closeable {
     return new BufferedInputStream(Files.newInputStream(path), BUFFER_BYTES);
   }
 
-  /** A failed write, as on a full disk, throws a {@link CommandFailedException}. So it differs from a failure of the source. */
+  /**
+   * A failed write, as on a full disk, throws a {@link CommandFailedException}. So it differs from a failure of the
+   * source.
+   */
   public OutputStream write() throws IOException {
     return new BufferedOutputStream(new FilterOutputStream(Files.newOutputStream(path)) {
       @Override

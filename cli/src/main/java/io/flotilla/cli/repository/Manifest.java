@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
  * @param writtenBytes what the backup has added to the repository
  * @param packs the sizes of the packs that it needs, by their names
  */
-public record Manifest(String id, String contents, JsonNode summary, long writtenBytes, String dataSha256, String indexSha256,
-    SortedMap<String, Long> packs) {
+public record Manifest(String id, String contents, JsonNode summary, long writtenBytes, String dataSha256,
+    String indexSha256, SortedMap<String, Long> packs) {
   static final String FOLDER = "backups/";
 
   private static final DateTimeFormatter TIME =

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * step. The order of the steps makes it safe while backups are created:
  *
  * <ol>
- *   <li>It sets its mark, and lists what it may delete. A later {@code create} uses only its own packs, and those of the newest
- *       backup, which stays.
+ * <li>It sets its mark, and lists what it may delete. A later {@code create} uses only its own packs, and those of the
+ * newest backup, which stays.
  *   <li>It begins again if a {@code create} is running, and deletes the marks of dead ones.
  *   <li>It reads all manifests, also those that are new since the first step, and spares their files.
  *   <li>It deletes manifests before their files, so each backup that is listed is whole.
@@ -85,11 +85,13 @@ public record Pruning(Repository repository, Retention retention, PrintWriter er
     Storage storage = repository.storage();
     return Stream.of(repository.packs().values().stream(),
         storage.list(Manifest.FOLDER).stream().filter(item -> Manifest.isOfBackup(item.name())),
-        storage.list(Storage.DRAFTS).stream().filter(item -> LocalFile.isNameOfDraft(item.name()))).flatMap(items -> items).toList();
+        storage.list(Storage.DRAFTS).stream().filter(item -> LocalFile.isNameOfDraft(item.name())))
+        .flatMap(items -> items).toList();
   }
 
   private Plan planOf(List<Storage.Item> candidates) throws IOException {
-    List<String> listed = candidates.stream().map(Storage.Item::name).filter(Pruning::isManifest).map(Manifest::idOf).sorted().toList();
+    List<String> listed = candidates.stream().map(Storage.Item::name).filter(Pruning::isManifest).map(Manifest::idOf)
+        .sorted().toList();
     Set<String> wanted = retention.keptOf(listed);
     List<String> removed = listed.stream().filter(id -> !wanted.contains(id)).toList();
     List<String> kept = repository.ids().stream().filter(id -> !removed.contains(id)).toList();

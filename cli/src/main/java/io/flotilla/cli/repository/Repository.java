@@ -98,7 +98,8 @@ public record Repository(Storage storage) implements Closeable {
   }
 
   List<Storage.Item> manifests() throws IOException {
-    return storage.list(Manifest.FOLDER).stream().filter(item -> Manifest.isOfBackup(item.name()) && item.name().endsWith(".json"))
+    return storage.list(Manifest.FOLDER).stream()
+        .filter(item -> Manifest.isOfBackup(item.name()) && item.name().endsWith(".json"))
         .toList();
   }
 
@@ -141,12 +142,13 @@ public record Repository(Storage storage) implements Closeable {
   }
 
   /**
-   * Stores a backup whose packs are stored. If a prune has taken the command for dead, those may be gone. A prune that does so
-   * after the second check sees the manifest.
+   * Stores a backup whose packs are stored. If a prune has taken the command for dead, those may be gone. A prune that
+   * does so after the second check sees the manifest.
    */
   public void commit(Manifest backup, LocalFile data, LocalFile index, RunMark mark) throws IOException {
     if (ids().contains(backup.id())) {
-      throw new CommandFailedException("%s already has a backup %s; check the nodes' clocks".formatted(storage, backup.id()));
+      throw new CommandFailedException("%s already has a backup %s; check the nodes' clocks"
+          .formatted(storage, backup.id()));
     }
     storage.store(data, backup.dataName());
     storage.store(index, backup.indexName());

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /**
- * Which backups a prune keeps: the last ones, and the newest of each of the last days, weeks and months that have any. Those
- * are of UTC, and a week begins on Monday. The newest backup always stays.
+ * Which backups a prune keeps: the last ones, and the newest of each of the last days, weeks and months that have any.
+ * Those are of UTC, and a week begins on Monday. The newest backup always stays.
  */
 public record Retention(int last, int days, int weeks, int months) {
   /** The ids must be sorted, the oldest first. */

@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Shows other commands that one is running: the file {@code RUN.create} or {@code RUN.prune}, which is written once, and
- * {@code RUN.alive}, which is written again and again. A prune deletes the mark of a command that seems dead. If that command
- * goes on after all, it notices the loss, and stores no backup. So a wrong clock costs no data.
+ * Shows other commands that one is running: the file {@code RUN.create} or {@code RUN.prune}, which is written once,
+ * and {@code RUN.alive}, which is written again and again. A prune deletes the mark of a command that seems dead. If
+ * that command goes on after all, it notices the loss, and stores no backup. So a wrong clock costs no data.
  */
 public final class RunMark implements Closeable {
   static final String FOLDER = "running/";
@@ -83,7 +83,8 @@ public final class RunMark implements Closeable {
   /** It compares only times of the storage's own clock. */
   List<Other> others() throws IOException {
     beat();
-    Map<String, List<Storage.Item>> byRun = storage.list(FOLDER).stream().filter(item -> NAME.matcher(item.name()).matches())
+    Map<String, List<Storage.Item>> byRun =
+        storage.list(FOLDER).stream().filter(item -> NAME.matcher(item.name()).matches())
         .collect(Collectors.groupingBy(item -> item.name().substring(0, item.name().lastIndexOf('.'))));
     Instant now = latestOf(byRun.getOrDefault(prefix(), List.of()));
     byRun.remove(prefix());

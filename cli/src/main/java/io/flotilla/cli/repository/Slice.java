@@ -23,6 +23,7 @@ public record Slice(Piece piece, long seed) {
 
   /** The same in stretches of several slices. */
   public static List<Piece> cut(Piece piece, int bytes) {
-    return IntStream.range(0, Math.ceilDiv(piece.length(), bytes)).mapToObj(number -> piece.slice(number * bytes, bytes)).toList();
+    return IntStream.range(0, Math.ceilDiv(piece.length(), bytes))
+        .mapToObj(number -> piece.slice(number * bytes, bytes)).toList();
   }
 }

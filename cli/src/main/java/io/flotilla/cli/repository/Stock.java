@@ -49,7 +49,8 @@ public final class Stock implements Closeable {
         Manifest manifest = repository.manifest(Manifest.idOf(last.get().name()));
         index = Optional.of(repository.index(manifest));
         sizes.putAll(manifest.packSizes());
-        sizes.entrySet().removeIf(pack -> !packs.containsKey(pack.getKey()) || packs.get(pack.getKey()).sizeBytes() != pack.getValue());
+        sizes.entrySet().removeIf(pack -> !packs.containsKey(pack.getKey())
+            || packs.get(pack.getKey()).sizeBytes() != pack.getValue());
       } catch (DamagedException damaged) {
         notes.accept(damaged.getMessage() + ", so all files are copied again.");
       }
@@ -68,7 +69,8 @@ public final class Stock implements Closeable {
 
   /** Begins a pass over all slices. */
   public KnownSlices slices() {
-    return new KnownSlices(Stream.concat(newest.stream().map(Stock::sourceOf), unfinished.stream().map(this::sourceOf)).toList());
+    return new KnownSlices(Stream.concat(newest.stream().map(Stock::sourceOf), unfinished.stream().map(this::sourceOf))
+        .toList());
   }
 
   private static KnownSlices.Source sourceOf(SliceIndex index) {

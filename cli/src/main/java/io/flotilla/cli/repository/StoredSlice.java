@@ -13,7 +13,8 @@ public record StoredSlice(Slice slice, Pack pack, int position, byte[] sha256) {
   }
 
   byte[] toBytes() {
-    return PieceLists.put(ByteBuffer.allocate(BYTES), piece()).putLong(slice.seed()).putLong(pack.run()).putInt(pack.number())
+    return PieceLists.put(ByteBuffer.allocate(BYTES), piece()).putLong(slice.seed()).putLong(pack.run())
+        .putInt(pack.number())
         .putInt(position).put(sha256).array();
   }
 

@@ -155,14 +155,16 @@ public final class TableCommand {
     return 0;
   }
 
-  @Command(name = "import", mixinStandardHelpOptions = true, description = "Writes rows from CSV or JSON Lines. Checks all input first.",
+  @Command(name = "import", mixinStandardHelpOptions = true,
+      description = "Writes rows from CSV or JSON Lines. Checks all input first.",
       footer = {"", "A header names the columns, such as page:title. The first column has the names of the rows.",
         "An empty cell changes nothing. Each row is written at once, but the import as a whole is not."})
   int importRows(@Mixin TableImport work) throws IOException, InterruptedException {
     return work.run(tableName());
   }
 
-  @Command(name = "export", mixinStandardHelpOptions = true, description = "Prints the rows as CSV or JSON Lines, which 'import' reads.",
+  @Command(name = "export", mixinStandardHelpOptions = true,
+      description = "Prints the rows as CSV or JSON Lines, which 'import' reads.",
       footer = {"", "Example: flotilla table web export > web.csv", "An export is a scan, so it does not show one moment."})
   int export(@Mixin TableExport work) throws IOException {
     return work.run(tableName());

@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How a CSV file is written, as its first lines show. {@code headerLine} is the number of the line with the columns' names. */
+/**
+ * How a CSV file is written, as its first lines show. {@code headerLine} is the number of the line with the columns'
+ * names.
+ */
 record CsvLayout(char delimiter, long headerLine, boolean isSpaced) {
   static final int SAMPLE_CHARS = 256 << 10;
 
@@ -27,7 +30,8 @@ record CsvLayout(char delimiter, long headerLine, boolean isSpaced) {
   /** Lines with at most one cell above the header are a title. */
   static CsvLayout of(String sample, Optional<Character> delimiter, Optional<Long> headerLine) throws IOException {
     Matcher hint = HINT.matcher(sample);
-    Optional<Character> known = delimiter.or(() -> Optional.of(hint).filter(Matcher::lookingAt).map(found -> found.group(1).charAt(0)));
+    Optional<Character> known =
+        delimiter.or(() -> Optional.of(hint).filter(Matcher::lookingAt).map(found -> found.group(1).charAt(0)));
     List<Guess> guesses = new ArrayList<>();
     for (char candidate : known.map(String::valueOf).orElse(DELIMITERS).toCharArray()) {
       guess(sample, candidate, headerLine).ifPresent(guesses::add);
@@ -35,13 +39,15 @@ record CsvLayout(char delimiter, long headerLine, boolean isSpaced) {
     guesses.sort(Comparator.comparing((Guess guess) -> !guess.fits).thenComparing(guess -> guess.fits ? guess.layout.headerLine : 0)
         .thenComparing(guess -> -guess.columns));
     if (guesses.isEmpty()) {
-      throw new BadFileException("line " + headerLine.orElse(1L), "found no header with at least two columns, between which stand "
+      throw new BadFileException("line " + headerLine.orElse(1L),
+          "found no header with at least two columns, between which stand "
           + known.map(given -> Fields.quoted(given.toString())).orElse("commas, semicolons, tabs or bars"));
     }
     CsvLayout best = guesses.getFirst().layout;
     if (guesses.size() > 1 && guesses.get(1).fits && guesses.get(1).layout.headerLine == best.headerLine) {
       throw new BadFileException("line " + best.headerLine, "both %s and %s could be the delimiter; name it with --delimiter"
-          .formatted(Fields.quoted(String.valueOf(best.delimiter)), Fields.quoted(String.valueOf(guesses.get(1).layout.delimiter))));
+          .formatted(Fields.quoted(String.valueOf(best.delimiter)),
+              Fields.quoted(String.valueOf(guesses.get(1).layout.delimiter))));
     }
     return best;
   }
@@ -61,7 +67,8 @@ record CsvLayout(char delimiter, long headerLine, boolean isSpaced) {
   /** Otherwise spaces are a part of the values, because spreadsheets do not quote those. */
   private boolean hasSpacesInHeader(String sample) {
     String header = sample.lines().skip(headerLine - 1).findFirst().orElse("");
-    return header.contains(delimiter + " ") && !Pattern.compile(Pattern.quote(String.valueOf(delimiter)) + "[^ ]").matcher(header).find();
+    return header.contains(delimiter + " ")
+        && !Pattern.compile(Pattern.quote(String.valueOf(delimiter)) + "[^ ]").matcher(header).find();
   }
 
   /** Those before the first mistake. The last line of a full sample may be cut off. */

@@ -50,14 +50,18 @@ record CsvRows(TableColumns columns, Optional<String> key, Optional<Character> d
 
   private Header headerOf(CsvLines.Line line) throws BadFileException {
     List<String> names = namesIn(line);
-    int keyAt = names.indexOf(key.orElseGet(() -> names.stream().filter(name -> !name.isEmpty()).findFirst().orElseThrow()));
+    int keyAt = names.indexOf(key.orElseGet(() ->
+        names.stream().filter(name -> !name.isEmpty()).findFirst().orElseThrow()));
     if (keyAt < 0) {
-      throw new BadFileException(line.place(), "the header has no column %s for --row-column".formatted(Fields.quoted(key.orElseThrow())));
+      throw new BadFileException(line.place(),
+          "the header has no column %s for --row-column".formatted(Fields.quoted(key.orElseThrow())));
     }
     List<Optional<String>> found = new ArrayList<>();
     for (int at = 0; at < names.size(); at++) {
       String name = names.get(at);
-      Optional<String> column = at == keyAt || name.isEmpty() ? Optional.empty() : Optional.of(columns.columnOf(line.place(), name));
+      Optional<String> column = at == keyAt || name.isEmpty()
+          ? Optional.empty()
+          : Optional.of(columns.columnOf(line.place(), name));
       if (column.isPresent() && (found.contains(column) || name.equals(names.get(keyAt)))) {
         throw new BadFileException(line.place(), "the header has the column %s twice".formatted(Fields.quoted(name)));
       }
@@ -74,7 +78,8 @@ record CsvRows(TableColumns columns, Optional<String> key, Optional<Character> d
 
   private static TableRow rowOf(CsvLines.Line line, Header header) throws BadFileException {
     List<String> cells = line.cells();
-    long named = IntStream.range(0, header.columns.size()).filter(at -> at == header.key || header.columns.get(at).isPresent()).max().orElseThrow() + 1;
+    long named = IntStream.range(0, header.columns.size())
+        .filter(at -> at == header.key || header.columns.get(at).isPresent()).max().orElseThrow() + 1;
     if (cells.size() < named) {
       throw new BadFileException(line.place(), "it has %s, but the header in %s has %d"
           .formatted(Quantities.count(cells.size(), "cell"), header.line.place(), named));
@@ -83,7 +88,8 @@ record CsvRows(TableColumns columns, Optional<String> key, Optional<Character> d
       throw new BadFileException(line.place(), "it repeats the header; remove it");
     }
     if (cells.get(header.key).isBlank()) {
-      throw new BadFileException(line.place(), "cell %d is empty, but must have the name of the row".formatted(header.key + 1));
+      throw new BadFileException(line.place(),
+          "cell %d is empty, but must have the name of the row".formatted(header.key + 1));
     }
     TableRow row = TableRow.named(line.place(), FormulaGuard.remove(cells.get(header.key)));
     for (int at = 0; at < cells.size(); at++) {
@@ -91,12 +97,14 @@ record CsvRows(TableColumns columns, Optional<String> key, Optional<Character> d
       if (column.isPresent() && !cells.get(at).isEmpty()) {
         row.set(column.get(), FormulaGuard.remove(cells.get(at)).getBytes(UTF_8));
       } else if (at != header.key && !cells.get(at).isBlank()) {
-        throw new BadFileException(line.place(), ("cell %d has text, but no name in %s. Quote a text that contains the delimiter, "
+        throw new BadFileException(line.place(),
+            ("cell %d has text, but no name in %s. Quote a text that contains the delimiter, "
             + "or name the header's line with --header-line").formatted(at + 1, header.line.place()));
       }
     }
     if (row.sets().isEmpty()) {
-      throw new BadFileException(line.place(), "the row %s has no value, and a table has no empty rows".formatted(Fields.quoted(row.row())));
+      throw new BadFileException(line.place(),
+          "the row %s has no value, and a table has no empty rows".formatted(Fields.quoted(row.row())));
     }
     return row;
   }

@@ -18,7 +18,10 @@ import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
 import org.apache.commons.csv.QuoteMode;
 
-/** Collects the rows of an export on the disk, and then writes them as CSV. Only the last row shows all columns of the header. */
+/**
+ * Collects the rows of an export on the disk, and then writes them as CSV. Only the last row shows all columns of the
+ * header.
+ */
 final class CsvTable {
   /** Spreadsheets show no more. */
   private static final int MAX_COLUMNS = 16_383;
@@ -52,7 +55,8 @@ final class CsvTable {
   private String textOf(String name, String column, byte[] value) {
     String text = new String(value, UTF_8);
     if (!Arrays.equals(text.getBytes(UTF_8), value) || text.indexOf('\0') >= 0) {
-      throw new CommandFailedException("the column %s of the row %s is not text; use --format jsonl".formatted(Fields.quoted(column), Fields.quoted(name)));
+      throw new CommandFailedException("the column %s of the row %s is not text; use --format jsonl"
+          .formatted(Fields.quoted(column), Fields.quoted(name)));
     }
     emptyValues += text.isEmpty() ? 1 : 0;
     return text;
@@ -72,7 +76,8 @@ final class CsvTable {
   /** All cells have quotes. Otherwise a spreadsheet that expects semicolons could find a formula after one. */
   void writeTo(Appendable out) throws IOException {
     endRow();
-    CSVPrinter printer = CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL_NON_NULL).setRecordSeparator('\n').get().print(out);
+    CSVPrinter printer = CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL_NON_NULL).setRecordSeparator('\n').get()
+        .print(out);
     printer.printRecord(Stream.concat(Stream.of("row"), columns.stream().map(FormulaGuard::add)));
     for (Spool.Cursor rows = spool.read(); rows.hasNext();) {
       Entry next = rows.next();

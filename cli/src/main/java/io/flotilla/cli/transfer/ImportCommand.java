@@ -52,6 +52,7 @@ public final class ImportCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     Retries nodes = new Retries(endpoints.open(), Retries.USUAL_LIMIT, spec.commandLine().getErr());
     return new KeyImport(nodes, overwrites, json, spec.commandLine())
-        .run(new KeyImport.Source(file, InputFile.nameOf(file)), origin, new KeyImport.Choice(prefix, Optional.ofNullable(toPrefix), false));
+        .run(new KeyImport.Source(file, InputFile.nameOf(file)), origin,
+            new KeyImport.Choice(prefix, Optional.ofNullable(toPrefix), false));
   }
 }

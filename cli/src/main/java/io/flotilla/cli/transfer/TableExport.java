@@ -43,7 +43,8 @@ public final class TableExport {
   @Option(names = "--prefix", defaultValue = "", paramLabel = "P", description = "only rows with this prefix")
   private String prefix;
 
-  @Option(names = "--columns", split = ",", paramLabel = "COLUMN", description = "only these columns, such as page:html,links:*")
+  @Option(names = "--columns", split = ",", paramLabel = "COLUMN",
+      description = "only these columns, such as page:html,links:*")
   private List<String> columns = List.of();
 
   @Option(names = "--bom", description = "begin the CSV with a byte order mark, which Excel needs to recognise UTF-8")
@@ -66,7 +67,9 @@ public final class TableExport {
         rows = scan(table, 1, csv::add);
         out.print(hasMark ? "\ufeff" : "");
         csv.writeTo(out);
-        note = csv.emptyValues() == 0 ? "" : " An import will skip %s.".formatted(Quantities.count(csv.emptyValues(), "empty value"));
+        note = csv.emptyValues() == 0
+            ? ""
+            : " An import will skip %s.".formatted(Quantities.count(csv.emptyValues(), "empty value"));
       }
     }
     if (out.checkError()) {
@@ -85,7 +88,8 @@ public final class TableExport {
         + (columns.isEmpty() ? "" : "&columns=" + Endpoints.encode(String.join(",", columns)));
     long rows = 0;
     String previous = "";
-    try (ProgressDisplay progress = new ProgressDisplay(err, "exporting", ProgressDisplay.Unit.ROWS, ProgressDisplay.UNKNOWN)) {
+    try (ProgressDisplay progress =
+        new ProgressDisplay(err, "exporting", ProgressDisplay.Unit.ROWS, ProgressDisplay.UNKNOWN)) {
       for (Optional<String> next = Optional.of(scan); next.isPresent(); ) {
         JsonNode page = Endpoints.ok(nodes.send(Endpoints.Request.get(next.get())));
         for (JsonNode part : page.path("rows")) {
@@ -94,7 +98,8 @@ public final class TableExport {
           previous = part.path("row").asText();
         }
         progress.advance(Terminal.showsOutput() ? 0 : page.path("rows").size());
-        next = Optional.ofNullable(page.path("cursor").textValue()).map(cursor -> scan + "&cursor=" + Endpoints.encode(cursor));
+        next = Optional.ofNullable(page.path("cursor").textValue())
+            .map(cursor -> scan + "&cursor=" + Endpoints.encode(cursor));
       }
     }
     return rows;

@@ -49,7 +49,8 @@ public final class TableImport {
     public Character convert(String text) {
       String plain = text.equals("tab") || text.equals("\\t") ? "\t" : text;
       if (!plain.matches("[^\"\r\n]") || plain.length() != 1) {
-        throw new TypeConversionException("'%s': must be 'tab', or one character other than a quotation mark".formatted(Printable.line(text)));
+        throw new TypeConversionException("'%s': must be 'tab', or one character other than a quotation mark"
+            .formatted(Printable.line(text)));
       }
       return plain.charAt(0);
     }
@@ -64,10 +65,12 @@ public final class TableImport {
   @Parameters(paramLabel = "FILE", description = "CSV or JSON Lines, gzipped or not; '-': standard input")
   private Path file;
 
-  @Option(names = "--row-column", paramLabel = "NAME", description = "the column with the names of the rows (default: the first)")
+  @Option(names = "--row-column", paramLabel = "NAME",
+      description = "the column with the names of the rows (default: the first)")
   private String key;
 
-  @Option(names = "--family", paramLabel = "FAMILY", description = "the family of columns that name none (default: the only one)")
+  @Option(names = "--family", paramLabel = "FAMILY",
+      description = "the family of columns that name none (default: the only one)")
   private String family;
 
   @Option(names = "--delimiter", paramLabel = "CHAR", converter = Delimiter.class,
@@ -77,7 +80,8 @@ public final class TableImport {
   @Option(names = "--header-line", paramLabel = "N", description = "of a CSV file (default: the first with two cells)")
   private Long headerLine;
 
-  @Option(names = "--encoding", paramLabel = "NAME", description = "of a CSV file, such as windows-1252 (default: UTF-8 or UTF-16)")
+  @Option(names = "--encoding", paramLabel = "NAME",
+      description = "of a CSV file, such as windows-1252 (default: UTF-8 or UTF-16)")
   private Charset encoding;
 
   private long cells;
@@ -94,7 +98,8 @@ public final class TableImport {
       try {
         read(columns, spool);
       } catch (BadFileException bad) {
-        throw new CommandFailedException("%s: %s\nNothing was imported.".formatted(InputFile.nameOf(file), bad.getMessage()), bad);
+        throw new CommandFailedException("%s: %s\nNothing was imported."
+            .formatted(InputFile.nameOf(file), bad.getMessage()), bad);
       }
       return Interruption.reaching(() -> write(new RowWriter(nodes, table), spool));
     }
@@ -105,9 +110,11 @@ public final class TableImport {
     if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
       throw new CommandFailedException(answer.problem() + "; 'flotilla tables create' creates a table");
     }
-    SortedSet<String> families = new TreeSet<>(Endpoints.ok(answer).path("families").propertyStream().map(Map.Entry::getKey).toList());
+    SortedSet<String> families =
+        new TreeSet<>(Endpoints.ok(answer).path("families").propertyStream().map(Map.Entry::getKey).toList());
     if (family != null && !families.contains(family)) {
-      throw new CommandFailedException("--family = %s: must be one of %s".formatted(Printable.line(family), String.join(", ", families)));
+      throw new CommandFailedException("--family = %s: must be one of %s"
+          .formatted(Printable.line(family), String.join(", ", families)));
     }
     return new TableColumns(families, Optional.ofNullable(family));
   }
@@ -130,12 +137,14 @@ public final class TableImport {
     duplicates.requireNone(spool);
   }
 
-  private void read(BufferedInputStream text, Content.Kind kind, TableColumns columns, TableRow.Sink sink) throws IOException {
+  private void read(BufferedInputStream text, Content.Kind kind, TableColumns columns, TableRow.Sink sink)
+      throws IOException {
     text.mark(FileKind.HEAD_BYTES);
     boolean isJson = new String(text.readNBytes(FileKind.HEAD_BYTES), ISO_8859_1).matches("(?s)\\s*\\{\\s*\".*");
     text.reset();
     if (kind == Content.Kind.BACKUP || kind == Content.Kind.CONSUL) {
-      throw new BadFileException("line 1", kind == Content.Kind.BACKUP ? "the file is a backup; use 'backup restore --table'"
+      throw new BadFileException("line 1",
+          kind == Content.Kind.BACKUP ? "the file is a backup; use 'backup restore --table'"
           : "the file is a JSON array, but must have one object in each line");
     }
     if (isJson && Stream.of(delimiter, headerLine, encoding).anyMatch(Objects::nonNull)) {
@@ -145,7 +154,8 @@ public final class TableImport {
       new JsonRows(columns, Optional.ofNullable(key)).read(new Lines(text), sink);
       return;
     }
-    long header = new CsvRows(columns, Optional.ofNullable(key), Optional.ofNullable(delimiter), Optional.ofNullable(headerLine))
+    long header = new CsvRows(columns, Optional.ofNullable(key), Optional.ofNullable(delimiter),
+        Optional.ofNullable(headerLine))
         .read(new TextLines(text, Objects.requireNonNullElse(encoding, UTF_8)), sink);
     if (header > 1) {
       err().println("The header is in line %d. The lines above it are left out.".formatted(header));
@@ -156,11 +166,15 @@ public final class TableImport {
   private int write(RowWriter writer, Spool spool) {
     try {
       writer.write(spool, err());
-      spec.commandLine().getOut().println("Imported %s with %s.".formatted(Quantities.count(writer.rows(), "row"), Quantities.count(cells, "cell")));
+      spec.commandLine().getOut().println("Imported %s with %s."
+          .formatted(Quantities.count(writer.rows(), "row"), Quantities.count(cells, "cell")));
       return 0;
     } catch (IOException | CommandFailedException | InterruptedException failure) {
-      err().println(failure instanceof InterruptedException ? "Interrupted." : InputFile.nameOf(file) + ": " + failure.getMessage());
-      err().println(String.format(Locale.ROOT, "The import has stopped after at least %,d of %s. A repetition writes all of them again.",
+      err().println(failure instanceof InterruptedException
+          ? "Interrupted."
+          : InputFile.nameOf(file) + ": " + failure.getMessage());
+      err().println(String.format(Locale.ROOT,
+          "The import has stopped after at least %,d of %s. A repetition writes all of them again.",
           writer.rows(), Quantities.count(spool.count(), "row")));
       return 1;
     }

@@ -78,11 +78,13 @@ final class FakeFileNode implements AutoCloseable {
 
   /** Each backup is a day later than the one before. A pack holds ten objects. */
   Manifest backUp(Storage storage) throws IOException, InterruptedException {
-    Endpoints nodes = CommandLine.populateCommand(new Target(), "--endpoint=http://127.0.0.1:" + server.getAddress().getPort())
+    Endpoints nodes = CommandLine.populateCommand(new Target(),
+        "--endpoint=http://127.0.0.1:" + server.getAddress().getPort())
         .endpoints.open();
     PrintWriter err = new PrintWriter(Writer.nullWriter());
     return new RepositoryCreate(new Repository(storage), new PartsApi(new Retries(nodes, Duration.ZERO, err)),
-        new Download(nodes, "id=test", err), false, 10 * OBJECT_BYTES, err).run(new PartsApi.Cluster("one", new TreeMap<>())).manifest();
+        new Download(nodes, "id=test", err), false, 10 * OBJECT_BYTES, err)
+        .run(new PartsApi.Cluster("one", new TreeMap<>())).manifest();
   }
 
   private byte[] file() throws IOException {

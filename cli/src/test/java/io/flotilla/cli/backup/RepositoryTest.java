@@ -184,7 +184,8 @@ class RepositoryTest {
     node.write(0, 30);
     Storage paused = with(name -> {
       if (name.endsWith(".json") && Files.exists(folder.resolve(name))) {
-        assertThatThrownBy(() -> prune(storage)).as("while the bad backup is listed").hasMessageContaining("nothing was deleted");
+        assertThatThrownBy(() -> prune(storage)).as("while the bad backup is listed")
+            .hasMessageContaining("nothing was deleted");
       } else if (name.endsWith(".json")) {
         ageMarks();
         Path hidden = Files.move(folder.resolve("drafts"), folder.resolve("hidden")); // as at s3://, where they are local
@@ -239,7 +240,8 @@ class RepositoryTest {
     node.backUp(storage);
     Random random = new Random(1);
     for (Path file : Stream.concat(packs().stream(), filesIn("backups").stream()).toList()) {
-      for (int position : List.of(0, random.nextInt((int) Files.size(file)), (int) Files.size(file) - 40, (int) Files.size(file) - 1)) {
+      for (int position : List.of(0, random.nextInt((int) Files.size(file)), (int) Files.size(file) - 40,
+          (int) Files.size(file) - 1)) {
         flip(file, position);
         assertThat(verify()).as("%s at %d", file, position).isEqualTo(1);
         flip(file, position);
@@ -253,7 +255,8 @@ class RepositoryTest {
     node.backUp(storage);
     node.write(0, 30);
     Manifest last = node.backUp(storage);
-    List<Path> foreign = Stream.of("packs/notes.pack", "backups/old.gz", "drafts/a", "running/b").map(folder::resolve).toList();
+    List<Path> foreign = Stream.of("packs/notes.pack", "backups/old.gz", "drafts/a", "running/b").map(folder::resolve)
+        .toList();
     for (Path file : foreign) {
       Files.writeString(file, "mine");
     }
@@ -282,8 +285,10 @@ class RepositoryTest {
       node.backUp(storage);
     }
 
-    assertThat(cli.run("backup", "prune", folder.toString(), "--keep-daily=2", "--keep-weekly=3", "--keep-monthly=2")).isZero();
-    assertThat(new Repository(storage).ids()).map(id -> id.substring(4, 8)).containsExactly("0131", "0201", "0208", "0209", "0210");
+    assertThat(cli.run("backup", "prune", folder.toString(), "--keep-daily=2", "--keep-weekly=3", "--keep-monthly=2"))
+        .isZero();
+    assertThat(new Repository(storage).ids()).map(id -> id.substring(4, 8))
+        .containsExactly("0131", "0201", "0208", "0209", "0210");
     assertThat(cli.run("backup", "prune", folder.toString())).isEqualTo(2);
   }
 
@@ -321,14 +326,16 @@ class RepositoryTest {
   }
 
   private int verify(String... options) {
-    return cli.run(Stream.concat(Stream.of("backup", "verify", folder.toString()), Stream.of(options)).toArray(String[]::new));
+    return cli.run(Stream.concat(Stream.of("backup", "verify", folder.toString()), Stream.of(options))
+        .toArray(String[]::new));
   }
 
   private void assertIntact() throws IOException {
     StringWriter out = new StringWriter();
     Repository repository = new Repository(storage);
     assertThat(repository.ids()).isNotEmpty();
-    assertThat(new RepositoryVerify(repository, true, false, new PrintWriter(out), QUIET).run(repository.ids())).as(out::toString).isTrue();
+    assertThat(new RepositoryVerify(repository, true, false, new PrintWriter(out), QUIET).run(repository.ids()))
+        .as(out::toString).isTrue();
   }
 
   private List<Path> packs() throws IOException {
@@ -351,7 +358,8 @@ class RepositoryTest {
 
   private void age(String name) throws IOException {
     for (Path file : filesIn(name)) {
-      Files.setLastModifiedTime(file, FileTime.from(Files.getLastModifiedTime(file).toInstant().minus(Duration.ofHours(1))));
+      Files.setLastModifiedTime(file,
+          FileTime.from(Files.getLastModifiedTime(file).toInstant().minus(Duration.ofHours(1))));
     }
   }
 

@@ -40,9 +40,12 @@ class TableFilesTest {
   private Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"id,name,price/a,Ä,`1,5`/b,B,/", "id;name;price/a;Ä;1,5/b;B;", "id\tf:name\tprice/a\tÄ\t1,5/b\tB\t/",
-    "sep=;/id;name;price/a;Ä;1,5/b;B;/", "Prices, May;;/;;/id;name;price/;;/a;Ä;1,5//b;B;/;;/", "`Prices, May`,,/id,name,price/a,Ä,`1,5`/b,B,",
-    ";id;name;price;;/;a;Ä;1,5;;/;b;B;;;/", "id, name, price/a, Ä, `1,5`/b, B,", "`id`|` name `|`price`/`a`|`Ä`|`1,5`/`b`|`B`|``"})
+  @ValueSource(strings = {"id,name,price/a,Ä,`1,5`/b,B,/", "id;name;price/a;Ä;1,5/b;B;",
+      "id\tf:name\tprice/a\tÄ\t1,5/b\tB\t/",
+    "sep=;/id;name;price/a;Ä;1,5/b;B;/", "Prices, May;;/;;/id;name;price/;;/a;Ä;1,5//b;B;/;;/",
+    "`Prices, May`,,/id,name,price/a,Ä,`1,5`/b,B,",
+    ";id;name;price;;/;a;Ä;1,5;;/;b;B;;;/", "id, name, price/a, Ä, `1,5`/b, B,",
+    "`id`|` name `|`price`/`a`|`Ä`|`1,5`/`b`|`B`|``"})
   void filesOfSpreadsheetsGiveTheSameTable(String file) throws IOException {
     for (String lineEnd : List.of("\n", "\r\n", "\r")) {
       assertThat(csv(file.replace("/", lineEnd).replace('`', '"').getBytes(UTF_8)))
@@ -66,7 +69,8 @@ class TableFilesTest {
       id,a/x,1/y,ä                  # line 3: the text is not UTF-8
       """)
   void whatIsAmbiguousIsRefusedWithItsLine(String file, String message) {
-    assertThatThrownBy(() -> csv(file.replace('/', '\n').replace('`', '"').getBytes(ISO_8859_1))).isInstanceOf(BadFileException.class)
+    assertThatThrownBy(() -> csv(file.replace('/', '\n').replace('`', '"').getBytes(ISO_8859_1)))
+        .isInstanceOf(BadFileException.class)
         .hasMessageStartingWith(message);
   }
 
@@ -76,12 +80,14 @@ class TableFilesTest {
     for (int round = 0; round < 100; round++) {
       Map<String, Map<String, String>> table = new TreeMap<>();
       for (int row = 0; row < 5; row++) {
-        table.put(anyText(random) + row, Map.of("f:a", anyText(random) + "x", "f:" + anyText(random) + "b", anyText(random)));
+        table.put(anyText(random) + row,
+            Map.of("f:a", anyText(random) + "x", "f:" + anyText(random) + "b", anyText(random)));
       }
       String file = export(table);
 
       assertThat(csv(file.getBytes(UTF_8))).as(file).isEqualTo(table);
-      assertThat(CSVFormat.RFC4180.parse(new StringReader(file)).stream().flatMap(CSVRecord::stream)).noneMatch(cell -> cell.matches("(?s)[=+@-].*"));
+      assertThat(CSVFormat.RFC4180.parse(new StringReader(file)).stream().flatMap(CSVRecord::stream))
+          .noneMatch(cell -> cell.matches("(?s)[=+@-].*"));
     }
   }
 
@@ -90,7 +96,8 @@ class TableFilesTest {
     Random random = new Random(2);
     for (int round = 0; round < 1_000; round++) {
       String file = Stream.generate(() -> anyText(random)).limit(6).collect(Collectors.joining());
-      assertThat(catchThrowable(() -> csv(file.getBytes(UTF_8)))).as(file).matches(thrown -> thrown == null || thrown instanceof BadFileException);
+      assertThat(catchThrowable(() -> csv(file.getBytes(UTF_8)))).as(file)
+          .matches(thrown -> thrown == null || thrown instanceof BadFileException);
     }
   }
 
@@ -105,7 +112,8 @@ class TableFilesTest {
 
   private static String anyText(Random random) {
     String letters = "ab ä,;\t|\"'=+-@\n\r";
-    return random.ints(1 + random.nextInt(4), 0, letters.length()).mapToObj(at -> letters.substring(at, at + 1)).collect(Collectors.joining());
+    return random.ints(1 + random.nextInt(4), 0, letters.length()).mapToObj(at -> letters.substring(at, at + 1))
+        .collect(Collectors.joining());
   }
 
   private String export(Map<String, Map<String, String>> table) throws IOException {
@@ -113,7 +121,8 @@ class TableFilesTest {
       CsvTable csv = new CsvTable(spool);
       for (String name : table.keySet()) {
         ObjectNode row = JSON.createObjectNode().put("row", name);
-        table.get(name).forEach((column, text) -> row.withArray("cells").addObject().put("column", column).put("value", text.getBytes(UTF_8)));
+        table.get(name).forEach((column, text) ->
+            row.withArray("cells").addObject().put("column", column).put("value", text.getBytes(UTF_8)));
         csv.add(row);
       }
       StringBuilder file = new StringBuilder();
@@ -132,7 +141,8 @@ class TableFilesTest {
   private static Map<String, Map<String, String>> json(String file) throws IOException {
     Map<String, Map<String, String>> table = new TreeMap<>();
     new JsonRows(COLUMNS, Optional.empty())
-        .read(new Lines(new ByteArrayInputStream(file.replace('/', '\n').replace('`', '"').getBytes(UTF_8))), row -> add(row, table));
+        .read(new Lines(new ByteArrayInputStream(file.replace('/', '\n').replace('`', '"').getBytes(UTF_8))),
+            row -> add(row, table));
     return table;
   }
 

@@ -21,7 +21,10 @@ public final class BackupService implements Service {
   private final NodeContext node;
   private final BackupNotesClient notes;
 
-  /** Start it before all other services. With {@code awaitsRestore}, the node serves no client until a restore has ended. */
+  /**
+   * Start it before all other services. With {@code awaitsRestore}, the node serves no client until a restore has
+   * ended.
+   */
   public BackupService(NodeContext node, boolean awaitsRestore) {
     this.node = node;
     this.notes = new BackupNotesClient(node.groups());

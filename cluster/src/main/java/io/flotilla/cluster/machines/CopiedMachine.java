@@ -173,7 +173,8 @@ final class CopiedMachine implements StateMachine {
 
   @Override
   public long sizeBytes() {
-    return machine.sizeBytes() + restoring.map(known -> known.pages.stream().mapToLong(page -> page.length).sum()).orElse(0L);
+    return machine.sizeBytes()
+        + restoring.map(known -> known.pages.stream().mapToLong(page -> page.length).sum()).orElse(0L);
   }
 
   @Override

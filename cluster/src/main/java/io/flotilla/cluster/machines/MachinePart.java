@@ -87,14 +87,16 @@ public final class MachinePart implements BackupPart {
   }
 
   private CompletionStage<CopyReply> send(GroupRequest.Kind kind, byte[] payload) {
-    return node.groups().send(new GroupRequest(groupId, kind, SectionedStateMachine.tagged(CopyProtocol.TAG, payload), LIMIT, true))
+    return node.groups().send(new GroupRequest(groupId, kind, SectionedStateMachine.tagged(CopyProtocol.TAG, payload),
+        LIMIT, true))
         .thenApply(reply -> switch (reply) {
           case GroupReply.Answered(var bytes) -> accepted(CopyReply.CODEC.decodeTrusted(bytes));
           case GroupReply.NotApplied(var reason) when reason == GroupReply.Reason.STATE_FULL ->
               throw refusal("its group is full; restart the nodes with a larger heap", false);
           case GroupReply.TooLarge _ -> throw refusal("flotilla.raft.max-command-size must be at least 1 MiB", false);
           case GroupReply.Failed _ -> throw refusal("it has thrown an exception; see the log of its leader", false);
-          case GroupReply.NotApplied _, GroupReply.OutcomeUnknown _ -> throw refusal("its group does not reply in time", true);
+          case GroupReply.NotApplied _,
+              GroupReply.OutcomeUnknown _ -> throw refusal("its group does not reply in time", true);
         });
   }
 

@@ -92,7 +92,8 @@ public final class NodeCore {
     ClusterDirectory directory = new ClusterDirectory(Views.configured(settings.contacts()));
     gate = platform.installGate(directory);
     NodeActors actors = actorsAt(gate::mayAsk);
-    node = new NodeContext(platform, settings.self(), directory, actors, startRouter(directory, actors), gate.folder(), services);
+    node = new NodeContext(platform, settings.self(), directory, actors, startRouter(directory, actors), gate.folder(),
+        services);
     followViews();
     reachability = platform.watchNodes(node, gate);
     budget = new NodeBudget(settings.raft());

@@ -73,7 +73,10 @@ public interface Service {
     return Optional.empty();
   }
 
-  /** What the service brings to backups. Each service that stores users' data needs a part, or lines of its own in the file. */
+  /**
+   * What the service brings to backups. Each service that stores users' data needs a part, or lines of its own in the
+   * file.
+   */
   default List<BackupPart> parts() {
     return List.of();
   }

@@ -13,8 +13,8 @@ record Proposal(RegisterContent content, RegisterReply reply, boolean isWrite) {
    *     completed one of them
    * @param firstVersion that of a new register
    */
-  static Proposal of(RegisterRequest request, RegisterContent latest, Ballot ballot, NavigableMap<Ballot, RegisterReply> writes,
-      long firstVersion) {
+  static Proposal of(RegisterRequest request, RegisterContent latest, Ballot ballot,
+      NavigableMap<Ballot, RegisterReply> writes, long firstVersion) {
     Optional<Ballot> completed = latest.marks().stream().filter(writes::containsKey).findFirst();
     if (completed.isPresent()) {
       return unchanged(latest, writes.get(completed.get()));

@@ -97,7 +97,8 @@ public final class ProposerClient implements RegisterClient {
     return time.after(EPOCH_POLL).thenCompose(_ -> runWithEpoch(request, firstVersion, startNanos));
   }
 
-  private CompletionStage<Proposer.Finish> run(RegisterRequest request, boolean isSweep, long firstVersion, long untilNanos) {
+  private CompletionStage<Proposer.Finish> run(RegisterRequest request, boolean isSweep, long firstVersion,
+      long untilNanos) {
     CompletableFuture<Proposer.Finish> result = new CompletableFuture<>();
     proposer.tell(new ProposerActor.Run(request, isSweep, firstVersion, untilNanos, result));
     return result;

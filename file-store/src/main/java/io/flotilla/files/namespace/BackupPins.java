@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * The backups in progress. While one has its pin, no piece ends, so its command can copy the bytes of its moment at any pace.
- * The pins are replicated state. The views are not: a replica that starts from a snapshot has none.
+ * The backups in progress. While one has its pin, no piece ends, so its command can copy the bytes of its moment at any
+ * pace. The pins are replicated state. The views are not: a replica that starts from a snapshot has none.
  */
 final class BackupPins {
   private static final int MAX_PINS = 4;

@@ -50,7 +50,8 @@ final class BackupView implements AutoCloseable {
     Optional<Versions.Placed> next = versions.ceiling(bucket.top, place.from());
     while (next.isPresent() && records.size() < VERSIONS_PER_PAGE) {
       Versions.Placed placed = next.get();
-      SavedRecord record = new SavedRecord.SavedVersion(placed.key(), placed.kept().version(), placed.kept().replacedMillis());
+      SavedRecord record = new SavedRecord.SavedVersion(placed.key(), placed.kept().version(),
+          placed.kept().replacedMillis());
       bytes += SavedRecord.CODEC.encode(record).length;
       if (bytes > PAGE_BYTES && !records.isEmpty()) {
         break;

@@ -15,9 +15,9 @@ import java.util.UUID;
 /**
  * Restores buckets from backups. A bucket takes no other changes until its last version is loaded.
  *
- * <p>A saved version names the pieces of its former cluster. A load that needs unknown pieces changes nothing, and lists them.
- * The sender then stores their bytes, and the namespace notes the new pieces for a day. So versions that shared a piece share
- * it again, and the sender needs no memory of its own.
+ * <p>A saved version names the pieces of its former cluster. A load that needs unknown pieces changes nothing, and
+ * lists them. The sender then stores their bytes, and the namespace notes the new pieces for a day. So versions that
+ * shared a piece share it again, and the sender needs no memory of its own.
  */
 final class BucketLoads {
   /** How long a note, and a bucket whose restore has stopped, wait for the next load. */
@@ -42,7 +42,10 @@ final class BucketLoads {
   final Rows<BucketLoad> rows = new Rows<>(load -> LOAD_BYTES + load.lastPosition.length, BucketLoad::endMillis);
   final Rows<PieceNote> notes;
 
-  /** It is added to the log's index. So new versions follow all restored ones, and get ids that no cluster has given out. */
+  /**
+   * It is added to the log's index. So new versions follow all restored ones, and get ids that no cluster has given
+   * out.
+   */
   long indexShift;
 
   private final Buckets buckets;
@@ -51,7 +54,8 @@ final class BucketLoads {
   private final Chunks chunks;
   private final Expirations expirations;
 
-  BucketLoads(RowStore store, Buckets buckets, Versions versions, Settings settings, Chunks chunks, Expirations expirations) {
+  BucketLoads(RowStore store, Buckets buckets, Versions versions, Settings settings, Chunks chunks,
+      Expirations expirations) {
     this.notes = store.newRows('m', RecordCodec.of(PieceNote.class), _ -> 0, PieceNote::endMillis);
     this.buckets = buckets;
     this.versions = versions;
@@ -81,7 +85,8 @@ final class BucketLoads {
     }
     byte[] lastPosition = checkOrder(load, before.lastPosition);
     Map<Piece, Optional<List<Piece>>> known = new LinkedHashMap<>();
-    load.versions().forEach(saved -> saved.pieces().forEach(piece -> known.computeIfAbsent(piece, _ -> find(load.backup(), piece))));
+    load.versions().forEach(saved ->
+        saved.pieces().forEach(piece -> known.computeIfAbsent(piece, _ -> find(load.backup(), piece))));
     List<Piece> missing = known.keySet().stream().filter(piece -> known.get(piece).isEmpty()).limit(MAX_MISSING).toList();
     if (!missing.isEmpty()) {
       return new TableReply.LoadState(before.versions, false, missing);
@@ -89,10 +94,11 @@ final class BucketLoads {
     long top = buckets.folderOf(name);
     load.versions().forEach(saved -> add(top,
         saved.withPieces(saved.pieces().stream().flatMap(piece -> known.get(piece).orElseThrow().stream()).toList()), now));
-    long highest = load.versions().stream().mapToLong(saved -> saved.version().sequence()).reduce(load.firstIndex(), Math::max);
+    long highest = load.versions().stream().mapToLong(saved -> saved.version().sequence())
+        .reduce(load.firstIndex(), Math::max);
     indexShift += Math.max(0, highest - now.index());
-    BucketLoad after = new BucketLoad(load.backup(), before.formerName, before.versions + load.versions().size(), lastPosition,
-        load.isLast() ? Rows.NEVER : now.timeMillis() + WAIT_MILLIS);
+    BucketLoad after = new BucketLoad(load.backup(), before.formerName, before.versions + load.versions().size(),
+        lastPosition, load.isLast() ? Rows.NEVER : now.timeMillis() + WAIT_MILLIS);
     keep(name, after);
     if (load.isLast()) {
       startLifecycle(load.bucket(), top, now);
@@ -104,7 +110,8 @@ final class BucketLoads {
     SavedRecord.SavedBucket bucket = load.bucket();
     buckets.create(bucket.name(), load.maxBuckets(), bucket.createdMillis());
     long top = buckets.folderOf(bucket.name());
-    bucket.settings().stream().filter(setting -> !(setting instanceof Lifecycle)).forEach(setting -> settings.load(top, setting));
+    bucket.settings().stream().filter(setting -> !(setting instanceof Lifecycle))
+        .forEach(setting -> settings.load(top, setting));
     BucketLoad begun = new BucketLoad(load.backup(), bucket.formerName(), 0, KeyBytes.NONE, now.timeMillis() + WAIT_MILLIS);
     keep(bucket.name(), begun);
     return begun;
@@ -135,7 +142,8 @@ final class BucketLoads {
 
   /** The pieces of a note end early if their versions are deleted. */
   private Optional<List<Piece>> find(UUID backup, Piece former) {
-    return notes.get(keyOf(backup, former)).map(PieceNote::pieces).filter(pieces -> pieces.stream().allMatch(chunks::isLive));
+    return notes.get(keyOf(backup, former)).map(PieceNote::pieces)
+        .filter(pieces -> pieces.stream().allMatch(chunks::isLive));
   }
 
   private void add(long top, SavedRecord.SavedVersion saved, Moment now) {
@@ -165,6 +173,7 @@ final class BucketLoads {
 
   private static byte[] keyOf(UUID backup, Piece former) {
     return ByteBuffer.allocate(3 * Long.BYTES + 2 * Integer.BYTES).putLong(backup.getMostSignificantBits())
-        .putLong(backup.getLeastSignificantBits()).putLong(former.chunk()).putInt(former.offset()).putInt(former.length()).array();
+        .putLong(backup.getLeastSignificantBits()).putLong(former.chunk()).putInt(former.offset())
+        .putInt(former.length()).array();
   }
 }

@@ -179,7 +179,8 @@ final class Namespace {
 
   /** {@code Long.MAX_VALUE} if nothing ends. */
   long nextDeadlineMillis() {
-    return Stream.concat(inHeap.stream(), inStore.stream()).filter(rows -> !pins.holdPieces() || !rows.equals(chunks.pieces))
+    return Stream.concat(inHeap.stream(), inStore.stream())
+        .filter(rows -> !pins.holdPieces() || !rows.equals(chunks.pieces))
         .mapToLong(Rows::nextDeadlineMillis).min().orElseThrow();
   }
 

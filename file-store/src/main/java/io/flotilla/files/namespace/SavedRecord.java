@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a backup has of the namespace: first all pieces in the order of their places, and then each bucket with its versions.
- * Those are ordered by key, and then from the newest to the oldest.
+ * What a backup has of the namespace: first all pieces in the order of their places, and then each bucket with its
+ * versions. Those are ordered by key, and then from the newest to the oldest.
  */
 public sealed interface SavedRecord {
   RecordCodec<SavedRecord> CODEC = RecordCodec.of(SavedRecord.class);
@@ -19,7 +19,8 @@ public sealed interface SavedRecord {
 
   /** A restore may give it another {@code name}. {@code formerName} is that in the backup. */
   @Since(3)
-  record SavedBucket(String name, String formerName, long createdMillis, List<BucketSetting> settings) implements SavedRecord {
+  record SavedBucket(String name, String formerName, long createdMillis, List<BucketSetting> settings)
+      implements SavedRecord {
     public SavedBucket {
       ObjectName.checkBucket(name);
     }
@@ -42,7 +43,9 @@ public sealed interface SavedRecord {
 
     /** The same bytes in other pieces. */
     public SavedVersion withPieces(List<Piece> others) {
-      return version instanceof Version.StoredVersion stored ? new SavedVersion(key, stored.withPieces(others), replacedMillis) : this;
+      return version instanceof Version.StoredVersion stored
+          ? new SavedVersion(key, stored.withPieces(others), replacedMillis)
+          : this;
     }
 
     /** Takes the place of a version whose bytes are lost. Otherwise an older version would pass as the current one. */

@@ -28,7 +28,8 @@ final class BackupAnswers {
     return step.exceptionallyCompose(failure -> PartRefusal.in(failure)
         .map(refusal -> refusal.isTemporary() ? Problem.unavailable(refusal.getMessage(), 1)
             : Problem.of(Problem.Kind.CONFLICT, refusal.getMessage()))
-        .map(Answers::problem).map(CompletableFuture::completedFuture).orElseGet(() -> CompletableFuture.failedFuture(failure)));
+        .map(Answers::problem).map(CompletableFuture::completedFuture)
+        .orElseGet(() -> CompletableFuture.failedFuture(failure)));
   }
 
   static <T> CompletionStage<Response> json(CompletionStage<Answer<T>> step, Function<T, Object> document) {

@@ -41,7 +41,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** {@code GET /v1/backup}: all keys of one moment, the names, ZooKeeper's tree, etcd's keys and the services' parts, as a file. */
+/**
+ * {@code GET /v1/backup}: all keys of one moment, the names, ZooKeeper's tree, etcd's keys and the services' parts, as
+ * a file.
+ */
 public final class BackupRoutes {
   private static final String GZIP = "application/gzip";
   private static final String WITHOUT_TREE = "; to save the rest, add --without-tree, or without-tree=true in a URL";
@@ -52,8 +55,8 @@ public final class BackupRoutes {
    *
    * @param lacks for the file's header. It is empty unless the client knows parts, because release 1.0.0 cannot read it
    */
-  private record Parts(UUID id, boolean hasTree, Optional<EtcdBackup> etcd, List<BackupPart> ofServices, List<String> leftOut,
-      List<String> lacks) {}
+  private record Parts(UUID id, boolean hasTree, Optional<EtcdBackup> etcd, List<BackupPart> ofServices,
+      List<String> leftOut, List<String> lacks) {}
 
   private final Backups backups;
   private final AccessClient access;
@@ -109,10 +112,12 @@ public final class BackupRoutes {
 
   private void requireAllGroups(List<String> chosen) {
     List<String> lacking = groupIds().stream().filter(id -> GroupKinds.isOfService(id) && !isTree(id))
-        .filter(id -> !id.equals(NamespaceClient.GROUP) && !id.equals(EtcdGroup.ID) && !chosen.contains(MachinePart.nameOf(id)))
+        .filter(id -> !id.equals(NamespaceClient.GROUP) && !id.equals(EtcdGroup.ID)
+            && !chosen.contains(MachinePart.nameOf(id)))
         .toList();
     if (!lacking.isEmpty()) {
-      throw Problem.of(Problem.Kind.CONFLICT, ("this backup cannot contain the state of %s; to save the keys and names without "
+      throw Problem.of(Problem.Kind.CONFLICT,
+          ("this backup cannot contain the state of %s; to save the keys and names without "
           + "it, add --keys-only, or keys-only=true in a URL. From level 3 on, parts=all saves it")
           .formatted(String.join(", ", lacking))).refused();
     }
@@ -185,7 +190,8 @@ public final class BackupRoutes {
     BackupHeader header = new BackupHeader(Instant.now(), BuildInfo.version(), keys.revision(), zxid,
         parts.etcd().stream().mapToLong(EtcdBackup::revision).findAny(),
         parts.ofServices().stream().map(BackupPart::name).toList(), parts.lacks());
-    return new BackupStream(keys, tree, parts.etcd(), new PartSequence(parts.id(), parts.ofServices()), header, names, blocking);
+    return new BackupStream(keys, tree, parts.etcd(), new PartSequence(parts.id(), parts.ofServices()), header, names,
+        blocking);
   }
 
   static boolean isTrue(QueryParameters query, String name) {

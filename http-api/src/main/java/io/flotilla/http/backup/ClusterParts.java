@@ -45,7 +45,8 @@ public record ClusterParts(Supplier<List<BackupPart>> ofNode, Supplier<? extends
     if (groupIds.get().contains(NamespaceClient.GROUP)) {
       found.put(FilePart.NAME, true);
     }
-    return Asks.gather(ofNode.get().stream().map(part -> part.hasData().thenAccept(hasData -> found.put(part.name(), hasData))))
+    return Asks.gather(ofNode.get().stream()
+        .map(part -> part.hasData().thenAccept(hasData -> found.put(part.name(), hasData))))
         .thenApply(_ -> found);
   }
 

@@ -26,7 +26,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** The parts of backups, the time of the last backup, and the end of a restore. Each request may be repeated, on any node. */
+/**
+ * The parts of backups, the time of the last backup, and the end of a restore. Each request may be repeated, on any
+ * node.
+ */
 public final class PartRoutes {
   private static final long MAX_BODY_BYTES = 4L << 20;
 
@@ -47,8 +50,8 @@ public final class PartRoutes {
   private final Supplier<ClusterIdentity> identity;
   private final Bodies bodies;
 
-  public PartRoutes(ClusterParts parts, BackupNotesClient notes, ClientAdmission admission, Supplier<ClusterIdentity> identity,
-      Bodies bodies) {
+  public PartRoutes(ClusterParts parts, BackupNotesClient notes, ClientAdmission admission,
+      Supplier<ClusterIdentity> identity, Bodies bodies) {
     this.parts = parts;
     this.notes = notes;
     this.admission = admission;
@@ -96,14 +99,17 @@ public final class PartRoutes {
   private CompletionStage<Response> list(Call call) {
     call.query();
     return BackupAnswers.ofPart(notes.requireLevel().thenCompose(_ -> parts.survey()).thenApply(found -> {
-      String cluster = identity.get().clusterId().orElseThrow(() -> PartRefusal.temporary("the cluster has no id yet")).toString();
-      return Answers.json(new PartsJson(cluster, found.keySet().stream().map(name -> new PartJson(name, found.get(name))).toList()));
+      String cluster = identity.get().clusterId().orElseThrow(() -> PartRefusal.temporary("the cluster has no id yet"))
+          .toString();
+      return Answers.json(new PartsJson(cluster,
+          found.keySet().stream().map(name -> new PartJson(name, found.get(name))).toList()));
     }));
   }
 
   private CompletionStage<Response> load(Call call) {
     QueryParameters query = call.query("name", "backup", "after", "last");
-    String name = query.string("name").orElseThrow(() -> Problem.badRequest("query parameter name: must be given").refused());
+    String name = query.string("name")
+        .orElseThrow(() -> Problem.badRequest("query parameter name: must be given").refused());
     UUID backup = BackupIds.required(query);
     long after = query.number("after", 0, Long.MAX_VALUE).orElse(0);
     boolean isLast = BackupRoutes.isTrue(query, "last");

@@ -71,7 +71,8 @@ final class BlockingCalls<T> {
   }
 
   private static Problem problemOf(StoreException refused) {
-    boolean isMissing = Set.of(Refusal.NO_SUCH_BUCKET, Refusal.NO_SUCH_KEY, Refusal.NO_SUCH_PIN).contains(refused.refusal());
+    boolean isMissing = Set.of(Refusal.NO_SUCH_BUCKET, Refusal.NO_SUCH_KEY, Refusal.NO_SUCH_PIN)
+        .contains(refused.refusal());
     return isMissing ? Problem.of(Problem.Kind.NOT_FOUND, refused.getMessage()) : Problem.unavailable(refused.getMessage(), 1);
   }
 }

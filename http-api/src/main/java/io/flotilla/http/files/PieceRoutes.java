@@ -69,7 +69,8 @@ public final class PieceRoutes {
     return bodies.read(call.request(), "body", MAX_LIST_BYTES, body -> {
       List<Piece> pieces = parse(PieceLists::read, body);
       if (Piece.lengthOf(pieces) > MAX_ANSWER_BYTES) {
-        throw Problem.badRequest("body: the pieces must have at most %d bytes together".formatted(MAX_ANSWER_BYTES)).refused();
+        throw Problem.badRequest("body: the pieces must have at most %d bytes together".formatted(MAX_ANSWER_BYTES))
+            .refused();
       }
       return calls.respond(LIMIT, backups -> Response.of(Answers.OCTET_STREAM, backups.bytesOf(pieces)));
     });

@@ -111,8 +111,10 @@ final class MachineBackup {
       world.line("the backup has %d pages", records.size());
     }
     world.advance(LONG);
-    require(!(propose("n2", "target") instanceof MachineClient.Result.Replied), CLOSED, "a closed node has served a client");
-    require(isRefused(part("source").load(new BackupPart.Load(ID, 0, records, true, UNUSED_INDEX))), LAW, "a used machine was replaced");
+    require(!(propose("n2", "target") instanceof MachineClient.Result.Replied), CLOSED,
+        "a closed node has served a client");
+    require(isRefused(part("source").load(new BackupPart.Load(ID, 0, records, true, UNUSED_INDEX))), LAW,
+        "a used machine was replaced");
     load(records);
     untilDone(() -> backups.get("n1").notes().noteRestore());
     require(world.kernel().until(() -> contexts.get("n2").admission().isOpen(), LIMIT), "Progress", "n2 stays closed");
@@ -122,13 +124,15 @@ final class MachineBackup {
     IntStream.range(0, 4).forEach(_ -> count("n2", "target"));
     world.nodes().forEach(this::restart);
     Seen later = count("n1", "target");
-    require(later.count == first.count + 5 && later.index > first.index, LAW, "after a restart, %s follows %s", later, first);
+    require(later.count == first.count + 5 && later.index > first.index, LAW, "after a restart, %s follows %s",
+        later, first);
   }
 
   /** Each load is sent twice, with a restart in between. */
   private void load(List<byte[]> records) {
     for (int next = 0; next < records.size(); next++) {
-      BackupPart.Load load = new BackupPart.Load(ID, next, List.of(records.get(next)), next == records.size() - 1, UNUSED_INDEX);
+      BackupPart.Load load =
+          new BackupPart.Load(ID, next, List.of(records.get(next)), next == records.size() - 1, UNUSED_INDEX);
       untilDone(() -> part("target").load(load));
       restart(world.node(world.random().nextBoolean() ? "n1" : "n3"));
       BackupPart.Loaded loaded = untilDone(() -> part("target").load(load));
@@ -137,7 +141,8 @@ final class MachineBackup {
   }
 
   private BackupPart part(String machine) {
-    return contexts.get("n2").parts().stream().filter(part -> part.name().equals("machine-" + machine)).findFirst().orElseThrow();
+    return contexts.get("n2").parts().stream().filter(part -> part.name().equals("machine-" + machine)).findFirst()
+        .orElseThrow();
   }
 
   private MachineClient.Result propose(String node, String machine) {

@@ -71,7 +71,8 @@ final class BackupOfFiles {
     story.put(story.anyNode(), "b/c", 50);
     story.put(story.anyNode(), "b/new", 50);
     read(view);
-    require(versions().stream().map(SavedVersion::key).toList().equals(List.copyOf(bodies.keySet())), MOMENT, "it has %s", records);
+    require(versions().stream().map(SavedVersion::key).toList().equals(List.copyOf(bodies.keySet())), MOMENT,
+        "it has %s", records);
     story.delete("b/d");
     Duration lifetime = story.service(story.anyNode()).backups().pinLifetime();
     for (int turn = 0; turn < 12; turn++) {
@@ -111,17 +112,20 @@ final class BackupOfFiles {
 
   private void restore() {
     story.checkWith(_ -> { });
-    story.expectDone(story.anyNode(), store -> store.snapshot(new FolderName(Call.BUCKET, "b/"), Call.nameOf("s/"), Optional.empty()));
+    story.expectDone(story.anyNode(),
+        store -> store.snapshot(new FolderName(Call.BUCKET, "b/"), Call.nameOf("s/"), Optional.empty()));
     List.of("c", "d").forEach(name -> bodies.put("s/" + name, bodies.get("b/" + name)));
     read(untilDone(backups -> backups.begin(ID)));
     Map<Piece, byte[]> bytes = new HashMap<>();
-    versions().forEach(saved -> saved.pieces().forEach(piece -> bytes.put(piece, untilDone(backups -> backups.bytesOf(List.of(piece))))));
+    versions().forEach(saved ->
+        saved.pieces().forEach(piece -> bytes.put(piece, untilDone(backups -> backups.bytesOf(List.of(piece))))));
     List<SavedVersion> versions = versions();
     int uploads = 0;
     for (int next = 0; next < versions.size(); next++) {
       TableCommand.LoadVersions load = loadOf(next, next == versions.size() - 1);
       for (Piece missing : untilDone(backups -> backups.load(load)).missing()) {
-        untilDone(backups -> run(() -> backups.store(ID, List.of(new FileBackups.PieceBytes(missing, ByteBuffer.wrap(bytes.get(missing)))))));
+        untilDone(backups -> run(() ->
+            backups.store(ID, List.of(new FileBackups.PieceBytes(missing, ByteBuffer.wrap(bytes.get(missing)))))));
         uploads++;
       }
       require(!world.kernel().await(story.start(story.anyNode(), this::overwrite)) || load.isLast(), RESTORED,
@@ -143,17 +147,19 @@ final class BackupOfFiles {
   }
 
   private void overwrite(ObjectStore store) {
-    Body.NONE.write(store, draft -> store.put(new ObjectName(COPY, "new"), draft, Optional.empty(), new TreeMap<>(), Condition.NONE));
+    Body.NONE.write(store, draft ->
+        store.put(new ObjectName(COPY, "new"), draft, Optional.empty(), new TreeMap<>(), Condition.NONE));
   }
 
   private void checkCopy() {
     for (SavedVersion saved : versions()) {
       StoredObject copy = found(saved.key());
       require(copy.info().version() == saved.version().sequence(), RESTORED, "%s has become %s", saved, copy);
-      require(Arrays.equals(untilDone(backups -> backups.bytesOf(copy.pieces())), bodies.get(saved.key()).bytes()), RESTORED,
-          "%s has other bytes", saved);
+      require(Arrays.equals(untilDone(backups -> backups.bytesOf(copy.pieces())), bodies.get(saved.key()).bytes()),
+          RESTORED, "%s has other bytes", saved);
     }
-    story.expect(() -> world.kernel().await(story.start(story.anyNode(), this::overwrite)), "the restored bucket takes no write");
+    story.expect(() -> world.kernel().await(story.start(story.anyNode(), this::overwrite)),
+        "the restored bucket takes no write");
     require(found("new").info().version() > FIRST_INDEX, RESTORED, "a new version has a number that was given out before");
   }
 
