@@ -52,7 +52,7 @@ class PlainKeyLineTest {
         .collect(Collectors.joining());
     byte[] value = new byte[random.nextInt(8)];
     random.nextBytes(value);
-    long revision = 1 + random.nextInt(200);
+    long revision = 1L + random.nextInt(200);
     return new SavedKey(Key.of(key), value, 1 + random.nextInt(20), revision, random.nextLong(1, revision + 1),
         Optional.empty());
   }

@@ -18,21 +18,19 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("tools")
 class RepositoryCommandsTest {
-  /** {@code far} sends a command to the store of the second cluster. */
-  private static final String FUNCTIONS = """
-      run() { ./flotilla "$@" 2>&1 || echo "status $?"; }
-      far() { AWS_SHARED_CREDENTIALS_FILE=${KEYS:-store}/s3-credentials run "$@" --s3-endpoint %s; }
-      """;
-
   @TempDir
   private Path folder;
 
+  /** {@code far} sends a command to the store of the second cluster. */
   private String functions;
 
   @Test
   void aBackupAtAnotherStoreBringsBackPartsAndWholeClusters() throws Exception {
     try (FilesCluster store = FilesCluster.start(folder.resolve("store"), 1, LocalCluster.PATIENT)) {
-      functions = FUNCTIONS.formatted(store.endpoint("n1"));
+      functions = """
+          run() { ./flotilla "$@" 2>&1 || echo "status $?"; }
+          far() { AWS_SHARED_CREDENTIALS_FILE=${KEYS:-store}/s3-credentials run "$@" --s3-endpoint %s; }
+          """.formatted(store.endpoint("n1"));
       try (FilesCluster shop = FilesCluster.start(folder.resolve("shop"), 1, LocalCluster.PATIENT)) {
         save();
         restoreParts(shop);

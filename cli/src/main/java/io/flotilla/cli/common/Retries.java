@@ -41,6 +41,7 @@ public final class Retries {
         }
         problem = answer.problem();
       } catch (IOException silent) {
+        stopIfInterrupted();
         problem = silent.getMessage();
       }
       if (!hasReachedNode || System.nanoTime() - deadline >= 0) {

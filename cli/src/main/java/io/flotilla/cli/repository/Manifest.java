@@ -65,7 +65,7 @@ public record Manifest(String id, String contents, JsonNode summary, long writte
   }
 
   public Map<Pack, Long> packSizes() {
-    return packs.keySet().stream().collect(Collectors.toMap(name -> Pack.parse(name).orElseThrow(), packs::get));
+    return packs.entrySet().stream().collect(Collectors.toMap(pack -> Pack.parse(pack.getKey()).orElseThrow(), Map.Entry::getValue));
   }
 
   byte[] toBytes() throws IOException {

@@ -36,8 +36,8 @@ record CsvLayout(char delimiter, long headerLine, boolean isSpaced) {
     for (char candidate : known.map(String::valueOf).orElse(DELIMITERS).toCharArray()) {
       guess(sample, candidate, headerLine).ifPresent(guesses::add);
     }
-    guesses.sort(Comparator.comparing((Guess guess) -> !guess.fits).thenComparing(guess -> guess.fits ? guess.layout.headerLine : 0)
-        .thenComparing(guess -> -guess.columns));
+    guesses.sort(Comparator.comparing((Guess guess) -> !guess.fits).thenComparingLong(guess -> guess.fits ? guess.layout.headerLine : 0)
+        .thenComparingInt(guess -> -guess.columns));
     if (guesses.isEmpty()) {
       throw new BadFileException("line " + headerLine.orElse(1L),
           "found no header with at least two columns, between which stand "

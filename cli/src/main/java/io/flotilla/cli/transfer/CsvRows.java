@@ -79,7 +79,7 @@ record CsvRows(TableColumns columns, Optional<String> key, Optional<Character> d
   private static TableRow rowOf(CsvLines.Line line, Header header) throws BadFileException {
     List<String> cells = line.cells();
     long named = IntStream.range(0, header.columns.size())
-        .filter(at -> at == header.key || header.columns.get(at).isPresent()).max().orElseThrow() + 1;
+        .filter(at -> at == header.key || header.columns.get(at).isPresent()).max().orElseThrow() + 1L;
     if (cells.size() < named) {
       throw new BadFileException(line.place(), "it has %s, but the header in %s has %d"
           .formatted(Quantities.count(cells.size(), "cell"), header.line.place(), named));

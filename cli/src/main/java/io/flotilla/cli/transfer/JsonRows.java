@@ -13,7 +13,7 @@ import java.util.Optional;
  * Reads the rows of a table from JSON Lines. A line is either that of an export, with {@code row} and {@code cells}, or a
  * flat object whose fields are the columns.
  *
- * @param key the field of a flat object with the row's name. By default, the first one
+ * @param key the field of a flat object with the row's name. By default, it is {@code id}, because fields have no order
  */
 record JsonRows(TableColumns columns, Optional<String> key) {
   private static final long MAX_TIMESTAMP = 1L << 53;
@@ -21,13 +21,15 @@ record JsonRows(TableColumns columns, Optional<String> key) {
   /** An export continues a long row on the next line. */
   void read(Lines lines, TableRow.Sink sink) throws IOException {
     Optional<TableRow> open = Optional.empty();
-    Optional<String> keyField = key;
+    String keyField = key.orElse("id");
     for (Optional<Fields> next = lines.nextObject(); next.isPresent(); next = lines.nextObject()) {
       Fields line = next.get();
       String place = "line " + lines.number();
       boolean isExported = line.has("row") && line.isArray("cells");
-      keyField = keyField.or(() -> line.fieldNames().stream().findFirst());
-      String name = isExported ? line.text("row") : line.scalar(keyField.orElse("row"));
+      if (!isExported && !line.has(keyField)) {
+        throw line.refused("it has no field %s with the row's name. --row-column names another field".formatted(Fields.quoted(keyField)));
+      }
+      String name = isExported ? line.text("row") : line.scalar(keyField);
       if (open.isPresent() && !(isExported && open.get().row().equals(name))) {
         sink.add(open.get());
         open = Optional.empty();
@@ -36,7 +38,7 @@ record JsonRows(TableColumns columns, Optional<String> key) {
       if (isExported) {
         addCells(line, place, row);
       } else {
-        addFields(line, keyField.orElseThrow(), row);
+        addFields(line, keyField, row);
       }
       if (row.sets().isEmpty()) {
         throw line.refused("the row %s has no value, and a table has no empty rows".formatted(Fields.quoted(name)));

@@ -66,7 +66,7 @@ public final class TableImport {
   private Path file;
 
   @Option(names = "--row-column", paramLabel = "NAME",
-      description = "the column with the names of the rows (default: the first)")
+      description = "the column with the names of the rows (default: the first of a CSV file, or the field id)")
   private String key;
 
   @Option(names = "--family", paramLabel = "FAMILY",

@@ -119,7 +119,7 @@ class RepositoryTest {
     assertThat(prune(storage).removed()).hasSize(3);
     assertThat(packs()).hasSize(4);
     assertIntact();
-    node.seed++;
+    node.seed = 77;
     assertThat(copiedByBackup()).as("another namespace with the same chunk ids").isEqualTo(30);
   }
 
@@ -131,10 +131,10 @@ class RepositoryTest {
       node.write(0, 30);
       ageFiles();
       Storage dying = dyingAfter(steps);
-      catchThrowable(() -> node.backUp(dying));
+      Throwable _ = catchThrowable(() -> node.backUp(dying));
       assertIntact();
       long copied = copiedByBackup();
-      assertThat(copied).isLessThanOrEqualTo(30L - 10 * Math.clamp(steps - 1, 0, 3));
+      assertThat(copied).isLessThanOrEqualTo(30L - 10L * Math.clamp(steps - 1, 0, 3));
       fewestCopied = Math.min(fewestCopied, copied);
       assertIntact();
     }
@@ -152,7 +152,7 @@ class RepositoryTest {
       node.write(0, 30);
       node.backUp(storage);
       Storage dying = dyingAfter(steps);
-      catchThrowable(() -> prune(dying));
+      Throwable _ = catchThrowable(() -> prune(dying));
       assertIntact();
       ageFiles();
       prune(storage);

@@ -107,6 +107,8 @@ class TableFilesTest {
         .isEqualTo(Map.of("7", Map.of("f:a", "1.50", "f:c", "true"), "y", Map.of("f:a", "x")));
     assertThat(json("{`row`:`r`,`cells`:[{`column`:`f:a`,`timestamp`:5,`value`:`MQ==`}]}/{`row`:`r`,`cells`:[{`column`:`f:b`,`value`:``}]}"))
         .isEqualTo(Map.of("r", Map.of("f:a", "1", "f:b", "")));
+    assertThat(json("{`a`:1,`id`:2}")).isEqualTo(Map.of("2", Map.of("f:a", "1")));
+    assertThatThrownBy(() -> json("{`a`:1,`b`:2}")).hasMessageContaining("no field 'id'");
     assertThatThrownBy(() -> json("{`id`:1,`a`:2}/{`id`:2,`a`:[]}")).hasMessageStartingWith("line 2: a = []");
   }
 

@@ -1,7 +1,5 @@
 package io.flotilla.http.backup;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import io.flotilla.cluster.node.PartRefusal;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Problem;

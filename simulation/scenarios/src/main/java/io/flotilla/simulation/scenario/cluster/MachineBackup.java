@@ -77,7 +77,6 @@ final class MachineBackup {
   }
 
   private final World world;
-  private final ClusterSimulation cluster;
   private final Map<String, NodeContext> contexts = new HashMap<>();
   private final Map<String, MachineService> machines = new HashMap<>();
   private final Map<String, BackupService> backups = new HashMap<>();
@@ -85,7 +84,7 @@ final class MachineBackup {
   /** Only n2 awaits the restore, so that the source can be used through n1. */
   private MachineBackup(World world) {
     this.world = world;
-    cluster = ClusterSimulation.of(world, 3, 0).config("flotilla.raft.snapshot-after-entries = 3").with(node -> {
+    ClusterSimulation.of(world, 3, 0).config("flotilla.raft.snapshot-after-entries = 3").with(node -> {
       contexts.put(node.self().id(), node);
       backups.put(node.self().id(), new BackupService(node, node.self().id().equals("n2")));
       return backups.get(node.self().id());
