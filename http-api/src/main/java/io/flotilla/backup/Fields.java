@@ -31,6 +31,8 @@ import java.util.regex.Pattern;
 
 /** Reads one JSON object of a file strictly. Each failure names the object's place. */
 public final class Fields {
+  public static final String HUGE_NUMBER = "a number has too large an exponent";
+
   private static final int MAX_DEPTH = 16;
   private static final int MAX_SHOWN_LENGTH = 80;
   private static final Instant END_OF_TIME = Instant.parse("9999-12-31T23:59:59Z");
@@ -89,6 +91,8 @@ public final class Fields {
       return of(place, node);
     } catch (JsonProcessingException malformed) {
       throw new BadFileException(place, reasonOf(malformed) + (isCutOff(malformed) ? ", or does not end on this line" : ""));
+    } catch (NumberFormatException _) {
+      throw new BadFileException(place, HUGE_NUMBER);
     } catch (BadFileException refused) {
       throw refused;
     } catch (IOException e) {

@@ -16,6 +16,7 @@ import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.recovery.RecoveryReply;
+import io.flotilla.cluster.register.RegisterPart;
 import io.flotilla.cluster.upgrade.Upgrades;
 import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.etcd.gateway.EtcdGroup;
@@ -146,8 +147,8 @@ final class TestServer implements AutoCloseable {
     Logins logins = new Logins(settings);
     Supplier<List<String>> whyNotReady =
         () -> settings.controlsAccess() && access.copy().isEmpty() ? List.of(AccessService.NO_NAMES) : List.of();
-    ClusterParts parts = new ClusterParts(List::of, Set::of);
-    BackupNotesClient notes = new BackupNotesClient(meta);
+    ClusterParts parts = new ClusterParts(() -> List.of(new RegisterPart(registers, (_, _, _) -> registers.list())), Set::of);
+    BackupNotesClient notes = new BackupNotesClient(NO_GROUPS);
     List<Route> routes = Stream.of(
         StoreRoutes.of(client, new ShardAdmin(NO_GROUPS, NO_PLANNER, clock), directory, http, metrics),
         new TableRoutes(tables, http).routes(),

@@ -103,6 +103,8 @@ final class JsonDocument {
       return step.run();
     } catch (JsonProcessingException malformed) {
       throw refused(Fields.reasonOf(malformed));
+    } catch (NumberFormatException _) {
+      throw refused(Fields.HUGE_NUMBER);
     } catch (CharacterCodingException _) {
       throw refused("the text is not UTF-8, here or soon after");
     } catch (BadFileException damaged) {

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Gatherers;
 
 /** The registers in a backup. Each is of its own moment. */
-final class RegisterPart implements BackupPart {
+public final class RegisterPart implements BackupPart {
   /** Far below what a proposer admits, so that clients are still served. */
   private static final int AT_ONCE = 64;
 
@@ -25,10 +25,17 @@ final class RegisterPart implements BackupPart {
     static final RecordCodec<SavedRegister> CODEC = RecordCodec.of(SavedRegister.class);
   }
 
-  private final ProposerClient client;
+  /** Writes a register that does not exist, with this version. */
+  public interface Creator {
+    CompletionStage<RegisterReply> create(String name, byte[] value, long version);
+  }
 
-  RegisterPart(ProposerClient client) {
+  private final RegisterClient client;
+  private final Creator creator;
+
+  public RegisterPart(RegisterClient client, Creator creator) {
     this.client = client;
+    this.creator = creator;
   }
 
   @Override
@@ -87,7 +94,7 @@ final class RegisterPart implements BackupPart {
 
   /** The former cluster has given out further versions after the backup, so the version jumps. */
   private CompletionStage<Boolean> load(SavedRegister saved, long unusedVersion) {
-    return client.create(saved.name, saved.value, Math.max(saved.version + 1, unusedVersion)).thenCompose(reply -> {
+    return creator.create(saved.name, saved.value, Math.max(saved.version + 1, unusedVersion)).thenCompose(reply -> {
       if (reply instanceof RegisterReply.Written) {
         return completedFuture(true);
       }

@@ -49,7 +49,7 @@ public final class RegisterService implements Service {
 
   @Override
   public List<BackupPart> parts() {
-    return List.of(new RegisterPart(client));
+    return List.of(new RegisterPart(client, client::create));
   }
 
   @Override
