@@ -1,11 +1,15 @@
 package io.flotilla.net;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -39,6 +43,7 @@ public final class LinkWatch {
 
   private static final Logger LOG = LoggerFactory.getLogger(LinkWatch.class);
   private static final int PROBES_PER_TIMEOUT = 5;
+  private static final int HEALTHY_PER_TICK = 8;
 
   private final ActorContext<Command> context;
   private final ExtendedActorSystem system;
@@ -47,16 +52,26 @@ public final class LinkWatch {
   /** The number of probes since the last answer. */
   private final Map<Address, Integer> unanswered = new HashMap<>();
 
-  private LinkWatch(ActorContext<Command> context) {
+  private final Predicate<String> isReachable;
+  private int turn;
+
+  private LinkWatch(ActorContext<Command> context, Predicate<String> isReachable) {
+    this.isReachable = isReachable;
     this.context = context;
     this.system = (ExtendedActorSystem) context.getSystem().classicSystem();
     this.sockets = Sockets.of(system);
     this.timeout = RemotingLimits.from(system.settings().config()).silenceTimeout();
   }
 
+  /** For a client, which has no failure detector. */
   public static Behavior<Command> create() {
+    return create(_ -> false);
+  }
+
+  /** The nodes whose addresses the failure detector finds reachable are probed in turn, a few at a time. */
+  public static Behavior<Command> create(Predicate<String> isReachable) {
     return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-      LinkWatch watch = new LinkWatch(context);
+      LinkWatch watch = new LinkWatch(context, isReachable);
       timers.startTimerWithFixedDelay(Tick.INSTANCE, watch.timeout.dividedBy(PROBES_PER_TIMEOUT));
       return Behaviors.receiveMessage(watch::onCommand);
     }));
@@ -77,7 +92,7 @@ public final class LinkWatch {
         .filter(address -> connected.contains(destinationOf(address))).toList();
     sockets.favour(addresses.stream().filter(this::isNode).map(LinkWatch::destinationOf).collect(Collectors.toSet()));
     unanswered.keySet().retainAll(addresses);
-    for (Address address : addresses) {
+    for (Address address : dueAmong(addresses)) {
       if (unanswered.merge(address, 1, Integer::sum) > PROBES_PER_TIMEOUT) {
         LOG.warn("{} has not answered for {} s, so the connections to it are replaced", destinationOf(address), timeout.toSeconds());
         unanswered.remove(address);
@@ -86,6 +101,16 @@ public final class LinkWatch {
         probe(address);
       }
     }
+  }
+
+  private List<Address> dueAmong(List<Address> addresses) {
+    List<Address> healthy = new ArrayList<>(addresses.stream()
+        .filter(address -> !unanswered.containsKey(address) && isReachable.test(destinationOf(address)))
+        .sorted(Comparator.comparing(LinkWatch::destinationOf)).toList());
+    Collections.rotate(healthy, -turn);
+    turn = (turn + HEALTHY_PER_TICK) % Math.max(1, healthy.size());
+    Set<Address> skipped = healthy.stream().skip(HEALTHY_PER_TICK).collect(Collectors.toSet());
+    return addresses.stream().filter(address -> !skipped.contains(address)).toList();
   }
 
   /** Between nodes, each of remoting's three lanes has a connection of its own. A client seldom uses more than one. */

@@ -46,8 +46,8 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     RaftGroupSettings raft, List<ServiceFrontend> services, Config config) {
   /** The name of every node's actor system. It is part of the node's address. */
   public static final String SYSTEM = "flotilla";
-  /** The most groups for keys that a cluster can have. */
-  public static final int MAX_GROUPS = Registry.MAX_GROUPS;
+  /** The most groups for keys with which a cluster can be founded. */
+  public static final int MAX_GROUPS = Registry.MAX_FIRST_GROUPS;
 
   /** The key that keeps a new cluster closed until a restore ends. */
   public static final String AWAIT_RESTORE = "flotilla.cluster.await-restore";

@@ -29,6 +29,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -96,8 +97,9 @@ final class ProcessPlatform implements Platform {
     AtomicReference<Set<String>> reachable = new AtomicReference<>(Set.of());
     node.spawn(ClusterMembers.create(new ClusterMembers.Setup(() -> gate.identity().peers(), level::level, node.directory(),
         node.groups(), reachable::set)), "cluster-members");
-    node.spawn(LinkWatch.create(), LinkWatch.NAME);
-    return address -> reachable.get().contains(address);
+    Predicate<String> isReachable = address -> reachable.get().contains(address);
+    node.spawn(LinkWatch.create(isReachable), LinkWatch.NAME);
+    return isReachable::test;
   }
 
   @Override

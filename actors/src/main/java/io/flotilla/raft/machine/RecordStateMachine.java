@@ -9,7 +9,7 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /**
- * A state machine whose state is one immutable value, small enough to be written as a whole. Every query returns the whole state.
+ * A state machine whose state is one immutable value, small enough to be written as a whole. A query returns the whole state by default.
  *
  * @param <S> the state
  * @param <C> commands
@@ -45,6 +45,11 @@ public abstract class RecordStateMachine<S, C, R> implements StateMachine {
   /** Whether the state is what the query waits for. */
   protected boolean isNews(S current, byte[] query) {
     return true;
+  }
+
+  /** An answer to the query that is shorter than the whole state. */
+  protected Optional<byte[]> shortAnswer(S current, byte[] query) {
+    return Optional.empty();
   }
 
   /** The level of the group. */
@@ -83,8 +88,10 @@ public abstract class RecordStateMachine<S, C, R> implements StateMachine {
     if (!isNews(state, query)) {
       return Optional.empty();
     }
-    encoded = encoded.or(() -> Optional.of(states.encode(state)));
-    return encoded;
+    return shortAnswer(state, query).or(() -> {
+      encoded = encoded.or(() -> Optional.of(states.encode(state)));
+      return encoded;
+    });
   }
 
   @Override

@@ -56,7 +56,7 @@ import picocli.CommandLine.Spec;
       "The environment variable FLOTILLA_NODE_OPTIONS adds JVM options for the nodes. The variables of configuration",
       "keys are only for 'flotilla node'; use -D here."})
 public final class UpCommand implements Callable<Integer> {
-  static final int MAX_NODES = 9;
+  static final int MAX_NODES = 32;
   private static final int DEFAULT_ZOOKEEPER_PORT = 2181;
   private static final int DEFAULT_ETCD_PORT = 2379;
   private static final long MIN_HEAP_MIB = 64;
@@ -337,7 +337,7 @@ public final class UpCommand implements Callable<Integer> {
       return;
     }
     Tables table = new Tables("NODE", "PID", "URL");
-    all.stream().sorted(Comparator.comparing(LocalNode::id))
+    all.stream().sorted(Comparator.comparing(LocalNode::id, ClusterPlan.BY_NUMBER))
         .forEach(node -> table.row(node.id(), node.entry().pid(), node.entry().http()));
     table.print(out);
     addressesOf(all, NodesFile.Entry::zookeeper).ifPresent(list -> out.println("ZooKeeper's clients connect to " + list));
@@ -349,7 +349,7 @@ public final class UpCommand implements Callable<Integer> {
 
   /** Empty if no node has the port. */
   private static Optional<String> addressesOf(List<LocalNode> all, Function<NodesFile.Entry, String> address) {
-    return all.stream().sorted(Comparator.comparing(LocalNode::id)).map(LocalNode::entry).map(address)
+    return all.stream().sorted(Comparator.comparing(LocalNode::id, ClusterPlan.BY_NUMBER)).map(LocalNode::entry).map(address)
         .filter(each -> !each.isEmpty())
         .reduce((earlier, next) -> earlier + "," + next);
   }

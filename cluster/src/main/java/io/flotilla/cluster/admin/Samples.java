@@ -9,16 +9,19 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** The recent load of all nodes. Each node keeps its own samples in memory, and a copy of the others', which outlasts their processes. Thread-safe. */
+/** The recent load of all nodes. Each node keeps its own samples in memory, and a copy of some others', which outlasts their processes. Thread-safe. */
 public final class Samples {
   /** The actor's name under the user guardian. */
   public static final String NAME = "samples";
@@ -26,6 +29,7 @@ public final class Samples {
   private static final Duration INTERVAL = Duration.ofSeconds(5);
   private static final long KEPT = Duration.ofMinutes(15).dividedBy(INTERVAL);
   private static final Duration OVERLAP = INTERVAL.multipliedBy(3);
+  private static final int COPIED_NODES = 9;
   private static final Duration ASK_LIMIT = Duration.ofMillis(500);
 
   /** Rate and latency are those of HTTP requests for keys. The time is that of the node's wall clock. */
@@ -76,22 +80,27 @@ public final class Samples {
     });
   }
 
-  /** Copies the new samples of all nodes at an interval. */
-  public void startCopying() {
+  /** Copies the new samples of the nodes that follow this one by id, at an interval. */
+  public void startCopying(String self) {
     system.scheduler().scheduleWithFixedDelay(INTERVAL, INTERVAL.multipliedBy(2),
-        () -> Background.watch("The copying of samples", copy()), system.executionContext());
+        () -> Background.watch("The copying of samples", copy(successorsOf(self))), system.executionContext());
+  }
+
+  private Set<String> successorsOf(String self) {
+    SortedMap<String, String> all = directory.latest().addresses();
+    return Stream.concat(all.tailMap(self).keySet().stream(), all.headMap(self).keySet().stream()).limit(COPIED_NODES).collect(Collectors.toSet());
   }
 
   /** The samples of each node. Those of a node that does not answer end when it last did. */
   public CompletionStage<List<OfNode>> after(long millis) {
-    return copy().thenApply(nodes -> nodes.stream()
+    return copy(directory.latest().addresses().keySet()).thenApply(nodes -> nodes.stream()
         .map(node -> new OfNode(node.id, node.answered, node.samples.stream().filter(sample -> sample.timeMillis > millis).toList())).toList());
   }
 
-  private CompletionStage<List<OfNode>> copy() {
+  private CompletionStage<List<OfNode>> copy(Set<String> wanted) {
     Map<String, String> addresses = directory.latest().addresses();
     copies.keySet().retainAll(addresses.keySet());
-    return Asks.gather(addresses.entrySet().stream().map(node -> {
+    return Asks.gather(addresses.entrySet().stream().filter(node -> wanted.contains(node.getKey())).map(node -> {
       // A copy may end in the future, if the node's clock was wrong.
       long afterMillis = Math.min(lastMillisOf(copies.getOrDefault(node.getKey(), List.of())), System.currentTimeMillis() - OVERLAP.toMillis());
       return Asks.<Command, OfNode>maybeAsk(system, actors.service(node.getValue(), NAME), replyTo -> new GetSamples(afterMillis, replyTo), ASK_LIMIT)

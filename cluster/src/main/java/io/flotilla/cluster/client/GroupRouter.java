@@ -287,9 +287,15 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
       return;
     }
     view.members().keySet().stream().filter(groupId -> !latest.members().containsKey(groupId)).forEach(this::onRemoved);
+    ClusterView former = view;
+    boolean hasSameAddresses = latest.addresses().equals(former.addresses());
     view = latest;
     flushAll(); // The new outboxes do not contain these requests.
-    latest.members().forEach((groupId, members) -> groups.computeIfAbsent(groupId, _ -> newGroup()).useOutboxes(outboxes(groupId, members)));
+    latest.members().forEach((groupId, members) -> {
+      if (!hasSameAddresses || !members.equals(former.members().get(groupId))) {
+        groups.computeIfAbsent(groupId, _ -> newGroup()).useOutboxes(outboxes(groupId, members));
+      }
+    });
     groups.values().forEach(this::dispatchWaiting);
     flushSoon();
   }

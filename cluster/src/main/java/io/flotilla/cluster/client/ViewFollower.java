@@ -3,8 +3,10 @@ package io.flotilla.cluster.client;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.NodeActors;
+import io.flotilla.cluster.ViewChange;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.IntSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -26,6 +28,8 @@ public final class ViewFollower {
 
   private record Heard(ClusterView view) implements Command {}
 
+  private record HeardChange(ViewChange change) implements Command {}
+
   private enum Ask implements Command { INSTANCE }
 
   private enum AskSoon implements Command { INSTANCE }
@@ -43,10 +47,14 @@ public final class ViewFollower {
   private final Contacts contacts;
   private final ClusterDirectory directory;
   private final Duration refresh;
+  private final IntSupplier level;
   private final ActorRef<ClusterView> replyTo;
+  private final ActorRef<ViewChange> changes;
 
   private ViewFollower(ActorContext<Command> context, TimerScheduler<Command> timers, NodeActors actors, Contacts contacts,
-      ClusterDirectory directory, Duration refresh) {
+      ClusterDirectory directory, Duration refresh, IntSupplier level) {
+    this.level = level;
+    this.changes = context.messageAdapter(ViewChange.class, HeardChange::new);
     this.actors = actors;
     this.timers = timers;
     this.contacts = contacts;
@@ -62,15 +70,18 @@ public final class ViewFollower {
    *
    * @param contacts addresses of nodes, as {@code host:port}
    * @param refresh interval between two questions
+   * @param level one that all nodes of the cluster know
    */
-  public static Behavior<Command> create(NodeActors actors, List<String> contacts, ClusterDirectory directory, Duration refresh) {
-    return create(actors, Contacts.of(contacts), directory, refresh);
+  public static Behavior<Command> create(NodeActors actors, List<String> contacts, ClusterDirectory directory, Duration refresh,
+      IntSupplier level) {
+    return create(actors, Contacts.of(contacts), directory, refresh, level);
   }
 
   /** The same with other spellings of the contacts. They are asked only while no contact has answered. */
-  public static Behavior<Command> create(NodeActors actors, Contacts contacts, ClusterDirectory directory, Duration refresh) {
+  public static Behavior<Command> create(NodeActors actors, Contacts contacts, ClusterDirectory directory, Duration refresh,
+      IntSupplier level) {
     return Behaviors.setup(context -> Behaviors.withTimers(timers ->
-        new ViewFollower(context, timers, actors, contacts, directory, refresh).start()));
+        new ViewFollower(context, timers, actors, contacts, directory, refresh, level).start()));
   }
 
   private Behavior<Command> start() {
@@ -93,7 +104,7 @@ public final class ViewFollower {
         }
         yield searching(rounds + 1);
       }
-      case AskSoon _ -> Behaviors.same();
+      case AskSoon _, HeardChange _ -> Behaviors.same();
       case Heard(ClusterView view) -> {
         timers.startTimerWithFixedDelay(Ask.INSTANCE, refresh);
         yield onHeard(view, 0);
@@ -104,7 +115,7 @@ public final class ViewFollower {
   private Behavior<Command> following(List<String> nodes, int next) {
     return Behaviors.receiveMessage(command -> switch (command) {
       case Ask _ -> {
-        ask(nodes.get(next % nodes.size()));
+        askForNews(nodes.get(next % nodes.size()));
         yield following(nodes, (next + 1) % nodes.size());
       }
       case AskSoon soon -> {
@@ -114,6 +125,7 @@ public final class ViewFollower {
         yield Behaviors.same();
       }
       case Heard(ClusterView view) -> onHeard(view, next);
+      case HeardChange(var change) -> onHeard(change.applyTo(directory.latest()).orElse(ClusterView.EMPTY), next);
     });
   }
 
@@ -122,6 +134,15 @@ public final class ViewFollower {
       directory.publish(view);
     }
     return following(contacts.togetherWith(directory.latest()), next);
+  }
+
+  /** A node of an earlier release could not read the question for a change. */
+  private void askForNews(String address) {
+    if (level.getAsInt() >= ViewProtocol.LEVEL_OF_CHANGES) {
+      actors.<ViewProtocol>service(address, ViewProtocol.NAME).tell(new ViewProtocol.GetViewChange(ViewChange.ViewMark.of(directory.latest()), changes));
+    } else {
+      ask(address);
+    }
   }
 
   private void ask(String address) {

@@ -9,6 +9,7 @@ import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryClient;
 import io.flotilla.cluster.registry.RegistryCommand;
+import io.flotilla.codec.Level;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.raft.Effect.ChangeOutcome;
 import io.flotilla.raft.PeerId;
@@ -135,11 +136,16 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
   private static final Duration ORIGIN_PAUSE = Duration.ofMillis(50);
   private static final Duration READ_LIMIT = Duration.ofSeconds(2);
   private static final Duration IDLE_LIMIT = Duration.ofSeconds(10);
+  private static final int NODES_WITHOUT_PAUSE = 16;
+
+  /** So the leader of meta sends at most 500 changes a second. */
+  private static final Duration PAUSE_PER_NODE = Duration.ofMillis(2);
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final Settings settings;
   private final ClusterDirectory directory;
+  private final NodeGate gate;
   private final Set<String> configuredNodes;
   private final RegistryClient meta;
   private final RegistryLink registry;
@@ -158,6 +164,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
     this.timers = timers;
     this.settings = settings;
     this.directory = directory;
+    this.gate = gate;
     this.configuredNodes = directory.latest().addresses().keySet();
     this.meta = new RegistryClient(groups);
     this.registry = new RegistryLink(context, settings, meta);
@@ -232,8 +239,23 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
       timers.startSingleTimer(Poll.INSTANCE, ORIGIN_PAUSE);
       return;
     }
-    await(hasRegistry ? meta.readNewerThan(registry.latest().number(), hasWork() ? settings.retryInterval() : IDLE_LIMIT)
-        : meta.read(READ_LIMIT));
+    await(hasRegistry ? readNewer(hasWork() ? settings.retryInterval() : IDLE_LIMIT) : meta.read(READ_LIMIT));
+  }
+
+  /** Above the first level, only this node's own cluster can answer. Otherwise a foreign change could pass as ours. */
+  private CompletionStage<Optional<Registry>> readNewer(Duration limit) {
+    boolean isAnswerOurs = gate.folder().level() > Level.FIRST && gate.identity().clusterId().isPresent() && !registry.latest().groups().isEmpty();
+    return isAnswerOurs ? meta.readChangeOf(registry.latest(), limit) : meta.readNewerThan(registry.latest().number(), limit);
+  }
+
+  /** In a large cluster, changes come faster than the leader could send each to all nodes. So each node takes several at once. */
+  private void pollAfterNews() {
+    int nodes = directory.latest().addresses().size();
+    if (nodes <= NODES_WITHOUT_PAUSE) {
+      onPoll();
+    } else {
+      timers.startSingleTimer(Poll.INSTANCE, PAUSE_PER_NODE.multipliedBy(nodes));
+    }
   }
 
   private boolean hasWork() {
@@ -268,7 +290,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
       await(meta.read(READ_LIMIT));
     } else {
       unsettled.forEach(members::change);
-      onPoll();
+      pollAfterNews();
     }
   }
 

@@ -22,11 +22,14 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /**
- * Keeps the node's record, which says which cluster its data belongs to. It asks the other nodes for their origins once a second.
+ * Keeps the node's record, which says which cluster its data belongs to. It asks other nodes for their origins once a second.
  * From the answers, {@link IdentityCheck} decides whom the node may trust, and this class publishes that in the {@link NodeGate}.
  */
 final class IdentityKeeper {
   static final Duration NEIGHBOUR_ROUND = Duration.ofSeconds(1);
+  /** Otherwise the traffic of a cluster at rest would grow with the square of its nodes. */
+  private static final int NEIGHBOURS_PER_ROUND = 8;
+
   private static final Duration NEIGHBOUR_LIMIT = Duration.ofSeconds(3);
 
   private final ActorContext<Command> context;
@@ -78,7 +81,7 @@ final class IdentityKeeper {
   void askNeighbours() {
     neighbours.nextRound();
     neighbours.watch(check.addressesToAsk(directory.latest()));
-    neighbours.watched().forEach(this::askNeighbour);
+    neighbours.due(record.founders().isEmpty() ? Integer.MAX_VALUE : NEIGHBOURS_PER_ROUND).forEach(this::askNeighbour);
     publish();
   }
 

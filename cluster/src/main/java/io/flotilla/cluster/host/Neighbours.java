@@ -1,19 +1,24 @@
 package io.flotilla.cluster.host;
 
 import io.flotilla.cluster.host.GroupManager.Origin;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** The origins of the nodes at other addresses. The manager asks all addresses in rounds. Not thread-safe. */
+/** The origins of the nodes at other addresses. The manager asks them in rounds. Not thread-safe. */
 final class Neighbours {
   private record Heard(Origin origin, boolean isStamped, long round) {}
 
   private final Map<String, Long> firstRounds = new TreeMap<>();
   private final Map<String, Heard> heard = new TreeMap<>();
+  private final Map<String, Long> askedRounds = new HashMap<>();
   private long round;
 
   void nextRound() {
@@ -24,13 +29,23 @@ final class Neighbours {
   List<String> watch(Set<String> addresses) {
     firstRounds.keySet().retainAll(addresses);
     heard.keySet().retainAll(addresses);
+    askedRounds.keySet().retainAll(addresses);
     List<String> added = addresses.stream().filter(address -> !firstRounds.containsKey(address)).toList();
     added.forEach(address -> firstRounds.put(address, round));
     return added;
   }
 
-  Set<String> watched() {
-    return firstRounds.keySet();
+  /**
+   * The addresses to ask in this round: all that are in doubt, and so many of the others in turn. An address is in doubt unless
+   * it has answered the latest question, with the id of a cluster.
+   */
+  List<String> due(int inTurn) {
+    Predicate<String> isSettled = address -> stamps(address) && heard.get(address).round() >= askedRounds.getOrDefault(address, 0L);
+    Set<String> skipped = firstRounds.keySet().stream().filter(isSettled)
+        .sorted(Comparator.comparingLong(address -> heard.get(address).round())).skip(inTurn).collect(Collectors.toSet());
+    List<String> due = firstRounds.keySet().stream().filter(address -> !skipped.contains(address)).toList();
+    due.forEach(address -> askedRounds.put(address, round));
+    return due;
   }
 
   void onOrigin(String address, Origin origin, boolean isStamped) {

@@ -79,7 +79,7 @@ public class NodeGate implements MessageGate {
       boolean _ = stamp.isPresent() ? stampingFolders.add(origin.folderId()) : stampingFolders.remove(origin.folderId());
       return Optional.empty();
     }
-    if (message instanceof ViewProtocol.GetView) {
+    if (message instanceof ViewProtocol) {
       // The view of a refused node could bind a client to the wrong cluster, or send it to a foreign node.
       return unless(identity.isConfirmed() && identity.refusals().isEmpty(), "this node cannot vouch for its view");
     }

@@ -120,14 +120,15 @@ public final class ClusterMembers extends AbstractMatchingBehavior<ClusterMember
   private void onTick() {
     tick++;
     List<Member> members = otherMembers();
-    firstSeenTicks.keySet().retainAll(members.stream().map(Member::uniqueAddress).toList());
+    firstSeenTicks.keySet().retainAll(members.stream().map(Member::uniqueAddress).collect(Collectors.toSet()));
     members.forEach(member -> firstSeenTicks.putIfAbsent(member.uniqueAddress(), tick));
     Set<String> reachable = members.stream().filter(this::isReachable).map(ClusterMembers::addressOf)
         .collect(Collectors.toCollection(HashSet::new));
     reachable.add(addressOf(cluster.selfAddress()));
     setup.reachable().accept(reachable);
     if (!cluster.isTerminated() && cluster.selfMember().status().equals(MemberStatus.up())) {
-      setup.peers().get().stream().filter(address -> !isMember(address) && asked.add(address)).forEach(this::ask);
+      Set<String> present = members.stream().map(ClusterMembers::addressOf).collect(Collectors.toSet());
+      setup.peers().get().stream().filter(address -> !present.contains(address) && asked.add(address)).forEach(this::ask);
       maybeReadRegistry(members);
     }
   }

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Where the replicas will be after the steps planned so far, and which nodes are the best to gain or lose one. */
@@ -31,6 +32,7 @@ final class Layout {
   private final Map<String, Members> members = new HashMap<>();
   private final Map<String, Long> groupBytes = new HashMap<>();
   private final Map<String, Integer> replicas = new HashMap<>();
+  private final Map<String, String> zones = new HashMap<>();
   private final Map<String, Long> freeBytes = new HashMap<>();
 
   Layout(Survey survey) {
@@ -110,13 +112,16 @@ final class Layout {
    * fewer replicas. With a difference of one, the next plan would move the replica back.
    */
   Optional<Swap> bestSwap(List<GroupEntry> groups) {
-    return groups.stream().flatMap(this::swaps).filter(swap -> swap.zoneGain() > 0 || (swap.zoneGain() == 0 && swap.difference() >= 2))
+    Collection<List<String>> alike = usable.stream().sorted(Comparator.comparingInt(this::replicasOn))
+        .collect(Collectors.groupingBy(node -> List.of(zoneOf(node), PeerId.isWitness(node)))).values();
+    return groups.stream().flatMap(group -> swaps(group, alike)).filter(swap -> swap.zoneGain() > 0 || (swap.zoneGain() == 0 && swap.difference() >= 2))
         .max(Comparator.comparingInt(Swap::zoneGain).thenComparingInt(Swap::difference).thenComparingInt(swap -> hash(swap.group().id(), swap.from())));
   }
 
-  private Stream<Swap> swaps(GroupEntry group) {
+  /** Of nodes that differ only in their number of replicas, no other is better than the emptiest. */
+  private Stream<Swap> swaps(GroupEntry group, Collection<List<String>> alike) {
     SortedSet<String> voters = membersOf(group).voters();
-    return targets(group.id(), voters).flatMap(to -> voters.stream()
+    return alike.stream().flatMap(nodes -> nodes.stream().filter(node -> isTarget(node, group.id(), voters)).limit(1)).sorted().flatMap(to -> voters.stream()
         .filter(from -> PeerId.isWitness(from) == PeerId.isWitness(to)).map(from -> swap(group, from, to)));
   }
 
@@ -127,8 +132,11 @@ final class Layout {
   }
 
   private Stream<String> targets(String groupId, Set<String> voters) {
-    return usable.stream().filter(node -> !voters.contains(node) && freeBytes.get(node) > bytesOn(node, groupId))
-        .filter(node -> survey.canRun(groupId, node));
+    return usable.stream().filter(node -> isTarget(node, groupId, voters));
+  }
+
+  private boolean isTarget(String node, String groupId, Set<String> voters) {
+    return !voters.contains(node) && freeBytes.get(node) > bytesOn(node, groupId) && survey.canRun(groupId, node);
   }
 
   private long bytesOn(String node, String groupId) {
@@ -137,8 +145,12 @@ final class Layout {
 
   /** The other voters in the node's zone. A witness does not count. Otherwise its zone could be left without a copy. */
   long votersBeside(String node, Collection<String> voters) {
-    return voters.stream().filter(other -> !other.equals(node) && !PeerId.isWitness(other))
-        .filter(other -> survey.zoneOf(other).equals(survey.zoneOf(node))).count();
+    String zone = zoneOf(node);
+    return voters.stream().filter(other -> !other.equals(node) && !PeerId.isWitness(other) && zoneOf(other).equals(zone)).count();
+  }
+
+  private String zoneOf(String node) {
+    return zones.computeIfAbsent(node, survey::zoneOf);
   }
 
   private int replicasOn(String node) {

@@ -13,6 +13,9 @@ import java.util.Optional;
 
 /** Decides when a silent node counts as lost, and when a lost or paused node becomes active again. */
 final class NodePlan {
+  /** In a large cluster, a few nodes may well be dead at the same time. */
+  private static final int NODES_PER_FAILURE = 20;
+
   private NodePlan() {}
 
   static List<PlanStep> of(Survey survey) {
@@ -32,7 +35,7 @@ final class NodePlan {
     };
   }
 
-  /** If several nodes are silent, the network is the likely cause. Copying all their data would only add load. */
+  /** If many nodes are silent, the network is the likely cause. Copying all their data would only add load. */
   private static Action repair(Survey survey, String node) {
     Duration repairAfter = survey.settings().repairAfter();
     List<String> silent = survey.registry().nodes().keySet().stream().filter(id -> survey.isIn(id, NodeState.ACTIVE) && !survey.answers(id))
@@ -40,7 +43,7 @@ final class NodePlan {
     if (repairAfter.isZero()) {
       return new Action.Waiting("automatic repair is off; if the node is dead, drain it");
     }
-    if (silent.size() > 1) {
+    if (silent.size() > Math.max(1, survey.registry().currentNodes().size() / NODES_PER_FAILURE)) {
       return new Action.Waiting("%s and %s are silent at the same time; if they are dead, drain them"
           .formatted(String.join(", ", silent.subList(0, silent.size() - 1)), silent.getLast()));
     }

@@ -36,7 +36,7 @@ public final class GroupKinds {
 
   /** Whether the id has the form of a group that a service creates for itself. */
   public static boolean isOfService(String groupId) {
-    return SERVICE_ID.matcher(groupId).matches();
+    return !isKv(groupId) && SERVICE_ID.matcher(groupId).matches();
   }
 
   /** The id of the first group of a service's kind. */

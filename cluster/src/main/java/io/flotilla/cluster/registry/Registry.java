@@ -42,7 +42,13 @@ public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMa
   public static final String NODE_ID_RULE = ID_RULE + ", and then " + PeerId.WITNESS_SUFFIX + " for a witness";
 
   /** The most groups in addition to {@code meta}. The registry travels in one message, so it must stay small. */
-  public static final int MAX_GROUPS = 512;
+  public static final int MAX_GROUPS = 1_000;
+
+  /** The same below level 3, and so for the groups with which a cluster is founded. */
+  public static final int MAX_FIRST_GROUPS = 512;
+
+  /** Each node has connections to all others, and sends each a heartbeat every second. */
+  public static final int MAX_NODES = 250;
 
   /** Ids are parts of actor paths and persistence ids, so other characters are not safe. */
   private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");

@@ -8,6 +8,7 @@ import io.flotilla.codec.MalformedException;
 import io.flotilla.codec.RecordCodec;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -34,6 +35,14 @@ public final class RegistryClient {
   /** Waits for a registry with a higher number than this one. Empty if there is none within the limit, or no leader replied. */
   public CompletionStage<Optional<Registry>> readNewerThan(long number, Duration limit) {
     return send(Kind.LONG_QUERY, RegistryStateMachine.newerThan(number), limit).thenApply(reply -> result(reply, Registry.CODEC));
+  }
+
+  /** The same, but only the difference to the known registry travels. That must be one of this very cluster. */
+  public CompletionStage<Optional<Registry>> readChangeOf(Registry known, Duration limit) {
+    return send(Kind.LONG_QUERY, RegistryStateMachine.changeAfter(known.number()), limit).thenApply(reply ->
+        reply instanceof GroupReply.Answered(var result) && result[0] == RegistryChange.TAG
+            ? Optional.of(decode(RegistryChange.CODEC, Arrays.copyOfRange(result, 1, result.length)).applyTo(known))
+            : result(reply, Registry.CODEC));
   }
 
   /** Executes a command. Empty if the outcome was not known in time. Then the command may have been applied, or may still be applied later. */

@@ -5,6 +5,7 @@ import io.flotilla.codec.Level;
 import io.flotilla.codec.MalformedException;
 import io.flotilla.raft.machine.RecordStateMachine;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /** The registry as a replicated state machine, for the group {@code meta}. */
 public final class RegistryStateMachine extends RecordStateMachine<Registry, RegistryCommand, RegistryReply> {
@@ -13,6 +14,11 @@ public final class RegistryStateMachine extends RecordStateMachine<Registry, Reg
 
   /** Approximate memory of one node or group. */
   private static final long ENTRY_BYTES = 1024;
+
+  /** From this level on, a cluster may have more groups, and its nodes have a limit. */
+  private static final int LEVEL_OF_LIMITS = 3;
+
+  private final RecentRegistries recent = new RecentRegistries();
 
   public RegistryStateMachine() {
     super(Registry.EMPTY, Registry.CODEC, RegistryCommand.CODEC, RegistryReply.CODEC);
@@ -29,7 +35,22 @@ public final class RegistryStateMachine extends RecordStateMachine<Registry, Reg
     if (level() == Level.FIRST && Registry.namesWitness(command)) { // A program of level 1 refuses such an id too.
       return registry.refused(Reason.INVALID, "%s", WITNESS_NEEDS_UPGRADE);
     }
-    return registry.apply(command);
+    recent.add(registry);
+    Outcome<Registry, RegistryReply> outcome = registry.apply(command);
+    return refusalOfGrowth(registry, outcome.next()).orElse(outcome);
+  }
+
+  /** The registry itself does not know the level. */
+  private Optional<Outcome<Registry, RegistryReply>> refusalOfGrowth(Registry before, Registry after) {
+    if (level() < LEVEL_OF_LIMITS) {
+      boolean hasTooManyGroups = before.groups().size() > Registry.MAX_FIRST_GROUPS && after.groups().size() > before.groups().size();
+      return hasTooManyGroups
+          ? Optional.of(before.refused(Reason.CONFLICT, "there are already %d groups, which is the maximum", Registry.MAX_FIRST_GROUPS))
+          : Optional.empty();
+    }
+    return after.currentNodes().size() > Math.max(Registry.MAX_NODES, before.currentNodes().size())
+        ? Optional.of(before.refused(Reason.CONFLICT, "there are already %d nodes, which is the maximum", Registry.MAX_NODES))
+        : Optional.empty();
   }
 
   private Outcome<Registry, RegistryReply> tooOld(Registry registry, String node, int highestLevel) {
@@ -45,6 +66,17 @@ public final class RegistryStateMachine extends RecordStateMachine<Registry, Reg
   /** The query for a registry that is newer than the one with this number. An empty query wants any. */
   public static byte[] newerThan(long number) {
     return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+  }
+
+  /** The same query, but the answer may be a {@link RegistryChange}. An older program ignores the last byte. */
+  static byte[] changeAfter(long number) {
+    return ByteBuffer.allocate(Long.BYTES + 1).putLong(number).put(RegistryChange.TAG).array();
+  }
+
+  @Override
+  protected Optional<byte[]> shortAnswer(Registry registry, byte[] query) {
+    boolean takesChange = query.length == Long.BYTES + 1 && query[Long.BYTES] == RegistryChange.TAG;
+    return takesChange ? recent.changeAfter(ByteBuffer.wrap(query).getLong(), registry) : Optional.empty();
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.flotilla.cluster.sharding.Shard.Stage;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -12,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The shards of the key-value store, in the order of their keys. Each key belongs to exactly one of them. Immutable. */
 public record ShardMap(List<Shard> shards) {
@@ -137,13 +137,32 @@ public record ShardMap(List<Shard> shards) {
 
   /** The shards that the other map does not have in the same state. */
   public List<Shard> without(ShardMap other) {
-    Set<Shard> others = new HashSet<>(other.shards);
-    return shards.stream().filter(shard -> !others.contains(shard)).toList();
+    List<Shard> differing = new ArrayList<>();
+    int next = 0;
+    for (Shard shard : shards) {
+      while (next < other.shards.size() && isBefore(other.shards.get(next), shard)) {
+        next++;
+      }
+      if (next < other.shards.size() && shard.equals(other.shards.get(next))) {
+        next++;
+      } else {
+        differing.add(shard);
+      }
+    }
+    return differing;
+  }
+
+  /** Two maps share most of their starts, and equal texts are quick to compare. */
+  private static boolean isBefore(Shard one, Shard other) {
+    return !one.start().equals(other.start()) && KeyRange.ORDER.compare(one.start(), other.start()) < 0;
   }
 
   public ShardMap withReplaced(List<String> removedIds, List<Shard> added) {
-    return new ShardMap(Stream.concat(shards.stream().filter(shard -> !removedIds.contains(shard.id())), added.stream())
-        .sorted(Comparator.comparing(Shard::start, KeyRange.ORDER)).toList());
+    Set<String> removed = new HashSet<>(removedIds);
+    List<Shard> next = new ArrayList<>(shards);
+    next.removeIf(shard -> removed.contains(shard.id()));
+    added.forEach(shard -> next.add(-1 - Collections.binarySearch(next, shard, Comparator.comparing(Shard::start, KeyRange.ORDER)), shard));
+    return new ShardMap(next);
   }
 
   private ShardMap with(Shard before, Shard after) {

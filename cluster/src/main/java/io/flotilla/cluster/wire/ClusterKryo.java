@@ -1,6 +1,7 @@
 package io.flotilla.cluster.wire;
 
 import io.flotilla.cluster.ClusterView;
+import io.flotilla.cluster.ViewChange;
 import io.flotilla.cluster.admin.GroupDeletion;
 import io.flotilla.cluster.admin.Samples;
 import io.flotilla.cluster.client.ViewProtocol;
@@ -17,6 +18,7 @@ public final class ClusterKryo extends RecordModule {
   public ClusterKryo() {
     super(400, ViewProtocol.GetView.class, ClusterView.class, GroupManager.GetOrigin.class, GroupManager.Origin.class,
         Reporter.GetReport.class, Reporter.Report.class, Planner.GetOverview.class, Overview.class, Samples.GetSamples.class, Samples.OfNode.class,
-        Upgrader.GetVersion.class, Upgrader.RaiseFolder.class, NodeVersion.class, GroupDeletion.Prepare.class, GroupDeletion.Prepared.class);
+        Upgrader.GetVersion.class, Upgrader.RaiseFolder.class, NodeVersion.class, GroupDeletion.Prepare.class, GroupDeletion.Prepared.class,
+        ViewProtocol.GetViewChange.class, ViewChange.class);
   }
 }

@@ -61,7 +61,7 @@ class ViewFollowerTest {
       public <T> ActorRef<T> service(String address, String name) {
         return address.equals(HERE) ? node.getRef().unsafeUpcast() : kit.<T>createTestProbe().getRef();
       }
-    }, List.of(contacts), directory, REFRESH), IN_THE_CALLING_THREAD);
+    }, List.of(contacts), directory, REFRESH, () -> 2), IN_THE_CALLING_THREAD);
   }
 
   @Test

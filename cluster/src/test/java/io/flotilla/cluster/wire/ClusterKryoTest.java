@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.cluster.ClusterView;
+import io.flotilla.cluster.ViewChange;
 import io.flotilla.cluster.client.ViewProtocol;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.persistence.kryo.KryoSerializer;
@@ -33,6 +34,8 @@ class ClusterKryoTest {
   static Stream<Object> examples() {
     return Stream.of(
         new ViewProtocol.GetView(TEST_KIT.<ClusterView>createTestProbe().getRef()),
+        new ViewProtocol.GetViewChange(new ViewChange.ViewMark(3, -1), TEST_KIT.<ViewChange>createTestProbe().getRef()),
+        ViewChange.between(ClusterView.EMPTY, new ClusterView(2, new TreeMap<>(), new TreeMap<>(Map.of("n1", "a:1")), ShardMap.FIRST)),
         new ClusterView(300, new TreeMap<>(Map.of("g1", new TreeSet<>(List.of("n1", "n2")),
             "meta", new TreeSet<>())), new TreeMap<>(Map.of("n1", "127.0.0.1:7355")), ShardMap.FIRST),
         new ClusterView(0, new TreeMap<>(), new TreeMap<>(), new ShardMap(List.of())));

@@ -16,6 +16,7 @@ import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeCore;
 import io.flotilla.cluster.node.Service;
 import io.flotilla.cluster.placement.PlacementSettings;
+import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.recovery.RecoveryAdmin;
 import io.flotilla.cluster.registry.GroupEntry;
 import io.flotilla.cluster.registry.Registry;
@@ -295,6 +296,10 @@ public final class ClusterSimulation {
   /** The administration of nodes and of the balance through this node. */
   public PlacementAdmin placement(String node) {
     return started.get(node).running().placement();
+  }
+
+  public PlannerClient planner(String node) {
+    return contextOf(node).planner();
   }
 
   /** The administration of upgrades through this node. */

@@ -18,6 +18,11 @@ import org.apache.pekko.actor.typed.ActorRef;
  * Messages are one-way, like those of actors. An answer to a message is a reply, and everything else is a request.
  */
 public final class Network {
+  /** Sees each message that is sent, with its encoded size. */
+  public interface Counter {
+    void onSent(Node from, Node to, Object message, int sizeBytes);
+  }
+
   private record Link(Node from, Node to) {}
 
   private final World world;
@@ -30,6 +35,7 @@ public final class Network {
   private final Set<Node> disconnected = new HashSet<>();
   private LinkConditions conditions = LinkConditions.RELIABLE;
   private boolean encoding = true;
+  private Counter counter = (_, _, _, _) -> { };
   private long messages;
   private long bytes;
 
@@ -115,6 +121,10 @@ public final class Network {
     return bytes;
   }
 
+  public void countWith(Counter next) {
+    counter = next;
+  }
+
   // Traffic
 
   /** Sends a request to a service of another node. Replies to an address in the request return over this network. */
@@ -144,6 +154,7 @@ public final class Network {
     OptionalLong stamp = from.stamp();
     long id = ++messages;
     bytes += encoded.length;
+    counter.onSent(from, to, message, encoded.length);
     boolean dropped = isCut(from, to) || random.nextDouble() < (reply ? link.replyLoss() : link.requestLoss());
     Optional<Duration> queued = dropped ? Optional.empty() : timeInQueue(from, to, encoded.length);
     boolean lost = queued.isEmpty();
