@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** The laws hold in a cluster of 100 nodes through the loss of a zone, and its costs do not grow with it. All figures are counts. */
 @Tag("slow")
 @Tag("cluster")
-class LargeClusterTest {
+class HundredNodesTest {
   @Test
   void aHundredNodesSurviveTheLossOfAZone() {
     ScaleRun.Figures small = play(10);
