@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  * @param from the view to which it applies
  */
 @Since(3)
-public record ViewChange(ViewChange.ViewMark from, long version, SortedMap<String, SortedSet<String>> members, List<String> goneGroups,
-    SortedMap<String, String> addresses, List<String> goneNodes, ShardChange shards) {
+public record ViewChange(ViewChange.ViewMark from, long version, SortedMap<String, SortedSet<String>> members,
+    List<String> goneGroups, SortedMap<String, String> addresses, List<String> goneNodes, ShardChange shards) {
   /** Identifies a view. The version is not enough, because a node's own configuration may give it other addresses. */
   @Since(3)
   public record ViewMark(long version, int hash) {
@@ -27,7 +27,8 @@ public record ViewChange(ViewChange.ViewMark from, long version, SortedMap<Strin
 
   /** For an asker whose view is as new as this node's. */
   public static ViewChange none(ViewMark mark) {
-    return new ViewChange(mark, mark.version, new TreeMap<>(), List.of(), new TreeMap<>(), List.of(), new ShardChange(List.of(), List.of()));
+    return new ViewChange(mark, mark.version, new TreeMap<>(), List.of(), new TreeMap<>(), List.of(),
+        new ShardChange(List.of(), List.of()));
   }
 
   public static ViewChange between(ClusterView before, ClusterView after) {
@@ -39,7 +40,8 @@ public record ViewChange(ViewChange.ViewMark from, long version, SortedMap<Strin
 
   /** Empty unless it gives a newer view. A change from the empty view applies to any. */
   public Optional<ClusterView> applyTo(ClusterView known) {
-    return Stream.of(known, ClusterView.EMPTY).filter(base -> version > known.version() && from.equals(ViewMark.of(base))).findFirst()
+    return Stream.of(known, ClusterView.EMPTY)
+        .filter(base -> version > known.version() && from.equals(ViewMark.of(base))).findFirst()
         .map(base -> new ClusterView(version, MapChanges.apply(base.members(), members, goneGroups),
             MapChanges.apply(base.addresses(), addresses, goneNodes), shards.applyTo(base.shards())));
   }

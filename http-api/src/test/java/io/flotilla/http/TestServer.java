@@ -147,7 +147,8 @@ final class TestServer implements AutoCloseable {
     Logins logins = new Logins(settings);
     Supplier<List<String>> whyNotReady =
         () -> settings.controlsAccess() && access.copy().isEmpty() ? List.of(AccessService.NO_NAMES) : List.of();
-    ClusterParts parts = new ClusterParts(() -> List.of(new RegisterPart(registers, (_, _, _) -> registers.list())), Set::of);
+    ClusterParts parts = new ClusterParts(() -> List.of(new RegisterPart(registers, (_, _, _) -> registers.list())),
+        Set::of);
     BackupNotesClient notes = new BackupNotesClient(NO_GROUPS);
     List<Route> routes = Stream.of(
         StoreRoutes.of(client, new ShardAdmin(NO_GROUPS, NO_PLANNER, clock), directory, http, metrics),

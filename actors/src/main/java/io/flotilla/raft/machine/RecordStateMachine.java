@@ -9,7 +9,8 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /**
- * A state machine whose state is one immutable value, small enough to be written as a whole. A query returns the whole state by default.
+ * A state machine whose state is one immutable value, small enough to be written as a whole. A query returns the whole
+ * state by default.
  *
  * @param <S> the state
  * @param <C> commands

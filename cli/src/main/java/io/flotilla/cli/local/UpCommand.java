@@ -349,7 +349,8 @@ public final class UpCommand implements Callable<Integer> {
 
   /** Empty if no node has the port. */
   private static Optional<String> addressesOf(List<LocalNode> all, Function<NodesFile.Entry, String> address) {
-    return all.stream().sorted(Comparator.comparing(LocalNode::id, ClusterPlan.BY_NUMBER)).map(LocalNode::entry).map(address)
+    return all.stream().sorted(Comparator.comparing(LocalNode::id, ClusterPlan.BY_NUMBER)).map(LocalNode::entry)
+        .map(address)
         .filter(each -> !each.isEmpty())
         .reduce((earlier, next) -> earlier + "," + next);
   }

@@ -65,7 +65,8 @@ public record Manifest(String id, String contents, JsonNode summary, long writte
   }
 
   public Map<Pack, Long> packSizes() {
-    return packs.entrySet().stream().collect(Collectors.toMap(pack -> Pack.parse(pack.getKey()).orElseThrow(), Map.Entry::getValue));
+    return packs.entrySet().stream()
+        .collect(Collectors.toMap(pack -> Pack.parse(pack.getKey()).orElseThrow(), Map.Entry::getValue));
   }
 
   byte[] toBytes() throws IOException {

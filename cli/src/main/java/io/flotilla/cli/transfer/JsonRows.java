@@ -27,7 +27,8 @@ record JsonRows(TableColumns columns, Optional<String> key) {
       String place = "line " + lines.number();
       boolean isExported = line.has("row") && line.isArray("cells");
       if (!isExported && !line.has(keyField)) {
-        throw line.refused("it has no field %s with the row's name. --row-column names another field".formatted(Fields.quoted(keyField)));
+        throw line.refused("it has no field %s with the row's name. --row-column names another field"
+            .formatted(Fields.quoted(keyField)));
       }
       String name = isExported ? line.text("row") : line.scalar(keyField);
       if (open.isPresent() && !(isExported && open.get().row().equals(name))) {

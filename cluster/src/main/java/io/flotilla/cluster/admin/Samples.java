@@ -21,7 +21,10 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** The recent load of all nodes. Each node keeps its own samples in memory, and a copy of some others', which outlasts their processes. Thread-safe. */
+/**
+ * The recent load of all nodes. Each node keeps its own samples in memory, and a copy of some others', which outlasts
+ * their processes. Thread-safe.
+ */
 public final class Samples {
   /** The actor's name under the user guardian. */
   public static final String NAME = "samples";
@@ -88,7 +91,8 @@ public final class Samples {
 
   private Set<String> successorsOf(String self) {
     SortedMap<String, String> all = directory.latest().addresses();
-    return Stream.concat(all.tailMap(self).keySet().stream(), all.headMap(self).keySet().stream()).limit(COPIED_NODES).collect(Collectors.toSet());
+    return Stream.concat(all.tailMap(self).keySet().stream(), all.headMap(self).keySet().stream()).limit(COPIED_NODES)
+        .collect(Collectors.toSet());
   }
 
   /** The samples of each node. Those of a node that does not answer end when it last did. */

@@ -19,7 +19,8 @@ public final class KnownLevel implements IntSupplier {
   @Override
   public int getAsInt() {
     if (level < Level.HIGHEST && !isAsking.getAndSet(true)) {
-      var _ = levels.read(Registry.META).thenAccept(read -> read.ifPresent(known -> level = known)).whenComplete((_, _) -> isAsking.set(false));
+      var _ = levels.read(Registry.META).thenAccept(read -> read.ifPresent(known -> level = known))
+          .whenComplete((_, _) -> isAsking.set(false));
     }
     return level;
   }

@@ -26,7 +26,8 @@ final class RecentViews {
     if (mark.version() >= recent.getFirst().version()) {
       return ViewChange.none(mark);
     }
-    ClusterView base = recent.stream().filter(view -> view.version() == mark.version() && ViewChange.ViewMark.of(view).equals(mark))
+    ClusterView base = recent.stream()
+        .filter(view -> view.version() == mark.version() && ViewChange.ViewMark.of(view).equals(mark))
         .findFirst().orElse(ClusterView.EMPTY);
     return ViewChange.between(base, recent.getFirst());
   }

@@ -72,8 +72,8 @@ public final class ViewFollower {
    * @param refresh interval between two questions
    * @param level one that all nodes of the cluster know
    */
-  public static Behavior<Command> create(NodeActors actors, List<String> contacts, ClusterDirectory directory, Duration refresh,
-      IntSupplier level) {
+  public static Behavior<Command> create(NodeActors actors, List<String> contacts, ClusterDirectory directory,
+      Duration refresh, IntSupplier level) {
     return create(actors, Contacts.of(contacts), directory, refresh, level);
   }
 
@@ -139,7 +139,8 @@ public final class ViewFollower {
   /** A node of an earlier release could not read the question for a change. */
   private void askForNews(String address) {
     if (level.getAsInt() >= ViewProtocol.LEVEL_OF_CHANGES) {
-      actors.<ViewProtocol>service(address, ViewProtocol.NAME).tell(new ViewProtocol.GetViewChange(ViewChange.ViewMark.of(directory.latest()), changes));
+      actors.<ViewProtocol>service(address, ViewProtocol.NAME)
+          .tell(new ViewProtocol.GetViewChange(ViewChange.ViewMark.of(directory.latest()), changes));
     } else {
       ask(address);
     }

@@ -244,11 +244,17 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
 
   /** Above the first level, only this node's own cluster can answer. Otherwise a foreign change could pass as ours. */
   private CompletionStage<Optional<Registry>> readNewer(Duration limit) {
-    boolean isAnswerOurs = gate.folder().level() > Level.FIRST && gate.identity().clusterId().isPresent() && !registry.latest().groups().isEmpty();
-    return isAnswerOurs ? meta.readChangeOf(registry.latest(), limit) : meta.readNewerThan(registry.latest().number(), limit);
+    boolean isAnswerOurs = gate.folder().level() > Level.FIRST && gate.identity().clusterId().isPresent()
+        && !registry.latest().groups().isEmpty();
+    return isAnswerOurs
+        ? meta.readChangeOf(registry.latest(), limit)
+        : meta.readNewerThan(registry.latest().number(), limit);
   }
 
-  /** In a large cluster, changes come faster than the leader could send each to all nodes. So each node takes several at once. */
+  /**
+   * In a large cluster, changes come faster than the leader could send each to all nodes. So each node takes several at
+   * once.
+   */
   private void pollAfterNews() {
     int nodes = directory.latest().addresses().size();
     if (nodes <= NODES_WITHOUT_PAUSE) {

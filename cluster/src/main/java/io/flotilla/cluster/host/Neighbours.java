@@ -36,11 +36,12 @@ final class Neighbours {
   }
 
   /**
-   * The addresses to ask in this round: all that are in doubt, and so many of the others in turn. An address is in doubt unless
-   * it has answered the latest question, with the id of a cluster.
+   * The addresses to ask in this round: all that are in doubt, and so many of the others in turn. An address is in
+   * doubt unless it has answered the latest question, with the id of a cluster.
    */
   List<String> due(int inTurn) {
-    Predicate<String> isSettled = address -> stamps(address) && heard.get(address).round() >= askedRounds.getOrDefault(address, 0L);
+    Predicate<String> isSettled = address -> stamps(address)
+        && heard.get(address).round() >= askedRounds.getOrDefault(address, 0L);
     Set<String> skipped = firstRounds.keySet().stream().filter(isSettled)
         .sorted(Comparator.comparingLong(address -> heard.get(address).round())).skip(inTurn).collect(Collectors.toSet());
     List<String> due = firstRounds.keySet().stream().filter(address -> !skipped.contains(address)).toList();

@@ -116,8 +116,8 @@ public final class NodeCore {
   private void followViews() {
     List<String> contacts = Stream.concat(Stream.of(settings.self()), settings.contacts().stream()).map(Contact::address).toList();
     node.spawn(ViewProtocol.serve(node.directory(), this::maySeeView), ViewProtocol.NAME);
-    node.spawn(ViewFollower.create(actorsAt(gate::isTrusted), contacts, node.directory(), ViewFollower.REFRESH, node::folderLevel),
-        "view-follower");
+    node.spawn(ViewFollower.create(actorsAt(gate::isTrusted), contacts, node.directory(), ViewFollower.REFRESH,
+        node::folderLevel), "view-follower");
   }
 
   /** A cluster client sends its requests straight to the replicas. Without a view, it knows none. */

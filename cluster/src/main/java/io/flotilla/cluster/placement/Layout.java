@@ -114,7 +114,8 @@ final class Layout {
   Optional<Swap> bestSwap(List<GroupEntry> groups) {
     Collection<List<String>> alike = usable.stream().sorted(Comparator.comparingInt(this::replicasOn))
         .collect(Collectors.groupingBy(node -> List.of(zoneOf(node), PeerId.isWitness(node)))).values();
-    return groups.stream().flatMap(group -> swaps(group, alike)).filter(swap -> swap.zoneGain() > 0 || (swap.zoneGain() == 0 && swap.difference() >= 2))
+    return groups.stream().flatMap(group -> swaps(group, alike))
+        .filter(swap -> swap.zoneGain() > 0 || (swap.zoneGain() == 0 && swap.difference() >= 2))
         .max(Comparator.comparingInt(Swap::zoneGain).thenComparingInt(Swap::difference).thenComparingInt(swap -> hash(swap.group().id(), swap.from())));
   }
 
@@ -146,7 +147,8 @@ final class Layout {
   /** The other voters in the node's zone. A witness does not count. Otherwise its zone could be left without a copy. */
   long votersBeside(String node, Collection<String> voters) {
     String zone = zoneOf(node);
-    return voters.stream().filter(other -> !other.equals(node) && !PeerId.isWitness(other) && zoneOf(other).equals(zone)).count();
+    return voters.stream().filter(other -> !other.equals(node) && !PeerId.isWitness(other)
+        && zoneOf(other).equals(zone)).count();
   }
 
   private String zoneOf(String node) {

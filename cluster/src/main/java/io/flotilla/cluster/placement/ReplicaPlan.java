@@ -31,7 +31,10 @@ import java.util.stream.Stream;
 final class ReplicaPlan {
   private static final int COPIES_PER_NODE = 2;
 
-  /** Each swap examines all groups. So a plan for many groups ends after its first swaps, and later plans have the others. */
+  /**
+   * Each swap examines all groups. So a plan for many groups ends after its first swaps, and later plans have the
+   * others.
+   */
   private static final long MAX_EXAMINED_GROUPS = 50_000;
   /** A change is cancelled if its new node is silent for this long. Otherwise it might never end. */
   private static final Duration CANCEL_AFTER = Duration.ofSeconds(10);
@@ -203,7 +206,8 @@ final class ReplicaPlan {
 
   private void spread(List<GroupEntry> groups) {
     long swaps = MAX_EXAMINED_GROUPS / Math.max(1, groups.size());
-    for (Optional<Layout.Swap> best = layout.bestSwap(groups); best.isPresent() && swaps-- > 0; best = layout.bestSwap(groups)) {
+    for (Optional<Layout.Swap> best = layout.bestSwap(groups); best.isPresent()
+        && swaps-- > 0; best = layout.bestSwap(groups)) {
       Layout.Swap swap = best.get();
       SortedSet<String> voters = new TreeSet<>(layout.membersOf(swap.group()).voters());
       voters.remove(swap.from());

@@ -95,7 +95,8 @@ public final class Reporter {
   private CompletionStage<List<ShardLoad>> shards(ClusterView view, Map<String, NodeReport.Replica> replicas) {
     // The shards of a single group are neither split nor moved.
     boolean hasOneGroup = view.members().keySet().stream().filter(GroupKinds::isKv).count() <= 1;
-    Set<String> led = replicas.keySet().stream().filter(group -> !hasOneGroup && replicas.get(group).leads()).collect(Collectors.toSet());
+    Set<String> led = replicas.keySet().stream().filter(group -> !hasOneGroup && replicas.get(group).leads())
+        .collect(Collectors.toSet());
     Map<String, List<KeyRange>> byGroup = view.shards().shards().stream()
         .filter(shard -> led.contains(shard.group()))
         .collect(Collectors.groupingBy(Shard::group, TreeMap::new, Collectors.mapping(view.shards()::rangeOf, Collectors.toList())));

@@ -34,6 +34,7 @@ final class RecentRegistries {
       answers.clear();
     }
     return Optional.ofNullable(byNumber.get(number)).map(before -> answers.computeIfAbsent(number, _ ->
-        SectionedStateMachine.tagged(RegistryChange.TAG, RegistryChange.CODEC.encode(RegistryChange.between(before, current)))));
+        SectionedStateMachine.tagged(RegistryChange.TAG,
+            RegistryChange.CODEC.encode(RegistryChange.between(before, current)))));
   }
 }

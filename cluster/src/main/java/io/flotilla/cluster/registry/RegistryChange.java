@@ -11,8 +11,10 @@ import java.util.SortedSet;
 
 /** The difference between two registries, which a node gets in place of the whole. A node never leaves the registry. */
 @Since(3)
-record RegistryChange(long number, SortedMap<String, NodeEntry> nodes, SortedMap<String, GroupEntry> groups, List<String> goneGroups,
-    SortedMap<String, SortedSet<String>> removedGroups, ShardChange shards, HistoryChange history, Optional<Boolean> balancing) {
+record RegistryChange(long number, SortedMap<String, NodeEntry> nodes, SortedMap<String, GroupEntry> groups,
+    List<String> goneGroups,
+    SortedMap<String, SortedSet<String>> removedGroups, ShardChange shards, HistoryChange history,
+    Optional<Boolean> balancing) {
   static final RecordCodec<RegistryChange> CODEC = RecordCodec.of(RegistryChange.class);
 
   /** The first byte of an answer with a change. No registry begins with it, because that would be the number -1. */
@@ -35,12 +37,15 @@ record RegistryChange(long number, SortedMap<String, NodeEntry> nodes, SortedMap
 
   static RegistryChange between(Registry before, Registry after) {
     return new RegistryChange(after.number(), MapChanges.changed(before.nodes(), after.nodes()),
-        MapChanges.changed(before.groups(), after.groups()), MapChanges.gone(before.groups(), after.groups()), after.removedGroups(),
-        ShardChange.between(before.shards(), after.shards()), HistoryChange.between(before.history(), after.history()), after.balancing());
+        MapChanges.changed(before.groups(), after.groups()), MapChanges.gone(before.groups(), after.groups()),
+        after.removedGroups(),
+        ShardChange.between(before.shards(), after.shards()), HistoryChange.between(before.history(), after.history()),
+        after.balancing());
   }
 
   Registry applyTo(Registry before) {
-    return new Registry(number, MapChanges.apply(before.nodes(), nodes, List.of()), MapChanges.apply(before.groups(), groups, goneGroups),
+    return new Registry(number, MapChanges.apply(before.nodes(), nodes, List.of()),
+        MapChanges.apply(before.groups(), groups, goneGroups),
         removedGroups, shards.applyTo(before.shards()), history.applyTo(before.history()), balancing);
   }
 }

@@ -43,13 +43,16 @@ public final class RegistryStateMachine extends RecordStateMachine<Registry, Reg
   /** The registry itself does not know the level. */
   private Optional<Outcome<Registry, RegistryReply>> refusalOfGrowth(Registry before, Registry after) {
     if (level() < LEVEL_OF_LIMITS) {
-      boolean hasTooManyGroups = before.groups().size() > Registry.MAX_FIRST_GROUPS && after.groups().size() > before.groups().size();
+      boolean hasTooManyGroups = before.groups().size() > Registry.MAX_FIRST_GROUPS
+          && after.groups().size() > before.groups().size();
       return hasTooManyGroups
-          ? Optional.of(before.refused(Reason.CONFLICT, "there are already %d groups, which is the maximum", Registry.MAX_FIRST_GROUPS))
+          ? Optional.of(before.refused(Reason.CONFLICT, "there are already %d groups, which is the maximum",
+              Registry.MAX_FIRST_GROUPS))
           : Optional.empty();
     }
     return after.currentNodes().size() > Math.max(Registry.MAX_NODES, before.currentNodes().size())
-        ? Optional.of(before.refused(Reason.CONFLICT, "there are already %d nodes, which is the maximum", Registry.MAX_NODES))
+        ? Optional.of(before.refused(Reason.CONFLICT, "there are already %d nodes, which is the maximum",
+            Registry.MAX_NODES))
         : Optional.empty();
   }
 

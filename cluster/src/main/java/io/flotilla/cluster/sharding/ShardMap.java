@@ -161,7 +161,8 @@ public record ShardMap(List<Shard> shards) {
     Set<String> removed = new HashSet<>(removedIds);
     List<Shard> next = new ArrayList<>(shards);
     next.removeIf(shard -> removed.contains(shard.id()));
-    added.forEach(shard -> next.add(-1 - Collections.binarySearch(next, shard, Comparator.comparing(Shard::start, KeyRange.ORDER)), shard));
+    added.forEach(shard -> next.add(-1 - Collections.binarySearch(next, shard,
+        Comparator.comparing(Shard::start, KeyRange.ORDER)), shard));
     return new ShardMap(next);
   }
 

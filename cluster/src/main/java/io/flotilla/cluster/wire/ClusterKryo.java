@@ -18,7 +18,7 @@ public final class ClusterKryo extends RecordModule {
   public ClusterKryo() {
     super(400, ViewProtocol.GetView.class, ClusterView.class, GroupManager.GetOrigin.class, GroupManager.Origin.class,
         Reporter.GetReport.class, Reporter.Report.class, Planner.GetOverview.class, Overview.class, Samples.GetSamples.class, Samples.OfNode.class,
-        Upgrader.GetVersion.class, Upgrader.RaiseFolder.class, NodeVersion.class, GroupDeletion.Prepare.class, GroupDeletion.Prepared.class,
-        ViewProtocol.GetViewChange.class, ViewChange.class);
+        Upgrader.GetVersion.class, Upgrader.RaiseFolder.class, NodeVersion.class, GroupDeletion.Prepare.class,
+        GroupDeletion.Prepared.class, ViewProtocol.GetViewChange.class, ViewChange.class);
   }
 }

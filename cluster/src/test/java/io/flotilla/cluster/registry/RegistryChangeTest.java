@@ -53,14 +53,16 @@ class RegistryChangeTest {
     }
     Registry before = known;
     join(99);
-    assertThat(machine.query(RegistryStateMachine.changeAfter(before.number())).orElseThrow().length).isLessThan(Registry.CODEC.encode(before).length / 10);
+    assertThat(machine.query(RegistryStateMachine.changeAfter(before.number())).orElseThrow().length)
+        .isLessThan(Registry.CODEC.encode(before).length / 10);
   }
 
   @Test
   void aChangeDoesNotApplyToAnotherViewWithTheSameVersion() {
     ClusterView before = viewOf(whole());
     join(2);
-    ClusterView moved = new ClusterView(before.version(), before.members(), new TreeMap<>(Map.of("n1", "other:1")), before.shards());
+    ClusterView moved = new ClusterView(before.version(), before.members(), new TreeMap<>(Map.of("n1", "other:1")),
+        before.shards());
 
     assertThat(ViewChange.between(before, viewOf(whole())).applyTo(moved)).isEmpty();
   }
@@ -93,7 +95,9 @@ class RegistryChangeTest {
     return switch (random.nextInt(9)) {
       case 0 -> joining(1 + random.nextInt(6));
       case 1 -> new RegistryCommand.AddGroup(group, voters(1), "r" + index, false);
-      case 2 -> random.nextBoolean() ? new RegistryCommand.RemoveGroup(group) : new RegistryCommand.ReplicaRemoved(group, "n1");
+      case 2 -> random.nextBoolean()
+          ? new RegistryCommand.RemoveGroup(group)
+          : new RegistryCommand.ReplicaRemoved(group, "n1");
       case 3 -> new RegistryCommand.SplitShard(shard.id(), shard.start() + random.nextInt(10));
       case 4 -> new RegistryCommand.MergeShards(shard.id(), registry.shards().next(shard).map(Shard::id).orElse("none"));
       case 5 -> new RegistryCommand.MoveShard(shard.id(), group, random.nextBoolean());
@@ -107,7 +111,8 @@ class RegistryChangeTest {
     SortedMap<String, SortedSet<String>> members = new TreeMap<>();
     registry.groups().forEach((id, group) -> members.put(id, new TreeSet<>(group.replicas().keySet())));
     return new ClusterView(registry.number(), members,
-        new TreeMap<>(registry.currentNodes().stream().collect(Collectors.toMap(NodeEntry::id, NodeEntry::address))), registry.shards());
+        new TreeMap<>(registry.currentNodes().stream().collect(Collectors.toMap(NodeEntry::id, NodeEntry::address))),
+        registry.shards());
   }
 
   private RegistryReply addGroup(int number) {
@@ -119,7 +124,8 @@ class RegistryChangeTest {
   }
 
   private RegistryCommand joining(int number) {
-    return new RegistryCommand.JoinNode(new RegistryCommand.RegisterNode("n" + number, "host", number, Optional.empty(), "", "f" + index), Level.HIGHEST);
+    return new RegistryCommand.JoinNode(new RegistryCommand.RegisterNode("n" + number, "host", number, Optional.empty(),
+        "", "f" + index), Level.HIGHEST);
   }
 
   private static SortedSet<String> voters(int number) {

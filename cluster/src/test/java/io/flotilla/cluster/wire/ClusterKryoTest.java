@@ -35,7 +35,8 @@ class ClusterKryoTest {
     return Stream.of(
         new ViewProtocol.GetView(TEST_KIT.<ClusterView>createTestProbe().getRef()),
         new ViewProtocol.GetViewChange(new ViewChange.ViewMark(3, -1), TEST_KIT.<ViewChange>createTestProbe().getRef()),
-        ViewChange.between(ClusterView.EMPTY, new ClusterView(2, new TreeMap<>(), new TreeMap<>(Map.of("n1", "a:1")), ShardMap.FIRST)),
+        ViewChange.between(ClusterView.EMPTY,
+            new ClusterView(2, new TreeMap<>(), new TreeMap<>(Map.of("n1", "a:1")), ShardMap.FIRST)),
         new ClusterView(300, new TreeMap<>(Map.of("g1", new TreeSet<>(List.of("n1", "n2")),
             "meta", new TreeSet<>())), new TreeMap<>(Map.of("n1", "127.0.0.1:7355")), ShardMap.FIRST),
         new ClusterView(0, new TreeMap<>(), new TreeMap<>(), new ShardMap(List.of())));

@@ -100,8 +100,8 @@ public final class KvClients {
       NodeActors actors = NodeActors.remote(context.getSystem(), NODES_SYSTEM);
       ActorRef<GroupRouter.Command> router = context.getSelf();
       directory.follow(view -> router.tell(new GroupRouter.UseView(view)));
-      context.spawn(ViewFollower.create(actors, addresses, directory, ViewFollower.REFRESH, new KnownLevel(GroupClient.of(router))),
-          "view-follower");
+      context.spawn(ViewFollower.create(actors, addresses, directory, ViewFollower.REFRESH,
+          new KnownLevel(GroupClient.of(router))), "view-follower");
       context.spawn(Reconnector.create(NODES_SYSTEM, addresses, directory), "reconnector");
       context.spawn(LinkWatch.create(), LinkWatch.NAME);
       // An actor in front of the router would pass requests on a few at a time, and so cut their batches into pieces.

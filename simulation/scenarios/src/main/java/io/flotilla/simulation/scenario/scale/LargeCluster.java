@@ -32,7 +32,10 @@ import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
-/** A cluster in three zones, with 20 replicas on each node and ten shards in each group. Its keys are numbers of six digits. */
+/**
+ * A cluster in three zones, with 20 replicas on each node and ten shards in each group. Its keys are numbers of six
+ * digits.
+ */
 final class LargeCluster {
   static final List<String> ZONES = List.of("a", "b", "c");
   static final Duration REPAIR_AFTER = Duration.ofSeconds(5);
@@ -57,7 +60,8 @@ final class LargeCluster {
             .formatted(REPAIR_AFTER.toSeconds(), groups * SHARDS_PER_GROUP));
     world.nodes().forEach(Node::start);
     await("all nodes have joined", registry -> registry.nodes().size() == nodes && !registry.groups().isEmpty());
-    await("the cluster has its level", _ -> world.kernel().await(new LevelClient(cluster.groups(CLIENT)).read("g1")).orElse(0) == Level.HIGHEST);
+    await("the cluster has its level",
+        _ -> world.kernel().await(new LevelClient(cluster.groups(CLIENT)).read("g1")).orElse(0) == Level.HIGHEST);
     addGroups();
     addShards();
     execute(List.of(new RegistryCommand.SetBalancing(true)));
@@ -100,15 +104,18 @@ final class LargeCluster {
   private void addShards() {
     split(SHARDS_PER_GROUP);
     List<Shard> shards = cluster.registry().shards().shards();
-    execute(IntStream.range(1, groups).<RegistryCommand>mapToObj(at -> new RegistryCommand.MoveShard(shards.get(at).id(), "g" + (at + 1), false)).toList());
-    await("all shards have moved", registry -> registry.shards().shards().stream().allMatch(shard -> shard.move().isEmpty()));
+    execute(IntStream.range(1, groups).<RegistryCommand>mapToObj(at ->
+        new RegistryCommand.MoveShard(shards.get(at).id(), "g" + (at + 1), false)).toList());
+    await("all shards have moved",
+        registry -> registry.shards().shards().stream().allMatch(shard -> shard.move().isEmpty()));
     split(1);
   }
 
   /** From the highest key down, so that each split is of a shard that exists already. */
   private void split(int step) {
     ShardMap map = cluster.registry().shards();
-    IntStream.iterate(groups * SHARDS_PER_GROUP - step, at -> at > 0, at -> at - step).mapToObj(at -> keyOf(at * KEYS_PER_SHARD))
+    IntStream.iterate(groups * SHARDS_PER_GROUP - step, at -> at > 0, at -> at - step)
+        .mapToObj(at -> keyOf(at * KEYS_PER_SHARD))
         .filter(key -> !map.shardOf(key.getBytes(UTF_8)).start().equals(key))
         .<RegistryCommand>map(key -> new RegistryCommand.SplitShard(map.shardOf(key.getBytes(UTF_8)).id(), key))
         .gather(Gatherers.windowFixed(COMMANDS_PER_PLAN)).forEachOrdered(this::execute);
@@ -117,7 +124,8 @@ final class LargeCluster {
   void execute(List<RegistryCommand> commands) {
     RegistryClient meta = new RegistryClient(cluster.groups(CLIENT));
     await("the registry has accepted the commands", registry -> world.kernel()
-        .await(meta.execute(new RegistryCommand.Planned(registry.number(), commands), LIMIT)).filter(RegistryReply.Accepted.class::isInstance).isPresent());
+        .await(meta.execute(new RegistryCommand.Planned(registry.number(), commands), LIMIT))
+        .filter(RegistryReply.Accepted.class::isInstance).isPresent());
   }
 
   Overview overview() {

@@ -25,6 +25,10 @@ public final class ScaleBenchmark {
   }
 
   public static void main(String[] arguments) {
+    Thread.currentThread().setUncaughtExceptionHandler((_, failure) -> {
+      System.err.println(failure);
+      System.exit(1);
+    });
     new ScaleBenchmark(Stream.of(arguments).map(Integer::valueOf).map(ScaleBenchmark::play).toList()).print();
     System.exit(0);
   }
@@ -36,7 +40,8 @@ public final class ScaleBenchmark {
         @Override
         public void onEvent(String event) {
           if (event.startsWith("all ") || event.startsWith("the cluster")) {
-            System.err.printf("%d nodes, %d s of virtual time in %d s: %s%n", nodes, Duration.ofNanos(world.nowNanos()).toSeconds(),
+            System.err.printf("%d nodes, %d s of virtual time in %d s: %s%n", nodes,
+                Duration.ofNanos(world.nowNanos()).toSeconds(),
                 Duration.ofNanos(System.nanoTime() - startNanos).toSeconds(), event);
           }
         }
@@ -55,7 +60,8 @@ public final class ScaleBenchmark {
     rates("the leader of meta at rest", run -> run.atRest().ofLeader());
     rates("the leader of meta under load", run -> run.underLoad().ofLeader());
     row("the registry, bytes", ScaleRun.Figures::registryBytes);
-    row("a change of one shard, bytes for each node", run -> (double) run.changeBytes() / (run.survey().registry().nodes().size() - 1));
+    row("a change of one shard, bytes for each node",
+        run -> (double) run.changeBytes() / (run.survey().registry().nodes().size() - 1));
     row("a plan at rest, ms on this machine", run -> planMillis(run.survey()));
     row("a plan after a third of the nodes is drained, ms", run -> planMillis(withDrainedZone(run.survey())));
     repair("a node", ScaleRun.Figures::ofNode);
@@ -80,9 +86,11 @@ public final class ScaleBenchmark {
   }
 
   private static Survey withDrainedZone(Survey survey) {
-    List<RegistryCommand> drains = survey.registry().currentNodes().stream().filter(node -> node.zone().equals(LargeCluster.ZONES.getLast()))
+    List<RegistryCommand> drains =
+        survey.registry().currentNodes().stream().filter(node -> node.zone().equals(LargeCluster.ZONES.getLast()))
         .<RegistryCommand>map(node -> new RegistryCommand.SetNodeState(node.id(), NodeState.DRAINING)).toList();
-    return survey.withRegistry(survey.registry().apply(new RegistryCommand.Planned(survey.registry().number(), drains)).next());
+    return survey.withRegistry(survey.registry().apply(new RegistryCommand.Planned(survey.registry().number(), drains))
+        .next());
   }
 
   /** The median. */

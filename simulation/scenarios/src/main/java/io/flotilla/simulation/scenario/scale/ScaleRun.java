@@ -22,7 +22,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
-/** Counts the traffic of a {@link LargeCluster} at rest and under load. Then it loses a node and a zone, while clients write. */
+/**
+ * Counts the traffic of a {@link LargeCluster} at rest and under load. Then it loses a node and a zone, while clients
+ * write.
+ */
 final class ScaleRun {
   static final int WRITES_PER_SECOND = 5;
 
@@ -37,7 +40,8 @@ final class ScaleRun {
   record Repair(long replicas, Duration time, long mostReceivers) {}
 
   /** {@code changeBytes} is what the leader of {@code meta} sends to all nodes together after a change of one shard. */
-  record Figures(Survey survey, Costs atRest, Costs underLoad, long registryBytes, long changeBytes, Repair ofNode, Repair ofZone) {}
+  record Figures(Survey survey, Costs atRest, Costs underLoad, long registryBytes, long changeBytes, Repair ofNode,
+      Repair ofZone) {}
 
   private final World world;
   private final LargeCluster large;
@@ -81,7 +85,8 @@ final class ScaleRun {
   }
 
   private List<String> ordinaryNodes() {
-    return world.nodes().stream().map(Node::id).filter(node -> !cluster.registry().hasReplica(Registry.META, node)).toList();
+    return world.nodes().stream().map(Node::id).filter(node -> !cluster.registry().hasReplica(Registry.META, node))
+        .toList();
   }
 
   private String leader() {
@@ -92,10 +97,11 @@ final class ScaleRun {
   private long changeOneShard() {
     long quietBytes = new Traffic(world, SECOND).replyBytesOf(leader());
     Shard shard = cluster.registry().shards().shards().getLast();
-    var _ = new RegistryClient(cluster.groups(leader())).execute(new RegistryCommand.MoveShard(shard.id(), shard.group(), true), SECOND);
+    var _ = new RegistryClient(cluster.groups(leader()))
+        .execute(new RegistryCommand.MoveShard(shard.id(), shard.group(), true), SECOND);
     long bytes = new Traffic(world, SECOND).replyBytesOf(leader()) - quietBytes;
-    require(world.nodes().stream().allMatch(node -> cluster.view(node.id()).shards().shards().getLast().pinned()), "Progress",
-        "a node has not learnt of the change within a second");
+    require(world.nodes().stream().allMatch(node -> cluster.view(node.id()).shards().shards().getLast().pinned()),
+        "Progress", "a node has not learnt of the change within a second");
     return bytes;
   }
 
@@ -124,7 +130,8 @@ final class ScaleRun {
   private Repair loseZone() {
     List<String> nodes = large.nodesIn(LargeCluster.ZONES.getLast());
     nodes.stream().map(world::node).filter(Node::isUp).forEach(Node::crash);
-    large.await("all groups have a leader again", registry -> registry.groups().keySet().stream().allMatch(id -> cluster.leader(id).isPresent()));
+    large.await("all groups have a leader again",
+        registry -> registry.groups().keySet().stream().allMatch(id -> cluster.leader(id).isPresent()));
     return awaitRepair(nodes, () -> nodes.forEach(node -> large.await(node + " is draining", registry -> {
       var _ = world.kernel().await(cluster.placement(LargeCluster.CLIENT).drain(node, Duration.ZERO));
       noteReceivers(cluster.registry());
@@ -139,16 +146,19 @@ final class ScaleRun {
     operator.run();
     large.await("all groups are repaired", registry -> {
       noteReceivers(registry);
-      return registry.groups().values().stream().allMatch(group -> group.settled() && Collections.disjoint(group.replicas().keySet(), dead));
+      return registry.groups().values().stream()
+          .allMatch(group -> group.settled() && Collections.disjoint(group.replicas().keySet(), dead));
     });
-    require(cluster.registry().groups().values().stream().allMatch(group -> group.inForce().voters().size() >= LargeCluster.ZONES.size()),
+    require(cluster.registry().groups().values().stream()
+        .allMatch(group -> group.inForce().voters().size() >= LargeCluster.ZONES.size()),
         "Placement", "a group has too few replicas");
     return new Repair(replicas, Duration.ofNanos(world.nowNanos() - startNanos), mostReceivers);
   }
 
   private void noteReceivers(Registry registry) {
     mostReceivers = Math.max(mostReceivers, registry.groups().values().stream()
-        .flatMap(group -> group.desired().voters().stream().filter(node -> !group.inForce().voters().contains(node))).distinct().count());
+        .flatMap(group -> group.desired().voters().stream().filter(node -> !group.inForce().voters().contains(node)))
+        .distinct().count());
   }
 
   private void checkWrites() {
@@ -164,8 +174,8 @@ final class ScaleRun {
     return cluster.client(LargeCluster.CLIENT).get(key).thenAccept(reply -> {
       if (!(reply instanceof KvReply.Unavailable || reply instanceof KvReply.OutcomeUnknown)) {
         String value = unread.remove(key);
-        world.check(reply instanceof KvReply.Found found && new String(found.value(), UTF_8).equals(value), "Acknowledged writes",
-            "%s = %s was acknowledged, and now it is %s", key, value, reply);
+        world.check(reply instanceof KvReply.Found found && new String(found.value(), UTF_8).equals(value),
+            "Acknowledged writes", "%s = %s was acknowledged, and now it is %s", key, value, reply);
       }
     });
   }
