@@ -1,6 +1,7 @@
 package io.flotilla.cluster;
 
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -23,7 +24,7 @@ public final class MapChanges {
   }
 
   public static <K, V> SortedMap<K, V> apply(SortedMap<K, V> before, SortedMap<K, V> changed, List<K> gone) {
-    SortedMap<K, V> after = new TreeMap<>(before);
+    NavigableMap<K, V> after = new TreeMap<>(before);
     gone.forEach(after::remove);
     after.putAll(changed);
     return after;

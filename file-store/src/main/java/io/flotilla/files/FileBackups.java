@@ -102,7 +102,9 @@ public final class FileBackups {
     for (PieceBytes next = left.poll(); next != null; next = left.poll()) {
       Piece former = next.former;
       try (Draft draft = streams.write(former.length())) {
-        draft.write(next.bytes.array(), next.bytes.arrayOffset() + next.bytes.position(), former.length());
+        ByteBuffer bytes = next.bytes;
+        int offset = bytes.arrayOffset() + bytes.position();
+        draft.write(bytes.array(), offset, former.length());
         var _ = draft.name(Optional.empty(), content ->
             calls.namespace().execute(new TableCommand.LoadPiece(backup, former, content.pieces()), TableReply.Done.class));
       } catch (RuntimeException failure) {
