@@ -14,6 +14,8 @@
     <file><source>target/rocksdbjni-${rocksdb.version}.jar</source><outputDirectory>lib</outputDirectory></file>
     <file><source>../examples/target/flotilla-examples.jar</source><outputDirectory>examples</outputDirectory></file>
     <file><source>../README.md</source></file>
+    <file><source>../CHANGELOG.md</source></file>
+    <file><source>../CONTRIBUTING.md</source></file>
     <file><source>../LICENSE</source></file>
   </files>
   <fileSets>

@@ -84,6 +84,12 @@ class ArchiveTest {
   }
 
   @Test
+  @Tag("verify")
+  void eachLinkOfTheManualWorks() throws IOException {
+    assertThat(Links.brokenIn(installation.home())).isEmpty();
+  }
+
+  @Test
   @Tag("slow")
   @Tag("tools")
   void anOrdinaryUserTakesTheTourOfTheReadme() throws Exception {

@@ -70,7 +70,7 @@ class ManualTest {
         TestProbe<List<Route>> routes = testKit.createTestProbe();
         node.tell(new NodeGuardian.GetRoutes(routes.ref()));
         List<String> served = routes.receiveMessage(LIMIT).stream().map(ApiContract::lineOf).toList();
-        assertThat(rowsOf("http-api-guide.md", ROUTE_ROW).map(row -> row.group(1) + " " + row.group(2)))
+        assertThat(rowsOf("http-api-reference.md", ROUTE_ROW).map(row -> row.group(1) + " " + row.group(2)))
             .containsExactlyInAnyOrderElementsOf(served);
         assertThat(ApiContract.operations()).as("the OpenAPI description").containsExactlyInAnyOrderElementsOf(served);
         compareMetrics();

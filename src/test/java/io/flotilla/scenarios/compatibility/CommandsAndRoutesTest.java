@@ -56,9 +56,9 @@ class CommandsAndRoutesTest {
         .replaceAll("\\{\\w+}", "[^/?]+") + "([ ?].*)?";
   }
 
-  /** Only a running node has its routes. So this reads the guide's table, which {@code ManualTest} compares with a node. */
+  /** Only a running node has its routes. So this reads the reference's table, which {@code ManualTest} compares with a node. */
   private static List<Offer> routes() throws IOException {
-    return ROUTE.matcher(Files.readString(Path.of("docs", "http-api-guide.md"))).results()
+    return ROUTE.matcher(Files.readString(Path.of("docs", "http-api-reference.md"))).results()
         .map(row -> Offer.of("route " + row.group(1))).toList();
   }
 
