@@ -49,7 +49,11 @@
       <outputDirectory>lib/cli</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
       <useTransitiveFiltering>true</useTransitiveFiltering>
-      <excludes><exclude>io.flotilla:flotilla-node</exclude><exclude>io.flotilla:flotilla-examples</exclude></excludes>
+      <excludes>
+        <exclude>io.flotilla:flotilla-node</exclude><exclude>io.flotilla:flotilla-examples</exclude>
+        <!-- Nodes have these too, but the commands reach them by a shorter path. -->
+        <exclude>commons-io:commons-io</exclude><exclude>commons-codec:commons-codec</exclude>
+      </excludes>
     </dependencySet>
   </dependencySets>
 </assembly>
