@@ -122,8 +122,9 @@ final class Layout {
   /** Of nodes that differ only in their number of replicas, no other is better than the emptiest. */
   private Stream<Swap> swaps(GroupEntry group, Collection<List<String>> alike) {
     SortedSet<String> voters = membersOf(group).voters();
-    return alike.stream().flatMap(nodes -> nodes.stream().filter(node -> isTarget(node, group.id(), voters)).limit(1)).sorted().flatMap(to -> voters.stream()
-        .filter(from -> PeerId.isWitness(from) == PeerId.isWitness(to)).map(from -> swap(group, from, to)));
+    return alike.stream().flatMap(nodes -> nodes.stream().filter(node -> isTarget(node, group.id(), voters)).limit(1))
+        .sorted().flatMap(to -> voters.stream()
+            .filter(from -> PeerId.isWitness(from) == PeerId.isWitness(to)).map(from -> swap(group, from, to)));
   }
 
   private Swap swap(GroupEntry group, String from, String to) {

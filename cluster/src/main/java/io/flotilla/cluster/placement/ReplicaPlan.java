@@ -206,8 +206,9 @@ final class ReplicaPlan {
 
   private void spread(List<GroupEntry> groups) {
     long swaps = MAX_EXAMINED_GROUPS / Math.max(1, groups.size());
-    for (Optional<Layout.Swap> best = layout.bestSwap(groups); best.isPresent()
-        && swaps-- > 0; best = layout.bestSwap(groups)) {
+    for (Optional<Layout.Swap> best = layout.bestSwap(groups);
+        best.isPresent() && swaps-- > 0;
+        best = layout.bestSwap(groups)) {
       Layout.Swap swap = best.get();
       SortedSet<String> voters = new TreeSet<>(layout.membersOf(swap.group()).voters());
       voters.remove(swap.from());
