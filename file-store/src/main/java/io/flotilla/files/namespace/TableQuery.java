@@ -76,7 +76,7 @@ public sealed interface TableQuery {
     public static final BackupPlace START = new BackupPlace("", KeyBytes.NONE);
   }
 
-  /** Refused, unless the bucket's policy allows the query for everyone. */
+  /** Refused, unless the bucket's policy makes the query public. */
   @Since(3)
   record AsStranger(TableQuery query) implements TableQuery {}
 }
