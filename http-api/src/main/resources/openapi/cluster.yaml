@@ -126,6 +126,20 @@ paths:
               schema: {$ref: '#/components/schemas/BalanceOrNote'}
         default: {$ref: '#/components/responses/Problem'}
 
+  /v1/cluster/history:
+    get:
+      operationId: getHistory
+      tags: [cluster]
+      summary: Show recent elections, moves and failures
+      security: [token: []]
+      responses:
+        '200':
+          description: What the nodes that answer have seen since they started.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/History'}
+        default: {$ref: '#/components/responses/Problem'}
+
   /v1/groups:
     get:
       operationId: listGroups
@@ -735,3 +749,30 @@ components:
       properties:
         id: {type: string}
         repaired: {type: boolean}
+    History:
+      type: object
+      required: [nodes, events, complete]
+      properties:
+        nodes:
+          type: array
+          items: {$ref: '#/components/schemas/RunningNode'}
+        events:
+          type: array
+          description: The latest 50, the newest first.
+          items: {$ref: '#/components/schemas/ClusterEvent'}
+        complete: {type: boolean, description: 'False below level 3, where only the answering node is asked.'}
+    RunningNode:
+      type: object
+      required: [id, version, uptimeMillis]
+      properties:
+        id: {type: string}
+        version: {type: string}
+        uptimeMillis: {type: integer, format: int64}
+    ClusterEvent:
+      type: object
+      required: [timeMillis, kind, text, seenBy]
+      properties:
+        timeMillis: {type: integer, format: int64, description: Since 1970.}
+        kind: {type: string, description: 'One of start, failure, return, election and move.'}
+        text: {type: string}
+        seenBy: {type: array, items: {type: string}}

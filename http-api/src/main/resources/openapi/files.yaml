@@ -1,6 +1,6 @@
 tags:
   - name: files
-    description: The state of the file store, and the names in it. Bytes travel only through the S3 port.
+    description: The state of the file store, and its objects as the console uses them. Programs use the S3 port.
 
 paths:
   /v1/files:
@@ -112,11 +112,7 @@ paths:
       security: [token: [read]]
       parameters:
         - $ref: '#/components/parameters/Bucket'
-        - name: key
-          in: query
-          required: true
-          description: At most 1,024 bytes of UTF-8.
-          schema: {type: string}
+        - $ref: '#/components/parameters/ObjectKey'
       responses:
         '200':
           description: The object, without its bytes.
@@ -127,9 +123,183 @@ paths:
           $ref: '#/components/responses/NotFound'
           description: The object does not exist, or the file store is off.
         default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteObject
+      tags: [files]
+      summary: Delete an object
+      security: [token: [write]]
+      parameters:
+        - $ref: '#/components/parameters/Bucket'
+        - $ref: '#/components/parameters/ObjectKey'
+        - name: etag
+          in: query
+          required: true
+          description: The ETag that the object must have.
+          schema: {type: string}
+      responses:
+        '200':
+          description: The object is deleted.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ObjectDeletion'}
+        '404':
+          $ref: '#/components/responses/NotFound'
+          description: The object does not exist, or the file store is off.
+        '412':
+          $ref: '#/components/responses/Problem'
+          description: The object has another ETag.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/files/buckets/{bucket}/content:
+    get:
+      operationId: getObjectContent
+      tags: [files]
+      summary: Download an object
+      security: [token: [read]]
+      parameters:
+        - $ref: '#/components/parameters/Bucket'
+        - $ref: '#/components/parameters/ObjectKey'
+        - name: etag
+          in: query
+          description: The ETag that the object must have.
+          schema: {type: string}
+        - name: limit
+          in: query
+          description: At most this many of the first bytes.
+          schema: {type: integer, format: int64, minimum: 0}
+      responses:
+        '200':
+          description: The bytes. If later ones cannot be read, the connection breaks.
+          content:
+            application/octet-stream:
+              schema: {type: string, format: binary}
+        '404':
+          $ref: '#/components/responses/NotFound'
+          description: The object does not exist, or the file store is off.
+        '412':
+          $ref: '#/components/responses/Problem'
+          description: The object has another ETag.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/files/buckets/{bucket}/uploads:
+    post:
+      operationId: beginUpload
+      tags: [files]
+      summary: Begin to upload an object
+      security: [token: [write]]
+      parameters:
+        - $ref: '#/components/parameters/Bucket'
+        - $ref: '#/components/parameters/ObjectKey'
+        - name: type
+          in: query
+          description: The content type of the object.
+          schema: {type: string}
+      responses:
+        '200':
+          description: The upload has begun.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BegunUpload'}
+        '404':
+          $ref: '#/components/responses/NotFound'
+          description: The bucket does not exist, or the file store is off.
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/files/buckets/{bucket}/uploads/{upload}:
+    put:
+      operationId: putUploadPart
+      tags: [files]
+      summary: Store a part of an upload
+      security: [token: [write]]
+      parameters:
+        - $ref: '#/components/parameters/Bucket'
+        - $ref: '#/components/parameters/Upload'
+        - $ref: '#/components/parameters/ObjectKey'
+        - name: part
+          in: query
+          required: true
+          description: The number of the part.
+          schema: {type: integer, minimum: 1, maximum: 1000}
+      requestBody:
+        description: Exactly `partBytes` bytes. The last part may have fewer.
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        '200':
+          description: The ETag of the part.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StoredTag'}
+        '404':
+          $ref: '#/components/responses/NotFound'
+          description: The upload does not exist, or the file store is off.
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: completeUpload
+      tags: [files]
+      summary: Turn the parts into the object
+      security: [token: [write]]
+      parameters:
+        - $ref: '#/components/parameters/Bucket'
+        - $ref: '#/components/parameters/Upload'
+        - $ref: '#/components/parameters/ObjectKey'
+        - name: etag
+          in: query
+          description: The ETag of the object to replace. Without it, no object may exist.
+          schema: {type: string}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/UploadCompletion'}
+      responses:
+        '200':
+          description: The ETag of the object.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StoredTag'}
+        '404':
+          $ref: '#/components/responses/NotFound'
+          description: The upload does not exist, or the file store is off.
+        '412':
+          $ref: '#/components/responses/Problem'
+          description: An object exists, or has another ETag.
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: abortUpload
+      tags: [files]
+      summary: Drop an upload with its parts
+      security: [token: [write]]
+      parameters:
+        - $ref: '#/components/parameters/Bucket'
+        - $ref: '#/components/parameters/Upload'
+        - $ref: '#/components/parameters/ObjectKey'
+      responses:
+        '200':
+          description: The upload is dropped.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AbortedUpload'}
+        '404':
+          $ref: '#/components/responses/NotFound'
+          description: The upload does not exist, or the file store is off.
+        default: {$ref: '#/components/responses/Problem'}
 
 components:
   parameters:
+    ObjectKey:
+      name: key
+      in: query
+      required: true
+      description: At most 1,024 bytes of UTF-8.
+      schema: {type: string}
+    Upload:
+      name: upload
+      in: path
+      required: true
+      description: The id of the upload.
+      schema: {type: string}
     Bucket:
       name: bucket
       in: path
@@ -237,3 +407,31 @@ components:
         pieces: {type: integer}
         checksums: {type: object, additionalProperties: {type: string}, description: By algorithm.}
         headers: {type: object, additionalProperties: {type: string}, description: The stored headers.}
+    ObjectDeletion:
+      type: object
+      required: [deleted, versionsKept]
+      properties:
+        deleted: {type: boolean}
+        versionsKept: {type: boolean, description: 'Whether the bucket has versioning, and got a delete marker.'}
+    BegunUpload:
+      type: object
+      required: [id, partBytes, maxParts]
+      properties:
+        id: {type: string}
+        partBytes: {type: integer, format: int64}
+        maxParts: {type: integer}
+    UploadCompletion:
+      type: object
+      required: [parts]
+      properties:
+        parts: {type: array, items: {type: string}, description: 'The ETags of the parts, from the first on.'}
+    StoredTag:
+      type: object
+      required: [etag]
+      properties:
+        etag: {type: string, description: Without quotation marks.}
+    AbortedUpload:
+      type: object
+      required: [aborted]
+      properties:
+        aborted: {type: boolean}

@@ -1,5 +1,7 @@
 package io.flotilla.http;
 
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
@@ -47,6 +49,23 @@ public final class ReadAnswers {
       return Answers.problem(Problem.outcomeUnknown("overloaded: there is no memory for the response; a retry with the same Flotilla-Session and "
           + "Flotilla-Sequence returns it"));
     }
+  }
+
+  /** A response in pieces, of which one at a time counts. If the budget has no room, the pieces are never used. */
+  public Response streamed(String type, int pieceBytes, Pieces pieces) {
+    ByteBudget.Share share = budget.take(pieceBytes);
+    return Response.of(new Content.Streamed(type, new Pieces() {
+      @Override
+      public CompletionStage<Optional<byte[]>> next() {
+        return pieces.next();
+      }
+
+      @Override
+      public void close() {
+        share.giveBack();
+        pieces.close();
+      }
+    }, false));
   }
 
   private static Response holding(Response response, ByteBudget.Share share) {

@@ -14,6 +14,7 @@ import io.flotilla.cluster.backup.BackupNotesClient;
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
+import io.flotilla.cluster.history.History;
 import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.recovery.RecoveryReply;
 import io.flotilla.cluster.register.RegisterPart;
@@ -29,6 +30,7 @@ import io.flotilla.http.backup.PartRoutes;
 import io.flotilla.http.backup.RestoreRoutes;
 import io.flotilla.http.cluster.ClusterRoutes;
 import io.flotilla.http.cluster.ConsoleRoutes;
+import io.flotilla.http.cluster.HistoryRoutes;
 import io.flotilla.http.cluster.OperationsRoutes;
 import io.flotilla.http.cluster.PlacementRoutes;
 import io.flotilla.http.cluster.RecoveryRoutes;
@@ -36,8 +38,10 @@ import io.flotilla.http.cluster.UpgradeRoutes;
 import io.flotilla.http.etcd.EtcdImportRoutes;
 import io.flotilla.http.etcd.EtcdRoutes;
 import io.flotilla.http.files.BucketRoutes;
+import io.flotilla.http.files.ContentRoutes;
 import io.flotilla.http.files.FileStatusRoutes;
 import io.flotilla.http.files.PieceRoutes;
+import io.flotilla.http.files.UploadRoutes;
 import io.flotilla.http.jobs.JobRoutes;
 import io.flotilla.http.openapi.OpenApiRoutes;
 import io.flotilla.http.register.RegisterRoutes;
@@ -170,6 +174,9 @@ final class TestServer implements AutoCloseable {
         .routes(),
         new FileStatusRoutes(Optional.empty(), http.reads()).routes(),
         new BucketRoutes(Optional.empty(), http.reads()).routes(),
+        new ContentRoutes(Optional.empty(), http.reads()).routes(),
+        new UploadRoutes(Optional.empty(), http).routes(),
+        HistoryRoutes.routes(() -> CompletableFuture.completedFuture(new History(List.of(), List.of(), true))),
         new AccessRoutes(access, new S3KeyClient(meta, access), settings, http.bodies()).routes(),
         logins.routes(),
         new ClusterRoutes(cluster, () -> cluster.identity, http.bodies()).routes(),

@@ -22,8 +22,10 @@ import io.flotilla.http.HttpSettings;
 import io.flotilla.http.Route;
 import io.flotilla.http.access.S3Access;
 import io.flotilla.http.files.BucketRoutes;
+import io.flotilla.http.files.ContentRoutes;
 import io.flotilla.http.files.FileStatusRoutes;
 import io.flotilla.http.files.PieceRoutes;
+import io.flotilla.http.files.UploadRoutes;
 import io.flotilla.metrics.FileGauges;
 import io.flotilla.metrics.S3Metrics;
 import io.flotilla.net.ConnectionMemory;
@@ -116,6 +118,8 @@ final class FileFrontend implements ServiceFrontend {
     return Stream.of(
         new FileStatusRoutes(files.map(FileService::admin), http.reads()).routes(),
         new BucketRoutes(files.map(FileService::objects), http.reads()).routes(),
+        new ContentRoutes(files.map(FileService::objects), http.reads()).routes(),
+        new UploadRoutes(files.map(FileService::objects), http).routes(),
         new PieceRoutes(files.map(FileService::backups), http).routes()).flatMap(List::stream).toList();
   }
 

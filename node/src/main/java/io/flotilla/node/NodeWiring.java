@@ -3,6 +3,8 @@ package io.flotilla.node;
 import io.flotilla.cluster.Asks;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.Samples;
+import io.flotilla.cluster.history.Chronicler;
+import io.flotilla.cluster.history.History;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.host.HostCommand;
 import io.flotilla.cluster.node.NodeContext;
@@ -13,6 +15,7 @@ import io.flotilla.http.Route;
 import io.flotilla.http.access.Credentials;
 import io.flotilla.http.cluster.ClusterRoutes;
 import io.flotilla.http.cluster.ConsoleRoutes;
+import io.flotilla.http.cluster.HistoryRoutes;
 import io.flotilla.http.cluster.OperationsRoutes;
 import io.flotilla.http.cluster.PlacementRoutes;
 import io.flotilla.http.cluster.RecoveryRoutes;
@@ -65,6 +68,7 @@ final class NodeWiring {
     settings.services().forEach(frontend -> add(frontend.start(node, http, metrics)));
     running = core.start(new PlacementGauges(metrics, core.reachability(), core.chunkMeter().orElseThrow())::show);
 
+    node.spawn(Chronicler.create(node, core.reachability(), BuildInfo.version()), Chronicler.NAME);
     routes = allRoutes(startSamples(node));
     node.directory().follow(new ReachabilityGauge(metrics, core.reachability())::show);
     ProcessMetrics.bindTo(metrics, BuildInfo.version());
@@ -114,6 +118,7 @@ final class NodeWiring {
     Stream<List<Route>> own = Stream.of(
         new ClusterRoutes(running.admin(), core::identity, http.bodies()).routes(),
         new PlacementRoutes(running.placement(), running.admin(), samples, http.bodies()).routes(),
+        HistoryRoutes.routes(() -> History.gather(core.context())),
         new UpgradeRoutes(running.upgrades()).routes(),
         new RecoveryRoutes(running.recovery()::recover, http.bodies()).routes(),
         new OperationsRoutes(running.admin(), core::whyNotReady, core.context().admission(), metrics, gauges).routes(),

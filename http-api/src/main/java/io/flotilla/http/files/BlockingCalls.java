@@ -1,17 +1,17 @@
 package io.flotilla.http.files;
 
-import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
 import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Problem;
 import io.flotilla.http.ReadAnswers;
+import io.flotilla.http.RefusedException;
 import io.flotilla.http.Response;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -24,6 +24,7 @@ final class BlockingCalls<T> {
 
   /** Below the console's limit. Otherwise it would report a silent node while only the namespace has no leader. */
   private static final Duration USUAL_LIMIT = Duration.ofSeconds(10);
+  private static final Duration CHANGE_LIMIT = Duration.ofSeconds(45);
   private static final Executor THREADS = call -> Thread.ofVirtual().name("files-route").start(call);
 
   private final Optional<T> part;
@@ -47,32 +48,65 @@ final class BlockingCalls<T> {
 
   /** The same for any response. */
   CompletionStage<Response> respond(Duration limit, Function<T, Response> call) {
+    return start(limit, Problem.unavailable(lateAfter(limit), 1), call).exceptionally(BlockingCalls::answerTo)
+        .thenApply(reads::counted);
+  }
+
+  /** For a call whose result is not yet the response. It fails with a {@link RefusedException}. */
+  <R> CompletionStage<R> read(Function<T, R> call) {
+    return start(USUAL_LIMIT, Problem.unavailable(lateAfter(USUAL_LIMIT), 1), call);
+  }
+
+  /** Answers with the call's result as JSON. If it is late, its outcome is unknown. */
+  CompletionStage<Response> change(Function<T, Object> call) {
+    return start(CHANGE_LIMIT, Problem.outcomeUnknown(lateAfter(CHANGE_LIMIT)), call).thenApply(Answers::json)
+        .exceptionally(BlockingCalls::answerTo);
+  }
+
+  private static Response answerTo(Throwable failure) {
+    if (failure.getCause() instanceof RefusedException refused) {
+      return Answers.problem(refused.problem());
+    }
+    throw new CompletionException(failure.getCause());
+  }
+
+  private static String lateAfter(Duration limit) {
+    return "the file store has not answered within %d s; see whether the group %s has a leader"
+        .formatted(limit.toSeconds(), NamespaceClient.GROUP);
+  }
+
+  private <R> CompletionStage<R> start(Duration limit, Problem late, Function<T, R> call) {
     T target = part.orElseThrow(() -> Problem.of(Problem.Kind.NOT_FOUND, "the file store is off on this node; set "
         + "flotilla.files.enabled = on, or start a local cluster with 'flotilla up --files'. A witness never has it").refused());
     if (!permits.tryAcquire()) {
       throw Problem.unavailable("overloaded: %d such requests are in progress".formatted(MAX_CALLS), 1).refused();
     }
-    Problem late = Problem.unavailable("the file store has not answered within %d s; see whether the group %s has a leader"
-        .formatted(limit.toSeconds(), NamespaceClient.GROUP), 1);
-    return CompletableFuture.supplyAsync(() -> run(call, target), THREADS).copy()
-        .completeOnTimeout(Answers.problem(late), limit.toMillis(), TimeUnit.MILLISECONDS).thenApply(reads::counted);
+    return CompletableFuture.supplyAsync(() -> Optional.of(run(call, target)), THREADS).copy()
+        .completeOnTimeout(Optional.empty(), limit.toMillis(), TimeUnit.MILLISECONDS)
+        .thenApply(result -> result.orElseThrow(late::refused));
   }
 
-  private Response run(Function<T, Response> call, T target) {
+  private <R> R run(Function<T, R> call, T target) {
     try {
       return call.apply(target);
     } catch (StoreException refused) {
-      return Answers.problem(problemOf(refused));
+      throw problemOf(refused).refused();
     } catch (CancellationException _) {
-      return Answers.problem(Problem.unavailable("the node is stopping", 1));
+      throw Problem.unavailable("the node is stopping", 1).refused();
     } finally {
       permits.release();
     }
   }
 
   private static Problem problemOf(StoreException refused) {
-    boolean isMissing = Set.of(Refusal.NO_SUCH_BUCKET, Refusal.NO_SUCH_KEY, Refusal.NO_SUCH_PIN)
-        .contains(refused.refusal());
-    return isMissing ? Problem.of(Problem.Kind.NOT_FOUND, refused.getMessage()) : Problem.unavailable(refused.getMessage(), 1);
+    String detail = refused.getMessage();
+    return switch (refused.refusal()) {
+      case NO_SUCH_BUCKET, NO_SUCH_KEY, NO_SUCH_PIN, NO_SUCH_UPLOAD -> Problem.of(Problem.Kind.NOT_FOUND, detail);
+      case CONDITION_FAILED -> Problem.of(Problem.Kind.PRECONDITION_FAILED, detail);
+      case INVALID_PART, PART_TOO_SMALL -> Problem.badRequest(detail);
+      case LOCKED -> Problem.of(Problem.Kind.CONFLICT, detail);
+      case OUTCOME_UNKNOWN -> Problem.outcomeUnknown(detail);
+      default -> Problem.unavailable(detail, 1);
+    };
   }
 }

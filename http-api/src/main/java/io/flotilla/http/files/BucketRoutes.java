@@ -7,14 +7,12 @@ import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.StoredObject;
 import io.flotilla.files.namespace.TableReply;
 import io.flotilla.http.Call;
-import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
 import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
 import io.flotilla.s3.S3Permissions;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,9 +56,9 @@ public final class BucketRoutes {
 
   private CompletionStage<Response> folder(Call call) {
     QueryParameters query = call.query("prefix", "after", "limit");
-    String prefix = keyIn(query, "prefix");
-    Listing listing = new Listing(readableBucket(call, prefix), prefix, "/", keyIn(query, "after"),
-        (int) query.number("limit", 1, Listing.MAX_ITEMS).orElse(DEFAULT_ITEMS));
+    String prefix = ObjectNames.keyIn(query, "prefix");
+    Listing listing = new Listing(ObjectNames.readableBucket(call, prefix), prefix, "/",
+        ObjectNames.keyIn(query, "after"), (int) query.number("limit", 1, Listing.MAX_ITEMS).orElse(DEFAULT_ITEMS));
     return calls.answer(store -> {
       TableReply.ObjectPage page = store.list(listing);
       List<ListedJson> objects = page.objects().stream()
@@ -70,37 +68,12 @@ public final class BucketRoutes {
   }
 
   private CompletionStage<Response> object(Call call) {
-    String key = keyIn(call.query("key"), "key");
-    if (key.isEmpty()) {
-      throw Problem.badRequest("query parameter key: must be given, and not be empty").refused();
-    }
-    ObjectName name = new ObjectName(readableBucket(call, key), key);
+    ObjectName name = ObjectNames.readable(call, call.query("key"));
     return calls.answer(store -> {
       StoredObject object = store.find(name).object();
       ObjectInfo info = object.info();
-      return new ObjectJson(key, info.sizeBytes(), info.modifiedMillis(), info.etag(), object.pieces().size(),
+      return new ObjectJson(name.key(), info.sizeBytes(), info.modifiedMillis(), info.etag(), object.pieces().size(),
           info.checksum().map(sum -> Map.of(sum.algorithm(), sum.value())).orElse(Map.of()), info.headers());
     });
-  }
-
-  /** The bucket of the path. Refuses the request unless the caller may read this prefix in it. */
-  private static String readableBucket(Call call, String prefix) {
-    String bucket = call.text("bucket");
-    if (bucket.isEmpty() || bucket.contains("/")) {
-      throw Problem.badRequest("bucket: must be a name without a slash, not '%s'".formatted(bucket)).refused();
-    }
-    if (!new S3Permissions(call.caller().permissions()).mayRead(bucket, prefix)) {
-      throw call.caller().forbidden("bucket", "read for '%s'".formatted(S3Permissions.urlOf(bucket, prefix)));
-    }
-    return bucket;
-  }
-
-  private static String keyIn(QueryParameters query, String name) {
-    String key = query.string(name).orElse("");
-    if (key.indexOf('\0') >= 0 || key.getBytes(StandardCharsets.UTF_8).length > ObjectName.MAX_KEY_BYTES) {
-      throw Problem.badRequest("query parameter %s: must have at most %d bytes of UTF-8, and no NUL"
-          .formatted(name, ObjectName.MAX_KEY_BYTES)).refused();
-    }
-    return key;
   }
 }

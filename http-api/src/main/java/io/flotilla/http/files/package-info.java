@@ -1,5 +1,6 @@
 /**
- * The file store in the REST API. Bytes travel only through the S3 port, in {@code io.flotilla.s3}.
+ * The file store in the REST API. It serves operators, backups and the console. Programs use the S3 port, in
+ * {@code io.flotilla.s3}.
  *
  * <p>{@link io.flotilla.http.files.FileStatusRoutes} serves operators, with the documents of {@code StatusJson}.
  * {@link io.flotilla.http.files.BucketRoutes} lets the console browse. The store's calls block, so both run them through

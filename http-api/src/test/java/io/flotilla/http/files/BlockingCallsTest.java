@@ -37,6 +37,13 @@ class BlockingCallsTest {
     reply.complete(Refusal.UNAVAILABLE);
   }
 
+  @Test
+  void aChangeWhoseOutcomeIsUnknownIsNotReportedAsRefused() {
+    assertThat(statusOf(calls.change(_ -> {
+      throw Refusal.OUTCOME_UNKNOWN.because("the leader has died");
+    }))).isEqualTo(504);
+  }
+
   private static int statusOf(CompletionStage<Response> answer) {
     return answer.toCompletableFuture().join().status();
   }

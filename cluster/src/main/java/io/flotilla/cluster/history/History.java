@@ -1,0 +1,81 @@
+package io.flotilla.cluster.history;
+
+import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.node.NodeContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * The recent events of all nodes that answer. Several nodes see each event, so it outlasts the failure of one.
+ *
+ * @param events the newest first
+ * @param complete false before the upgrade to level 3 is finished. Then only the answering node was asked
+ */
+public record History(List<Node> nodes, List<Entry> events, boolean complete) {
+  private static final int FIRST_LEVEL = 3;
+  private static final Duration ASK_LIMIT = Duration.ofMillis(500);
+  /** Nodes notice the same failure or move at slightly different times. */
+  private static final Duration SAME_EVENT = Duration.ofSeconds(10);
+
+  public record Node(String id, String version, long uptimeMillis) {}
+
+  /** {@code seenBy} tells a failed node from a cut link: after a cut, each side reports the other. */
+  public record Entry(long timeMillis, String kind, String text, SortedSet<String> seenBy) {}
+
+  private record Sighting(String node, Event event) {}
+
+  /** An older program would log each question as a message that it cannot read. */
+  public static CompletionStage<History> gather(NodeContext node) {
+    boolean asksAll = node.folderLevel() >= FIRST_LEVEL;
+    Stream<String> others = asksAll ? node.directory().latest().addresses().values().stream() : Stream.empty();
+    Stream<String> addresses = Stream.concat(Stream.of(node.self().address()), others).distinct();
+    return Asks.gather(addresses.map(address -> ask(node, address)))
+        .thenApply(answers -> of(answers.stream().flatMap(Optional::stream).toList(), asksAll));
+  }
+
+  private static CompletionStage<Optional<Chronicler.OfNode>> ask(NodeContext node, String address) {
+    ActorRef<Chronicler.Command> chronicler = node.actors().service(address, Chronicler.NAME);
+    return Asks.maybeAsk(node.system(), chronicler, Chronicler.GetEvents::new, ASK_LIMIT);
+  }
+
+  static History of(List<Chronicler.OfNode> answers, boolean complete) {
+    List<Node> nodes = answers.stream().map(each -> new Node(each.id(), each.version(), each.uptimeMillis()))
+        .sorted(Comparator.comparing(Node::id)).toList();
+    List<Sighting> sightings = answers.stream()
+        .flatMap(answer -> answer.events().stream().map(event -> new Sighting(answer.id(), event)))
+        .sorted(Comparator.comparingLong(sighting -> sighting.event.timeMillis())).toList();
+    return new History(nodes, merged(sightings).reversed().stream().limit(EventLog.MAX_EVENTS).toList(), complete);
+  }
+
+  private static List<Entry> merged(List<Sighting> sightings) {
+    List<Entry> entries = new ArrayList<>();
+    Map<String, Entry> latest = new HashMap<>();
+    for (Sighting sighting : sightings) {
+      Event event = sighting.event;
+      if (!latest.containsKey(event.text()) || !isSame(latest.get(event.text()), sighting)) {
+        String kind = event.kind().name().toLowerCase(Locale.ROOT);
+        entries.add(new Entry(event.timeMillis(), kind, event.text(), new TreeSet<>()));
+        latest.put(event.text(), entries.getLast());
+      }
+      latest.get(event.text()).seenBy.add(sighting.node);
+    }
+    return entries;
+  }
+
+  /** A node that restarts learns of an election long after it. But each term has only one. */
+  private static boolean isSame(Entry entry, Sighting sighting) {
+    boolean isSoonAfter = sighting.event.timeMillis() - entry.timeMillis <= SAME_EVENT.toMillis();
+    return sighting.event.kind() == Event.Kind.ELECTION || (isSoonAfter && !entry.seenBy.contains(sighting.node));
+  }
+}

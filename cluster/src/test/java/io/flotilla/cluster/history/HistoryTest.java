@@ -1,0 +1,67 @@
+package io.flotilla.cluster.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.cluster.ClusterView;
+import io.flotilla.cluster.sharding.ShardMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+class HistoryTest {
+  private final EventLog log = new EventLog("n1", () -> 0);
+
+  private static ClusterView view(long version, ShardMap shards, String... members) {
+    return new ClusterView(version, new TreeMap<>(Map.of("g1", new TreeSet<>(List.of(members)))),
+        new TreeMap<>(Map.of("n1", "a:1", "n2", "a:2")), shards);
+  }
+
+  private static Chronicler.OfNode seenBy(String node, Event... events) {
+    return new Chronicler.OfNode(node, "1.1.0", 0, List.of(events));
+  }
+
+  @Test
+  void aNodeFailsOnlyAfterItHasAnswered() {
+    for (boolean answers : List.of(false, true, true, false, false, true)) {
+      log.onView(view(1, ShardMap.FIRST, "n1"), address -> answers || address.equals("a:1"));
+    }
+
+    assertThat(log.events()).map(Event::text).containsExactly("n1 has started", "n2 does not answer", "n2 answers again");
+  }
+
+  @Test
+  void theFirstViewIsNoMove() {
+    log.onView(view(3, ShardMap.FIRST, "n1"), _ -> true);
+    log.onView(view(4, ShardMap.FIRST, "n1"), _ -> true);
+    log.onView(view(5, ShardMap.FIRST, "n1", "n2"), _ -> true);
+
+    assertThat(log.events()).map(Event::text).containsExactly("n1 has started", "g1 has replicas on n1, n2");
+  }
+
+  @Test
+  void eachTermCountsOnceAndOnlyTheLatestEventsStay() {
+    for (int step = 2; step < 200; step++) {
+      log.onLeader("g1", "n2", step / 2);
+    }
+
+    assertThat(log.events()).map(Event::text).hasSize(EventLog.MAX_EVENTS).doesNotHaveDuplicates()
+        .endsWith("n2 leads g1 in term 99");
+  }
+
+  @Test
+  void whatSeveralNodesHaveSeenIsOneEventUnlessItHappenedAgain() {
+    String failure = "n3 does not answer";
+    String election = "n1 leads g1 in term 2";
+
+    History history = History.of(List.of(
+        seenBy("n1", new Event(1_000, Event.Kind.FAILURE, failure), new Event(1_500, Event.Kind.ELECTION, election),
+            new Event(9_000, Event.Kind.FAILURE, failure)),
+        seenBy("n2", new Event(3_000, Event.Kind.FAILURE, failure), new Event(60_000, Event.Kind.FAILURE, failure)),
+        seenBy("n3", new Event(90_000, Event.Kind.ELECTION, election))), true);
+
+    assertThat(history.events()).map(entry -> entry.timeMillis() + " " + entry.kind() + " " + entry.seenBy())
+        .containsExactly("60000 failure [n2]", "9000 failure [n1]", "1500 election [n1, n3]", "1000 failure [n1, n2]");
+  }
+}

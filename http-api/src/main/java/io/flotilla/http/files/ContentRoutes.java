@@ -1,0 +1,87 @@
+package io.flotilla.http.files;
+
+import io.flotilla.files.ObjectStore;
+import io.flotilla.files.namespace.Condition;
+import io.flotilla.files.namespace.ObjectInfo;
+import io.flotilla.files.namespace.ObjectName;
+import io.flotilla.files.namespace.Refusal;
+import io.flotilla.files.namespace.StoreException;
+import io.flotilla.files.namespace.TableCommand;
+import io.flotilla.files.namespace.TableReply;
+import io.flotilla.http.Answers;
+import io.flotilla.http.Call;
+import io.flotilla.http.Problem;
+import io.flotilla.http.QueryParameters;
+import io.flotilla.http.ReadAnswers;
+import io.flotilla.http.RequiredPermission;
+import io.flotilla.http.Response;
+import io.flotilla.http.Route;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** Downloads and deletes objects, for the console. */
+public final class ContentRoutes {
+  private final BlockingCalls<ObjectStore> calls;
+  private final ReadAnswers reads;
+
+  /** {@code store} is empty if the file store is off. */
+  public ContentRoutes(Optional<ObjectStore> store, ReadAnswers reads) {
+    this.calls = new BlockingCalls<>(store, reads);
+    this.reads = reads;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.get("/v1/files/buckets/{bucket}/content", RequiredPermission.READ, this::download),
+        Route.delete("/v1/files/buckets/{bucket}/object", RequiredPermission.WRITE, this::delete));
+  }
+
+  private CompletionStage<Response> download(Call call) {
+    QueryParameters query = call.query("key", "etag", "limit");
+    ObjectNames.refuseConditions(call);
+    ObjectName name = ObjectNames.readable(call, query);
+    Optional<String> etag = query.string("etag");
+    long limit = query.number("limit", 0, Long.MAX_VALUE).orElse(Long.MAX_VALUE);
+    return calls.read(store -> {
+      TableReply.Found found = store.find(name);
+      ObjectInfo info = found.object().info();
+      if (etag.isPresent() && !etag.get().equals(info.etag())) {
+        throw changed(name);
+      }
+      return new Download(store, found, Math.min(limit, info.sizeBytes()));
+    }).thenApply(this::answer);
+  }
+
+  /** The stored type is not sent. Otherwise a browser could run a stored page with the user's rights. */
+  private Response answer(Download download) {
+    Response response = download.whole().map(bytes -> reads.counted(Response.of(Answers.OCTET_STREAM, bytes)))
+        .orElseGet(() -> reads.streamed(Answers.OCTET_STREAM, Download.PIECE_BYTES, download));
+    return response.withHeader("X-Content-Type-Options", "nosniff").withHeader("Content-Disposition", "attachment");
+  }
+
+  /** The ETag is required, so that a late request cannot delete an object with other content. */
+  private CompletionStage<Response> delete(Call call) {
+    QueryParameters query = call.query("key", "etag");
+    ObjectName name = ObjectNames.writable(call, query);
+    String etag = query.string("etag")
+        .orElseThrow(() -> Problem.badRequest("query parameter etag: must be given").refused());
+    return calls.change(store -> {
+      TableCommand.Deletion deletion = new TableCommand.Deletion(name, new Condition.IfMatch(List.of(etag)));
+      TableReply.Removal removal = store.delete(List.of(deletion)).getFirst();
+      if (removal.refusal().isPresent()) {
+        Refusal refusal = removal.refusal().get();
+        throw refusal == Refusal.NO_SUCH_KEY ? refusal.because("%s does not exist", name)
+            : refusal == Refusal.CONDITION_FAILED ? changed(name)
+            : refusal.because("%s cannot be deleted: %s", name, refusal.name().toLowerCase(Locale.ROOT));
+      }
+      return Map.of("deleted", true, "versionsKept", removal.marker().isPresent());
+    });
+  }
+
+  private static StoreException changed(ObjectName name) {
+    return Refusal.CONDITION_FAILED.because("%s has another ETag, so its content has changed", name);
+  }
+}
