@@ -8,6 +8,7 @@ import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.http.ConsoleFile;
 import io.flotilla.simulation.kernel.Kernel;
 import io.flotilla.simulation.scenario.all.Scenarios;
+import io.flotilla.simulation.theatre.Catalogue;
 import io.flotilla.simulation.theatre.InjectedFault;
 import io.flotilla.simulation.theatre.Recording;
 import java.io.IOException;
@@ -60,7 +61,7 @@ final class TheatreServer {
       }
       send(exchange, HttpURLConnection.HTTP_OK, switch (uri.getPath()) {
         // The console asks for its session first. This answer tells it that there is a simulation and no cluster.
-        case "/v1/session" -> json(Map.of("scenarios", Scenarios.withSwarms().stream().map(each -> Map.of("id", each.id(), "title", each.title())).toList()));
+        case "/v1/session" -> json(Map.of("scenarios", Catalogue.entries()));
         case "/v1/run" -> new ConsoleFile("application/x-ndjson", lines(run(uri)).getBytes(StandardCharsets.UTF_8));
         default -> ConsoleFile.at(uri.getPath()).orElseThrow(() -> new IllegalArgumentException("path: not found"));
       });

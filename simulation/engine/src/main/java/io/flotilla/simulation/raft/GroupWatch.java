@@ -100,7 +100,7 @@ public final class GroupWatch {
   private void onStepped(Law.Stepped stepped) {
     RaftState after = stepped.after();
     states.put(stepped.peer(), after);
-    world.observer().onReplica(group, after);
+    world.observer().onReplica(group, stepped.step());
     world.trace().fact(after.currentTerm() * 31 + after.commitIndex());
     world.trace().fact(after.log().lastIndex() * 31 + stepped.step().effects().size());
     if (stepped.before().log() != after.log()) {

@@ -1,6 +1,6 @@
 package io.flotilla.simulation.world;
 
-import io.flotilla.raft.RaftState;
+import io.flotilla.raft.Step;
 
 /** Sees what happens in a world. It must not change anything, so that an observed run equals an unobserved one. */
 public interface Observer {
@@ -15,7 +15,7 @@ public interface Observer {
   /** An action of the scenario or a random fault. */
   default void onEvent(String text) {}
 
-  default void onReplica(String group, RaftState state) {}
+  default void onReplica(String group, Step step) {}
 
   default void onClient(String client, String key, Object call, Object outcome) {}
 

@@ -4,10 +4,14 @@ import io.flotilla.codec.MalformedException;
 import io.flotilla.kv.KvCommand;
 import io.flotilla.kv.KvRequest;
 import io.flotilla.kv.WriteCommand;
+import io.flotilla.raft.Effect;
 import io.flotilla.raft.EntryLog;
 import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.RaftState;
+import io.flotilla.raft.Role;
+import io.flotilla.raft.Step;
+import io.flotilla.raft.Timer;
 import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.simulation.linearizability.Call;
 import io.flotilla.simulation.linearizability.Outcome;
@@ -29,7 +33,7 @@ import java.util.stream.LongStream;
 
 /** The records of one run. Each is a map that becomes one line of JSON; {@code docs/console.md} describes them. */
 public final class Recording implements Observer {
-  private static final int MAX_RECORDS = 200_000;
+  private static final int MAX_RECORDS = 300_000;
   /** Ends a scenario that waits forever for nodes which the user has crashed. */
   private static final long MAX_STEPS = 5_000_000;
   private static final int MAX_TEXT_LENGTH = 160;
@@ -41,6 +45,7 @@ public final class Recording implements Observer {
   private final Deque<InjectedFault> faults;
   private final List<Map<String, Object>> records = new ArrayList<>();
   private final Map<String, Shown> replicas = new HashMap<>();
+  private final Map<String, Map<String, Object>> followers = new HashMap<>();
   private World world;
   private boolean isCutShort;
 
@@ -104,7 +109,34 @@ public final class Recording implements Observer {
   }
 
   @Override
-  public void onReplica(String group, RaftState state) {
+  public void onReplica(String group, Step step) {
+    addState(group, step.next());
+    addFollowers(group, step.next());
+    step.effects().forEach(effect -> addTimer(group, step.next().self().node(), effect));
+  }
+
+  /** The actor draws the delay, so only its bounds are known here. A stopped timer has no bounds. */
+  private void addTimer(String group, String node, Effect effect) {
+    if (effect instanceof Effect.SetTimer(var timer, var min, var max) && timer == Timer.ELECTION) {
+      add(fields("type", "timer", "node", node, "group", group, "minNanos", min.toNanos(), "maxNanos", max.toNanos()));
+    } else if (effect instanceof Effect.CancelTimer(var timer) && timer == Timer.ELECTION) {
+      add(fields("type", "timer", "node", node, "group", group));
+    }
+  }
+
+  private void addFollowers(String group, RaftState state) {
+    Map<String, Object> known = new LinkedHashMap<>();
+    if (state.role() instanceof Role.Leader leader) {
+      leader.followers().forEach((peer, progress) ->
+          known.put(peer.node(), fields("nextIndex", progress.nextIndex(), "matchIndex", progress.matchIndex())));
+    }
+    Map<String, Object> before = followers.put(group + "/" + state.self(), known);
+    if (!known.isEmpty() && !known.equals(before)) {
+      add(fields("type", "followers", "node", state.self().node(), "group", group, "followers", known));
+    }
+  }
+
+  private void addState(String group, RaftState state) {
     EntryLog log = state.log();
     Map<String, Object> fields = fields("type", "replica", "node", state.self().node(), "group", group, "role", state.role().label(),
         "term", state.currentTerm(), "votedFor", state.votedFor().map(PeerId::node).orElse(""), "commitIndex", state.commitIndex(),

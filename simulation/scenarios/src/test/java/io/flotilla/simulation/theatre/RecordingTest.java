@@ -60,6 +60,15 @@ class RecordingTest {
   }
 
   @Test
+  void aRunShowsElectionTimersAndWhatTheLeaderKnowsOfItsFollowers() {
+    List<Map<String, Object>> run = record("RL1", "");
+
+    assertThat(run).anyMatch(line -> line.get("type").equals("timer") && line.containsKey("maxNanos"));
+    assertThat(run.stream().filter(line -> line.get("type").equals("followers")).toList().getLast().get("followers"))
+        .asString().matches("\\{(n\\d=\\{nextIndex=5, matchIndex=4}(, )?){2}}");
+  }
+
+  @Test
   void aDisappointedScenarioIsNotABrokenLaw() {
     assertThat(record("RE1", "1:cut:n1,1:cut:n2").getLast()).containsEntry("outcome", "script");
   }
