@@ -51,6 +51,7 @@ const answers = {
   cluster: { nodes, groups },
   groups: { groups },
   nodes: { nodes: nodes.map(({ id }) => ({ id, state: 'active', waiting: [] })) },
+  'cluster/history': { nodes: [], events: [], complete: true },
   'nodes/samples': { nodes: nodes.map(samplesOf) },
   shards: { shards },
   moves: { moves: [] },

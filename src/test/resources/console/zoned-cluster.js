@@ -27,6 +27,7 @@ window.pretend = ({ ids, dead = [], lost = [], failover }) => {
   const answers = {
     cluster: { nodes, groups: groupIds.map(id => ({ id, leader, term: 1, voters, learners: [], replicas, failover })) },
     nodes: { nodes: ids.map(id => ({ id, state: lost.includes(id) ? 'lost' : 'active', waiting: [] })) },
+    'cluster/history': { nodes: [], events: [], complete: true },
     'nodes/samples': { nodes: [] },
   };
   window.fetch = async url => Response.json(answers[url.match(/^\/v1\/([^?]*)/)[1]]);

@@ -1,30 +1,38 @@
-// The names in the file store: the buckets, or a folder beside the details of one object.
+// The names in the file store: the buckets, or a folder next to the details of one object.
 
 import { get, link, query, unlessMissing } from './api.js';
-import { field, form } from './controls.js';
+import { button, field, form } from './controls.js';
 import { html } from './dom.js';
-import { bytes, count, dateAndTime } from './format.js';
+import { bytes, dateAndTime } from './format.js';
 import { icon } from './icons.js';
-import { filePrefixes } from './rights.js';
-import { card, empty, facts, keyText, long, note, numeric, orProblem, table } from './widgets.js';
+import { bucketPath, objectPanel } from './object.js';
+import { filePrefixes, mayWriteFile } from './rights.js';
+import { upload } from './upload.js';
+import { card, empty, keyText, note, numeric, orProblem, table } from './widgets.js';
 
 const MAX_ANCESTORS = 20;
 
 const folderOf = key => key.slice(0, key.lastIndexOf('/') + 1);
-const pathOf = bucket => `files/buckets/${encodeURIComponent(bucket)}`;
 const entry = (kind, target, name, isChosen) =>
   html.a({ class: 'labelled', href: link('files', target), 'aria-current': isChosen && 'true' }, icon(kind), keyText(name));
 
 export const objectHref = (bucket, key) => link('files', { bucket, prefix: folderOf(key), key });
 
-/** Returns null if the file store is off. */
-export async function buckets(parameters, session) {
+/** Returns a function that returns the content, or null if the file store is off. */
+export function buckets({ parameters, session, refresh }) {
   const place = { prefix: '', ...Object.fromEntries(parameters) };
-  if (!place.bucket) return get('files/buckets').then(bucketList, unlessMissing);
-  const [list, details] = await Promise.all([orProblem(folderList(place, session)), place.key && orProblem(objectCard(place))]);
-  return html.div({ class: details ? 'columns' : 'stack' },
-    html.section({ class: 'card stack' }, prefixSearch(place), ancestors(place), list),
-    details && html.div({ class: 'stack chosen' }, details));
+  const folder = folderOf(place.prefix);
+  const panel = objectPanel(place, session, refresh);
+  return async () => {
+    if (!place.bucket) return get('files/buckets').then(bucketList, unlessMissing);
+    const [list, details] = await Promise.all([orProblem(folderList(place, session)), place.key && orProblem(panel())]);
+    const uploadButton = mayWriteFile(session, place.bucket, folder)
+      && button('Upload', () => upload(place.bucket, folder), { class: 'primary' });
+    return html.div({ class: details ? 'columns' : 'stack' },
+      html.section({ class: 'card stack' }, html.div({ class: 'heading' }, ancestors(place), uploadButton),
+        prefixSearch(place), list),
+      details && html.div({ class: 'stack chosen' }, details));
+  };
 }
 
 const bucketList = answer => card({ title: 'Buckets' }, table(['Bucket', 'Created'],
@@ -44,7 +52,7 @@ function ancestors({ bucket, prefix }) {
 
 async function folderList({ bucket, prefix, after, key }, session) {
   if (!filePrefixes(session).some(url => `s3://${bucket}/${prefix}`.startsWith(url))) return readableParts(bucket, session);
-  const page = await get(`${pathOf(bucket)}?${query({ prefix, after })}`);
+  const page = await get(`${bucketPath(bucket)}?${query({ prefix, after })}`);
   const nameOf = whole => whole.slice(folderOf(prefix).length) || '(empty name)';
   const folderRow = folder => [entry('folder', { bucket, prefix: folder }, nameOf(folder)), '', ''];
   const objectRow = object => [entry('file', { bucket, prefix, after, key: object.key }, nameOf(object.key), object.key === key),
@@ -60,14 +68,4 @@ function readableParts(bucket, session) {
   const prefixes = filePrefixes(session).filter(url => url.startsWith(root)).map(url => url.slice(root.length));
   return [note('You may not read all of this folder.'),
     table(['You may read'], prefixes.map(prefix => [entry('folder', { bucket, prefix }, prefix)]))];
-}
-
-async function objectCard({ bucket, key }) {
-  const title = keyText(`s3://${bucket}/${key}`);
-  const object = await get(`${pathOf(bucket)}/object?${query({ key })}`).catch(unlessMissing);
-  if (!object) return card({ title }, empty('This object does not exist'));
-  const rows = Object.entries({ ETag: object.etag, ...object.checksums, ...object.headers }).map(cells => cells.map(keyText));
-  return card({ title },
-    facts({ Bytes: count(object.sizeBytes), Modified: dateAndTime(object.modifiedMillis), Pieces: count(object.pieces) }),
-    table(['Property', long('Value')], rows));
 }

@@ -16,6 +16,9 @@ export const action = (text, subject, onclick) =>
 /** @type {(text: string, name: string, attributes?: object) => HTMLElement} */
 export const field = (text, name, more) => html.label(text, html.input({ name, autocomplete: 'off', ...more }));
 
+/** Its value is missing in a form unless it is checked. @type {(text: string, name: string, checked?: boolean) => HTMLElement} */
+export const checkbox = (text, name, checked) => html.label(html.input({ type: 'checkbox', name, checked }), text);
+
 /** @type {(text: string, name: string, values: string[], chosen?: string, attributes?: object) => HTMLElement} */
 export const choice = (text, name, values, chosen, more) => html.label(text,
   html.select({ name, ...more }, values.map(value => html.option({ selected: value === chosen }, value))));

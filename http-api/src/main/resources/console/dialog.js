@@ -10,7 +10,8 @@ import { note, notice } from './widgets.js';
  * Asks before an action. If the action fails, the dialog stays open and shows the error's message and `content`.
  * @param {string} title
  * @param {string} verb the text of the button that confirms
- * @param {(values: Record<string, string>) => unknown} work gets the values of the fields in `content`
+ * @param {(values: Record<string, string>, report: (...progress: Content[]) => void) => unknown} work gets the values
+ *     of the fields in `content`
  * @param {...Content} content
  */
 export function ask(title, verb, work, ...content) {
@@ -19,9 +20,10 @@ export function ask(title, verb, work, ...content) {
   const submit = async values => {
     if (isWorking) return;
     isWorking = true;
-    show(status, note('Working… Closing this dialog does not stop the action.'));
+    const report = (...progress) => show(status, note('Working… Closing this dialog does not stop the action.'), progress);
+    report();
     try {
-      await work(values);
+      await work(values, report);
       dialog.close();
       dispatchEvent(new Event('changed'));
     } catch (error) {
@@ -36,6 +38,9 @@ export function ask(title, verb, work, ...content) {
 
 /** @type {(title: string, ...content: Content[]) => void} */
 export const inform = (title, ...content) => open(create(title, () => {}, content));
+
+/** A dialog is about its screen. If its action fails later, it opens again. */
+export const closeDialogs = () => document.querySelectorAll('dialog').forEach(dialog => dialog.close());
 
 function create(title, submit, content, confirm) {
   const close = button('Close', () => dialog.close());

@@ -6,6 +6,8 @@ import { badge, empty, marked } from './widgets.js';
 
 const SHOWN_EVENTS = 8;
 const MESSAGE_TYPES = ['send', 'arrive', 'lose'];
+/** The logs show these. */
+const SILENT_TYPES = ['timer', 'followers'];
 const TONES = { fault: 'warning', lose: 'failure' };
 
 /** To the microsecond, because many steps share a millisecond. @type {(nanos: number) => string} */
@@ -17,8 +19,9 @@ export function simulatedTime(nanos) {
 /** @type {(replay: import('./replay.js').Replay, showsMessages: boolean) => HTMLElement} */
 export function latestEvents(replay, showsMessages) {
   const latest = [];
+  const hidden = showsMessages ? SILENT_TYPES : [...SILENT_TYPES, ...MESSAGE_TYPES];
   for (let i = replay.position - 1; i >= 0 && latest.length < SHOWN_EVENTS; i--) {
-    if (showsMessages || !MESSAGE_TYPES.includes(replay.records[i].type)) latest.push(replay.records[i]);
+    if (!hidden.includes(replay.records[i].type)) latest.push(replay.records[i]);
   }
   const item = record => html.li(html.time(simulatedTime(record.nanos)),
     marked(TONES[record.type], describe(record, replay)));

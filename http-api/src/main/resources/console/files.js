@@ -11,16 +11,20 @@ import { badge, card, empty, figures, heading, keyText, note, notice, numeric, o
 const NODE_COLUMNS = ['Node', 'State', ...['Chunks', 'Stored', 'Free', 'Pending copies', 'Damaged blocks'].map(numeric),
   'Scrubbing'];
 
-export function files({ parameters, session, refresh }) {
+export function files(screen) {
+  const { session, refresh } = screen;
   const losses = lossNotice(refresh);
+  const browse = buckets(screen);
+  let warning;
   const readStatus = async () => {
     const status = await get('files').catch(unlessMissing);
-    return status && [losses(status), figuresOf(status), nodesCard(status)];
+    warning = status && losses(status);
+    return status && [figuresOf(status), nodesCard(status)];
   };
   return async () => {
-    const parts = await Promise.all([mayOperate(session) && orProblem(readStatus()),
-      mayReadFiles(session) && orProblem(buckets(parameters, session))]);
-    return [heading('h1', { title: 'Files', about: 'What S3 clients store in this cluster.' }),
+    const parts = await Promise.all([mayReadFiles(session) && orProblem(browse()),
+      mayOperate(session) && orProblem(readStatus())]);
+    return [heading('h1', { title: 'Files', about: 'What S3 clients store in this cluster.' }), warning,
       parts.includes(null) ? howToTurnOn() : parts.map(part => part && html.div({ class: 'stack' }, part))];
   };
 }

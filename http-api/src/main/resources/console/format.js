@@ -57,11 +57,14 @@ export const someIds = (ids, conjunction) => some(ids.toSorted(byNumber), conjun
 export const visible = key => (key.length > MAX_KEY_LENGTH ? `${key.slice(0, MAX_KEY_LENGTH)}…` : key)
   .replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, character => `\\u{${character.codePointAt(0).toString(16)}}`);
 
-/** The value as text, or null if a text field would change or hide some of its bytes. */
+/** The value as text, or null if a text would hide some of its bytes. */
 export function textOf(value) {
   const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(value);
-  return /(?![\t\n])[\p{Cc}\u202a-\u202e\u2066-\u2069\ufffd]/u.test(text) ? null : text;
+  return /(?![\t\n]|\r\n)[\p{Cc}\u202a-\u202e\u2066-\u2069\ufffd]/u.test(text) ? null : text;
 }
+
+/** @type {(text: string) => 'LF' | 'CRLF' | 'mixed'} */
+export const lineEndsOf = text => !text.includes('\r\n') ? 'LF' : /(?<!\r)\n/.test(text) ? 'mixed' : 'CRLF';
 
 export const hexOf = value =>
   Array.from(value, (byte, i) => byte.toString(16).padStart(2, '0') + (i % 16 === 15 ? '\n' : ' ')).join('');

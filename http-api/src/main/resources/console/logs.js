@@ -12,26 +12,39 @@ const SHOWN_ENTRIES = 12;
 export function logs(replay, group) {
   const replicas = replay.servers.map(node => replay.replicas.get(`${group} ${node}`)).filter(Boolean);
   if (replicas.length === 0) return card({ title: 'Logs' }, empty('No replica has started'));
-  const first = Math.max(1, ...replicas.map(replica => replica.lastIndex - SHOWN_ENTRIES + 1));
+  // The last cell stays empty, for the nextIndex of a follower that has everything.
+  const first = Math.max(1, ...replicas.map(replica => replica.lastIndex - SHOWN_ENTRIES + 2));
   const indexes = Array.from({ length: SHOWN_ENTRIES }, (_, i) => first + i);
-  const about = 'Each entry shows its term. Committed entries are filled.';
-  return card({ title: `Logs of ${group} from index ${count(first)}`, about },
-    replicas.map(replica => log(replica, replay.roleOf(replica.node, group), indexes)));
+  const about = 'Each entry shows its term. Committed entries are filled. '
+    + "A bar marks the leader's nextIndex for a follower.";
+  return card({ title: `Logs of ${group}`, about },
+    strip({ class: 'entries indexes', 'aria-label': 'Indexes' }, indexes.map(indexLabel)),
+    replicas.map(replica => log(replay, replica, indexes)));
 }
 
-function log(replica, role, indexes) {
-  const { node, commitIndex, snapshotIndex, votedFor } = replica;
-  const facts = [`commit ${count(commitIndex)}`, snapshotIndex > 0 && `snapshot ${count(snapshotIndex)}`,
-    votedFor && `voted for ${votedFor}`].filter(Boolean).join(' · ');
+const strip = (attributes, cells) => html.ol({ ...attributes, style: `--entries: ${SHOWN_ENTRIES}` }, cells);
+
+/** A cell has room for three digits. Larger indexes are written in full in each fourth one. */
+const indexLabel = (index, i, all) => html.li((all.at(-1) < 1000 || i % 4 === 1) && index);
+
+function log(replay, replica, indexes) {
+  const { node, group, commitIndex, snapshotIndex, votedFor } = replica;
+  const [role, progress, timer] = [replay.roleOf(node, group), replay.progressOf(node, group), replay.timerOf(node, group)];
+  const millis = nanos => count(nanos / 1e6);
+  const own = [`commit ${count(commitIndex)}`, snapshotIndex > 0 && `snapshot ${count(snapshotIndex)}`,
+    votedFor && `voted for ${votedFor}`];
+  const watched = [progress && `nextIndex ${count(progress.nextIndex)} · matchIndex ${count(progress.matchIndex)}`,
+    timer && `timer ${millis(timer.elapsedNanos)} ms, ends at ${millis(timer.minNanos)}–${millis(timer.maxNanos)}`];
+  const line = facts => html.small({ class: 'quiet' }, facts.filter(Boolean).join(' · '));
   return html.div({ class: 'log' },
-    html.div({ class: 'row' }, html.strong(node), badge(toneOfRole(role), role), html.small({ class: 'quiet' }, facts)),
-    html.ol({ class: 'entries', style: `--entries: ${SHOWN_ENTRIES}` }, indexes.map(index => cell(replica, index))));
+    html.div({ class: 'row' }, html.strong(node), badge(toneOfRole(role), role), line(own)),
+    strip({ class: 'entries' }, indexes.map(index => cell(replica, index, index === progress?.nextIndex))), line(watched));
 }
 
-function cell({ entries, commitIndex }, index) {
+function cell({ entries, commitIndex }, index, isNext) {
   const entry = entries[index];
-  return !entry ? html.li() : html.li({
-    class: classes('entry', index <= commitIndex && 'committed'),
+  return !entry ? html.li({ class: isNext && 'next' }) : html.li({
+    class: classes('entry', index <= commitIndex && 'committed', isNext && 'next'),
     style: `--colour: ${colourAt(entry.term - 1)}`,
     title: `Entry ${index}: ${entry.description ?? entry.text}`,
   }, entry.term);

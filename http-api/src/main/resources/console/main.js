@@ -3,8 +3,10 @@
 // A screen is a function of { parameters, session, refresh, signal }. It returns a function that reads the data and
 // returns the content. The signal ends when the user leaves the screen.
 
+import { access } from './access.js';
 import { get, send } from './api.js';
 import { button } from './controls.js';
+import { closeDialogs } from './dialog.js';
 import { html, show } from './dom.js';
 import { etcd } from './etcd.js';
 import { files } from './files.js';
@@ -35,6 +37,7 @@ const SCREENS = [
   { name: 'locks', title: 'Locks', open: locks, isFor: session => mayReadKeys(session) || mayOperate(session) },
   { name: 'zookeeper', title: 'ZooKeeper', open: zookeeper, isFor: isAdmin },
   { name: 'etcd', title: 'etcd', open: etcd, isFor: isAdmin },
+  { name: 'access', title: 'Access', open: access, isFor: isAdmin },
   { name: 'theatre', title: 'Theatre', open: theatre, isFor: () => true },
 ];
 const [header, alert, main] = ['#top', '#problem', 'main'].map(selector => document.querySelector(selector));
@@ -62,6 +65,7 @@ function navigate() {
   const tab = ({ name, title }) => html.a({ href: `#${name}`, 'aria-current': name === screen.name && 'page' }, title);
   showFrame(screen.title, html.nav({ 'aria-label': 'Screens' }, existing.filter(each => each.isFor(session)).map(tab)),
     session.accessControl && button(`Log out ${session.name}`, () => send('DELETE', 'session').then(showLogin, onFailure)));
+  closeDialogs();
   show(main, empty('Loading…'));
   main.focus({ preventScroll: true });
   current.abort();
@@ -126,6 +130,7 @@ function onFailure(error) {
 function showLogin() {
   current.abort();
   session = undefined;
+  closeDialogs();
   showFrame('Log in');
   show(alert);
   main.replaceChildren(login(start));

@@ -4,7 +4,7 @@ import { send } from './api.js';
 import { action } from './controls.js';
 import { ask } from './dialog.js';
 import { classes, html } from './dom.js';
-import { byNumber, bytes, count, plural, someIds, visible } from './format.js';
+import { byNumber, bytes, count, duration, plural, someIds, visible } from './format.js';
 import { mayOperate } from './rights.js';
 import { isWitness, zoneTolerance } from './survival.js';
 import { badge, card, facts, note, swatch } from './widgets.js';
@@ -20,6 +20,7 @@ import { badge, card, facts, note, swatch } from './widgets.js';
  * @property {string[]} neededBy
  * @property {string} colour
  * @property {import('./samples.js').Load} load
+ * @property {{ version?: string, uptimeMillis?: number }} [program]
  * @property {{ state: string, waiting: string[] }} [placement] from /v1/nodes, which needs a leader of meta
  */
 
@@ -40,28 +41,32 @@ export function nodeCards(nodes, groups, session) {
     const up = members.filter(isUp).length;
     const tally = html.small({ class: up < members.length ? 'failure' : 'quiet' }, `${up} of ${members.length} up`);
     return html.section({ class: 'stack' }, hasZones(nodes) && html.h3(zoneName(name), ' ', tally),
-      html.div({ class: 'nodes' }, members.map(node => nodeCard(node, groups, session))));
+      html.div({ class: 'nodes' }, members.map(node => nodeCard(node, groups, session, nodes.length === 1))));
   };
   return card(hasZones(nodes) ? { title: 'Nodes by zone', about: zoneTolerance(nodes, groups) } : { title: 'Nodes' },
     html.div({ class: 'zones' }, byZone(nodes).map(zone)));
 }
 
-function nodeCard(node, groups, session) {
-  const { id, placement, load: { current } } = node;
+/** A single node cannot be drained, and each group needs it. */
+function nodeCard(node, groups, session, isAlone) {
+  const { id, placement, program, load: { current } } = node;
   const isSpecial = placement && !['active', 'silent'].includes(placement.state);
   const name = html.span({ class: 'name' }, isUp(node) && node.http ? html.a({ href: node.http }, id) : id);
-  const isNeeded = isUp(node) && node.neededBy.length > 0;
+  const isNeeded = isUp(node) && node.neededBy.length > 0 && !isAlone;
+  const mayResume = RESUMABLE.includes(placement?.state);
   return html.article({ class: classes('node', !isUp(node) && 'dead'), 'aria-label': `Node ${id}` },
     html.div({ class: 'row' }, swatch(node.colour), name,
       isUp(node) ? badge('good', 'up') : badge('failure', 'does not answer'),
       isSpecial && badge('warning', placement.state),
-      mayOperate(session) && placement && (RESUMABLE.includes(placement.state) ? resumeButton(node) : drainButton(node))),
+      mayOperate(session) && placement && (mayResume ? resumeButton(node) : !isAlone && drainButton(node))),
     facts({
       [isWitness(id) ? 'Groups' : 'Replicas']: count(node.groups.length),
       Leads: isWitness(id) ? 'never' : count(groups.filter(group => group.leader === id).length),
       Heap: current ? bytes(current.heap.usedBytes) : '–',
       'Free disk': current ? bytes(current.disk.freeBytes) : '–',
     }),
+    program?.version && note(`Version ${visible(program.version)}`,
+      program.uptimeMillis >= 0 && `, up for ${duration(program.uptimeMillis)}`),
     isWitness(id) && note(badge('accent', 'witness'), ' It votes, but stores no keys or values.'),
     placement?.state === 'lost' && note('The cluster no longer waits for this node. It takes replicas again if it returns.'),
     isNeeded && html.p({ class: 'warning' }, `Do not stop: needed by ${someIds(node.neededBy)}`),

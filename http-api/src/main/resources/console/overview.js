@@ -4,14 +4,14 @@ import { get } from './api.js';
 import { charts } from './charts.js';
 import { colourAt } from './colours.js';
 import { html } from './dom.js';
-import { count, rounded, sortedById, timeOfDay } from './format.js';
+import { count, rounded, sortedById } from './format.js';
+import { historyCard } from './history.js';
 import { isUp, nodeCards } from './nodes.js';
 import { replicaGrid, withHealth } from './replicas.js';
 import { readSamples } from './samples.js';
 import { verdict } from './verdict.js';
-import { card, empty, figures, marked, note } from './widgets.js';
+import { figures, marked, note } from './widgets.js';
 
-const MAX_CHANGES = 8;
 const META_WAIT_MILLIS = 1000;
 const HOUR_MILLIS = 3_600_000;
 const MAX_BACKUP_HOURS = 26;
@@ -19,23 +19,26 @@ const MAX_BACKUP_HOURS = 26;
 export function overview({ session, refresh }) {
   const readPlacement = optionalReader('nodes');
   const readBackup = optionalReader('backup/state');
-  const changesOf = changeLog();
+  const readHistory = optionalReader('cluster/history');
+  const readUpgrade = optionalReader('cluster/upgrade');
   const chartsOf = charts(refresh);
   let groups = [];
   return async () => {
-    const [cluster, samples, placement, backup] =
-      await Promise.all([get('cluster'), readSamples(), readPlacement(), readBackup()]);
+    const [cluster, samples, placement, backup, history] =
+      await Promise.all([get('cluster'), readSamples(), readPlacement(), readBackup(), readHistory()]);
+    const programs = [...history?.nodes ?? [], ...history?.complete === false && (await readUpgrade())?.nodes || []];
     const nodes = sortedById(cluster.nodes).map((node, i) => ({
       ...node,
       colour: colourAt(i),
       load: { samples: [], ...samples.get(node.id), ...!isUp(node) && { current: undefined } },
+      program: programs.find(each => each.id === node.id),
       placement: placement?.nodes.find(each => each.id === node.id),
     }));
     groups = withHealth(sortedById(cluster.groups), groups);
     return [html.div({ role: 'status' }, verdict(nodes, groups)), groups.length > 0 && [
       summary(nodes, groups, backup), nodeCards(nodes, groups, session),
       html.div({ class: 'columns level replicas-and-changes' },
-        replicaGrid(nodes, groups, session), changesOf(nodes, groups)),
+        replicaGrid(nodes, groups, session), historyCard(history)),
       chartsOf(nodes), cluster.id && note('Cluster ', marked('key', cluster.id))]];
   };
 }
@@ -70,20 +73,4 @@ function summary(nodes, groups, backup) {
     'Requests per second': rounded(rate),
     ...backup && { 'Last backup': lastBackup(backup) },
   });
-}
-
-/** Returns a function that compares the cluster with its previous state, and lists the latest differences. */
-function changeLog() {
-  let before;
-  let changes = [];
-  const item = ({ time, fact }) => html.li(html.time(time), html.span(fact));
-  return (nodes, groups) => {
-    const facts = [...nodes.map(node => `${node.id} ${isUp(node) ? 'is up' : 'does not answer'}`),
-      ...groups.map(({ id, leader, term }) => leader ? `${leader} leads ${id} in term ${term}` : `${id} has no leader`)];
-    const news = facts.filter(fact => before && !before.has(fact));
-    changes = [...news.map(fact => ({ time: timeOfDay(Date.now()), fact })), ...changes].slice(0, MAX_CHANGES);
-    before = new Set(facts);
-    return card({ title: 'Changes', about: 'Since you opened this page.' }, changes.length > 0
-      ? html.ol({ class: 'feed' }, changes.map(item)) : empty('No changes yet', 'Elections and failures appear here.'));
-  };
 }

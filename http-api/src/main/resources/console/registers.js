@@ -68,5 +68,5 @@ function create(prefix) {
 
 function remove(name, seen) {
   ask(`Delete ${visible(name)}`, 'Delete', () => change(name, seen, { method: 'DELETE' }),
-    note('Its value cannot be restored. Backups contain no registers.'));
+    note('Its value cannot be restored.'));
 }

@@ -30,7 +30,8 @@ export class Replay {
 
   #rewind() {
     Object.assign(this, { position: 0, nanos: 0, step: 0 },
-      { inFlight: new Map(), replicas: new Map(), states: new Map(), cut: new Set() });
+      { inFlight: new Map(), replicas: new Map(), states: new Map(), cut: new Set() },
+      { timers: new Map(), followers: new Map() });
   }
 
   /** Applies all records whose `step` or `nanos` is at most the value. To go back, it starts from the beginning. */
@@ -56,6 +57,22 @@ export class Replay {
     return state === 'up' ? this.replicas.get(`${group} ${node}`)?.role ?? '' : state;
   }
 
+  /** The running election timer of a replica, with its bounds and `elapsedNanos`. */
+  timerOf(node, group) {
+    const timer = this.timers.get(`${group} ${node}`);
+    const elapsedNanos = this.nanos - timer?.nanos;
+    const isWaiting = /follower|candidate/.test(this.roleOf(node, group)) && elapsedNanos <= timer?.maxNanos;
+    return isWaiting ? { ...timer, elapsedNanos } : undefined;
+  }
+
+  /** The `nextIndex` and `matchIndex` that the leader of the latest term has for a replica. */
+  progressOf(node, group) {
+    const termOf = leader => this.replicas.get(`${group} ${leader}`).term;
+    const leaders = this.servers.filter(server => this.roleOf(server, group) === 'leader');
+    const [leader] = leaders.sort((a, b) => termOf(b) - termOf(a));
+    return this.followers.get(`${group} ${leader}`)?.[node];
+  }
+
   isCut(from, to) {
     return [from, to, `${from} ${to}`, `${to} ${from}`].some(name => this.cut.has(name));
   }
@@ -65,6 +82,8 @@ export class Replay {
     if (record.type === 'send') this.inFlight.set(record.id, record);
     if (record.type === 'arrive' || record.type === 'lose') this.inFlight.delete(record.id);
     if (record.type === 'replica') this.#onReplica(record);
+    if (record.type === 'timer') this.timers.set(`${record.group} ${record.node}`, record);
+    if (record.type === 'followers') this.followers.set(`${record.group} ${record.node}`, record.followers);
     if (record.type === 'fault') this.#onFault(...record.text.replace('-> ', '').split(' '));
   }
 

@@ -25,6 +25,9 @@ export const mayReadTables = session => mayRead(session, 'tables/') || namedTabl
 export const filePrefixes = session => session.admin ? ['s3://']
   : [...new Set([...session.read, ...session.write])].filter(prefix => prefix.startsWith('s3://')).sort();
 export const mayReadFiles = session => filePrefixes(session).length > 0;
+/** @type {(session: Session, bucket: string, key: string) => boolean} */
+export const mayWriteFile = (session, bucket, key) => session.admin
+  || session.write.some(prefix => prefix.startsWith('s3://') && `s3://${bucket}/${key}`.startsWith(prefix));
 export const mayOperate = session => session.admin || session.operate;
 export const mayRunJobs = session => session.admin || session.jobs;
 export const isAdmin = session => session.admin;

@@ -4,16 +4,20 @@ import { get, link, query, send, unlessMissing } from './api.js';
 import { action, button, field, prefixSearch } from './controls.js';
 import { ask } from './dialog.js';
 import { html } from './dom.js';
-import { bytes, hexOf, some, textOf, visible } from './format.js';
+import { bytes, hexOf, plural, textOf, visible } from './format.js';
 import { mayWrite } from './rights.js';
 import { valueField } from './value.js';
-import { ACTIONS, card, empty, heading, keyText, long, marked, note, orProblem, table } from './widgets.js';
+import { ACTIONS, card, empty, facts, heading, keyText, long, marked, note, orProblem, table } from './widgets.js';
 
 const PAGE_ROWS = 50;
 const MAX_REQUESTS = 20;
 const MAX_VERSIONS = 1000;
 const SHOWN_CELLS = 200;
 const SHOWN_BYTES = 16;
+const LISTED_COLUMNS = 5;
+const LISTED_CHARACTERS = 60;
+
+export const rulesOf = ({ versions, maxAge }) => `${plural(versions, 'version')}${maxAge ? `, for ${maxAge}` : ''}`;
 
 export function rows({ parameters, session }) {
   const [name, prefix, cursor, row] = ['table', 'prefix', 'cursor', 'row'].map(each => parameters.get(each) || null);
@@ -25,10 +29,11 @@ export function rows({ parameters, session }) {
     const names = Object.keys(families);
     const tools = [html.a({ href: '#tables' }, 'All tables'),
       isWritable && button('Set a cell', () => set(place, row, `${names[0]}:`), { class: 'primary' })];
-    return [heading('h1', { title: `Table ${name}`, about: `Families: ${some(names)}`, tools }),
-      html.div({ class: 'columns' },
+    return [heading('h1', { title: `Table ${name}`, tools }),
+      html.section({ class: 'card' }, facts(Object.fromEntries(names.map(each => [`Family ${each}`, rulesOf(families[each])])))),
+      html.div({ class: row ? 'columns' : 'stack' },
         html.section({ class: 'card stack' }, prefixSearch('tables', prefix ?? '', { table: name }), list),
-        html.div({ class: row ? 'stack chosen' : 'stack' }, cells))];
+        row && html.div({ class: 'stack chosen' }, cells))];
   };
 }
 
@@ -43,22 +48,36 @@ function rowPath(name, row) {
 
 /** A page of the API may be empty, or have only a part of a row. */
 async function readPage({ table: name, prefix, cursor }) {
-  const columns = new Map();
+  const found = new Map();
   let requests = 0;
   do {
     const page = await get(`${rowsPath(name)}?${query({ prefix, cursor, limit: PAGE_ROWS })}`);
-    page.rows.forEach(({ row, cells }) => columns.set(row, cells.map(cell => cell.column)));
+    page.rows.forEach(({ row, cells }) => found.set(row, new Map(cells.map(cell => [cell.column, cell.value]))));
     cursor = page.cursor;
-  } while (cursor && columns.size === 0 && ++requests < MAX_REQUESTS);
-  return { columns, cursor };
+  } while (cursor && found.size === 0 && ++requests < MAX_REQUESTS);
+  return { found, cursor };
 }
 
+/** The columns that most rows have, in the order of their names. */
+function commonColumns(found, limit) {
+  const uses = Map.groupBy([...found.values()].flatMap(values => [...values.keys()]), column => column);
+  return [...uses].sort(([, a], [, b]) => b.length - a.length).slice(0, limit).map(([column]) => column).sort();
+}
+
+const shortened = text => text.length > LISTED_CHARACTERS ? `${text.slice(0, LISTED_CHARACTERS)}…` : text;
+
 async function listOf(place, chosen) {
-  const { columns, cursor } = await readPage(place);
-  const line = ([row, names]) => [
-    html.a({ href: link('tables', { ...place, row }), 'aria-current': row === chosen && 'true' }, keyText(row)),
-    marked('key', some(names.map(visible)))];
-  return [table(['Row', 'Columns'], [...columns].map(line), empty(place.prefix ? 'No rows with this prefix' : 'No rows')),
+  const { found, cursor } = await readPage(place);
+  const columns = commonColumns(found, chosen ? 1 : LISTED_COLUMNS);
+  const othersOf = values => values.size - columns.filter(column => values.has(column)).length;
+  const hasOthers = [...found.values()].some(othersOf);
+  const line = ([row, values]) => [
+    html.a({ href: link('tables', { ...place, row }), 'aria-current': row === chosen && 'true' }, keyText(shortened(row))),
+    ...columns.map(column => values.has(column) && valueOf(values.get(column), shortened)),
+    ...hasOthers ? [othersOf(values) > 0 && marked('quiet', plural(othersOf(values), 'column'))] : []];
+  const titles = ['Row', ...columns.map(column => ({ title: visible(shortened(column)), kind: 'value' })),
+    ...hasOthers ? ['More'] : []];
+  return [table(titles, [...found].map(line), empty(place.prefix ? 'No rows with this prefix' : 'No rows')),
     cursor && html.p(html.a({ href: link('tables', { ...place, cursor }) }, 'Next page'))];
 }
 
@@ -77,10 +96,10 @@ async function cellsOf(name, row, isWritable) {
 const timeOf = micros => html.span({ title: `Timestamp ${micros}` },
   new Date(micros / 1000).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'medium' }));
 
-function valueOf(base64) {
+function valueOf(base64, cut = String) {
   const value = Uint8Array.from(atob(base64), character => character.charCodeAt(0));
   const text = textOf(value);
-  return text ? keyText(text)
+  return text ? keyText(cut(text))
     : [marked('key', hexOf(value.slice(0, SHOWN_BYTES))), marked('quiet', `(${bytes(value.length)})`)];
 }
 

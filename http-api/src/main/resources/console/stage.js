@@ -55,6 +55,7 @@ export function stage(replay, group, onPick) {
       svg.g(messages.map(message => inFlight(replay, message, places)))),
     legend([[sample(svg.circle({ class: 'outline', r: 6 })), 'server'],
       [sample(svg.rect({ class: 'outline', x: -7, y: -4, width: 14, height: 8, rx: 2 })), 'client'],
+      [sample(timerArc({ elapsedNanos: 2, maxNanos: 3 }, 6)), 'election timer'],
       ...Object.keys(TOKENS).map(kind => [sample(token(kind, false)), kind]),
       [sample(token('replication', true)), 'reply']]));
 }
@@ -99,9 +100,15 @@ function server(replay, node, group, [x, y]) {
   const top = y < MARGIN + RING ? -radius - 14 * lines.length + 7 : radius + 15;
   const style = classes('server', toneOfRole(role), role === 'leader' && 'leader');
   return svg.g({ class: style, transform: `translate(${x} ${y})` },
-    svg.circle({ class: 'body', r: radius }), idText(node, 1.8 * radius),
+    svg.circle({ class: 'body', r: radius }), timerArc(replay.timerOf(node, group), radius - 3), idText(node, 1.8 * radius),
     lines.map((line, i) => svg.text({ class: 'caption', y: top + 14 * i }, line)));
 }
+
+/** A full circle is the longest timeout. */
+const timerArc = (timer, r) => timer && svg.path({
+  class: 'timer', d: `M0 ${-r}A${r} ${r} 0 0 1 0 ${r}A${r} ${r} 0 0 1 0 ${-r}`,
+  pathLength: 1, 'stroke-dasharray': `${timer.elapsedNanos / timer.maxNanos} 1`,
+});
 
 function client(replay, node, place) {
   const { width, height } = CLIENT;

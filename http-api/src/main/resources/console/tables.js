@@ -4,9 +4,8 @@ import { get, link, request, unlessMissing } from './api.js';
 import { action, button, field } from './controls.js';
 import { ask } from './dialog.js';
 import { html } from './dom.js';
-import { plural } from './format.js';
 import { mayRead, mayWrite, namedTables } from './rights.js';
-import { rows } from './rows.js';
+import { rows, rulesOf } from './rows.js';
 import { ACTIONS, badge, empty, heading, long, marked, note, table } from './widgets.js';
 
 const EXAMPLE = 'flotilla tables create web --family page:versions=3';
@@ -32,8 +31,7 @@ const readTables = async session => mayRead(session, 'tables/') ? (await get('ta
 const tableRow = ({ name, state, families, incarnation }, session) => [
   state === 'dropping' ? [marked('key', name), ' ', badge('warning', state)]
     : html.a({ class: 'key', href: link('tables', { table: name }) }, name),
-  Object.entries(families).map(([family, { versions, maxAge }]) =>
-    html.p(marked('key', family), marked('quiet', ` ${plural(versions, 'version')}${maxAge ? `, for ${maxAge}` : ''}`))),
+  Object.entries(families).map(([family, rules]) => html.p(marked('key', family), marked('quiet', ` ${rulesOf(rules)}`))),
   mayWrite(session, `tables/${name}/`) && action('Drop', name, () => drop(name, incarnation))];
 
 function create() {

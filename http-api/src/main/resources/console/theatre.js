@@ -104,13 +104,14 @@ class Player {
 
   async content() {
     await this.loading;
-    return [heading('h1', { title: 'Theatre', about: 'A simulated run of the real actors, step by step.' }), this.chooser(),
+    const about = this.shownScenario()?.sentence ?? 'A simulated run of the real actors, step by step.';
+    return [heading('h1', { title: 'Theatre', about }), this.chooser(),
       this.problem && problem({ title: 'The run cannot be shown', message: this.problem }),
       this.replay && this.picture(this.replay)];
   }
 
-  chooser() {
-    const file = field('Trace file', 'file', {
+  fileField() {
+    return field('Trace file', 'file', {
       type: 'file',
       onchange: ({ target: { files: [chosen] } }) => {
         if (!chosen) return;
@@ -118,16 +119,27 @@ class Player {
         this.load(chosen, 0).then(this.refresh);
       },
     });
+  }
+
+  chooser() {
     if (!this.scenarios) {
-      return html.div({ class: 'card stack' }, html.div(file), !this.replay && empty('A node contains no simulation',
+      return html.div({ class: 'card stack' }, html.div(this.fileField()), !this.replay && empty('A node contains no simulation',
         ['Run ', html.code('flotilla simulate --watch')],
         ['Or open the output of ', html.code('flotilla simulate --trace --json')]));
     }
-    const names = this.scenarios.map(({ id, title }) => `${id} ${title}`);
-    const { scenario, seed } = this.replay?.run ?? { scenario: 'PLAY', seed: 1 };
+    const bySubject = Map.groupBy(this.scenarios, each => each.subject);
+    const shown = this.shownScenario();
+    const subject = this.subject ?? (shown ?? this.scenarios[0]).subject;
+    const nameOf = ({ id, sentence }) => `${id} · ${sentence}`;
     const open = chosen => location.hash = link('theatre', { scenario: chosen.scenario.split(' ')[0], seed: chosen.seed });
-    return form('row', open, choice('Scenario', 'scenario', names, names.find(name => name.startsWith(`${scenario} `))),
-      field('Seed', 'seed', { value: seed }), html.button('Run'), file);
+    return form('row chooser', open, choice('Subject', 'subject', [...bySubject.keys()], subject, this.setting('subject')),
+      choice('Scenario', 'scenario', bySubject.get(subject).map(nameOf), shown && nameOf(shown),
+        { 'aria-label': `Scenario of ${subject}` }),
+      field('Seed', 'seed', { value: this.replay?.run.seed ?? 1 }), html.button('Run'), this.fileField());
+  }
+
+  shownScenario() {
+    return this.scenarios?.find(each => each.id === this.replay?.run.scenario);
   }
 
   /** The attributes of a control that sets a field of the player. */

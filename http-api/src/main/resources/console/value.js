@@ -4,12 +4,12 @@ import { get, link, query, request, unlessMissing } from './api.js';
 import { button, field } from './controls.js';
 import { ask } from './dialog.js';
 import { html } from './dom.js';
-import { bytes, fromHex, hexOf, indented, textOf, visible } from './format.js';
+import { bytes, fromHex, hexOf, indented, lineEndsOf, textOf, visible } from './format.js';
 import { timeLeft } from './leases.js';
 import { mayWrite } from './rights.js';
 import { badge, card, empty, facts, keyText, note } from './widgets.js';
 
-const SHOWN_LENGTH = 16 * 1024;
+export const SHOWN_LENGTH = 16 * 1024;
 const EDITED_BYTES = 256 * 1024;
 
 /** @type {(collection: 'kv' | 'registers', name: string) => string} */
@@ -72,11 +72,13 @@ export function viewsOf({ text }) {
   return /^\s*(\{\s*"|\[\s*["{\d])/.test(text) ? ['JSON', 'Text', 'Hex'] : ['Text', 'Hex'];
 }
 
-export function preview({ value, text }, view) {
+/** `isCut` says that the value is only the beginning of a larger one. */
+export function preview({ value, text }, view, isCut = false) {
   const whole = view === 'Hex' ? value : text;
   const format = { Hex: hexOf, JSON: indented, Text: String }[view];
   return [html.pre({ class: view === 'Hex' && 'hex', tabindex: 0 }, format(whole.slice(0, SHOWN_LENGTH))),
-    whole.length > SHOWN_LENGTH && note('Only the beginning is shown.')];
+    view === 'Text' && text.includes('\r') && note(`Line ends: ${lineEndsOf(text)}`),
+    (isCut || whole.length > SHOWN_LENGTH) && note('Only the beginning is shown.')];
 }
 
 export const valueField = (label, text) =>
@@ -95,8 +97,12 @@ export function create(prefix) {
  * Edits the value that the user has seen. If it has changed meanwhile, the dialog shows both values.
  * @param {{ read: Function, write: Function, ifGone: string }} store `write` fails with 412 after such a change
  */
-export function edit(store, name, seen, isHex) {
-  const save = ({ value }) => store.write(name, seen, isHex ? fromHex(value) : value).catch(async error => {
+export function edit(store, name, seen, wantsHex) {
+  // A text field turns each line end into LF. So CRLF is restored, and mixed line ends survive only in hex.
+  const lineEnds = lineEndsOf(seen.text ?? '');
+  const isHex = wantsHex || lineEnds === 'mixed';
+  const bytesOf = text => isHex ? fromHex(text) : text.replace(/\r?\n/g, lineEnds === 'CRLF' ? '\r\n' : '\n');
+  const save = ({ value }) => store.write(name, seen, bytesOf(value)).catch(async error => {
     if (error.status !== 412) throw error;
     seen = await store.read(name);
     const message = seen ? 'Somebody else has stored the value below. Save again to replace it.' : store.ifGone;

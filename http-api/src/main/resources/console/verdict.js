@@ -47,6 +47,9 @@ function judge(nodes, groups) {
   if (leaderless.length > 0) {
     return ['failure', ...deaths, `No leader for ${someIds(leaderless)}`, 'A group without a leader accepts no writes'];
   }
+  if (nodes.length === 1) {
+    return ['good', `${nodes[0].id} is up`, 'It has the only copy of the data. A cluster of three nodes survives the loss of one'];
+  }
   const needed = nodes.filter(node => isUp(node) && node.neededBy.length > 0);
   if (needed.length > 0) {
     const endangered = [...new Set(needed.flatMap(node => node.neededBy))];

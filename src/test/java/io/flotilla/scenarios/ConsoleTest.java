@@ -3,6 +3,7 @@ package io.flotilla.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.http.BuildInfo;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.scenarios.cluster.LocalCluster;
@@ -208,6 +209,26 @@ class ConsoleTest {
 
   @Test
   @Order(2)
+  void textKeepsItsLineEndsAndADialogEndsWithItsScreen() throws IOException {
+    cluster.expect(200, "PUT", "/v1/kv/windows", "one\r\ntwo\r\n");
+    cluster.expect(200, "PUT", "/v1/kv/mixed", "a\r\nb\n");
+    open("keys?key=windows");
+    browser.awaitText("one two Line ends: CRLF");
+    browser.press("Edit");
+    browser.type("zero", Keys.ENTER, Keys.TAB, Keys.ENTER);
+    browser.awaitClosed();
+    assertThat(cluster.get("n1", "/v1/kv/windows").body()).isEqualTo("zero\r\none\r\ntwo\r\n");
+
+    open("keys?key=mixed");
+    browser.awaitText("a b Line ends: mixed");
+    browser.press("Edit");
+    browser.awaitText("in hexadecimal");
+    open("locks");
+    browser.awaitClosed();
+  }
+
+  @Test
+  @Order(2)
   void aRegisterChangesOnlyInTheVersionThatTheUserHasSeen() throws IOException {
     String path = "/v1/registers/%3Ci%3Esite%2F%3F%23";
     open("registers");
@@ -308,6 +329,12 @@ class ConsoleTest {
 
   @Test
   @Order(5)
+  void anAdministratorManagesNamesTokensAndS3Keys() throws IOException {
+    new AccessScreenTour(browser, cluster).run();
+  }
+
+  @Test
+  @Order(5)
   void aNameSeesOnlyWhatItMayUse() throws IOException {
     cluster.expect(200, "PUT", "/v1/access/shop", "{'read':['config/'],'write':['orders/']}");
     cluster.expect(200, "PUT", "/v1/kv/config%2Fshop", "open");
@@ -323,6 +350,7 @@ class ConsoleTest {
           "jobs", "Jobs The name shop has no permission", "shards", "Shards The name shop has no permission",
           "registers?name=secret", "You may not read this register",
           "files", "Files The name shop has no permission",
+          "access", "Access The name shop has no permission",
           "zookeeper", "ZooKeeper The name shop has no permission").forEach((screen, text) -> {
             open(screen);
             browser.awaitText(text);
@@ -357,6 +385,8 @@ class ConsoleTest {
     browser.check("overview");
     browser.driver.navigate().refresh();
     browser.awaitText("n2 no answer");
+    List.of("n2 does not answer, seen by n1 and n3", "has moved from g1 to g2", "n3 has started",
+        "Version %s, up for".formatted(BuildInfo.version())).forEach(browser::awaitText);
     assertThat((List<?>) browser.driver.executeScript("return document.querySelector('time-chart').model.lines[1].values"))
         .as("the history of n2").anyMatch(Objects::nonNull);
     cluster.restart("n2");
@@ -404,9 +434,16 @@ class ConsoleTest {
       assertThat(browser.textOf(".events")).containsPattern("n\\d sends ").doesNotContain("[", "term=");
       assertThat(browser.driver.findElements(By.cssSelector(".stage .server circle"))).hasSize(5);
       assertThat(browser.driver.findElements(By.cssSelector(".stage .client rect"))).hasSize(2);
+      assertThat(browser.textOf(".log")).containsPattern("nextIndex \\d+ · matchIndex \\d+ · timer \\d+ ms");
+      assertThat(browser.textOf(".indexes")).matches("(\\d+ ){11}\\d+");
       browser.check("theatre");
       browser.driver.navigate().refresh();
       browser.awaitText(events);
+
+      browser.driver.findElement(By.name("subject")).sendKeys("Lab 3A");
+      Await.until("the subject's scenarios are offered", () -> browser.textOf("[name='scenario']").startsWith("RE1"));
+      browser.press("Run");
+      Await.until("the run is described", () -> browser.textOf("h1 + p").startsWith("Three servers elect a leader"));
     } finally {
       theatre.destroyForcibly();
     }

@@ -54,7 +54,7 @@ class ServicesConsoleTest {
       } finally {
         client.close();
       }
-      new FilesScreenTour(browser, new FilesCluster(cluster.nodes())).run();
+      new FilesScreenTour(browser, new FilesCluster(cluster.nodes()), folder).run();
       browser.press("ZooKeeper");
       browser.press("Sessions");
       browser.awaitText("No sessions");

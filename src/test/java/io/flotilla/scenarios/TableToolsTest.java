@@ -180,6 +180,7 @@ class TableToolsTest {
       store.table("zoo").set("k".repeat(300), "stats:hits", "1");
       List.of(STRANGE_ROW, "<img src=x> é", "newer", "00 ff").forEach(browser::awaitText);
       browser.check("table");
+      assertThat(browser.text()).contains("Family page 3 versions");
 
       store.table("zoo").mutate(STRANGE_ROW, Mutation.of(RowOperation.deleteColumn("page:logo")));
       Await.until("the column is gone", () -> !browser.text().contains("page:logo"));
@@ -189,6 +190,10 @@ class TableToolsTest {
       assertThat(store.table("zoo").read(STRANGE_ROW, RowFilter.all().withVersions(3)).orElseThrow().cells())
           .map(Cell::text).containsExactly("newer");
 
+      browser.driver.get(cluster.url("n1") + "/#tables?table=zoo");
+      browser.awaitText("Row page:<i> stats:hits %s newer".formatted(STRANGE_ROW));
+      browser.check("table-rows");
+
       browser.press("All tables");
       browser.awaitText("zoo page 3 versions stats 3 versions");
       browser.check("tables");
@@ -196,6 +201,10 @@ class TableToolsTest {
       browser.press("Drop the table");
       browser.awaitClosed();
       cluster.expect(404, "GET", "/v1/tables/zoo", "");
+
+      browser.press("Overview");
+      browser.awaitText("n1 is up It has the only copy");
+      assertThat(browser.text()).doesNotContain("Drain", "Do not stop");
     }
   }
 }
