@@ -25,6 +25,7 @@ final class BlockingCalls<T> {
   /** Below the console's limit. Otherwise it would report a silent node while only the namespace has no leader. */
   private static final Duration USUAL_LIMIT = Duration.ofSeconds(10);
   private static final Duration CHANGE_LIMIT = Duration.ofSeconds(45);
+  private static final Function<String, Problem> REPEATABLE = detail -> Problem.unavailable(detail, 1);
   private static final Executor THREADS = call -> Thread.ofVirtual().name("files-route").start(call);
 
   private final Optional<T> part;
@@ -48,18 +49,18 @@ final class BlockingCalls<T> {
 
   /** The same for any response. */
   CompletionStage<Response> respond(Duration limit, Function<T, Response> call) {
-    return start(limit, Problem.unavailable(lateAfter(limit), 1), call).exceptionally(BlockingCalls::answerTo)
+    return start(limit, REPEATABLE, call).exceptionally(BlockingCalls::answerTo)
         .thenApply(reads::counted);
   }
 
   /** For a call whose result is not yet the response. It fails with a {@link RefusedException}. */
   <R> CompletionStage<R> read(Function<T, R> call) {
-    return start(USUAL_LIMIT, Problem.unavailable(lateAfter(USUAL_LIMIT), 1), call);
+    return start(USUAL_LIMIT, REPEATABLE, call);
   }
 
-  /** Answers with the call's result as JSON. If it is late, its outcome is unknown. */
+  /** For a call that must not simply be repeated. If it is late, its outcome is unknown. */
   CompletionStage<Response> change(Function<T, Object> call) {
-    return start(CHANGE_LIMIT, Problem.outcomeUnknown(lateAfter(CHANGE_LIMIT)), call).thenApply(Answers::json)
+    return start(CHANGE_LIMIT, Problem::outcomeUnknown, call).thenApply(Answers::json)
         .exceptionally(BlockingCalls::answerTo);
   }
 
@@ -75,22 +76,23 @@ final class BlockingCalls<T> {
         .formatted(limit.toSeconds(), NamespaceClient.GROUP);
   }
 
-  private <R> CompletionStage<R> start(Duration limit, Problem late, Function<T, R> call) {
+  /** {@code unknown} describes a call that has not ended in time, or may have had an effect. */
+  private <R> CompletionStage<R> start(Duration limit, Function<String, Problem> unknown, Function<T, R> call) {
     T target = part.orElseThrow(() -> Problem.of(Problem.Kind.NOT_FOUND, "the file store is off on this node; set "
         + "flotilla.files.enabled = on, or start a local cluster with 'flotilla up --files'. A witness never has it").refused());
     if (!permits.tryAcquire()) {
       throw Problem.unavailable("overloaded: %d such requests are in progress".formatted(MAX_CALLS), 1).refused();
     }
-    return CompletableFuture.supplyAsync(() -> Optional.of(run(call, target)), THREADS).copy()
+    return CompletableFuture.supplyAsync(() -> Optional.of(run(call, target, unknown)), THREADS).copy()
         .completeOnTimeout(Optional.empty(), limit.toMillis(), TimeUnit.MILLISECONDS)
-        .thenApply(result -> result.orElseThrow(late::refused));
+        .thenApply(result -> result.orElseThrow(() -> unknown.apply(lateAfter(limit)).refused()));
   }
 
-  private <R> R run(Function<T, R> call, T target) {
+  private <R> R run(Function<T, R> call, T target, Function<String, Problem> unknown) {
     try {
       return call.apply(target);
     } catch (StoreException refused) {
-      throw problemOf(refused).refused();
+      throw problemOf(refused, unknown).refused();
     } catch (CancellationException _) {
       throw Problem.unavailable("the node is stopping", 1).refused();
     } finally {
@@ -98,14 +100,14 @@ final class BlockingCalls<T> {
     }
   }
 
-  private static Problem problemOf(StoreException refused) {
+  private static Problem problemOf(StoreException refused, Function<String, Problem> unknown) {
     String detail = refused.getMessage();
     return switch (refused.refusal()) {
       case NO_SUCH_BUCKET, NO_SUCH_KEY, NO_SUCH_PIN, NO_SUCH_UPLOAD -> Problem.of(Problem.Kind.NOT_FOUND, detail);
       case CONDITION_FAILED -> Problem.of(Problem.Kind.PRECONDITION_FAILED, detail);
       case INVALID_PART, PART_TOO_SMALL -> Problem.badRequest(detail);
       case LOCKED -> Problem.of(Problem.Kind.CONFLICT, detail);
-      case OUTCOME_UNKNOWN -> Problem.outcomeUnknown(detail);
+      case OUTCOME_UNKNOWN -> unknown.apply(detail);
       default -> Problem.unavailable(detail, 1);
     };
   }
