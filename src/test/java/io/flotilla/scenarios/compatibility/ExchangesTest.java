@@ -1,8 +1,10 @@
 package io.flotilla.scenarios.compatibility;
 
 import io.flotilla.scenarios.cluster.LocalCluster;
+import io.flotilla.scenarios.etcd.EtcdCluster;
 import io.flotilla.scenarios.files.FilesCluster;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +25,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ExchangesTest {
   static final String FILE = "exchanges.jsonl";
 
+  /** Each service has two ports, one for each node. */
+  private static final int ETCD_AFTER_S3 = 4;
+
   @ParameterizedTest
   @MethodSource("io.flotilla.scenarios.compatibility.Levels#released")
   void statusesAndFieldsStay(int level, @TempDir Path folder) throws Exception {
@@ -38,8 +43,11 @@ class ExchangesTest {
   static LocalCluster startCluster(int level, Path folder) throws IOException {
     List<String> settings = new ArrayList<>(
         List.of("flotilla.cluster.replication-factor=1", "flotilla.cluster.balance=off", LocalCluster.PATIENT));
+    int port = LocalCluster.freePorts(6);
+    if (level > 2) {
+      settings.addAll(List.of("--etcd-port=" + (port + ETCD_AFTER_S3), EtcdCluster.PATIENT));
+    }
     if (level > 1) {
-      int port = LocalCluster.freePorts(4);
       settings.addAll(List.of("--files", "--s3-port=" + port, "--zookeeper-port=" + (port + 2),
           "flotilla.files.replication-factor=1", "flotilla.files.reserve=0", "flotilla.http.cached-prefixes=config/"));
       writeZooKeeperData(folder.resolve("zookeeper"));
@@ -62,7 +70,8 @@ class ExchangesTest {
   }
 
   static Player playerOf(LocalCluster cluster) {
-    return new Player(cluster.url("n1"), new FilesCluster(cluster).endpoint("n1"),
+    URI s3 = new FilesCluster(cluster).endpoint("n1");
+    return new Player(cluster.url("n1"), s3, URI.create("http://127.0.0.1:" + (s3.getPort() + ETCD_AFTER_S3)),
         cluster.folder().resolve("n1"), cluster.folder().getParent());
   }
 }

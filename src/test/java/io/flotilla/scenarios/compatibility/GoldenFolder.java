@@ -22,12 +22,15 @@ import org.apache.zookeeper.ZooKeeper;
  * frozen, and a transaction has all its votes but no commit.
  *
  * <p>What the node stores before its restart is in snapshots, and what it stores afterwards is only in logs. The group
- * g4 has its records on disk, and g2 has no snapshot.
+ * g4 has its records on disk, and g2 has no snapshot. From level 3 on, the names of files and the keys of etcd are on
+ * disk too.
  */
 final class GoldenFolder {
   static final String DATA = "data.zip";
   static final String ANSWERS = "data-answers.jsonl";
   private static final String BACKUP = "backup.gz";
+  private static final String REPOSITORY = "backups";
+  private static final String REPOSITORY_ZIP = "backups.zip";
   private static final long MAX_BYTES = 500_000;
 
   /** Early snapshots and spills, and a small folder. */
@@ -45,7 +48,9 @@ final class GoldenFolder {
   /** A snapshot is due only when the log is larger than the state. Requests with this text make the log grow. */
   private static final String FILLER = "A".repeat(4000);
   /** The groups whose logs the lines of the script {@code fillers} go to. */
-  private static final List<String> FILLED_GROUPS = List.of("g1", "g3", "g4", "meta", "files_1");
+  private static final List<String> FILLED_GROUPS = List.of("g1", "g3", "g4", "meta", "files_1", "flotilla-etcd_1");
+  /** So many names with a filler exceed {@code records-in-memory}. */
+  private static final int SPILLING_NAMES = 150;
 
   private GoldenFolder() {}
 
@@ -56,6 +61,7 @@ final class GoldenFolder {
     Zips.pack(SingleNode.dataIn(first), Levels.file(level, DATA));
     assertThat(Files.size(Levels.file(level, DATA))).isLessThan(MAX_BYTES);
     Files.write(Levels.file(level, BACKUP), Files.readAllBytes(first.resolve(BACKUP)));
+    Zips.pack(first.resolve(REPOSITORY), Levels.file(level, REPOSITORY_ZIP));
 
     Path second = Files.createDirectory(scratch.resolve("second"));
     unpack(level, second);
@@ -70,6 +76,9 @@ final class GoldenFolder {
     if (level > 1) {
       Files.copy(Levels.file(level, BACKUP), folder.resolve(BACKUP));
     }
+    if (level > 2) {
+      Zips.unpack(Levels.file(level, REPOSITORY_ZIP), folder.resolve(REPOSITORY));
+    }
   }
 
   /** Returns the questions, with the ids and tokens that the node has given out. */
@@ -79,12 +88,13 @@ final class GoldenFolder {
     try (GoldenTree tree = new GoldenTree(); SingleNode node = new SingleNode(folder, level, SETTINGS, List.of());
         Player player = node.player()) {
       succeed(player, script("1-before-restart"));
+      spillNames(player);
       snapshotGroups(player);
       ZooKeeper client = tree.write(node, "/early");
       fillUntilSnapshot(player, "zk_1", () -> client.setData("/", FILLER.getBytes(UTF_8), -1));
       snapshotRegisters(player);
-      afterRestart = player.expand(script("2-after-restart"));
-      questions = player.expand(script("4-questions"));
+      afterRestart = player.expandKept(script("2-after-restart"));
+      questions = player.expandKept(script("4-questions"));
     }
     int port = LocalCluster.freePorts(1);
     try (GoldenTree tree = new GoldenTree();
@@ -92,13 +102,22 @@ final class GoldenFolder {
         Player player = node.player()) {
       tree.write(node, "/late").delete("/early/null", -1);
       succeed(player, afterRestart);
-      backUp(node, folder);
+      backup(node, folder, "create " + BACKUP + " --without files");
+      backup(node, folder, "create " + REPOSITORY + "/ --with-secrets");
+      backup(node, folder, "restore " + REPOSITORY + " --bucket late-versions --as loaded");
       List<Exchange> unfinished = Exchange.parseAll(script("3-unfinished"));
       Debugger debugger = new Debugger(port);
       debugger.holdThread("io.flotilla.mapreduce.engine.MapTask", "run", () -> player.begin(unfinished.get(0)));
       debugger.holdThread("io.flotilla.kv.move.ShardMover", "decide", () -> player.begin(unfinished.get(1)));
       debugger.holdNode("io.flotilla.kv.transaction.VoteClient", "commit", () -> player.begin(unfinished.get(2)));
-      return player.expand(questions);
+      return player.expandKept(questions);
+    }
+  }
+
+  private static void spillNames(Player player) throws IOException, InterruptedException {
+    String filler = script("fillers").lines().filter(line -> line.contains("/removed/filler")).findFirst().orElseThrow();
+    for (int number = 0; number < SPILLING_NAMES; number++) {
+      succeed(player, filler.replace("/removed/filler", "/many/" + number));
     }
   }
 
@@ -129,9 +148,9 @@ final class GoldenFolder {
         """.repeat(RegisterLimits.STANDARD.snapshotAfter() / 2 + 200));
   }
 
-  private static void backUp(SingleNode node, Path folder) throws IOException, InterruptedException {
-    Cli.Result result = Cli.run(folder, "backup", "create", BACKUP, "--endpoint", node.url().toString(),
-        "--token-file", SingleNode.dataIn(folder).resolve(LocalToken.FILE).toString());
+  private static void backup(SingleNode node, Path folder, String arguments) throws IOException, InterruptedException {
+    String line = "backup %s --endpoint %s --token-file data/%s".formatted(arguments, node.url(), LocalToken.FILE);
+    Cli.Result result = Cli.run(folder, line.split(" "));
     assertThat(result.status()).as(result.err()).isZero();
   }
 

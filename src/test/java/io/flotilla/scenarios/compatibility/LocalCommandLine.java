@@ -12,7 +12,7 @@ final class LocalCommandLine {
   /** The other commands need a process, for its standard output, its working folder or its signals. */
   private static final String SUPPORTED =
       "(access|groups|nodes|shards|moves|balance|transactions|restored|lease|kv (put|cas|append|delete)|mr (?!run)"
-          + "|kv add|table|register (put|delete|list)|recover).*";
+          + "|kv add|table(?! \\S+ export)|register (put|delete|list)|recover).*";
 
   private LocalCommandLine() {}
 

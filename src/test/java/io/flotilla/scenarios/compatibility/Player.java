@@ -29,7 +29,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Sends the requests and runs the commands of exchanges. It sets the variables {@code url} and {@code folder}. */
+/**
+ * Sends the requests and runs the commands of exchanges. It sets the variables {@code url}, {@code etcdUrl} and
+ * {@code folder}. Paths below {@code /v3/} go to etcd's port.
+ */
 final class Player implements AutoCloseable {
   private static final List<String> HEADERS = List.of("Content-Type", "ETag", "Flotilla-Version", "Location", "Allow",
       "Set-Cookie", "WWW-Authenticate", "Flotilla-Cacheable", "Flotilla-Offset");
@@ -39,17 +42,17 @@ final class Player implements AutoCloseable {
   private final Map<String, String> variables = new HashMap<>();
   private final URI url;
   private final URI s3Url;
+  private final URI etcdUrl;
   private final Path nodeFolder;
   private final Path workingFolder;
 
   /** Requests have the local token of the node in {@code nodeFolder}, unless they have their own. */
-  Player(URI url, URI s3Url, Path nodeFolder, Path workingFolder) {
+  Player(URI url, URI s3Url, URI etcdUrl, Path nodeFolder, Path workingFolder) {
     this.url = url;
     this.s3Url = s3Url;
+    this.etcdUrl = etcdUrl;
     this.nodeFolder = nodeFolder;
     this.workingFolder = workingFolder;
-    variables.put("url", url.toString());
-    variables.put("folder", workingFolder.toString());
   }
 
   /** Fails at the first answer that differs from the recorded one. */
@@ -74,10 +77,19 @@ final class Player implements AutoCloseable {
     return answered;
   }
 
-  /** Replaces the variables that are set by their values. */
-  String expand(String text) {
+  /** Replaces the variables that answers have set. The others stay, because a later node has other ports. */
+  String expandKept(String text) {
+    return expand(text, variables);
+  }
+
+  private String expand(String text) {
+    return expand(expandKept(text),
+        Map.of("url", url.toString(), "etcdUrl", etcdUrl.toString(), "folder", workingFolder.toString()));
+  }
+
+  private static String expand(String text, Map<String, String> values) {
     return VARIABLE.matcher(text)
-        .replaceAll(name -> Matcher.quoteReplacement(variables.getOrDefault(name.group(1), name.group())));
+        .replaceAll(name -> Matcher.quoteReplacement(values.getOrDefault(name.group(1), name.group())));
   }
 
   private void keep(Exchange exchange, Answer answer) {
@@ -152,7 +164,7 @@ final class Player implements AutoCloseable {
     try (InputStream body = response.body()) {
       boolean isStream = headers.getOrDefault("Content-Type", "").startsWith("text/event-stream");
       String text = isStream ? readEvents(exchange, body) : new String(body.readAllBytes(), UTF_8);
-      if (exchange.s3Key() == null) {
+      if (request.uri().getPort() == url.getPort()) {
         ApiContract.check(new ApiContract.Request(request.method(), request.uri().toString(), bodyOf(exchange)),
             new ApiContract.Response(response.statusCode(), response.headers(), text));
       }
@@ -175,7 +187,8 @@ final class Player implements AutoCloseable {
 
   private HttpRequest request(Exchange exchange) throws IOException {
     String[] line = expand(exchange.request()).split(" ", 2);
-    HttpRequest.Builder request = HttpRequest.newBuilder(url.resolve(line[1])).timeout(Await.LIMIT);
+    URI port = line[1].startsWith("/v3/") ? etcdUrl : url;
+    HttpRequest.Builder request = HttpRequest.newBuilder(port.resolve(line[1])).timeout(Await.LIMIT);
     Path token = nodeFolder.resolve(LocalToken.FILE);
     if (Files.exists(token)) {
       request.header("Authorization", "Bearer " + Files.readString(token).strip());

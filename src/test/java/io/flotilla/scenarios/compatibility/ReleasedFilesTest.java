@@ -20,7 +20,10 @@ class ReleasedFilesTest {
       "1, commands.txt, 9fc66c72a828f1db",
       "2, formats.txt, 800f232c722b721b",
       "2, api.txt, e37b8ed55c5841fc",
-      "2, commands.txt, c89fadb675de1ca9"})
+      "2, commands.txt, c89fadb675de1ca9",
+      "3, formats.txt, 5c67e0200858b311",
+      "3, api.txt, c4d9a94133e1c723",
+      "3, commands.txt, 3c2b6c3a8170da26"})
   void theLinesOfAReleasedLevelAreUnchanged(int level, String name, String digest) throws IOException {
     String lines = new Ledger(Levels.FOLDER.resolve(name)).lines().stream().filter(line -> line.level() == level)
         .map(line -> line + "\n").collect(joining());
@@ -42,7 +45,15 @@ class ReleasedFilesTest {
       "2, data.zip, 81ccc63e0ce241b3",
       "2, examples.zip, b3fa21fce359e046",
       "2, exchanges.jsonl, febfa973ad41a353",
-      "2, machine.zip, 2752d57071eb8bd0"})
+      "2, machine.zip, 2752d57071eb8bd0",
+      "3, application.conf, 51ecfc7314c2a5e0",
+      "3, backup.gz, 5b6443bc92cb06d7",
+      "3, backups.zip, 627f6538c71d5bbf",
+      "3, data-answers.jsonl, 164bf4c4253dba24",
+      "3, data.zip, 2a38744aaae0b79d",
+      "3, examples.zip, 9acff98d459ca218",
+      "3, exchanges.jsonl, a7a8a09f7ef1a93a",
+      "3, machine.zip, 4c28a67bdff43a54"})
   void theFilesOfAReleasedLevelAreUnchanged(int level, String name, String digest) throws IOException {
     assertThat(Digest.of(Files.readAllBytes(Levels.file(level, name))))
         .as("%s is never recorded again. Restore it, and change the code instead", Levels.file(level, name))

@@ -18,9 +18,10 @@ final class SingleNode implements AutoCloseable {
   static final String SASL_USER = "shop";
 
   private final Path folder;
-  private final int httpPort = LocalCluster.freePorts(4);
+  private final int httpPort = LocalCluster.freePorts(5);
   private final int s3Port = httpPort + 2;
   private final int zooKeeperPort = httpPort + 3;
+  private final int etcdPort = httpPort + 4;
   private final Process process;
 
   /**
@@ -43,7 +44,7 @@ final class SingleNode implements AutoCloseable {
           kv { shards = 1, request-timeout = 50 s }
           %4$s
         }
-        """.formatted(released, httpPort, httpPort + 1, level == 1 ? settings : services() + settings));
+        """.formatted(released, httpPort, httpPort + 1, services(level) + settings));
     Path output = folder.resolve("node.out");
     process = Cli.startNode(folder, output, jvmOptions,
         List.of("--id", "n1", "--data", dataIn(folder).toString(), "--config", config.toString()));
@@ -64,13 +65,18 @@ final class SingleNode implements AutoCloseable {
     return folder.resolve("data");
   }
 
-  private String services() throws IOException {
+  private String services(int level) throws IOException {
+    if (level == 1) {
+      return "";
+    }
     Path users = Files.writeString(folder.resolve("users.txt"), SASL_USER + ":" + SASL_USER);
     return """
         files { enabled = on, s3.port = %d, reserve = 0, request-timeout = 50 s }
         zookeeper { port = %d, sasl-users = "%s", max-session-timeout = 1 d, container-delay = 1 d }
         http.cached-prefixes = ["config/"]
-        """.formatted(s3Port, zooKeeperPort, users);
+        %s
+        """.formatted(s3Port, zooKeeperPort, users,
+        level == 2 ? "" : "etcd { port = %d, request-timeout = 50 s }".formatted(etcdPort));
   }
 
   private boolean isReady() throws IOException {
@@ -93,7 +99,8 @@ final class SingleNode implements AutoCloseable {
   }
 
   Player player() {
-    return new Player(url(), URI.create("http://127.0.0.1:" + s3Port), dataIn(folder), folder);
+    return new Player(url(), URI.create("http://127.0.0.1:" + s3Port), URI.create("http://127.0.0.1:" + etcdPort),
+        dataIn(folder), folder);
   }
 
   /** Kills the node with {@code kill -9}. */
