@@ -34,8 +34,8 @@ function nameRow(list, entry, session) {
   return [keyText(name), permissionsOf(entry),
     tokens.length > 0 ? tokens.map(token => tokenLine(list, name, token)) : note('none'),
     html.div({ class: 'row' }, action('Edit', name, () => edit(list, entry)),
-      action('New token', `for ${name}`, () => createSecret(name, 'tokens', 'token')),
-      action('New S3 key', `for ${name}`, () => createSecret(name, 's3-keys', 'S3 key')),
+      action('New token', `for ${name}`, () => createSecret(entry, 'tokens', 'token')),
+      action('New S3 key', `for ${name}`, () => createSecret(entry, 's3-keys', 'S3 key')),
       action('Remove', name, () => remove(list, entry, session)))];
 }
 
@@ -78,8 +78,13 @@ function edit(list, entry) {
     html.div({ class: 'row' }, Object.entries(FLAGS).map(([flag, text]) => checkbox(text, flag, entry[flag]))));
 }
 
-function createSecret(name, collection, kind) {
+/** The route takes no condition, so this compares the permissions first. */
+function createSecret(entry, collection, kind) {
+  const { name } = entry;
+  const rightsOf = each => JSON.stringify({ ...each, tokens: null });
   const create = async ({ expires }) => {
+    const current = (await get('access')).names.find(each => each.name === name);
+    if (rightsOf(current) !== rightsOf(entry)) throw new Error(`The permissions of ${name} have changed. Check them first.`);
     const { id, token, secret } = await (await send('POST', `access/${name}/${collection}`, expires && { expires })).json();
     inform(`The ${kind} of ${name}`, note('Copy it now. It is not shown again.'),
       html.pre({ tabindex: 0 }, token ?? `[default]\naws_access_key_id = ${id}\naws_secret_access_key = ${secret}`));

@@ -72,7 +72,7 @@ async function listOf(place, chosen) {
   const othersOf = values => values.size - columns.filter(column => values.has(column)).length;
   const hasOthers = [...found.values()].some(othersOf);
   const line = ([row, values]) => [
-    html.a({ href: link('tables', { ...place, row }), 'aria-current': row === chosen && 'true' }, keyText(shortened(row))),
+    html.a({ href: link('tables', { ...place, row }), 'aria-current': row === chosen && 'true' }, keyText(row)),
     ...columns.map(column => values.has(column) && valueOf(values.get(column), shortened)),
     ...hasOthers ? [othersOf(values) > 0 && marked('quiet', plural(othersOf(values), 'column'))] : []];
   const titles = ['Row', ...columns.map(column => ({ title: visible(shortened(column)), kind: 'value' })),

@@ -6,7 +6,11 @@ import { ask } from './dialog.js';
 import { html } from './dom.js';
 import { bytes, visible } from './format.js';
 import { bucketPath, findObject } from './object.js';
-import { progress } from './widgets.js';
+import { keyText, progress } from './widgets.js';
+
+const MAX_ATTEMPTS = 5;
+const BACKOFF_MILLIS = 1000;
+const PASSING_STATUSES = [0, 503, 504];
 
 /** @type {(bucket: string, folder: string) => void} */
 export function upload(bucket, folder) {
@@ -14,11 +18,14 @@ export function upload(bucket, folder) {
   /** After a failure, another click skips the files that have arrived. */
   const stored = new Set();
   const storeAll = async (values, report) => {
+    const targets = [];
     for (const file of [...chooser.lastChild.files].filter(each => !stored.has(each))) {
       const key = values.folder.replace(/[^/]$/, '$&/') + file.name;
-      const former = await findObject(bucket, key);
-      if (former && !values.replaces) throw new Error(`${visible(key)} exists already. It was not replaced.`);
-      await store(file, `${bucketPath(bucket)}/uploads`, { key, etag: former?.etag }, sentBytes => report(
+      targets.push({ file, key, etag: (await findObject(bucket, key))?.etag });
+    }
+    if (!values.replaces) refuseExisting(targets.filter(target => target.etag));
+    for (const { file, ...target } of targets) {
+      await store(file, `${bucketPath(bucket)}/uploads`, target, sentBytes => report(
         progress('Upload', sentBytes / Math.max(1, file.size), `${bytes(sentBytes)} of ${bytes(file.size)}`),
         html.p(visible(file.name))));
       stored.add(file);
@@ -26,6 +33,24 @@ export function upload(bucket, folder) {
   };
   ask(`Upload to ${visible(bucket)}`, 'Upload', storeAll, chooser, field('Folder', 'folder', { value: folder }),
     html.div({ class: 'row' }, checkbox('Replace objects that exist', 'replaces')));
+}
+
+/** Names all of them, because the user may answer by replacing them. */
+function refuseExisting(existing) {
+  if (existing.length === 0) return;
+  throw Object.assign(new Error('Nothing was uploaded, because these objects exist already:'),
+    { content: html.div(existing.map(({ key }) => html.p(keyText(key)))) });
+}
+
+/** A part may be sent twice, so an election or an overloaded node does not end the upload. */
+async function putPart(path, body, attempt = 1) {
+  try {
+    return (await (await request(path, { method: 'PUT', body })).json()).etag;
+  } catch (error) {
+    if (attempt === MAX_ATTEMPTS || !PASSING_STATUSES.includes(error.status)) throw error;
+    await new Promise(resolve => setTimeout(resolve, attempt * BACKOFF_MILLIS));
+    return putPart(path, body, attempt + 1);
+  }
 }
 
 /** Replaces only the object with this ETag. Without one, it replaces none. */
@@ -42,8 +67,7 @@ async function store(file, uploads, { key, etag }, onProgress) {
       const from = parts.length * partBytes;
       onProgress(from);
       const body = await file.slice(from, from + partBytes).arrayBuffer();
-      const answer = await request(path({ part: parts.length + 1 }), { method: 'PUT', body });
-      parts.push((await answer.json()).etag);
+      parts.push(await putPart(path({ part: parts.length + 1 }), body));
     } while (parts.length * partBytes < file.size);
     await send('POST', path({ etag }), { parts });
   } catch (error) {

@@ -169,7 +169,7 @@ paths:
           schema: {type: integer, format: int64, minimum: 0}
       responses:
         '200':
-          description: The bytes. If later ones cannot be read, the connection breaks.
+          description: The bytes. If some of a large object cannot be read, the connection breaks.
           content:
             application/octet-stream:
               schema: {type: string, format: binary}
@@ -412,7 +412,7 @@ components:
       required: [deleted, versionsKept]
       properties:
         deleted: {type: boolean}
-        versionsKept: {type: boolean, description: 'Whether the bucket has versioning, and got a delete marker.'}
+        versionsKept: {type: boolean, description: Whether the object stays as an old version.}
     BegunUpload:
       type: object
       required: [id, partBytes, maxParts]

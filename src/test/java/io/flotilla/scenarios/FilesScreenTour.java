@@ -25,9 +25,18 @@ import software.amazon.awssdk.services.s3.S3Client;
 /** The part of {@link ServicesConsoleTest} about files. */
 record FilesScreenTour(Browser browser, FilesCluster cluster, Path folder) {
   private static final String STRANGE_NAME = "<img src=x>#?&+%\u202e" + "k".repeat(100);
+  /** Further downloads succeed only if the former ones have given their places back. */
+  private static final int MAX_DOWNLOADS = 16;
   private static final String PHOTOS = "/v1/files/buckets/photos";
   private static final String PAGE = "<script>alert(1)</script><b>bold</b>";
   private static final String DRAWING = "<svg xmlns='http://www.w3.org/2000/svg' onload='alert(1)'/>";
+  private static final String REFUSE_ONE_PART = """
+      const real = window.fetch;
+      window.fetch = async (url, options) => {
+        if (!url.includes('part=')) return real(url, options);
+        window.fetch = real;
+        return new Response('{}', { status: 503 });
+      };""";
 
   void run() throws IOException {
     fill();
@@ -43,6 +52,7 @@ record FilesScreenTour(Browser browser, FilesCluster cluster, Path folder) {
     previewsStayText();
     replacesAndDeletesOnlyOnRequest();
     refusesBadRequests();
+    saysThatSuspendedVersioningKeepsNothing();
   }
 
   private void fill() throws IOException {
@@ -126,7 +136,11 @@ record FilesScreenTour(Browser browser, FilesCluster cluster, Path folder) {
     browser.press("large.txt");
     List.of("a fare €uro €uro", "Only the beginning is shown").forEach(browser::awaitText);
     String link = browser.driver.findElement(By.linkText("Download")).getDomAttribute("href");
-    assertThat(cluster.nodes().get("n2", link).body().equals(large)).as("the download equals the file").isTrue();
+    for (int downloads = 0; downloads <= MAX_DOWNLOADS; downloads++) {
+      HttpResponse<String> download = cluster.nodes().get("n2", link);
+      assertThat(download.body().equals(large)).as("the download equals the file").isTrue();
+      assertThat(download.headers().firstValueAsLong("Content-Length")).hasValue(Files.size(folder.resolve("large.txt")));
+    }
     browser.press("empty");
     browser.awaitText("The object is empty");
   }
@@ -144,10 +158,11 @@ record FilesScreenTour(Browser browser, FilesCluster cluster, Path folder) {
   }
 
   private void replacesAndDeletesOnlyOnRequest() throws IOException {
-    upload(Map.of("page.html", "second"), false);
-    browser.awaitText("2027/page.html exists already");
+    upload(Map.of("page.html", "second", "empty", "second"), false);
+    browser.awaitText("these objects exist already: 2027/empty 2027/page.html");
     browser.press("Close");
     browser.awaitClosed();
+    browser.driver.executeScript(REFUSE_ONE_PART);
     upload(Map.of("page.html", "third"), true);
     browser.awaitText("third");
     browser.awaitClosed();
@@ -176,5 +191,14 @@ record FilesScreenTour(Browser browser, FilesCluster cluster, Path folder) {
     nodes.expect(400, "POST", PHOTOS + "/uploads?key=k&type=a%0D%0ASet-Cookie:b", "");
     nodes.expect(400, "DELETE", PHOTOS + "/object?key=2027/empty", "");
     nodes.expect(412, "GET", PHOTOS + "/content?key=2027/empty&etag=other", "");
+  }
+
+  private void saysThatSuspendedVersioningKeepsNothing() throws IOException {
+    try (S3Client client = cluster.client("n1")) {
+      client.putBucketVersioning(request -> request.bucket("photos").versioningConfiguration(to -> to.status("Suspended")));
+    }
+    String object = PHOTOS + "/object?key=2027/empty";
+    String etag = cluster.nodes().expect(200, "GET", object, "").path("etag").asText();
+    assertThat(cluster.nodes().expect(200, "DELETE", object + "&etag=" + etag, "").path("versionsKept")).hasToString("false");
   }
 }

@@ -1,5 +1,7 @@
 package io.flotilla.http;
 
+import java.util.OptionalLong;
+
 /** The body of a response. */
 public sealed interface Content {
   /** No bytes and no type. */
@@ -24,11 +26,16 @@ public sealed interface Content {
   }
 
   /**
-   * A body of an unknown length.
+   * A body that is sent piece by piece.
    *
    * @param endsSoon whether a server that stops waits for its end. Otherwise it may last for hours, and its connection closes after it
+   * @param length if it is known, even a client of HTTP/1.0 notices a body that breaks off
    */
-  record Streamed(String type, Pieces pieces, boolean endsSoon) implements Content {
+  record Streamed(String type, Pieces pieces, boolean endsSoon, OptionalLong length) implements Content {
+    public Streamed(String type, Pieces pieces, boolean endsSoon) {
+      this(type, pieces, endsSoon, OptionalLong.empty());
+    }
+
     @Override
     public void close() {
       pieces.close();

@@ -1,6 +1,7 @@
 package io.flotilla.http;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -51,9 +52,15 @@ public final class ReadAnswers {
     }
   }
 
-  /** A response in pieces, of which one at a time counts. If the budget has no room, the pieces are never used. */
-  public Response streamed(String type, int pieceBytes, Pieces pieces) {
-    ByteBudget.Share share = budget.take(pieceBytes);
+  /** A response in pieces, of which one at a time counts. If the budget has no room, this closes the pieces. */
+  public Response streamed(String type, long length, int pieceBytes, Pieces pieces) {
+    ByteBudget.Share share;
+    try {
+      share = budget.take(pieceBytes);
+    } catch (RefusedException full) {
+      pieces.close();
+      throw full;
+    }
     return Response.of(new Content.Streamed(type, new Pieces() {
       @Override
       public CompletionStage<Optional<byte[]>> next() {
@@ -65,7 +72,7 @@ public final class ReadAnswers {
         share.giveBack();
         pieces.close();
       }
-    }, false));
+    }, false, OptionalLong.of(length)));
   }
 
   private static Response holding(Response response, ByteBudget.Share share) {

@@ -31,9 +31,11 @@ final class EventLog {
     return List.copyOf(events);
   }
 
+  /** The first leader that the node sees is no event, because it may have been elected long before the node started. */
   void onLeader(String group, String leader, long term) {
-    if (term > terms.getOrDefault(group, 0L)) {
-      terms.put(group, term);
+    long before = terms.getOrDefault(group, term);
+    terms.merge(group, term, Math::max);
+    if (term > before) {
       add(Event.Kind.ELECTION, "%s leads %s in term %s".formatted(leader, group, term));
     }
   }

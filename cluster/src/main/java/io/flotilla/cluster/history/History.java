@@ -73,7 +73,7 @@ public record History(List<Node> nodes, List<Entry> events, boolean complete) {
     return entries;
   }
 
-  /** A node that restarts learns of an election long after it. But each term has only one. */
+  /** A node that was cut off learns of an election long after it. But each term has only one. */
   private static boolean isSame(Entry entry, Sighting sighting) {
     boolean isSoonAfter = sighting.event.timeMillis() - entry.timeMillis <= SAME_EVENT.toMillis();
     return sighting.event.kind() == Event.Kind.ELECTION || (isSoonAfter && !entry.seenBy.contains(sighting.node));

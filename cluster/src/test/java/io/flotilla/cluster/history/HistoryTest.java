@@ -32,7 +32,8 @@ class HistoryTest {
   }
 
   @Test
-  void theFirstViewIsNoMove() {
+  void theFirstViewAndTheFirstLeaderAreNoEvents() {
+    log.onLeader("g1", "n2", 7);
     log.onView(view(3, ShardMap.FIRST, "n1"), _ -> true);
     log.onView(view(4, ShardMap.FIRST, "n1"), _ -> true);
     log.onView(view(5, ShardMap.FIRST, "n1", "n2"), _ -> true);

@@ -21,11 +21,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 
 /** Downloads and deletes objects, for the console. */
 public final class ContentRoutes {
   private final BlockingCalls<ObjectStore> calls;
   private final ReadAnswers reads;
+  private final Semaphore streams = new Semaphore(BlockingCalls.MAX_CALLS);
 
   /** {@code store} is empty if the file store is off. */
   public ContentRoutes(Optional<ObjectStore> store, ReadAnswers reads) {
@@ -58,8 +60,17 @@ public final class ContentRoutes {
   /** The stored type is not sent. Otherwise a browser could run a stored page with the user's rights. */
   private Response answer(Download download) {
     Response response = download.whole().map(bytes -> reads.counted(Response.of(Answers.OCTET_STREAM, bytes)))
-        .orElseGet(() -> reads.streamed(Answers.OCTET_STREAM, Download.PIECE_BYTES, download));
+        .orElseGet(() -> stream(download));
     return response.withHeader("X-Content-Type-Options", "nosniff").withHeader("Content-Disposition", "attachment");
+  }
+
+  /** Otherwise slow clients could take the buffers that the S3 port needs. */
+  private Response stream(Download download) {
+    if (!streams.tryAcquire()) {
+      throw Problem.unavailable("overloaded: %d downloads are in progress".formatted(BlockingCalls.MAX_CALLS), 1).refused();
+    }
+    download.afterClose(streams::release);
+    return reads.streamed(Answers.OCTET_STREAM, download.length(), Download.PIECE_BYTES, download);
   }
 
   /** The ETag is required, so that a late request cannot delete an object with other content. */
@@ -77,7 +88,8 @@ public final class ContentRoutes {
             : refusal == Refusal.CONDITION_FAILED ? changed(name)
             : refusal.because("%s cannot be deleted: %s", name, refusal.name().toLowerCase(Locale.ROOT));
       }
-      return Map.of("deleted", true, "versionsKept", removal.marker().isPresent());
+      // While versioning is suspended, the marker replaces the object.
+      return Map.of("deleted", true, "versionsKept", removal.marker().filter(id -> !id.isNull()).isPresent());
     });
   }
 

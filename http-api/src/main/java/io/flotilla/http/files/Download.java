@@ -19,14 +19,25 @@ final class Download implements Pieces {
   private static final Executor THREADS = read -> Thread.ofVirtual().name("files-download").start(read);
 
   private final Supplier<ObjectStream> opener;
+  private final long length;
   private final Optional<byte[]> whole;
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private Optional<ObjectStream> stream = Optional.empty();
   private CompletableFuture<Optional<byte[]>> latest = CompletableFuture.completedFuture(Optional.empty());
 
   /** Blocks while it reads a small object, so that damage there gets an answer and not a broken connection. */
   Download(ObjectStore store, TableReply.Found found, long length) {
+    this.length = length;
     opener = () -> store.read(found, 0, length);
     whole = length <= PIECE_BYTES ? Optional.of(readAll()) : Optional.empty();
+  }
+
+  long length() {
+    return length;
+  }
+
+  void afterClose(Runnable action) {
+    var _ = closed.thenRun(action);
   }
 
   /** Empty if the bytes need several pieces. */
@@ -60,6 +71,7 @@ final class Download implements Pieces {
   /** Waits for a read in progress, which still uses the stream's buffer. */
   @Override
   public void close() {
-    var _ = latest.whenComplete((_, _) -> stream.ifPresent(ObjectStream::close));
+    var _ = latest.whenComplete((_, _) -> stream.ifPresent(ObjectStream::close))
+        .whenComplete((_, _) -> closed.complete(null));
   }
 }

@@ -81,8 +81,13 @@ final class ResponseWriter {
     }
     return switch (content) {
       case Content.Whole whole -> head.withLength(whole.bytes().length);
-      case Content.Streamed _ -> framing.isHttp10 ? head : head.with("Transfer-Encoding", "chunked");
+      case Content.Streamed streamed when streamed.length().isPresent() -> head.withLength(streamed.length().getAsLong());
+      case Content.Streamed _ -> isChunked() ? head.with("Transfer-Encoding", "chunked") : head;
     };
+  }
+
+  private boolean isChunked() {
+    return !framing.isHttp10 && content instanceof Content.Streamed streamed && streamed.length().isEmpty();
   }
 
   private static String date() {
@@ -149,7 +154,7 @@ final class ResponseWriter {
     if (piece.isEmpty()) {
       pieces = Optional.empty();
     }
-    if (framing.isHttp10) {
+    if (!isChunked()) {
       queue(bytes);
     } else if (bytes.length > 0 || piece.isEmpty()) {
       queue((Integer.toHexString(bytes.length) + "\r\n").getBytes(StandardCharsets.US_ASCII));
