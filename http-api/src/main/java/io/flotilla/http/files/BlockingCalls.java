@@ -25,7 +25,6 @@ final class BlockingCalls<T> {
   /** Below the console's limit. Otherwise it would report a silent node while only the namespace has no leader. */
   private static final Duration USUAL_LIMIT = Duration.ofSeconds(10);
   private static final Duration CHANGE_LIMIT = Duration.ofSeconds(45);
-  private static final Function<String, Problem> REPEATABLE = detail -> Problem.unavailable(detail, 1);
   private static final Executor THREADS = call -> Thread.ofVirtual().name("files-route").start(call);
 
   private final Optional<T> part;
@@ -49,13 +48,13 @@ final class BlockingCalls<T> {
 
   /** The same for any response. */
   CompletionStage<Response> respond(Duration limit, Function<T, Response> call) {
-    return start(limit, REPEATABLE, call).exceptionally(BlockingCalls::answerTo)
+    return start(limit, BlockingCalls::repeatable, call).exceptionally(BlockingCalls::answerTo)
         .thenApply(reads::counted);
   }
 
   /** For a call whose result is not yet the response. It fails with a {@link RefusedException}. */
   <R> CompletionStage<R> read(Function<T, R> call) {
-    return start(USUAL_LIMIT, REPEATABLE, call);
+    return start(USUAL_LIMIT, BlockingCalls::repeatable, call);
   }
 
   /** For a call that must not simply be repeated. If it is late, its outcome is unknown. */
@@ -69,6 +68,10 @@ final class BlockingCalls<T> {
       return Answers.problem(refused.problem());
     }
     throw new CompletionException(failure.getCause());
+  }
+
+  private static Problem repeatable(String detail) {
+    return Problem.unavailable(detail, 1);
   }
 
   private static String lateAfter(Duration limit) {
