@@ -29,7 +29,8 @@ const indexLabel = (index, i, all) => html.li((all.at(-1) < 1000 || i % 4 === 1)
 
 function log(replay, replica, indexes) {
   const { node, group, commitIndex, snapshotIndex, votedFor } = replica;
-  const [role, progress, timer] = [replay.roleOf(node, group), replay.progressOf(node, group), replay.timerOf(node, group)];
+  const [role, progress] = [replay.roleOf(node, group), replay.progressOf(node, group)];
+  const timer = replay.timerOf(node, group, replay.stepNanos); // So a link to the step shows the same figure.
   const millis = nanos => count(nanos / 1e6);
   const own = [`commit ${count(commitIndex)}`, snapshotIndex > 0 && `snapshot ${count(snapshotIndex)}`,
     votedFor && `voted for ${votedFor}`];

@@ -57,10 +57,15 @@ export class Replay {
     return state === 'up' ? this.replicas.get(`${group} ${node}`)?.role ?? '' : state;
   }
 
+  /** The time of the current step. While the run plays, `nanos` moves on between two steps. */
+  get stepNanos() {
+    return this.records[this.position - 1]?.nanos ?? 0;
+  }
+
   /** The running election timer of a replica, with its bounds and `elapsedNanos`. */
-  timerOf(node, group) {
+  timerOf(node, group, nanos = this.nanos) {
     const timer = this.timers.get(`${group} ${node}`);
-    const elapsedNanos = this.nanos - timer?.nanos;
+    const elapsedNanos = nanos - timer?.nanos;
     const isWaiting = /follower|candidate/.test(this.roleOf(node, group)) && elapsedNanos <= timer?.maxNanos;
     return isWaiting ? { ...timer, elapsedNanos } : undefined;
   }
