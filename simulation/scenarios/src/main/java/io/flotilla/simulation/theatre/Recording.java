@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 
@@ -46,6 +47,7 @@ public final class Recording implements Observer {
   private final List<Map<String, Object>> records = new ArrayList<>();
   private final Map<String, Shown> replicas = new HashMap<>();
   private final Map<String, Map<String, Object>> followers = new HashMap<>();
+  private final Map<String, Optional<Long>> heardNanos = new HashMap<>();
   private World world;
   private boolean isCutShort;
 
@@ -112,15 +114,22 @@ public final class Recording implements Observer {
   public void onReplica(String group, Step step) {
     addState(group, step.next());
     addFollowers(group, step.next());
-    step.effects().forEach(effect -> addTimer(group, step.next().self().node(), effect));
+    addTimer(group, step);
   }
 
-  /** The actor draws the delay, so only its bounds are known here. A stopped timer has no bounds. */
-  private void addTimer(String group, String node, Effect effect) {
-    if (effect instanceof Effect.SetTimer(var timer, var min, var max) && timer == Timer.ELECTION) {
-      add(fields("type", "timer", "node", node, "group", group, "minNanos", min.toNanos(), "maxNanos", max.toNanos()));
-    } else if (effect instanceof Effect.CancelTimer(var timer) && timer == Timer.ELECTION) {
-      add(fields("type", "timer", "node", node, "group", group));
+  /**
+   * Shows the timer as the paper has it: each message of the leader restarts it. The core only notes the time, and later
+   * sets the timer to what is left. The actor draws the delay, so only its bounds are known here.
+   */
+  private void addTimer(String group, Step step) {
+    RaftState state = step.next();
+    Optional<Long> heard = state.role() instanceof Role.Follower follower ? follower.heardLeaderNanos() : Optional.empty();
+    boolean hasHeardLeader = !heard.equals(heardNanos.put(group + "/" + state.self(), heard)) && heard.isPresent();
+    Effect.SetTimer whole =
+        new Effect.SetTimer(Timer.ELECTION, state.settings().electionTimeoutMin(), state.settings().electionTimeoutMax());
+    if (hasHeardLeader || step.effects().contains(whole)) {
+      add(fields("type", "timer", "node", state.self().node(), "group", group, "minNanos", whole.min().toNanos(),
+          "maxNanos", whole.max().toNanos()));
     }
   }
 

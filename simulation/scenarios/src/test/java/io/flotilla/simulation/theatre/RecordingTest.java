@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("tools")
 class RecordingTest {
   private static final Pattern JAVA_OR_HEX = Pattern.compile("\\w\\[|\\w=|[a-z][A-Z]|[0-9a-f]{12}");
+  private static final long MAX_TIMEOUT_NANOS = 700_000_000;
 
   @ParameterizedTest
   @ValueSource(strings = {"PLAY", "TF4", "SWARM1"})
@@ -63,7 +64,8 @@ class RecordingTest {
   void aRunShowsElectionTimersAndWhatTheLeaderKnowsOfItsFollowers() {
     List<Map<String, Object>> run = record("RL1", "");
 
-    assertThat(run).anyMatch(line -> line.get("type").equals("timer") && line.containsKey("maxNanos"));
+    assertThat(run).filteredOn(line -> line.get("type").equals("timer")).as("each append restarts a whole timer")
+        .hasSizeGreaterThan(2 * 3).map(line -> line.get("maxNanos")).containsOnly(MAX_TIMEOUT_NANOS);
     assertThat(run.stream().filter(line -> line.get("type").equals("followers")).toList().getLast().get("followers"))
         .asString().matches("\\{(n\\d=\\{nextIndex=5, matchIndex=4}(, )?){2}}");
   }
