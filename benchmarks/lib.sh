@@ -3,6 +3,8 @@
 # The first of three consecutive ports. They differ from the default ports, so that the benchmarks do not disturb a cluster in use.
 FLOTILLA_PORT=${FLOTILLA_PORT:-18080}
 ETCD=etcd
+# Like a Flotilla node, the peers' JVMs have 512 MiB from the start and huge pages. They get the serial collector, which is the cheapest.
+SERVER_OPTIONS=(-Xms512m -Xmx512m -XX:NewRatio=1 -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:+UseTransparentHugePages)
 
 flotilla() { "$ROOT/flotilla" "$@"; }
 
@@ -106,7 +108,8 @@ start_zookeeper() { # command that starts Java with ZooKeeper's libraries
 }
 
 start_zookeeper_server() { # its number, the same command
-  (cd "$WORK" && exec "${@:2}" org.apache.zookeeper.server.quorum.QuorumPeerMain "./zookeeper$1.cfg") > "$WORK/zookeeper$1.log" 2>&1 &
+  (cd "$WORK" && exec "${@:2}" "${SERVER_OPTIONS[@]}" org.apache.zookeeper.server.quorum.QuorumPeerMain "./zookeeper$1.cfg") \
+    > "$WORK/zookeeper$1.log" 2>&1 &
   PEER_PIDS="$PEER_PIDS $!"
   echo $! > "$WORK/zookeeper$1.pid"
 }

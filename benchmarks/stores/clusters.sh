@@ -1,8 +1,6 @@
 # shellcheck shell=bash
 # Starts the clusters that benchmarks/run compares, and finds their leaders. A form is a store together with one of its clients.
 
-# Like a Flotilla node, the peers' JVMs have 512 MiB from the start and huge pages. They get the serial collector, which is the cheapest.
-SERVER_OPTIONS=(-Xms512m -Xmx512m -XX:NewRatio=1 -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:+UseTransparentHugePages)
 JRAFT_SERVERS=127.0.0.1:27541,127.0.0.1:27542,127.0.0.1:27543
 # The process ids of each cluster's servers.
 declare -A SERVERS=()
@@ -63,7 +61,7 @@ start_cluster() { # form
   case $cluster in
     flotilla) flotilla up --detach --nodes 3 --data "$DATA" --http-port "$FLOTILLA_PORT" > /dev/null ;;
     etcd) start_etcd ;;
-    zookeeper) start_zookeeper "${JVM[@]}" "${SERVER_OPTIONS[@]}" ;;
+    zookeeper) start_zookeeper "${JVM[@]}" ;;
     jraft) start_jraft "${JVM[@]}" "${SERVER_OPTIONS[@]}" ;;
   esac
   SERVERS[$cluster]=${PEER_PIDS#"$before"}
