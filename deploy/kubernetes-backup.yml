@@ -22,7 +22,7 @@ spec:
             seccompProfile: { type: RuntimeDefault }
           containers:
             - name: backup
-              image: registry.invalid/flotilla:1.1.0
+              image: registry.invalid/flotilla:1.2.0
               command:
                 - sh
                 - -ec
