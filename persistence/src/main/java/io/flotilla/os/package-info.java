@@ -1,5 +1,6 @@
 /**
  * The edge to the operating system: the exact bytes of arguments, standard output that can fail, paths as people type
- * them, private folders, the limit of open files, and a folder from which native libraries can be loaded.
+ * them, private folders, files that survive a power cut, the limit of open files, and a folder from which
+ * native libraries can be loaded.
  */
 package io.flotilla.os;
