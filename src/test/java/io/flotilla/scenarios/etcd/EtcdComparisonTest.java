@@ -37,6 +37,7 @@ class EtcdComparisonTest {
   private static RealEtcd etcd;
   @AutoClose
   private static EtcdCluster flotilla;
+  private static JsonNode statusOfEmptyStore;
 
   @AutoClose
   private final GrpcClient theirGrpc = new GrpcClient(etcd.port);
@@ -54,6 +55,29 @@ class EtcdComparisonTest {
   static void start() throws Exception {
     etcd = new RealEtcd(folder);
     flotilla = EtcdCluster.start(folder.resolve("cluster"), 1, "flotilla.kv.records-in-memory=64 KiB");
+    try (JsonClient client = new JsonClient(flotilla.url("n1"))) {
+      statusOfEmptyStore = client.call(Method.STATUS, "{}");
+    }
+  }
+
+  @Test
+  void theSizesThatToolsDivideByAreAboveZeroInAnEmptyStore() {
+    assertThat(List.of("dbSize", "dbSizeInUse", "dbSizeQuota"))
+        .allSatisfy(field -> assertThat(statusOfEmptyStore.path(field).asLong()).as(field).isPositive());
+  }
+
+  @Test
+  void anErrorInAJsonStreamHasTheFieldsOfEachVersionOfEtcd() {
+    JsonNode ours = errorOfALateWatch(ourJson);
+
+    assertThat(ours).isEqualTo(Messages.parse("""
+        {"grpc_code":4,"code":4,"http_code":504,"http_status":"Gateway Timeout","message":"context deadline exceeded"}"""));
+    assertThat(errorOfALateWatch(theirJson).fieldNames()).toIterable().isNotEmpty().allMatch(ours::has);
+  }
+
+  private static JsonNode errorOfALateWatch(JsonClient client) {
+    String body = client.post(Method.WATCH.jsonPath(), "{'create_request':{'key':'YQ=='}}", "Grpc-Timeout", "1S").body();
+    return Messages.parse(body.lines().toList().getLast()).path("error");
   }
 
   @Test

@@ -34,6 +34,8 @@ import java.util.stream.Stream;
 /** The services Cluster, Maintenance and Auth. As in etcd, most of their calls are answered even without a majority. */
 final class ClusterCalls {
   private static final Duration STATUS_LIMIT = Duration.ofMillis(500);
+  /** There is no quota, but health checks divide by it. 1 PiB is exact in a double, and its percentages fit a long. */
+  private static final long UNREACHABLE_QUOTA_BYTES = 1L << 50;
   private static final EtcdError NO_ALARMS =
       EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "there are no alarms that could be raised");
 
@@ -60,11 +62,11 @@ final class ClusterCalls {
     Access.Rights _ = context.rightsOf(call);
     return context.pages.state(Kind.STALE_QUERY).thenCombine(replicaStatus(), (state, replica) -> {
       long leader = replica.flatMap(ReplicaStatus::leaderId).map(peer -> GatewayContext.memberIdOf(peer.node())).orElse(0L);
-      long sizeBytes = state.usage().storedBytes();
+      long sizeBytes = Math.max(1, state.usage().storedBytes()); // etcdctl 3.6 divides by it.
       return Body.of(new StatusResponse(context.header(state.revision()), ClusterMessages.VERSION, sizeBytes, leader,
           replica.map(ReplicaStatus::commitIndex).orElse(0L), replica.map(ReplicaStatus::term).orElse(0L),
           replica.map(ReplicaStatus::lastApplied).orElse(0L),
-          leader == 0 ? List.of(EtcdError.NO_LEADER.message()) : List.of(), sizeBytes));
+          leader == 0 ? List.of(EtcdError.NO_LEADER.message()) : List.of(), sizeBytes, UNREACHABLE_QUOTA_BYTES));
     });
   }
 

@@ -10,6 +10,7 @@ import io.flotilla.etcd.wire.Method;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -145,9 +146,11 @@ final class JsonCall extends PortCall {
     outlet.end(Map.of());
   }
 
-  /** Clients of etcd 3.5 read {@code grpc_code}, and later ones {@code code}. */
+  /** etcd 3.6 sends only {@code code} and {@code message}. Clients of 3.5, such as APISIX, need the other fields. */
   private static String lineOf(EtcdError error) {
-    return "{\"error\":{\"grpc_code\":%1$s,\"http_code\":%2$s,\"code\":%1$s,\"message\":%3$s}}\n"
-        .formatted(error.code().number(), error.code().httpStatus(), JsonOutput.quoted(error.message()));
+    HttpResponseStatus status = HttpResponseStatus.valueOf(error.code().httpStatus());
+    return """
+        {"error":{"grpc_code":%1$s,"http_code":%2$s,"http_status":"%3$s","code":%1$s,"message":%4$s}}
+        """.formatted(error.code().number(), status.code(), status.reasonPhrase(), JsonOutput.quoted(error.message()));
   }
 }

@@ -25,7 +25,8 @@ public final class ClusterMessages {
       @Field(value = 3, name = "dbSize") long dbSize, @Field(4) long leader,
       @Field(value = 5, name = "raftIndex") long raftIndex, @Field(value = 6, name = "raftTerm") long raftTerm,
       @Field(value = 7, name = "raftAppliedIndex") long raftAppliedIndex, @Field(8) List<String> errors,
-      @Field(value = 9, name = "dbSizeInUse") long dbSizeInUse) {}
+      @Field(value = 9, name = "dbSizeInUse") long dbSizeInUse,
+      @Field(value = 12, name = "dbSizeQuota") long dbSizeQuota) {}
 
   public record AuthenticateRequest(@Field(1) String name, @Field(2) String password) {}
 
