@@ -22,6 +22,9 @@ import java.util.UUID;
 public final class DurableFiles {
   private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
 
+  /** Some network file systems have no sync for folders. Java reports EINVAL and ENOTSUP only by their texts. */
+  private static final Set<String> NO_FOLDER_SYNC = Set.of("Invalid argument", "Operation not supported");
+
   private DurableFiles() {}
 
   /** Creates or replaces a small file. A reader finds the old content or the new one. A replaced file keeps its mode. */
@@ -73,6 +76,10 @@ public final class DurableFiles {
     // Unlike a plain channel, this one is not closed by an interrupt.
     try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(fileOrFolder, StandardOpenOption.READ)) {
       channel.force(true);
+    } catch (IOException failure) {
+      if (!Files.isDirectory(fileOrFolder) || !NO_FOLDER_SYNC.contains(String.valueOf(failure.getMessage()))) {
+        throw failure;
+      }
     }
   }
 
