@@ -58,9 +58,9 @@ final class ListCommand implements Callable<Integer> {
     if (json) {
       out.println(JSON.createArrayNode().addAll(backups.stream().map(ListCommand::jsonOf).toList()));
     } else {
-      Tables table = new Tables("BACKUP", "ADDED", "CONTENTS");
-      backups.forEach(backup ->
-          table.row(backup.id(), Quantities.bytes(backup.writtenBytes()), Printable.line(backup.contents())));
+      Tables table = new Tables("BACKUP", "ADDED", "CONTENTS", "LACKS");
+      backups.forEach(backup -> table.row(backup.id(), Quantities.bytes(backup.writtenBytes()),
+          Printable.line(backup.contents()), backup.lacks().isEmpty() ? "-" : Printable.line(String.join(", ", backup.lacks()))));
       table.print(out);
     }
   }

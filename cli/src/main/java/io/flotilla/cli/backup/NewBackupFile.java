@@ -4,12 +4,12 @@ import io.flotilla.backup.BackupSummary;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.InputFile;
+import io.flotilla.os.DurableFiles;
 import java.io.Closeable;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
-import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -93,7 +93,7 @@ public final class NewBackupFile implements Closeable {
       file.getChannel().force(true);
       file.close();
       name();
-      syncFolder();
+      DurableFiles.syncName(target);
     } catch (FileAlreadyExistsException _) {
       throw exists(target);
     } catch (IOException e) {
@@ -119,14 +119,6 @@ public final class NewBackupFile implements Closeable {
       Files.move(temporary, target);
     }
     Files.deleteIfExists(temporary);
-  }
-
-  private void syncFolder() {
-    try (FileChannel folder = FileChannel.open(temporary.getParent())) {
-      folder.force(true);
-    } catch (IOException _) {
-      // Some file systems cannot sync a folder, and a drop box cannot be opened. The backup is whole all the same.
-    }
   }
 
   private static CommandFailedException exists(Path target) {

@@ -5,12 +5,14 @@ import io.flotilla.cli.common.Quantities;
 import io.flotilla.files.FilePart;
 import io.flotilla.text.Printable;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** The names of a backup's parts, and what they are called for people. */
-final class Parts {
+public final class Parts {
   static final String TREE = "tree";
   static final String ETCD = "etcd";
   static final String FILES = FilePart.NAME;
@@ -46,6 +48,11 @@ final class Parts {
       case S3_KEYS   -> "the S3 keys";
       default        -> isMachine(part) ? "the state machine " + part.substring(MACHINE.length()) : "the part " + part;
     };
+  }
+
+  /** Such as "the files and etcd's keys". */
+  public static String describe(List<String> parts) {
+    return parts.stream().map(Parts::describe).collect(Collectors.joining(" and "));
   }
 
   static String describe(String part, long records) {

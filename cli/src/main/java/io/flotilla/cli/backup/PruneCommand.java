@@ -24,7 +24,8 @@ import picocli.CommandLine.Spec;
 /** {@code flotilla backup prune}. */
 @Command(name = "prune", description =
     "Deletes old backups of a repository, and the packs that no backup needs. Needs no cluster.",
-    footer = {"", "A backup stays if any rule keeps it, and the newest always stays. Days are those of UTC.",
+    footer = {"", "A backup stays if any rule keeps it, or if it is the newest with one of its parts. Days are those of UTC.",
+      "Nothing is deleted if a backup that would stay is damaged.",
       "Example: flotilla backup prune /mnt/backups/shop --keep-daily 7 --keep-weekly 4"})
 final class PruneCommand implements Callable<Integer> {
   @Spec
@@ -71,14 +72,17 @@ final class PruneCommand implements Callable<Integer> {
 
   private void print(Pruning.Plan plan, PrintWriter out) {
     if (json) {
-      ObjectNode result = JSON.createObjectNode().put("kept", plan.kept()).put("freedBytes", plan.freedBytes());
+      ObjectNode result = JSON.createObjectNode().put("kept", plan.kept().size()).put("freedBytes", plan.freedBytes());
       plan.removed().forEach(result.putArray("removed")::add);
+      result.set("keptForParts", JSON.valueToTree(plan.keptForParts()));
       out.println(result);
       return;
     }
     String verb = isDryRun ? "Would remove" : "Removed";
     plan.removed().forEach(id -> out.println(verb + " " + id));
+    plan.keptForParts().forEach((id, parts) ->
+        out.println("%s stays, because no newer backup has %s.".formatted(id, Parts.describe(parts))));
     out.println("%s %s with %s. %s.".formatted(verb, Quantities.count(plan.removed().size(), "backup"),
-        Quantities.bytes(plan.freedBytes()), Quantities.count(plan.kept(), "stays", "stay")));
+        Quantities.bytes(plan.freedBytes()), Quantities.count(plan.kept().size(), "stays", "stay")));
   }
 }

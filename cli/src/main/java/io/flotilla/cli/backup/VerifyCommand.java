@@ -32,7 +32,7 @@ final class VerifyCommand implements Callable<Integer> {
   @Option(names = "--backup", paramLabel = "ID", description = "check only this backup of the repository")
   private String id;
 
-  @Option(names = "--quick", description = "check only that the packs exist, and do not read them")
+  @Option(names = "--quick", description = "check only the sizes of the packs, and do not read them")
   private boolean isQuick;
 
   @Option(names = "--json", description = "print JSON; for a repository, a line for each backup and each lost object")

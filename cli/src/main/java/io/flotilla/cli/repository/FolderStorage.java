@@ -1,6 +1,7 @@
 package io.flotilla.cli.repository;
 
 import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.os.DurableFiles;
 import io.flotilla.text.Printable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -9,13 +10,14 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** A repository in a folder. Only its owner may read the files. */
 public record FolderStorage(Path root) implements Storage {
@@ -70,20 +72,29 @@ public record FolderStorage(Path root) implements Storage {
 
   @Override
   public void store(LocalFile draft, String name) throws IOException {
-    try (FileChannel file = FileChannel.open(draft.path(), StandardOpenOption.WRITE)) {
-      file.force(true);
-    }
+    DurableFiles.sync(draft.path());
     Path target = root.resolve(name);
-    Path folder = createFolder(target.getParent());
-    Files.move(draft.path(), target, StandardCopyOption.ATOMIC_MOVE);
-    sync(folder);
+    createFolder(target.getParent());
+    DurableFiles.rename(draft.path(), target);
+  }
+
+  @Override
+  public void sync(Collection<String> names) throws IOException {
+    Set<Path> folders = new HashSet<>(Set.of(root));
+    for (String name : names) {
+      DurableFiles.sync(root.resolve(name));
+      folders.add(root.resolve(name).getParent());
+    }
+    for (Path folder : folders) {
+      DurableFiles.sync(folder);
+    }
   }
 
   @Override
   public void delete(String name) throws IOException {
     Path file = root.resolve(name);
     if (Files.deleteIfExists(file)) {
-      sync(file.getParent()); // Otherwise a power cut could bring back a manifest whose packs are gone.
+      DurableFiles.syncName(file); // Otherwise a power cut could bring back a manifest whose packs are gone.
     }
   }
 
@@ -94,18 +105,9 @@ public record FolderStorage(Path root) implements Storage {
       if (!Files.isDirectory(parent)) {
         throw new CommandFailedException("cannot create %s: there is no folder %s".formatted(root, parent));
       }
-      Files.createDirectories(folder);
-      sync(parent);
+      DurableFiles.createFolders(folder);
     }
     return folder;
-  }
-
-  private static void sync(Path folder) {
-    try (FileChannel channel = FileChannel.open(folder)) {
-      channel.force(true);
-    } catch (IOException _) {
-      // Some file systems cannot sync a folder.
-    }
   }
 
   @Override

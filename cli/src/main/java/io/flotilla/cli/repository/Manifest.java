@@ -11,11 +11,13 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The file that makes a backup exist: a line of JSON, and a line with its SHA-256.
@@ -67,6 +69,25 @@ public record Manifest(String id, String contents, JsonNode summary, long writte
   public Map<Pack, Long> packSizes() {
     return packs.entrySet().stream()
         .collect(Collectors.toMap(pack -> Pack.parse(pack.getKey()).orElseThrow(), Map.Entry::getValue));
+  }
+
+  /** The names of its three own files, and of its packs. */
+  List<String> files() {
+    return Stream.concat(Stream.of(nameOf(id), dataName(), indexName()), packs.keySet().stream()).toList();
+  }
+
+  /** The parts that it has in addition to the keys and the names. */
+  List<String> parts() {
+    return Stream.concat(Stream.of("tree", "etcd").filter(summary::has), namesAt("parts").stream()).toList();
+  }
+
+  /** The parts that the cluster had, and the backup has left out. */
+  public List<String> lacks() {
+    return namesAt("lacks");
+  }
+
+  private List<String> namesAt(String field) {
+    return summary.path(field).valueStream().map(JsonNode::asText).toList();
   }
 
   byte[] toBytes() throws IOException {

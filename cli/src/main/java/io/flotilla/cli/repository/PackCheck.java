@@ -33,7 +33,10 @@ public final class PackCheck {
 
   /** A sentence for each bad pack of the backup. */
   public Map<Pack, String> badPacksOf(Manifest backup) throws IOException {
-    Map<Pack, Long> sizes = backup.packSizes();
+    return badAmong(backup.packSizes());
+  }
+
+  Map<Pack, String> badAmong(Map<Pack, Long> sizes) throws IOException {
     long unread = sizes.keySet().stream().filter(pack -> !faults.containsKey(pack)).mapToLong(sizes::get).sum();
     Map<Pack, String> bad = new TreeMap<>(Comparator.comparing(Pack::name));
     try (ProgressDisplay progress = new ProgressDisplay(err, "verifying packs", ProgressDisplay.Unit.BYTES, unread)) {

@@ -9,28 +9,36 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Deletes the backups that a {@link Retention} does not keep, and the files that no other backup needs. It may stop at any
- * step. The order of the steps makes it safe while backups are created:
+ * Deletes the backups that a {@link Retention} does not keep, and the files that no other backup needs. The newest backup
+ * of each part stays. A prune may stop at any step. The order of the steps makes it safe while backups are created:
  *
  * <ol>
  * <li>It sets its mark, and lists what it may delete. A later {@code create} uses only its own packs, and those of the
  * newest backup, which stays.
  *   <li>It begins again if a {@code create} is running, and deletes the marks of dead ones.
  *   <li>It reads all manifests, also those that are new since the first step, and spares their files.
+ *   <li>It checks the {@link Survivors}, and syncs their files.
  *   <li>It deletes manifests before their files, so each backup that is listed is whole.
  * </ol>
  */
 public record Pruning(Repository repository, Retention retention, PrintWriter err) {
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(2);
 
-  /** {@code files} has the manifests first. */
-  public record Plan(List<String> removed, int kept, List<Storage.Item> files) {
+  /**
+   * What a prune does.
+   *
+   * @param keptForParts the backups that no rule keeps, each with the parts that no newer backup has
+   * @param files those to delete, the manifests first
+   */
+  public record Plan(List<String> removed, List<Manifest> kept, SortedMap<String, List<String>> keptForParts,
+      List<Storage.Item> files) {
     public long freedBytes() {
       return files.stream().mapToLong(Storage.Item::sizeBytes).sum();
     }
@@ -63,6 +71,9 @@ public record Pruning(Repository repository, Retention retention, PrintWriter er
     deleteMarks(others.stream().filter(RunMark.Other::creates));
     boolean isAlone = others.stream().noneMatch(RunMark.Other::isAlive);
     Plan plan = planOf(candidates.stream().filter(item -> isAlone || !LocalFile.isNameOfDraft(item.name())).toList());
+    if (!plan.files.isEmpty()) {
+      repository.storage().sync(filesOf(plan.kept));
+    }
     try (ProgressDisplay progress = new ProgressDisplay(err, "deleting", ProgressDisplay.Unit.BYTES, plan.freedBytes())) {
       for (Storage.Item file : plan.files) {
         repository.storage().delete(file.name());
@@ -92,33 +103,36 @@ public record Pruning(Repository repository, Retention retention, PrintWriter er
   private Plan planOf(List<Storage.Item> candidates) throws IOException {
     List<String> listed = candidates.stream().map(Storage.Item::name).filter(Pruning::isManifest).map(Manifest::idOf)
         .sorted().toList();
-    Set<String> wanted = retention.keptOf(listed);
-    List<String> removed = listed.stream().filter(id -> !wanted.contains(id)).toList();
-    List<String> kept = repository.ids().stream().filter(id -> !removed.contains(id)).toList();
-    Set<String> existing = candidates().stream().map(Storage.Item::name).collect(Collectors.toSet());
-    Set<String> needed = new HashSet<>();
-    for (String id : kept) {
-      needed.addAll(filesOf(id, existing));
+    Survivors survivors = new Survivors(repository, err);
+    List<Manifest> backups = survivors.manifestsOf(repository.ids());
+    if (backups.isEmpty() && candidates.stream().anyMatch(item -> item.name().startsWith(Pack.FOLDER))) {
+      throw new CommandFailedException("%s has packs, but no backup in %s, so nothing was deleted"
+          .formatted(repository.storage(), Manifest.FOLDER));
     }
-    return new Plan(removed, kept.size(), candidates.stream().filter(item -> !needed.contains(item.name()))
-        .sorted(Comparator.comparing(item -> !isManifest(item.name()))).toList());
+    Set<String> unwanted = new HashSet<>(listed);
+    unwanted.removeAll(retention.keptOf(listed));
+    SortedMap<String, List<String>> keptForParts = newestOfEachPart(backups.stream()
+        .filter(backup -> listed.contains(backup.id())).toList());
+    keptForParts.keySet().retainAll(unwanted);
+    unwanted.removeAll(keptForParts.keySet());
+    List<Manifest> removed = backups.stream().filter(backup -> unwanted.contains(backup.id())).toList();
+    List<Manifest> kept = backups.stream().filter(backup -> !unwanted.contains(backup.id())).toList();
+    survivors.requireWhole(kept, removed);
+    Set<String> needed = filesOf(kept);
+    return new Plan(removed.stream().map(Manifest::id).toList(), kept, keptForParts,
+        candidates.stream().filter(item -> !needed.contains(item.name()))
+            .sorted(Comparator.comparing(item -> !isManifest(item.name()))).toList());
   }
 
-  /** Refuses a backup that is not whole. Otherwise it could displace the last good one. */
-  private List<String> filesOf(String id, Set<String> existing) throws IOException {
-    try {
-      Manifest backup = repository.manifest(id);
-      List<String> files = Stream.concat(Stream.of(Manifest.nameOf(id), backup.dataName(), backup.indexName()),
-          backup.packs().keySet().stream()).toList();
-      Optional<String> missing = files.stream().filter(name -> !existing.contains(name)).findFirst();
-      if (missing.isPresent()) {
-        throw new DamagedException(missing.get(), true);
-      }
-      return files;
-    } catch (DamagedException damaged) {
-      throw new CommandFailedException("%s, so nothing was deleted. To give up that backup, delete %s"
-          .formatted(damaged.getMessage(), Manifest.nameOf(id)), damaged);
-    }
+  /** The parts, by the id of the newest backup that has them. */
+  private static SortedMap<String, List<String>> newestOfEachPart(List<Manifest> oldestFirst) {
+    SortedMap<String, String> newest = new TreeMap<>();
+    oldestFirst.forEach(backup -> backup.parts().forEach(part -> newest.put(part, backup.id())));
+    return newest.keySet().stream().collect(Collectors.groupingBy(newest::get, TreeMap::new, Collectors.toList()));
+  }
+
+  private static Set<String> filesOf(List<Manifest> backups) {
+    return backups.stream().flatMap(backup -> backup.files().stream()).collect(Collectors.toSet());
   }
 
   private static boolean isManifest(String name) {

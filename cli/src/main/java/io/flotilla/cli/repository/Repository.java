@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The backups of one cluster in a {@link Storage}.
@@ -143,7 +145,8 @@ public record Repository(Storage storage) implements Closeable {
 
   /**
    * Stores a backup whose packs are stored. If a prune has taken the command for dead, those may be gone. A prune that
-   * does so after the second check sees the manifest.
+   * does so after the second check sees the manifest. A prune between the two checks may have seen it too, and deleted all
+   * older backups. So the backup is withdrawn only if it lacks a file.
    */
   public void commit(Manifest backup, LocalFile data, LocalFile index, RunMark mark) throws IOException {
     if (ids().contains(backup.id())) {
@@ -153,13 +156,21 @@ public record Repository(Storage storage) implements Closeable {
     storage.store(data, backup.dataName());
     storage.store(index, backup.indexName());
     mark.requireHeld();
+    storage.sync(backup.packs().keySet());
     storage.write(Manifest.nameOf(backup.id()), backup.toBytes());
     try {
       mark.requireHeld();
     } catch (CommandFailedException lost) {
-      storage.delete(Manifest.nameOf(backup.id()));
+      if (!hasAllFiles(backup)) {
+        storage.delete(Manifest.nameOf(backup.id()));
+      }
       throw lost;
     }
+  }
+
+  private boolean hasAllFiles(Manifest backup) throws IOException {
+    return Stream.concat(storage.list(Manifest.FOLDER).stream(), storage.list(Pack.FOLDER).stream()).map(Storage.Item::name)
+        .collect(Collectors.toSet()).containsAll(backup.files());
   }
 
   @Override

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /**
  * Shows other commands that one is running: the file {@code RUN.create} or {@code RUN.prune}, which is written once,
  * and {@code RUN.alive}, which is written again and again. A prune deletes the mark of a command that seems dead. If
- * that command goes on after all, it notices the loss, and stores no backup. So a wrong clock costs no data.
+ * that command goes on after all, it notices the loss, and fails. So a wrong clock costs no data.
  */
 public final class RunMark implements Closeable {
   static final String FOLDER = "running/";

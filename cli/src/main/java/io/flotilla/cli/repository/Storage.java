@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 
 /** The files of a repository. A name is a path with slashes. Each file appears whole or not at all. Thread-safe. */
@@ -29,6 +30,12 @@ public interface Storage extends Closeable {
 
   /** Gives a draft its name, durably. The draft must still be closed. */
   void store(LocalFile draft, String name) throws IOException;
+
+  /**
+   * Makes existing files durable. A killed command, or a program that has copied the repository, may have left them only in
+   * a cache. A store that shows only durable files has nothing to do.
+   */
+  default void sync(Collection<String> names) throws IOException {}
 
   /** A missing file is no error. */
   void delete(String name) throws IOException;

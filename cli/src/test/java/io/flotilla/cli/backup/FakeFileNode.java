@@ -17,6 +17,7 @@ import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.SavedRecord;
 import io.flotilla.files.namespace.StoredObject;
 import io.flotilla.files.namespace.Version;
+import io.flotilla.files.rules.BucketSetting;
 import io.flotilla.files.rules.Traits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -54,6 +55,10 @@ final class FakeFileNode implements AutoCloseable {
   final SortedMap<String, Long> objects = new ConcurrentSkipListMap<>();
   final AtomicLong sentPieces = new AtomicLong();
   volatile long seed = 1;
+  /** The parts that the cluster has, and those of them that the next backups leave out. */
+  volatile List<String> parts = List.of(Parts.FILES);
+  volatile List<String> without = List.of();
+  volatile List<BucketSetting> settings = List.of();
 
   private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
   private final AtomicLong chunks = new AtomicLong();
@@ -90,13 +95,15 @@ final class FakeFileNode implements AutoCloseable {
   private byte[] file() throws IOException {
     List<SavedRecord> records = new ArrayList<>();
     objects.values().stream().sorted().forEach(chunk -> records.add(new SavedRecord.SavedPiece(pieceOf(chunk), seed)));
-    records.add(new SavedRecord.SavedBucket("b", "b", 0, List.of()));
+    records.add(new SavedRecord.SavedBucket("b", "b", 0, settings));
     objects.forEach((key, chunk) -> records.add(versionOf(key, List.of(pieceOf(chunk)))));
     ByteArrayOutputStream file = new ByteArrayOutputStream();
+    List<String> saved = parts.stream().filter(part -> !without.contains(part)).toList();
     BackupHeader header = new BackupHeader(Instant.EPOCH.plus(Duration.ofDays(days.incrementAndGet())), "1.1.0", 1,
-        OptionalLong.empty(), OptionalLong.empty(), List.of("files"), List.of());
+        OptionalLong.empty(), saved.contains(Parts.ETCD) ? OptionalLong.of(1) : OptionalLong.empty(),
+        saved.stream().filter(part -> !part.equals(Parts.ETCD)).toList(), without);
     try (BackupWriter writer = new BackupWriter(file, header, AccessList.EMPTY)) {
-      for (SavedRecord record : records) {
+      for (SavedRecord record : saved.contains(Parts.FILES) ? records : List.<SavedRecord>of()) {
         writer.write(new PartRecord("files", SavedRecord.CODEC.encode(record)));
       }
       writer.finish();

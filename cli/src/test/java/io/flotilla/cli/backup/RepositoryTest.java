@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.flotilla.cli.CapturedCommandLine;
 import io.flotilla.cli.repository.FolderStorage;
-import io.flotilla.cli.repository.LocalFile;
 import io.flotilla.cli.repository.Manifest;
 import io.flotilla.cli.repository.Pruning;
 import io.flotilla.cli.repository.Repository;
@@ -19,7 +18,6 @@ import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
@@ -42,58 +40,6 @@ class RepositoryTest {
 
   @TempDir
   private Path folder;
-
-  /** Runs before a change of the storage. */
-  private interface Hook {
-    void before(String name) throws IOException, InterruptedException;
-  }
-
-  /** It does not sync, which would only cost time here. */
-  private record Hooked(FolderStorage real, Hook hook) implements Storage {
-    @Override
-    public List<Item> list(String name) throws IOException {
-      return real.list(name);
-    }
-
-    @Override
-    public byte[] read(String name, long from, int length) throws IOException {
-      return real.read(name, from, length);
-    }
-
-    @Override
-    public LocalFile fetch(String name) throws IOException {
-      return real.fetch(name);
-    }
-
-    @Override
-    public LocalFile newDraft() throws IOException {
-      return real.newDraft();
-    }
-
-    @Override
-    public void store(LocalFile draft, String name) throws IOException {
-      Path target = afterHook(name);
-      Files.createDirectories(target.getParent());
-      Files.move(draft.path(), target, StandardCopyOption.REPLACE_EXISTING);
-    }
-
-    @Override
-    public void delete(String name) throws IOException {
-      Files.deleteIfExists(afterHook(name));
-    }
-
-    private Path afterHook(String name) throws IOException {
-      try {
-        hook.before(name);
-        return real.root().resolve(name);
-      } catch (InterruptedException e) {
-        throw new IOException(e);
-      }
-    }
-
-    @Override
-    public void close() {}
-  }
 
   @BeforeEach
   void start() throws IOException {
@@ -201,6 +147,21 @@ class RepositoryTest {
   }
 
   @Test
+  void aCreateThatAPruneTakesForDeadKeepsABackupThatHasDisplacedTheOthers() throws Exception {
+    node.backUp(storage);
+    node.write(0, 30);
+    Storage paused = new HookedStorage(new FolderStorage(folder), _ -> { }, name -> {
+      if (name.endsWith(".json")) {
+        ageMarks();
+        assertThat(prune(storage).removed()).hasSize(1);
+      }
+    });
+
+    assertThatThrownBy(() -> node.backUp(paused)).hasMessageContaining("taken it for dead");
+    assertIntact();
+  }
+
+  @Test
   void aPruneWaitsForALiveCreate() throws Exception {
     node.backUp(storage);
     node.write(0, 30);
@@ -301,8 +262,8 @@ class RepositoryTest {
     assertThat(BucketRestore.cut(FakeFileNode.versionOf("k", tebibyte)).pieces()).isEqualTo(tebibyte);
   }
 
-  private Storage with(Hook hook) {
-    return new Hooked(new FolderStorage(folder), hook);
+  private Storage with(HookedStorage.Hook hook) {
+    return new HookedStorage(new FolderStorage(folder), hook);
   }
 
   /** As after {@code kill -9}, not even the cleanup changes anything. */

@@ -1,0 +1,79 @@
+package io.flotilla.cli.backup;
+
+import io.flotilla.cli.repository.FolderStorage;
+import io.flotilla.cli.repository.LocalFile;
+import io.flotilla.cli.repository.Storage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** A folder that calls a test before each change, and after it has stored a file. It only notes what it should sync. */
+record HookedStorage(FolderStorage real, Hook before, Hook afterStore, List<String> synced) implements Storage {
+  /** Gets the name of the file. */
+  interface Hook {
+    void run(String name) throws IOException, InterruptedException;
+  }
+
+  HookedStorage(FolderStorage real, Hook before) {
+    this(real, before, _ -> { });
+  }
+
+  HookedStorage(FolderStorage real, Hook before, Hook afterStore) {
+    this(real, before, afterStore, new ArrayList<>());
+  }
+
+  @Override
+  public List<Item> list(String name) throws IOException {
+    return real.list(name);
+  }
+
+  @Override
+  public byte[] read(String name, long from, int length) throws IOException {
+    return real.read(name, from, length);
+  }
+
+  @Override
+  public LocalFile fetch(String name) throws IOException {
+    return real.fetch(name);
+  }
+
+  @Override
+  public LocalFile newDraft() throws IOException {
+    return real.newDraft();
+  }
+
+  @Override
+  public void store(LocalFile draft, String name) throws IOException {
+    call(before, name);
+    Path target = real.root().resolve(name);
+    Files.createDirectories(target.getParent());
+    Files.move(draft.path(), target, StandardCopyOption.REPLACE_EXISTING);
+    call(afterStore, name);
+  }
+
+  @Override
+  public void sync(Collection<String> names) {
+    synced.addAll(names);
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    call(before, name);
+    Files.deleteIfExists(real.root().resolve(name));
+  }
+
+  private static void call(Hook hook, String name) throws IOException {
+    try {
+      hook.run(name);
+    } catch (InterruptedException e) {
+      throw new IOException(e);
+    }
+  }
+
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,252 @@
+package io.flotilla.cli.backup;
+
+import static io.flotilla.cli.common.Json.JSON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.flotilla.backup.BackupReader;
+import io.flotilla.cli.CapturedCommandLine;
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.repository.DamagedException;
+import io.flotilla.cli.repository.FolderStorage;
+import io.flotilla.cli.repository.LocalFile;
+import io.flotilla.cli.repository.Manifest;
+import io.flotilla.cli.repository.PackCheck;
+import io.flotilla.cli.repository.Pruning;
+import io.flotilla.cli.repository.Repository;
+import io.flotilla.cli.repository.Retention;
+import io.flotilla.cli.repository.SliceIndex;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A prune of partial and damaged backups never deletes the last good copy of a part. */
+class PruneTest {
+  private static final PrintWriter QUIET = new PrintWriter(Writer.nullWriter());
+  private static final List<String> PARTS = List.of(Parts.FILES, Parts.ETCD, Parts.REGISTERS);
+  private static final int SEEDS = Integer.getInteger("prune.seeds", 40);
+
+  private final CapturedCommandLine cli = new CapturedCommandLine();
+  private FakeFileNode node;
+
+  @TempDir
+  private Path folder;
+
+  @BeforeEach
+  void start() throws IOException {
+    node = new FakeFileNode();
+    node.parts = PARTS;
+    node.write(0, 20);
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  @Test
+  void eachPartThatCouldBeRestoredStaysOrNothingIsDeleted() throws Exception {
+    int refusals = 0;
+    int removals = 0;
+    for (int seed = 0; seed < SEEDS; seed++) {
+      Random random = new Random(seed);
+      Path root = folder.resolve("seed-" + seed);
+      Repository repository = randomRepository(root, random);
+      int harms = random.nextInt(3);
+      for (int harm = 0; harm < harms; harm++) {
+        harm(root, random);
+      }
+      Set<String> restorable = restorableParts(repository);
+      List<Path> before = filesIn(root);
+      try {
+        Retention rules = new Retention(random.nextInt(3), random.nextInt(2), random.nextInt(2), 0);
+        removals += new Pruning(repository, rules, QUIET).run().removed().size();
+        assertThat(restorableParts(repository)).as("seed %d", seed).isEqualTo(restorable);
+      } catch (CommandFailedException refusal) {
+        refusals++;
+        assertThat(harms).as("seed %d: %s", seed, refusal).isPositive();
+        assertThat(filesIn(root)).as("seed %d", seed).isEqualTo(before);
+      }
+    }
+    assertThat(refusals).isPositive();
+    assertThat(removals).isPositive();
+  }
+
+  @Test
+  void theNewestBackupOfEachPartStays() throws Exception {
+    backUp();
+    String withFiles = backUp(Parts.ETCD).id();
+    String withEtcd = backUp(Parts.FILES).id();
+    backUp(Parts.FILES, Parts.ETCD);
+    backUp(Parts.FILES, Parts.ETCD);
+
+    assertThat(run("prune", "--keep-last=1", "--dry-run", "--json")).as(cli.err()).isZero();
+    assertThat(JSON.readTree(cli.out()).path("keptForParts").path(withEtcd).toString()).isEqualTo("[\"etcd\"]");
+    assertThat(run("prune", "--keep-last=1")).as(cli.err()).isZero();
+    assertThat(cli.out()).contains(withFiles + " stays, because no newer backup has the files",
+        withEtcd + " stays, because no newer backup has etcd's keys", "Removed 2 backups", "3 stay");
+    assertThat(run("verify")).isZero();
+  }
+
+  @Test
+  void aListShowsWhatEachBackupLacks() throws Exception {
+    backUp();
+    backUp(Parts.FILES, Parts.ETCD);
+
+    assertThat(run("list")).isZero();
+    assertThat(cli.out().lines().map(line -> line.substring(line.lastIndexOf("  ")).strip()))
+        .containsExactly("LACKS", "-", "files, etcd");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pack", "gz", "index", "json"})
+  void anEmptyFileOfTheNewestBackupStopsAPrune(String kind) throws Exception {
+    backUp();
+    node.write(0, 20);
+    Manifest newest = backUp();
+    String name = kind.equals("pack") ? newest.packs().firstKey() : "backups/" + newest.id() + "." + kind;
+    Files.write(folder.resolve(name), new byte[0]);
+
+    assertRefusal(name, "delete backups/" + newest.id() + ".json");
+    Files.delete(folder.resolve("backups/" + newest.id() + ".json"));
+    assertThat(run("prune", "--keep-last=1")).as(cli.err()).isZero();
+    assertThat(run("verify")).isZero();
+  }
+
+  @Test
+  void aFlippedBitInThePacksThatReplaceABackupStopsAPrune() throws Exception {
+    backUp();
+    node.write(0, 20);
+    String pack = backUp().packs().firstKey();
+    backUp(Parts.FILES);
+    flip(folder.resolve(pack), 5);
+
+    assertRefusal(pack + " is damaged");
+  }
+
+  @Test
+  void aDamagedBackupThatNoRuleKeepsIsDeleted() throws Exception {
+    Files.write(folder.resolve(backUp().dataName()), new byte[0]);
+    backUp();
+
+    assertThat(run("prune", "--keep-last=1")).as(cli.err()).isZero();
+    assertThat(run("verify")).isZero();
+  }
+
+  @Test
+  void packsStayIfAllBackupsAreMissing() throws Exception {
+    backUp();
+    Files.move(folder.resolve("backups"), folder.resolve("elsewhere"));
+
+    assertRefusal("has packs, but no backup");
+  }
+
+  @Test
+  void aCreateSyncsThePacksThatItSharesAndAPruneAllThatStays() throws Exception {
+    backUp();
+    List<String> events = new ArrayList<>();
+    HookedStorage storage = new HookedStorage(new FolderStorage(folder), name -> events.add("change " + name), _ -> { }, events);
+    Manifest newest = node.backUp(storage);
+    String manifest = "backups/" + newest.id() + ".json";
+    assertThat(events.subList(0, events.indexOf("change " + manifest))).containsAll(newest.packs().keySet());
+    events.clear();
+
+    Pruning.Plan plan = new Pruning(new Repository(storage), new Retention(1, 0, 0, 0), QUIET).run();
+    assertThat(events.subList(0, events.indexOf("change " + plan.files().getFirst().name())))
+        .containsAll(newest.packs().keySet()).contains(manifest, newest.dataName());
+  }
+
+  private Repository randomRepository(Path root, Random random) throws IOException, InterruptedException {
+    Repository repository = new Repository(new HookedStorage(new FolderStorage(root), _ -> { }));
+    for (int left = 2 + random.nextInt(3); left > 0; left--) {
+      node.write(0, random.nextInt(21));
+      node.without = PARTS.stream().filter(_ -> random.nextInt(3) == 0).toList();
+      node.backUp(repository.storage());
+    }
+    return repository;
+  }
+
+  private static void harm(Path root, Random random) throws IOException {
+    List<Path> files = filesIn(root).stream().filter(file -> !file.endsWith("repository.json")).toList();
+    if (files.isEmpty()) {
+      return;
+    }
+    Path file = files.get(random.nextInt(files.size()));
+    int size = (int) Files.size(file);
+    switch (size == 0 ? 0 : random.nextInt(8)) {
+      case 0, 1 -> Files.delete(file);
+      case 2    -> Files.move(file.getParent(), Files.createTempDirectory(root.getParent(), "gone").resolve("folder"));
+      case 3, 4 -> Files.write(file, Arrays.copyOf(Files.readAllBytes(file), random.nextInt(2) * random.nextInt(size)));
+      default   -> flip(file, random.nextInt(size));
+    }
+  }
+
+  /** Reads all that a restore would read. */
+  private static Set<String> restorableParts(Repository repository) throws IOException {
+    Set<String> parts = new TreeSet<>();
+    for (String id : repository.ids()) {
+      try {
+        Manifest backup = repository.manifest(id);
+        try (LocalFile data = repository.data(backup); BackupReader reader = BackupReader.open(data.read())) {
+          parts.add("keys");
+          Stream.of(Parts.ETCD, Parts.REGISTERS).filter(part -> Contents.has(reader.header(), part)).forEach(parts::add);
+          if (Contents.has(reader.header(), Parts.FILES) && hasAllSlices(repository, backup)) {
+            parts.add(Parts.FILES);
+          }
+        }
+      } catch (DamagedException _) {
+        // The rest of this backup is lost.
+      }
+    }
+    return parts;
+  }
+
+  private static boolean hasAllSlices(Repository repository, Manifest backup) throws IOException {
+    try (SliceIndex index = repository.index(backup)) {
+      return new PackCheck(repository, true, QUIET).lostSlices(index, backup.packSizes().keySet()).isEmpty();
+    }
+  }
+
+  private void assertRefusal(String... texts) throws IOException {
+    List<Path> before = filesIn(folder);
+    assertThat(run("prune", "--keep-last=1", "--dry-run")).isEqualTo(1);
+    assertThat(run("prune", "--keep-last=1")).isEqualTo(1);
+    assertThat(cli.err()).contains(texts).contains("nothing was deleted");
+    assertThat(filesIn(folder)).isEqualTo(before);
+  }
+
+  private Manifest backUp(String... without) throws IOException, InterruptedException {
+    node.without = List.of(without);
+    return node.backUp(new HookedStorage(new FolderStorage(folder), _ -> { }));
+  }
+
+  private int run(String command, String... options) {
+    return cli.run(Stream.concat(Stream.of("backup", command, folder.toString()), Stream.of(options)).toArray(String[]::new));
+  }
+
+  private static List<Path> filesIn(Path root) throws IOException {
+    try (Stream<Path> files = Files.walk(root)) {
+      return files.filter(Files::isRegularFile).sorted().toList();
+    }
+  }
+
+  private static void flip(Path file, int position) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[position] ^= 1;
+    Files.write(file, bytes);
+  }
+}
