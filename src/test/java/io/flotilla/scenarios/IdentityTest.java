@@ -3,6 +3,7 @@ package io.flotilla.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.codec.Level;
 import io.flotilla.kv.KvClient;
 import io.flotilla.kv.KvReply;
 import io.flotilla.kv.client.KvClients;
@@ -133,7 +134,7 @@ class IdentityTest {
       n4.start("n4", NodeProcess.listed("contacts", List.of(n1)));
       n1.awaitStates(Map.of("n1", "up", "n2", "up", "n3", "up", "n4", "up"));
       Await.until("n4 has learned the id", () -> idOf(n4).equals(clusterId));
-      assertThat(folder.resolve("n4/FORMAT")).content().contains("format=4");
+      assertThat(folder.resolve("n4/FORMAT")).content().contains("format=" + (Level.HIGHEST + 1));
       n1.expect("DELETE", "/v1/nodes/n4", "");
 
       n4.awaitRefusal("n4 was removed from cluster " + clusterId);

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,6 +43,8 @@ class RollingUpgradeTest {
       flotilla.cluster.groups = 2
       flotilla.raft { snapshot-after-size = 400 KiB, retain-log-size = 0, log-cache-size = 0 }
       """;
+  private static final Map<Integer, String> SHOWN_VERSIONS = Map.of(1, "older", 2, "1.0.0", 3, "1.1.0");
+  private static final int LEVEL_OF_BACKUP_PARTS = 3;
   private static final int FILLER_BYTES = 500_000;
   private static final long UNREACHED_VERSION = 1_000_000_000;
 
@@ -92,8 +95,8 @@ class RollingUpgradeTest {
     replaceOldProgram(n2);
 
     Await.until("the last step is offered", () -> upgrade().out().contains("Next: run: flotilla upgrade finish"));
-    Await.until("finish succeeds", () -> upgrade("finish").out().contains("The cluster is at level 3."));
-    assertThat(n1.json("GET", "/v1/cluster/upgrade", "").findValuesAsText("level")).containsOnly("3");
+    Await.until("finish succeeds", () -> upgrade("finish").out().contains("The cluster is at level %d.".formatted(Level.HIGHEST)));
+    assertThat(n1.json("GET", "/v1/cluster/upgrade", "").findValuesAsText("level")).containsOnly(Integer.toString(Level.HIGHEST));
     for (NodeProcess node : nodes) { // In the end, the client has no node left that it has not seen stop.
       node.stop();
       startNewProgram(node);
@@ -107,13 +110,16 @@ class RollingUpgradeTest {
 
   private void assertThatTheFormerLevelIsInForce(NodeProcess upgraded) throws IOException, InterruptedException {
     assertThat(upgrade().out()) // From level 2 on, the old n1 answers.
-        .containsPattern(level == Level.FIRST ? "n1 +older +1" : "n1 +1\\.0\\.0 +2")
+        .containsPattern("n1 +%s +%d".formatted(Pattern.quote(SHOWN_VERSIONS.get(level)), level))
         .contains("at level " + level, "n1 runs an older version");
     Cli.Result refused = upgrade("finish");
     assertThat(refused.status()).isEqualTo(1);
     assertThat(refused.err()).contains("n1 runs an older version");
     String[] add = {"kv", "add", "visits", "1", "--endpoint", upgraded.url()};
     Cli.until(result -> level == Level.FIRST ? result.err().contains("run: flotilla upgrade finish") : result.status() == 0, folder, add);
+    if (level >= LEVEL_OF_BACKUP_PARTS) {
+      Await.until("the features of the former level are on", () -> upgraded.send("GET", "/v1/backup/parts", "").statusCode() == 200);
+    }
   }
 
   private void startOldCluster() throws IOException, InterruptedException {
@@ -213,7 +219,7 @@ class RollingUpgradeTest {
     node.stop();
     node.start(release, node.id(), config);
     assertThat(node.awaitExit()).isEqualTo(1);
-    assertThat(node.log()).contains("its format is 4");
+    assertThat(node.log()).contains("its format is " + (Level.HIGHEST + 1));
 
     node.start(release, "empty", config);
     Await.until("the registry refuses the old node", () -> node.log().contains("an older version cannot join"));

@@ -48,6 +48,11 @@ public enum Program {
     return Files.exists(home.resolve("node/pom.xml")) ? modules : List.of(this == NODE ? "http-api" : "cli");
   }
 
+  /** The folder of the node's module in the checkout at {@code home}. */
+  static Path nodeModuleIn(Path home) {
+    return home.resolve(NODE.modulesIn(home).getFirst());
+  }
+
   String classPath() {
     requirePackaged();
     return classPath(HOME);

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 public final class Release {
   private static final Map<Integer, String> COMMITS = Map.of(
       1, "83f65c3452d237054650eef01e52f3cae470310e",
-      2, "51f73c8c8db5b61d9eea1535b4eedfc8f6cce325"); // version 1.0.0
+      2, "51f73c8c8db5b61d9eea1535b4eedfc8f6cce325", // version 1.0.0
+      3, "83e686ce424d76dc0d222f6512c37b355ad17da8"); // version 1.1.0
 
   private final Path home;
 
@@ -81,7 +82,7 @@ public final class Release {
   /** The command that starts the release's node or command line. Add the program's arguments to it. */
   public List<String> command(Program program) {
     return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "@" + home.resolve("http-api/jvm/node.options"), "-Xmx256m", "-XX:TieredStopAtLevel=1",
+        "@" + Program.nodeModuleIn(home).resolve("jvm/node.options"), "-Xmx256m", "-XX:TieredStopAtLevel=1",
         "-Dflotilla.home=" + home, "-Dflotilla.node.classpath=" + classPath(Program.NODE),
         "-cp", classPath(program), program.mainClass());
   }

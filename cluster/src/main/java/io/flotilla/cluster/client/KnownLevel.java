@@ -1,6 +1,6 @@
 package io.flotilla.cluster.client;
 
-import io.flotilla.cluster.registry.Registry;
+import io.flotilla.cluster.MetaGroup;
 import io.flotilla.codec.Level;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
@@ -15,11 +15,11 @@ public final class KnownLevel implements IntSupplier {
     levels = new LevelClient(groups);
   }
 
-  /** Below the highest level, it also asks again. The answer counts for later calls. */
+  /** Below the level that a {@link ViewFollower} needs, it also asks again. The answer counts for later calls. */
   @Override
   public int getAsInt() {
-    if (level < Level.HIGHEST && !isAsking.getAndSet(true)) {
-      var _ = levels.read(Registry.META).thenAccept(read -> read.ifPresent(known -> level = known))
+    if (level < ViewProtocol.LEVEL_OF_CHANGES && !isAsking.getAndSet(true)) {
+      var _ = levels.read(MetaGroup.ID).thenAccept(read -> read.ifPresent(known -> level = known))
           .whenComplete((_, _) -> isAsking.set(false));
     }
     return level;

@@ -1,5 +1,6 @@
 package io.flotilla.cluster.registry;
 
+import io.flotilla.cluster.MetaGroup;
 import io.flotilla.cluster.registry.RegistryReply.Reason;
 import io.flotilla.cluster.sharding.ShardMap;
 import io.flotilla.codec.RecordCodec;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
 public record Registry(long number, SortedMap<String, NodeEntry> nodes, SortedMap<String, GroupEntry> groups,
     SortedMap<String, SortedSet<String>> removedGroups, ShardMap shards, ShardHistory history, Optional<Boolean> balancing) {
   /** The group that replicates the registry. */
-  public static final String META = "meta";
+  public static final String META = MetaGroup.ID;
 
   public static final Registry EMPTY =
       new Registry(0, new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), ShardMap.FIRST, ShardHistory.NONE, Optional.empty());
