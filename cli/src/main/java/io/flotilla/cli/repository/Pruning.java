@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -126,9 +127,9 @@ public record Pruning(Repository repository, Retention retention, PrintWriter er
 
   /** The parts, by the id of the newest backup that has them. */
   private static SortedMap<String, List<String>> newestOfEachPart(List<Manifest> oldestFirst) {
-    SortedMap<String, String> newest = new TreeMap<>();
+    Map<String, String> newest = new TreeMap<>();
     oldestFirst.forEach(backup -> backup.parts().forEach(part -> newest.put(part, backup.id())));
-    return newest.keySet().stream().collect(Collectors.groupingBy(newest::get, TreeMap::new, Collectors.toList()));
+    return new TreeMap<>(newest.keySet().stream().collect(Collectors.groupingBy(newest::get)));
   }
 
   private static Set<String> filesOf(List<Manifest> backups) {
