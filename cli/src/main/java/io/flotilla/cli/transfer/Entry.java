@@ -3,6 +3,8 @@ package io.flotilla.cli.transfer;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Fields;
 import io.flotilla.kv.Key;
+import io.flotilla.kv.row.StoredTable;
+import io.flotilla.kv.row.TableKeys;
 
 /**
  * A key to import.
@@ -16,6 +18,17 @@ record Entry(String place, Key key, byte[] value) {
 
   String quotedKey() {
     return Fields.quoted(key.toString());
+  }
+
+  /** Such as "the key 'a'". The keys of tables are internal, so it says what they stand for. */
+  String describe() {
+    String text = key.toString();
+    if (text.startsWith(TableKeys.ROOT) && StoredTable.decode(value).isPresent()) {
+      return "the table's definition";
+    }
+    return TableKeys.placeOf(text)
+        .map(cell -> "the column %s of the row %s".formatted(Fields.quoted(cell.column()), Fields.quoted(cell.row())))
+        .orElseGet(() -> "the key " + quotedKey());
   }
 
   BadFileException refused(String reason) {

@@ -8,10 +8,12 @@ import io.flotilla.kv.KvLimits;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** Brings the keys of a spool into a cluster: first {@link #check}, and then {@link #write}. */
@@ -28,7 +30,11 @@ final class Import {
   private final Spool spool;
   private final RemoteStore store;
   private final boolean overwrites;
+  private final OptionalLong tableRows;
   private final PrintWriter err;
+  private final RowCount conflictingRows = new RowCount();
+  private final RowCount doneRows = new RowCount();
+  private final RowCount changedRows = new RowCount();
   private Optional<Entry> largest = Optional.empty();
   private Optional<Entry> firstConflict = Optional.empty();
   private long conflicts;
@@ -36,10 +42,12 @@ final class Import {
   private long replaced;
   private long unchanged;
 
-  Import(Spool spool, RemoteStore store, boolean overwrites, PrintWriter err) {
+  /** {@code tableRows} is present if the spool has one table. Then the progress and the messages count rows. */
+  Import(Spool spool, RemoteStore store, boolean overwrites, OptionalLong tableRows, PrintWriter err) {
     this.spool = spool;
     this.store = store;
     this.overwrites = overwrites;
+    this.tableRows = tableRows;
     this.err = err;
   }
 
@@ -55,26 +63,41 @@ final class Import {
         List<Entry> different = byMatch(batch).get(Match.DIFFERENT);
         firstConflict = firstConflict.or(() -> different.stream().findFirst());
         conflicts += different.size();
+        different.forEach(conflictingRows::add);
       }
     });
     if (largest.isPresent()) {
       store.requireRoomForValue(largest.get());
     }
     if (firstConflict.isPresent()) {
-      String others = conflicts == 1 ? "" : " (the first of %s)".formatted(Quantities.count(conflicts, "such key"));
-      throw firstConflict.get().refused("the key %s exists with another value%s; use --overwrite to replace existing values"
-          .formatted(firstConflict.get().quotedKey(), others));
+      long count = tableRows.isPresent() ? conflictingRows.rows() : conflicts;
+      String others = count <= 1 ? ""
+          : " (the first of %s)".formatted(Quantities.count(count, tableRows.isPresent() ? "such row" : "such key"));
+      throw firstConflict.get().refused("%s exists with another value%s; use --overwrite to replace existing values"
+          .formatted(firstConflict.get().describe(), others));
     }
   }
 
   /** Writes the keys that do not have their value yet. So a repeated import continues where the last one has stopped. */
   void write() throws IOException {
-    forEachBatch("writing", this::write);
+    forEachBatch("writing", batch -> {
+      write(batch);
+      batch.forEach(doneRows::add);
+    });
   }
 
   /** The keys that are known to have their value. */
   long done() {
     return created + replaced + unchanged;
+  }
+
+  /** The last of these rows may still lack some columns. */
+  long doneRows() {
+    return doneRows.rows();
+  }
+
+  long changedRows() {
+    return changedRows.rows();
   }
 
   long created() {
@@ -95,9 +118,12 @@ final class Import {
       Map<Match, List<Entry>> found = byMatch(left);
       List<Entry> different = found.get(Match.DIFFERENT);
       if (!overwrites && !different.isEmpty()) {
-        throw different.getFirst().refused(
-            "another client has written the key %s during the import, and its value stays"
-                .formatted(different.getFirst().quotedKey()));
+        throw different.getFirst().refused("another client has written %s during the import, and its value stays"
+            .formatted(different.getFirst().describe()));
+      }
+      if (round == 0 && tableRows.isPresent()) {
+        Stream.concat(different.stream(), found.get(Match.ABSENT).stream()).sorted(Comparator.comparing(Entry::key))
+            .forEach(changedRows::add);
       }
       unchanged += found.get(Match.SAME).size();
       if (!different.isEmpty()) {
@@ -124,7 +150,9 @@ final class Import {
   }
 
   private void forEachBatch(String step, BatchAction action) throws IOException {
-    try (ProgressDisplay progress = new ProgressDisplay(err, step, ProgressDisplay.Unit.KEYS, spool.count())) {
+    RowCount rows = new RowCount();
+    ProgressDisplay.Unit unit = tableRows.isPresent() ? ProgressDisplay.Unit.ROWS : ProgressDisplay.Unit.KEYS;
+    try (ProgressDisplay progress = new ProgressDisplay(err, step, unit, tableRows.orElse(spool.count()))) {
       for (Spool.Cursor entries = spool.read(); entries.hasNext();) {
         List<Entry> batch = nextBatch(entries);
         // A large value goes alone. A node may close the connection at a body far above its limit, without an answer.
@@ -133,7 +161,9 @@ final class Import {
           action.run(batch.subList(0, large));
         }
         action.run(batch.subList(large, batch.size()));
-        progress.advance(batch.size());
+        long rowsBefore = rows.rows();
+        batch.forEach(rows::add);
+        progress.advance(tableRows.isPresent() ? rows.rows() - rowsBefore : batch.size());
       }
     }
   }
@@ -150,7 +180,7 @@ final class Import {
 
   private static void checkPermission(Entry entry, List<String> writable) throws BadFileException {
     if (writable.stream().noneMatch(entry.key().toString()::startsWith)) {
-      throw entry.refused("your name has no permission to write the key " + entry.quotedKey());
+      throw entry.refused("your name has no permission to write " + entry.describe());
     }
   }
 }

@@ -2,7 +2,7 @@ package io.flotilla.cli.transfer;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Fields;
 import io.flotilla.cli.common.CommandFailedException;
@@ -26,6 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
@@ -55,24 +57,33 @@ public record KeyImport(Retries nodes, boolean overwrites, boolean json, Command
 
   int run(Source source, Formats.Origin origin, Choice choice) throws IOException, InterruptedException {
     try (Spool spool = new Spool(TemporaryFolder.usual())) {
-      Import work = new Import(spool, new RemoteStore(nodes), overwrites, err());
+      RowCount rows = new RowCount();
       Selection selection;
+      Import work;
       try {
-        selection = read(source, origin, choice, spool);
+        selection = read(source, origin, choice, spool, rows);
+        work = new Import(spool, new RemoteStore(nodes), overwrites,
+            choice.isTable ? OptionalLong.of(rows.rows()) : OptionalLong.empty(), err());
         work.check();
       } catch (IOException | CommandFailedException failure) {
         throw new CommandFailedException(reasonOf(failure, source) + "\nNothing was imported.", failure);
       }
-      if (!Interruption.reaching(() -> write(work, spool.count(), source))) {
+      Supplier<String> progress = () -> choice.isTable ? shareOf(Math.max(0, work.doneRows() - 1), rows.rows(), "row")
+          : shareOf(work.done(), spool.count(), "key");
+      if (!Interruption.reaching(() -> write(work, progress, source))) {
         return 1;
       }
-      command.getOut().println(json ? jsonOf(work, selection) : textOf(work, selection));
+      if (choice.isTable) {
+        command.getOut().println(json ? jsonOfTable(work, selection) : textOfTable(work, choice.toPrefix.orElseThrow()));
+      } else {
+        command.getOut().println(json ? jsonOf(work, selection) : textOf(work, selection));
+      }
       return 0;
     }
   }
 
   /** A table's definition comes last, so that no client sees a new table without all its rows. */
-  private Selection read(Source source, Formats.Origin origin, Choice choice, Spool spool) throws IOException {
+  private Selection read(Source source, Formats.Origin origin, Choice choice, Spool spool, RowCount rows) throws IOException {
     Duplicates duplicates = new Duplicates(Runtime.getRuntime().maxMemory() / 4);
     List<Entry> definition = new ArrayList<>();
     Selection selection = new Selection(choice.prefix, found -> {
@@ -82,6 +93,7 @@ public record KeyImport(Retries nodes, boolean overwrites, boolean json, Command
         definition.add(entry);
       } else {
         spool.add(entry);
+        rows.add(entry);
       }
     });
     try (ProgressDisplay progress = ProgressDisplay.ofFile(err(), "reading", source.file)) {
@@ -89,13 +101,17 @@ public record KeyImport(Retries nodes, boolean overwrites, boolean json, Command
     }
     if (choice.isTable) {
       spool.add(definition.stream().filter(KeyImport::isActiveTable).findFirst().orElseThrow(() -> new BadFileException(
-          "it has no table " + choice.prefix.substring(TableKeys.ROOT.length(), choice.prefix.length() - 1))));
+          "it has no table " + tableOf(choice.prefix))));
     }
     if (spool.count() == 0 && !choice.prefix.isEmpty()) {
       throw new BadFileException(whyNone(selection, choice.prefix));
     }
     duplicates.requireNone(spool);
     return selection;
+  }
+
+  private static String tableOf(String prefix) {
+    return prefix.substring(TableKeys.ROOT.length(), prefix.length() - 1);
   }
 
   private static boolean isActiveTable(Entry definition) {
@@ -120,17 +136,19 @@ public record KeyImport(Retries nodes, boolean overwrites, boolean json, Command
   }
 
   /** Prints a failure itself, because after Ctrl-C the process ends as soon as this returns. */
-  private boolean write(Import work, long keys, Source source) {
+  private boolean write(Import work, Supplier<String> progress, Source source) {
     try {
       work.write();
       return true;
     } catch (IOException | CommandFailedException failure) {
       err().println(Thread.currentThread().isInterrupted() ? "Interrupted." : reasonOf(failure, source));
-      err().println(String.format(Locale.ROOT,
-          "The import has stopped after at least %,d of %s. The same command continues it.",
-          work.done(), Quantities.count(keys, "key")));
+      err().println("The import has stopped after at least %s. The same command continues it.".formatted(progress.get()));
       return false;
     }
+  }
+
+  private static String shareOf(long done, long all, String noun) {
+    return String.format(Locale.ROOT, "%,d of %s", done, Quantities.count(all, noun));
   }
 
   private static String reasonOf(Exception failure, Source source) {
@@ -141,10 +159,19 @@ public record KeyImport(Retries nodes, boolean overwrites, boolean json, Command
     };
   }
 
-  private static JsonNode jsonOf(Import work, Selection selection) {
+  private static ObjectNode jsonOf(Import work, Selection selection) {
     return JSON.createObjectNode().put("created", work.created()).put("replaced", work.replaced())
         .put("unchanged", work.unchanged()).put("outsidePrefix", selection.outside())
         .put("skippedLeases", selection.leased()).put("droppedFlags", selection.flagged());
+  }
+
+  private static ObjectNode jsonOfTable(Import work, Selection selection) {
+    return jsonOf(work, selection).put("rows", work.doneRows()).put("writtenRows", work.changedRows());
+  }
+
+  private static String textOfTable(Import work, String prefix) {
+    return String.format(Locale.ROOT, "Restored %s into the table %s: %,d written, %,d unchanged.",
+        Quantities.count(work.doneRows(), "row"), tableOf(prefix), work.changedRows(), work.doneRows() - work.changedRows());
   }
 
   private static String textOf(Import work, Selection selection) {
