@@ -36,7 +36,7 @@ groups:
         expr: time() - max(flotilla_backup_last_timestamp_seconds) > 26 * 3600
         for: 1h
         labels: { severity: warning }
-        annotations: { summary: "No 'flotilla backup create' has succeeded for 26 hours. See the log of its timer or CronJob." }
+        annotations: { summary: "No complete backup was made for 26 hours. See 'flotilla status', and the log of the backup's timer or CronJob." }
       - alert: FlotillaCertificateExpires
         expr: flotilla_tls_certificate_expiry_seconds - time() < 14 * 24 * 3600
         for: 1h

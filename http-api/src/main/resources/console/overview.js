@@ -54,10 +54,15 @@ function optionalReader(path) {
   };
 }
 
-function lastBackup({ closed, lastBackup: time }) {
-  const hours = (Date.now() - Date.parse(time)) / HOUR_MILLIS;
+const hoursSince = time => (Date.now() - Date.parse(time)) / HOUR_MILLIS;
+const age = time => hoursSince(time) < 1 ? 'Within the hour' : `${count(Math.floor(hoursSince(time)))} h ago`;
+
+/** As with the alert, only a complete backup ends the warning. */
+function lastBackup({ closed, lastBackup: complete, partialBackup: partial }) {
+  const time = partial?.time ?? complete;
+  const isLate = !complete || hoursSince(complete) > MAX_BACKUP_HOURS;
   return closed ? marked('warning', 'Awaits a restore') : !time ? 'None'
-    : marked(hours > MAX_BACKUP_HOURS && 'warning', hours < 1 ? 'Within the hour' : `${count(Math.floor(hours))} h ago`);
+    : [marked(isLate && 'warning', age(time)), partial ? html.small(` lacks ${partial.lacks.join(', ')}`) : ''];
 }
 
 function summary(nodes, groups, backup) {

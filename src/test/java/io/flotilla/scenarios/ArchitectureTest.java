@@ -81,7 +81,7 @@ class ArchitectureTest {
       .and().resideOutsideOfPackages("io.flotilla.raft..", "io.flotilla.simulation..", "io.flotilla.bench..",
           "io.flotilla.kv.salvage")
       .should().haveNameMatching(".*\\.(KvState|TreeState|Etcd|Namespace|Copied|Session|AccessState|S3Secrets|Epoch"
-          + "|RegistryState|JobsState|BackupNotes)Machine");
+          + "|RegistryState|JobsState|BackupNotes|PartialBackup)Machine");
 
   @ArchTest
   static final ArchRule THE_THIN_CLIENT_NEEDS_ONLY_THE_JDK = noClasses().that().resideInAPackage("io.flotilla.client..")

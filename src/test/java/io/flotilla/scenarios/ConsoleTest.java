@@ -13,6 +13,7 @@ import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -119,6 +120,16 @@ class ConsoleTest {
     } finally {
       browser.driver.navigate().refresh();
     }
+  }
+
+  @Test
+  @Order(0)
+  void theOverviewSaysWhatTheLastBackupLacks() throws IOException {
+    cluster.expect(200, "PUT", "/v1/backup/state", "{'lastBackup':'%s','lacks':['files','etcd']}".formatted(Instant.now()));
+    open("overview");
+    browser.awaitText("lacks files, etcd");
+    assertThat(browser.textOf(".figures > :last-child .warning")).isEqualTo("Within the hour");
+    browser.check("partial-backup");
   }
 
   @Test

@@ -17,10 +17,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code backup create} with a node that breaks off or refuses. */
 class BackupCreateTest {
@@ -37,8 +40,12 @@ class BackupCreateTest {
   }
 
   private static byte[] wholeBackup() throws IOException {
+    return backupWith(new BackupHeader(Instant.EPOCH, "1.0.0", 1));
+  }
+
+  private static byte[] backupWith(BackupHeader header) throws IOException {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
-    try (BackupWriter writer = new BackupWriter(file, new BackupHeader(Instant.EPOCH, "1.0.0", 1), AccessList.EMPTY)) {
+    try (BackupWriter writer = new BackupWriter(file, header, AccessList.EMPTY)) {
       writer.write(new SavedKey(Key.of("a"), new byte[1], 1, 1, 1, Optional.empty()));
       writer.finish();
     }
@@ -58,9 +65,35 @@ class BackupCreateTest {
       exchange.sendResponseHeaders(404, -1); // as a node of 1.0.0
       exchange.close();
     });
+    return create();
+  }
+
+  private int create() {
     node.start();
     return cli.run("backup", "create", folder.resolve("shop.gz").toString(),
         "--endpoint", "http://127.0.0.1:" + node.getAddress().getPort());
+  }
+
+  /** A node of 1.1.0 refuses the field {@code lacks} with 400, and a cluster at level 3 with 409. */
+  @ParameterizedTest
+  @CsvSource({"files, 200, 0", "files, 400, 0", "files, 409, 0", "s3-keys, 200, 0", "s3-keys, 400, 1", "s3-keys, 409, 1"})
+  void aPartialBackupIsNeverNotedAsCompleteUnlessItLacksOnlyTheS3Keys(String lacks, int status, int plainNotes)
+      throws IOException {
+    byte[] backup = backupWith(
+        new BackupHeader(Instant.EPOCH, "1.1.0", 1, OptionalLong.empty(), OptionalLong.empty(), List.of(), List.of(lacks)));
+    node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    node.createContext("/", exchange -> {
+      String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+      requests.add(body);
+      exchange.sendResponseHeaders(body.contains("lacks") ? status : 200, 0);
+      exchange.getResponseBody().write(exchange.getRequestURI().getPath().equals("/v1/backup") ? backup : new byte[] {'{', '}'});
+      exchange.close();
+    });
+
+    assertThat(create()).as(cli.err()).isZero();
+    assertThat(requests).filteredOn(body -> body.contains(lacks)).hasSize(1);
+    assertThat(requests).filteredOn(body -> body.contains("lastBackup") && !body.contains("lacks")).hasSize(plainNotes);
+    assertThat(cli.err()).doesNotContain("does not know");
   }
 
   @Test

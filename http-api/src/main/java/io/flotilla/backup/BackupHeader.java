@@ -49,6 +49,10 @@ public record BackupHeader(Instant time, String version, long revision, Optional
     this(time, version, revision, treeZxid, OptionalLong.empty());
   }
 
+  public static boolean isNameOfPart(String name) {
+    return PART.matcher(name).matches();
+  }
+
   byte[] toLine() {
     int format = !parts.isEmpty() || !lacks.isEmpty() ? FORMAT_WITH_PARTS
         : etcdRevision.isPresent() ? FORMAT_WITH_ETCD : treeZxid.isPresent() ? FORMAT_WITH_TREE : FORMAT;
@@ -93,7 +97,7 @@ public record BackupHeader(Instant time, String version, long revision, Optional
 
   private static List<String> namesIn(Fields line, String field) throws BadFileException {
     List<String> names = line.texts(field);
-    if (!names.stream().allMatch(PART.asMatchPredicate())) {
+    if (!names.stream().allMatch(BackupHeader::isNameOfPart)) {
       throw line.wrong(field, "must be names of lower-case letters, digits and hyphens");
     }
     return names;

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/** The time of the last backup. Only nodes with a replica of {@code meta} have it, and only from level 3 on. */
+/** The time of the last complete backup. Only nodes with a replica of {@code meta} have it, and only from level 3 on. */
 public final class BackupGauges implements GaugeRefresh {
   private static final long LIMIT_MILLIS = 900;
 
@@ -21,7 +21,7 @@ public final class BackupGauges implements GaugeRefresh {
 
   public BackupGauges(MeterRegistry registry, BackupNotesClient notes) {
     this.gauge = MultiGauge.builder("flotilla.backup.last.timestamp").baseUnit("seconds")
-        .description("The moment of the newest backup that a command has verified and stored; 0 without one")
+        .description("The moment of the newest complete backup that a command has verified and stored; 0 without one")
         .register(registry);
     this.notes = notes;
   }

@@ -2,6 +2,8 @@ package io.flotilla.http;
 
 import io.flotilla.cluster.access.AccessStateMachine;
 import io.flotilla.cluster.access.S3SecretsMachine;
+import io.flotilla.cluster.backup.BackupNotesMachine;
+import io.flotilla.cluster.backup.PartialBackupMachine;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
@@ -16,13 +18,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The group {@code meta} in memory, with the sections for access. */
+/** The group {@code meta} in memory, with the sections for access and backups. */
 final class LocalMeta implements GroupClient {
   private final StateMachine machine;
 
   LocalMeta(int level) {
     machine = new LeveledStateMachine(new SectionedStateMachine(new RegistryStateMachine(),
-        Map.of(AccessStateMachine.TAG, new AccessStateMachine(), S3SecretsMachine.TAG, new S3SecretsMachine())), level);
+        Map.of(AccessStateMachine.TAG, new AccessStateMachine(), S3SecretsMachine.TAG, new S3SecretsMachine(),
+            BackupNotesMachine.TAG, new BackupNotesMachine(), PartialBackupMachine.TAG, new PartialBackupMachine())), level);
   }
 
   @Override

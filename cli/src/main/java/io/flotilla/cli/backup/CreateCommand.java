@@ -1,5 +1,6 @@
 package io.flotilla.cli.backup;
 
+import io.flotilla.backup.BackupHeader;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
@@ -9,6 +10,7 @@ import io.flotilla.cli.common.Retries;
 import io.flotilla.cli.repository.Manifest;
 import io.flotilla.cli.repository.PackWriter;
 import io.flotilla.cli.repository.Repository;
+import io.flotilla.cluster.backup.PartialBackup;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.terminal.Terminal;
 import java.io.FileDescriptor;
@@ -164,10 +166,14 @@ final class CreateCommand implements Callable<Integer> {
   }
 
   private void noteBackup(PartsApi api, Contents contents) throws IOException {
+    BackupHeader header = contents.summary().header();
+    if (!PartialBackup.savesAllData(header.lacks())) {
+      err().println("It does not count as a complete backup, so it does not silence the alert.");
+    }
     try {
-      api.noteBackup(contents.summary().header().time());
+      api.noteBackup(header.time(), header.lacks());
     } catch (CommandFailedException failure) {
-      err().println("The backup is complete, but the cluster does not know that: " + failure.getMessage());
+      err().println("The backup is stored, but the cluster does not know that: " + failure.getMessage());
     }
   }
 

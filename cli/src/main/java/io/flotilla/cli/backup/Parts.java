@@ -12,7 +12,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** The names of a backup's parts, and what they are called for people. */
-public final class Parts {
+final class Parts {
   static final String TREE = "tree";
   static final String ETCD = "etcd";
   static final String FILES = FilePart.NAME;
@@ -51,7 +51,7 @@ public final class Parts {
   }
 
   /** Such as "the files and etcd's keys". */
-  public static String describe(List<String> parts) {
+  static String describe(List<String> parts) {
     return parts.stream().map(Parts::describe).collect(Collectors.joining(" and "));
   }
 

@@ -5,6 +5,7 @@ import io.flotilla.backup.PartRecord;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Retries;
+import io.flotilla.cluster.backup.PartialBackup;
 import io.flotilla.files.PieceLists;
 import io.flotilla.files.namespace.Piece;
 import java.io.ByteArrayOutputStream;
@@ -50,8 +51,22 @@ final class PartsApi {
     return new CommandFailedException(what + " needs a cluster at level 3; see 'flotilla upgrade'");
   }
 
-  void noteBackup(Instant time) throws IOException {
-    Endpoints.ok(nodes.send(Endpoints.Request.json("PUT", "/v1/backup/state", Map.of("lastBackup", time.toString()))));
+  /** An older node answers 400 to the field {@code lacks}, and a cluster at level 3 answers 409. */
+  void noteBackup(Instant time, List<String> lacks) throws IOException {
+    if (!lacks.isEmpty()) {
+      Endpoints.Answer answer = putState(Map.of("lastBackup", time.toString(), "lacks", lacks));
+      if (answer.status() != HttpURLConnection.HTTP_BAD_REQUEST && answer.status() != HttpURLConnection.HTTP_CONFLICT) {
+        Endpoints.ok(answer);
+        return;
+      }
+    }
+    if (PartialBackup.savesAllData(lacks)) {
+      Endpoints.ok(putState(Map.of("lastBackup", time.toString())));
+    }
+  }
+
+  private Endpoints.Answer putState(Map<String, Object> body) throws IOException {
+    return nodes.send(Endpoints.Request.json("PUT", "/v1/backup/state", body));
   }
 
   void open() throws IOException {

@@ -5,6 +5,7 @@ import static io.flotilla.cli.common.Json.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.flotilla.cli.backup.BackupStatus;
 import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
@@ -18,8 +19,6 @@ import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -110,15 +109,6 @@ public final class StatusCommand implements Callable<Integer> {
     }
   }
 
-  private static String describeBackup(JsonNode state) {
-    if (state.path("closed").asBoolean()) {
-      return "The cluster is closed until a restore ends.";
-    }
-    return Optional.ofNullable(state.path("lastBackup").textValue()).map(Instant::parse)
-        .map(time -> "The last backup is from %s.".formatted(time.truncatedTo(ChronoUnit.SECONDS)))
-        .orElse("There is no backup yet.");
-  }
-
   private static List<Row> reportedIn(JsonNode cluster) {
     return cluster.path("nodes").valueStream()
         .map(node -> new Row(node.path("id").asText(), node.path("state").asText().equals("up"), Optional.empty(),
@@ -147,7 +137,7 @@ public final class StatusCommand implements Callable<Integer> {
     out.println();
     groups.ifPresentOrElse(found -> Tables.groups(found).print(out), () -> out.println("No node answers, so the groups are unknown."));
     groups.filter(found -> !found.path("groups").isEmpty()).ifPresent(found -> out.printf("%n%s%n", tolerance(found.path("nodes"))));
-    groups.map(found -> found.get("backup")).map(StatusCommand::describeBackup).ifPresent(out::println);
+    groups.map(found -> found.get("backup")).map(BackupStatus::describe).ifPresent(out::println);
   }
 
   private static String tolerance(JsonNode nodes) {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * The section of {@code meta} about backups. Commands are of the same type, and are merged into the state. So a late or
  * repeated one does no harm.
  *
- * @param lastBackupMillis the time of the newest backup that a command has verified and stored
+ * @param lastBackupMillis the time of the newest complete backup that a command has verified and stored
  * @param isRestored whether a restore has ended, which opens the nodes that await one
  */
 @Since(BackupPart.LEVEL)

@@ -1,5 +1,7 @@
 package io.flotilla.cluster.backup;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.client.GroupRequest;
@@ -10,10 +12,14 @@ import io.flotilla.cluster.registry.Registry;
 import io.flotilla.raft.machine.SectionedStateMachine;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Reads and changes the {@link BackupNotes}. Results fail with a {@link PartRefusal} unless they succeed. Thread-safe. */
+/**
+ * Reads and changes the {@link BackupNotes} and the {@link PartialBackup}. Results fail with a {@link PartRefusal} unless
+ * they succeed. Thread-safe.
+ */
 public final class BackupNotesClient {
   private static final Duration LIMIT = Duration.ofSeconds(3);
 
@@ -25,21 +31,37 @@ public final class BackupNotesClient {
 
   /** Refuses a cluster below the level of parts. */
   public CompletionStage<Void> requireLevel() {
-    return new LevelClient(groups).read(Registry.META).thenAccept(known -> {
-      int level = known.orElseThrow(BackupNotesClient::silence);
-      if (level < BackupPart.LEVEL) {
+    return requireLevel(BackupPart.LEVEL);
+  }
+
+  private CompletionStage<Void> requireLevel(int needed) {
+    return level().thenAccept(level -> {
+      if (level < needed) {
         throw PartRefusal.lasting("this needs level %d, but the cluster is at level %d; run: flotilla upgrade finish"
-            .formatted(BackupPart.LEVEL, level));
+            .formatted(needed, level));
       }
     });
+  }
+
+  private CompletionStage<Integer> level() {
+    return new LevelClient(groups).read(Registry.META).thenApply(known -> known.orElseThrow(BackupNotesClient::silence));
   }
 
   public CompletionStage<BackupNotes> read() {
     return send(GroupRequest.Kind.QUERY, new byte[0]);
   }
 
-  public CompletionStage<BackupNotes> noteBackup(Instant time) {
-    return add(new BackupNotes(Optional.of(time.toEpochMilli()), false));
+  /** A cluster below level 4 knows of none. */
+  public CompletionStage<PartialBackup> readPartial() {
+    return level().thenCompose(level -> level < PartialBackup.LEVEL ? completedFuture(PartialBackup.NONE)
+        : send(GroupRequest.Kind.QUERY, PartialBackupMachine.TAG, new byte[0]).thenApply(PartialBackup.CODEC::decodeTrusted));
+  }
+
+  /** Below level 4, it refuses a backup that lacks any part. */
+  public CompletionStage<BackupNotes> noteBackup(Instant time, List<String> lacks) {
+    CompletionStage<?> partial = lacks.isEmpty() ? completedFuture(null) : add(new PartialBackup(time.toEpochMilli(), lacks));
+    return partial.thenCompose(_ ->
+        PartialBackup.savesAllData(lacks) ? add(new BackupNotes(Optional.of(time.toEpochMilli()), false)) : read());
   }
 
   public CompletionStage<BackupNotes> noteRestore() {
@@ -50,13 +72,22 @@ public final class BackupNotesClient {
     return send(GroupRequest.Kind.RECLAIMING_COMMAND, BackupNotes.CODEC.encode(news));
   }
 
-  /** Below the level, the registry would get the request. */
+  private CompletionStage<byte[]> add(PartialBackup news) {
+    return requireLevel(PartialBackup.LEVEL).thenCompose(_ ->
+        send(GroupRequest.Kind.RECLAIMING_COMMAND, PartialBackupMachine.TAG, PartialBackup.CODEC.encode(news)));
+  }
+
   private CompletionStage<BackupNotes> send(GroupRequest.Kind kind, byte[] payload) {
-    byte[] tagged = SectionedStateMachine.tagged(BackupNotesMachine.TAG, payload);
-    return requireLevel().thenCompose(_ -> groups.send(new GroupRequest(Registry.META, kind, tagged, LIMIT, true)))
+    return requireLevel().thenCompose(_ -> send(kind, BackupNotesMachine.TAG, payload))
+        .thenApply(BackupNotes.CODEC::decodeTrusted);
+  }
+
+  /** Check the level first. Below the section's level, the registry would get the request. */
+  private CompletionStage<byte[]> send(GroupRequest.Kind kind, byte tag, byte[] payload) {
+    return groups.send(new GroupRequest(Registry.META, kind, SectionedStateMachine.tagged(tag, payload), LIMIT, true))
         .thenApply(reply -> {
           if (reply instanceof GroupReply.Answered(var result)) {
-            return BackupNotes.CODEC.decodeTrusted(result);
+            return result;
           }
           throw silence();
         });

@@ -52,7 +52,7 @@ public final class BackupService implements Service {
 
   @Override
   public Map<Byte, Supplier<StateMachine>> sections() {
-    return Map.of(BackupNotesMachine.TAG, BackupNotesMachine::new);
+    return Map.of(BackupNotesMachine.TAG, BackupNotesMachine::new, PartialBackupMachine.TAG, PartialBackupMachine::new);
   }
 
   /** A node needs no code of a machine to save it. */

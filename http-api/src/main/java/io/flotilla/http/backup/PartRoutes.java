@@ -1,5 +1,6 @@
 package io.flotilla.http.backup;
 
+import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.PartRecord;
 import io.flotilla.cluster.backup.BackupNotes;
@@ -32,6 +33,7 @@ import java.util.function.Supplier;
  */
 public final class PartRoutes {
   private static final long MAX_BODY_BYTES = 4L << 20;
+  private static final int MAX_LACKS = 1_024;
 
   /** A time from a clock that is far ahead would silence the alert. */
   private static final Duration MAX_LEAD = Duration.ofHours(1);
@@ -40,7 +42,9 @@ public final class PartRoutes {
 
   private record PartsJson(String cluster, List<PartJson> parts) {}
 
-  private record StateJson(boolean closed, boolean restored, Optional<String> lastBackup) {}
+  private record PartialJson(String time, List<String> lacks) {}
+
+  private record StateJson(boolean closed, boolean restored, Optional<String> lastBackup, Optional<PartialJson> partialBackup) {}
 
   private record LoadedJson(long records, boolean done, List<byte[]> missing) {}
 
@@ -70,30 +74,39 @@ public final class PartRoutes {
 
   private CompletionStage<Response> state(Call call) {
     call.query();
-    return BackupAnswers.ofPart(notes.read().thenApply(this::stateOf));
+    return BackupAnswers.ofPart(notes.read().thenCompose(this::stateOf));
   }
 
   private CompletionStage<Response> noteBackup(Call call) {
-    return bodies.readObject(call, List.of("lastBackup"), body -> {
+    return bodies.readObject(call, List.of("lastBackup", "lacks"), body -> {
       Instant time = RestoreRoutes.timeOf(body, "lastBackup");
       if (time.isBefore(Instant.EPOCH) || time.isAfter(Instant.now().plus(MAX_LEAD))) {
         throw body.refused("lastBackup", "must lie between 1970 and the node's time");
       }
-      return BackupAnswers.ofPart(notes.noteBackup(time).thenApply(this::stateOf));
+      List<String> lacks = body.strings("lacks", false);
+      if (lacks.size() > MAX_LACKS || !lacks.stream().allMatch(BackupHeader::isNameOfPart)) {
+        throw body.refused("lacks", "must be at most %d names of lower-case letters, digits and hyphens".formatted(MAX_LACKS));
+      }
+      return BackupAnswers.ofPart(notes.noteBackup(time, lacks).thenCompose(this::stateOf));
     });
   }
 
   private CompletionStage<Response> open(Call call) {
     call.query();
-    return BackupAnswers.ofPart(notes.noteRestore().thenApply(known -> {
+    return BackupAnswers.ofPart(notes.noteRestore().thenCompose(known -> {
       admission.open();
       return stateOf(known);
     }));
   }
 
-  private Response stateOf(BackupNotes known) {
-    return Answers.json(new StateJson(!admission.isOpen(), known.isRestored(),
-        known.lastBackupMillis().map(Instant::ofEpochMilli).map(Instant::toString)));
+  private CompletionStage<Response> stateOf(BackupNotes known) {
+    return notes.readPartial().thenApply(partial -> Answers.json(new StateJson(!admission.isOpen(), known.isRestored(),
+        known.lastBackupMillis().map(PartRoutes::timeOf),
+        partial.isLast(known) ? Optional.of(new PartialJson(timeOf(partial.timeMillis()), partial.lacks())) : Optional.empty())));
+  }
+
+  private static String timeOf(long millis) {
+    return Instant.ofEpochMilli(millis).toString();
   }
 
   private CompletionStage<Response> list(Call call) {

@@ -2,7 +2,9 @@ package io.flotilla.simulation.scenario.cluster;
 
 import static io.flotilla.simulation.law.LawBroken.require;
 
+import io.flotilla.cluster.backup.BackupNotes;
 import io.flotilla.cluster.backup.BackupService;
+import io.flotilla.cluster.backup.PartialBackup;
 import io.flotilla.cluster.machines.MachineClient;
 import io.flotilla.cluster.machines.MachineService;
 import io.flotilla.cluster.node.BackupPart;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +34,7 @@ import java.util.stream.IntStream;
 final class MachineBackup {
   private static final String LAW = "Restored machine";
   private static final String CLOSED = "Closed until restored";
+  private static final String LAST_BACKUP = "Last backup";
   private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final Duration LONG = Duration.ofSeconds(20);
   private static final long UNUSED_INDEX = 1_000_000;
@@ -121,10 +125,26 @@ final class MachineBackup {
     boolean hasSameTime = first.timeMillis >= last.timeMillis && first.timeMillis < last.timeMillis + LONG.toMillis() / 2;
     require(first.count == last.count + 1 && first.index > UNUSED_INDEX && hasSameTime, LAW, "%s follows %s", first, last);
     IntStream.range(0, 4).forEach(_ -> count("n2", "target"));
+    noteBackups();
     world.nodes().forEach(this::restart);
+    requireLastBackups();
     Seen later = count("n1", "target");
     require(later.count == first.count + 5 && later.index > first.index, LAW, "after a restart, %s follows %s",
         later, first);
+  }
+
+  /** A complete backup, a partial one, and the late note of an earlier partial one. */
+  private void noteBackups() {
+    untilDone(() -> backups.get("n1").notes().noteBackup(Instant.ofEpochMilli(1), List.of()));
+    untilDone(() -> backups.get("n2").notes().noteBackup(Instant.ofEpochMilli(3), List.of("files")));
+    untilDone(() -> backups.get("n3").notes().noteBackup(Instant.ofEpochMilli(2), List.of("tree")));
+  }
+
+  private void requireLastBackups() {
+    BackupNotes notes = untilDone(() -> backups.get("n1").notes().read());
+    require(notes.lastBackupMillis().equals(Optional.of(1L)), LAST_BACKUP, "the last complete backup is %s", notes);
+    PartialBackup partial = untilDone(() -> backups.get("n1").notes().readPartial());
+    require(partial.equals(new PartialBackup(3, List.of("files"))), LAST_BACKUP, "the last partial backup is %s", partial);
   }
 
   /** Each load is sent twice, with a restart in between. */

@@ -1,0 +1,34 @@
+package io.flotilla.cluster.backup;
+
+import io.flotilla.codec.MalformedException;
+import io.flotilla.codec.Since;
+import io.flotilla.raft.machine.RecordStateMachine;
+import java.io.UncheckedIOException;
+
+/** The newest {@link PartialBackup} as a section of {@code meta}. Each reply has the whole state. */
+@Since(PartialBackup.LEVEL)
+public final class PartialBackupMachine extends RecordStateMachine<PartialBackup, PartialBackup, PartialBackup> {
+  public static final byte TAG = -7;
+
+  private static final long PART_BYTES = 128;
+
+  public PartialBackupMachine() {
+    super(PartialBackup.NONE, PartialBackup.CODEC, PartialBackup.CODEC, PartialBackup.CODEC);
+  }
+
+  @Override
+  protected RecordStateMachine.Outcome<PartialBackup, PartialBackup> apply(PartialBackup current, PartialBackup news) {
+    PartialBackup newest = current.with(news);
+    return new RecordStateMachine.Outcome<>(newest, newest);
+  }
+
+  @Override
+  protected PartialBackup refuse(MalformedException malformed) {
+    throw new UncheckedIOException(malformed);
+  }
+
+  @Override
+  protected long sizeBytes(PartialBackup current) {
+    return PART_BYTES * current.lacks().size();
+  }
+}

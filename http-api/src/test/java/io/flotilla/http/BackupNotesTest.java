@@ -1,0 +1,63 @@
+package io.flotilla.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.flotilla.cluster.backup.BackupNotes;
+import io.flotilla.cluster.backup.BackupNotesClient;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+
+/** Which backups silence the alert, and what the cluster knows of the others. */
+class BackupNotesTest {
+  private BackupNotesClient notes = new BackupNotesClient(new LocalMeta(4));
+
+  @Test
+  void aPartialBackupIsTheLastOneUntilACompleteOneFollows() {
+    assertThat(isLastPartial()).isFalse();
+    assertThat(note(1, "files").lastBackupMillis()).isEmpty();
+    assertThat(join(notes.readPartial()).lacks()).containsExactly("files");
+    assertThat(isLastPartial()).isTrue();
+    assertThat(note(2).lastBackupMillis()).contains(2L);
+    assertThat(isLastPartial()).isFalse();
+  }
+
+  @Test
+  void aBackupMayLackOnlyTheS3KeysToCountAsComplete() {
+    assertThat(note(1, "s3-keys").lastBackupMillis()).contains(1L);
+    assertThat(isLastPartial()).isTrue();
+    assertThat(note(2, "s3-keys", "tree").lastBackupMillis()).contains(1L);
+  }
+
+  @Test
+  void level3KnowsOnlyCompleteBackups() {
+    notes = new BackupNotesClient(new LocalMeta(3));
+
+    assertThatThrownBy(() -> note(2, "files")).hasMessageContaining("needs level 4");
+    assertThat(note(1).lastBackupMillis()).contains(1L);
+    assertThat(isLastPartial()).isFalse();
+  }
+
+  @Test
+  void theRouteRefusesWhatIsNoNameOfAPart() {
+    try (TestServer server = new TestServer("")) {
+      String note = "{\"lastBackup\":\"2020-01-31T12:00:00Z\",\"lacks\":[\"<b>\"]}";
+      assertThat(server.send("PUT", "/v1/backup/state", note, "Content-Type", "application/json").body())
+          .contains("must be at most 1024 names");
+    }
+  }
+
+  private BackupNotes note(long timeMillis, String... lacks) {
+    return join(notes.noteBackup(Instant.ofEpochMilli(timeMillis), List.of(lacks)));
+  }
+
+  private boolean isLastPartial() {
+    return join(notes.readPartial()).isLast(join(notes.read()));
+  }
+
+  private static <T> T join(CompletionStage<T> result) {
+    return result.toCompletableFuture().join();
+  }
+}
