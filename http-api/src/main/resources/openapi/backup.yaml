@@ -48,6 +48,19 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
 
   /v1/restore:
+    get:
+      operationId: getUnfinishedRestore
+      tags: [backup]
+      summary: Show the backup whose restore is unfinished
+      security: [token: [admin]]
+      responses:
+        '200':
+          description: The backup, if there is one.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/UnfinishedRestore'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Problem'}
     post:
       operationId: beginRestore
       tags: [backup]
@@ -333,12 +346,24 @@ components:
       properties:
         closed: {type: boolean, description: This node serves no clients until a restore ends.}
         restored: {type: boolean, description: A restore has ended in this cluster.}
-        lastBackup: {type: [string, 'null'], format: date-time}
+        lastBackup: {type: [string, 'null'], format: date-time, description: The last backup that lacks no part except s3-keys.}
+        partialBackup:
+          type: [object, 'null']
+          description: The last backup, if it lacks any part.
+          required: [time, lacks]
+          properties:
+            time: {type: string, format: date-time}
+            lacks: {type: array, items: {type: string}}
+    UnfinishedRestore:
+      type: object
+      properties:
+        sha256: {type: [string, 'null'], description: The backup whose restore has begun and not ended.}
     BackupNote:
       type: object
       required: [lastBackup]
       properties:
         lastBackup: {type: string, format: date-time}
+        lacks: {type: array, maxItems: 1024, items: {type: string}, description: The parts that it has left out. Needs level 4.}
     BackupPin:
       type: object
       required: [lifetimeMillis]

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code backup restore} of a file with a tree and no keys. The node gives prepared answers. */
 class BackupRestoreTest {
   private static final String IMPORT = "/v1/zookeeper/import";
+  private static final String UNFINISHED = "GET /v1/restore";
   private static final String CONTINUE = "POST /v1/restore?continue-only=true";
   private static final String LINE = "{'znode':'/a','acl':[{'scheme':'world','id':'anyone','permissions':31}],'czxid':1,"
       + "'mzxid':1,'pzxid':1,'ctime':0,'mtime':0,'version':0,'aversion':0,'creates':0}";
@@ -79,7 +80,7 @@ class BackupRestoreTest {
     finishTheTree();
 
     assertThat(restore()).as(cli.err()).isZero();
-    assertThat(requests).containsExactly("GET " + IMPORT, CONTINUE, "POST /v1/restore/7/finish");
+    assertThat(requests).containsExactly(UNFINISHED, "GET " + IMPORT, CONTINUE, "POST /v1/restore/7/finish");
   }
 
   @Test
@@ -89,7 +90,7 @@ class BackupRestoreTest {
 
     assertThat(restore()).isEqualTo(1);
     assertThat(cli.err()).contains("tree is in use", "stop its clients");
-    assertThat(requests).containsExactly("GET " + IMPORT, CONTINUE);
+    assertThat(requests).containsExactly(UNFINISHED, "GET " + IMPORT, CONTINUE);
   }
 
   @Test

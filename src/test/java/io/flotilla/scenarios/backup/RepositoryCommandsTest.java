@@ -53,9 +53,11 @@ class RepositoryCommandsTest {
         far backup create s3://backups/own --data store
         far backup verify s3://backups/shop
         run status --data shop
-        ./flotilla backup create - --data shop | ./flotilla backup verify - 2>&1
+        ./flotilla backup create - --data shop | tee other.gz | ./flotilla backup verify - 2>&1
+        run status --data shop
         """)).containsSubsequence("Imported 1 row", "4 objects", "InvalidAccessKeyId", "status 1", "lies inside the cluster", "status 1",
-        "is intact", "The last backup is from", "standard input is intact", "lacks the files");
+        "is intact", "The last backup is from", "standard input is intact", "lacks the files",
+        "and lacks the files. The last complete one is from");
   }
 
   private void restoreParts(FilesCluster shop) throws Exception {
@@ -63,12 +65,18 @@ class RepositoryCommandsTest {
     assertThat(script("""
         far backup restore s3://backups/shop --table prices --as monday --data shop
         run table monday export --data shop
+        printf 'id,price\\napple,2\\n' > changed.csv; run table monday import changed.csv --data shop
+        far backup restore s3://backups/shop --table prices --as monday --data shop
+        far backup restore s3://backups/shop --table prices --as monday --overwrite --data shop
+        far backup restore s3://backups/shop --table prices --as monday --data shop
         far backup restore s3://backups/shop --table none --data shop
         far backup restore s3://backups/shop --bucket photos --data shop
         far backup restore s3://backups/shop --bucket photos --as copy --data shop
         run files cp -r s3://copy/ copy --data shop; diff -r in copy && echo equal
         far backup restore s3://backups/shop --bucket photos --as copy --data shop
-        """)).containsSubsequence("\"apple\",\"'=1\"", "has no table none", "already exists", "Restored 4 objects", "equal",
+        """)).containsSubsequence("Restored 1 row into the table monday: 1 written", "\"apple\",\"'=1\"",
+        "the column 'f:price' of the row 'apple' exists with another value", "1 written, 0 unchanged", "0 written, 1 unchanged",
+        "has no table none", "already exists", "Restored 4 objects", "equal",
         "has already been restored");
   }
 
@@ -83,12 +91,13 @@ class RepositoryCommandsTest {
           pack=$(ls local/packs/*); cp $pack good; head -c 16 /dev/zero | dd of=$pack bs=1 seek=10000000 conv=notrunc 2> /dev/null
           %1$s
           run status --data new
+          run backup restore other.gz --data new
           cp good $pack
           %1$s
           run files cp -r s3://photos/ again --data new; diff -r in again && echo equal
           %1$s
           """.formatted(up))).containsSubsequence("s3://photos/large is lost", "--accept-loss", "status 1", "closed until a restore ends",
-          "Restored", "equal", "already has a cluster");
+          "the restore of another backup is unfinished", "Restored", "equal", "already has a cluster");
     } finally {
       script("run down --data new");
     }

@@ -101,10 +101,25 @@ final class BucketRestore implements Closeable {
   private void begin(SavedRecord.SavedBucket saved) throws IOException, InterruptedException {
     sendPage(true);
     bucket = saved.name();
-    Optional<String> target = targets.apply(bucket);
-    load = target.isEmpty() ? Optional.empty() : Optional.of(new PartLoad(cluster, Parts.FILES, backup,
-        List.of(SavedRecord.CODEC.encode(saved.named(target.get())))));
-    hasLoaded |= load.isPresent() && !load.get().wasDone();
+    load = Optional.empty();
+    Optional<SavedRecord.SavedBucket> target = targets.apply(bucket).map(saved::named);
+    if (target.isPresent()) {
+      load = Optional.of(new PartLoad(cluster, Parts.FILES, backup, List.of(SavedRecord.CODEC.encode(target.get()))));
+      if (!load.get().wasDone()) {
+        hasLoaded = true;
+        reportPolicy(saved, target.get());
+      }
+    }
+  }
+
+  /** A policy applies from the bucket's first object on, so a restore that stops must have reported it too. */
+  private void reportPolicy(SavedRecord.SavedBucket saved, SavedRecord.SavedBucket target) {
+    if (target.isPublic()) {
+      err.println("s3://%s is public: it has the policy that it had at the time of the backup.".formatted(target.name()));
+    } else if (saved.isPublic()) {
+      err.println("s3://%s is not public: the policy of s3://%s is left out.".formatted(target.name(), saved.name()));
+    }
+    err.flush();
   }
 
   /** A request carries whole pieces, so large ones are cut. */

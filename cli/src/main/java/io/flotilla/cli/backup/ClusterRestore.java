@@ -31,6 +31,8 @@ import java.util.TreeSet;
 final class ClusterRestore {
   static final Duration ANSWER_LIMIT = Duration.ofSeconds(50);
 
+  private static final String GIVE_UP =
+      "To give it up, stop the nodes, delete their data folders, and restore into a new cluster.";
   private static final int PAGE_BYTES = 1 << 20;
 
   /** Each register and S3 key costs a round of consensus, and a request must end in time. */
@@ -80,10 +82,30 @@ final class ClusterRestore {
     }
   }
 
+  /** Verifies the file for the restore of a whole cluster, and looks for the bytes of its objects. */
+  static Verified verifyWhole(OpenedBackup backup, RestoreOptions options, PrintWriter err) throws IOException {
+    Verified verified = verify(backup, options, err);
+    if (verified.contents.has(Parts.FILES) && backup.packs().isPresent()) {
+      backup.requireFiles(!options.acceptsLoss, err);
+    }
+    return verified;
+  }
+
+  /** Call this first. Otherwise the parts of the unfinished restore would be taken for the data of clients. */
+  void requireNoOtherRestore(Contents contents) throws IOException {
+    Optional<String> other = keys.unfinished().filter(sha256 -> !sha256.equals(contents.summary().sha256()));
+    if (other.isPresent()) {
+      String source = backup.idOf(other.get()).map(id -> "--backup " + id).orElse("the backup whose SHA-256 is " + other.get());
+      throw new CommandFailedException(
+          "the restore of another backup is unfinished, so nothing was changed. Continue it with %s. %s".formatted(source, GIVE_UP));
+    }
+  }
+
   /** The keys are opened last. So until all is there, the same command continues the restore. */
   Restored run(Verified verified) throws IOException, InterruptedException {
     Contents contents = verified.contents;
     Parts.sayWhatIsLacking(contents.summary().header(), err);
+    requireNoOtherRestore(contents);
     Optional<PartsApi.Cluster> cluster = parts.cluster();
     for (String part : contents.parts()) {
       requireRoomFor(part, contents, cluster);
@@ -102,8 +124,9 @@ final class ClusterRestore {
           loadPart(part, contents);
         }
       } catch (CommandFailedException failure) {
-        throw new CommandFailedException("%s\nThe restore has stopped in %s. The same command continues it."
-            .formatted(failure.getMessage(), Parts.describe(part)), failure);
+        throw new CommandFailedException("%s\nThe restore has stopped in %s. The same command continues it. %s%s"
+            .formatted(failure.getMessage(), Parts.describe(part), GIVE_UP,
+                backup.packs().isPresent() ? " There, --backup can choose another backup." : ""), failure);
       }
     }
     if (cluster.isPresent()) {

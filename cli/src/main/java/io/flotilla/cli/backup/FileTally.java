@@ -10,10 +10,13 @@ import io.flotilla.codec.MalformedException;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.SavedRecord;
 import io.flotilla.files.namespace.Version;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Counts the buckets and versions of a backup, as its records pass. */
 final class FileTally {
+  private final List<String> publicBuckets = new ArrayList<>();
   private long buckets;
   private long objects;
   private long oldVersions;
@@ -32,7 +35,12 @@ final class FileTally {
   void add(SavedRecord record) {
     switch (record) {
       case SavedRecord.SavedPiece _ -> { }
-      case SavedRecord.SavedBucket _ -> buckets++;
+      case SavedRecord.SavedBucket saved -> {
+        buckets++;
+        if (saved.isPublic()) {
+          publicBuckets.add(saved.name());
+        }
+      }
       case SavedRecord.SavedVersion saved -> {
         if (saved.replacedMillis().isEmpty() && saved.version() instanceof Version.StoredVersion) {
           objects++;
@@ -42,6 +50,10 @@ final class FileTally {
         bytes += Piece.lengthOf(saved.pieces());
       }
     }
+  }
+
+  List<String> publicBuckets() {
+    return List.copyOf(publicBuckets);
   }
 
   long bytes() {

@@ -54,7 +54,7 @@ public final class FoundingRestore implements Closeable {
     }
     backup = Optional.of(options.open(place));
     try {
-      verified = Optional.of(ClusterRestore.verify(backup.get(), options, spec.commandLine().getErr()));
+      verified = Optional.of(ClusterRestore.verifyWhole(backup.get(), options, spec.commandLine().getErr()));
     } catch (BadFileException bad) {
       throw backup.get().refusal(bad);
     }

@@ -4,13 +4,17 @@ import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.InputFile;
+import io.flotilla.cli.repository.DamagedException;
 import io.flotilla.cli.repository.LocalFile;
 import io.flotilla.cli.repository.Manifest;
+import io.flotilla.cli.repository.PackCheck;
 import io.flotilla.cli.repository.Repository;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -33,13 +37,61 @@ record OpenedBackup(String name, LocalFile file, Optional<Packs> packs) implemen
   /** It closes the repository. */
   static OpenedBackup of(Repository repository, Optional<String> id) throws IOException {
     try {
-      Manifest manifest = repository.manifest(repository.choose(id));
-      return new OpenedBackup("backup " + manifest.id(), repository.data(manifest),
-          Optional.of(new Packs(repository, manifest)));
+      return of(repository, repository.choose(id));
     } catch (IOException | RuntimeException failure) {
       repository.close();
       throw failure;
     }
+  }
+
+  private static OpenedBackup of(Repository repository, String id) throws IOException {
+    try {
+      Manifest manifest = repository.manifest(id);
+      return new OpenedBackup("backup " + id, repository.data(manifest), Optional.of(new Packs(repository, manifest)));
+    } catch (DamagedException damaged) {
+      throw new CommandFailedException(damaged.getMessage() + ", so nothing was changed." + insteadOf(id, repository), damaged);
+    }
+  }
+
+  private static String insteadOf(String id, Repository repository) throws IOException {
+    List<String> others = repository.ids().stream().filter(other -> !other.equals(id)).toList();
+    if (others.isEmpty()) {
+      return " The repository has no other backup.";
+    }
+    String older = others.reversed().stream().filter(other -> other.compareTo(id) < 0).findFirst().orElse(others.getFirst());
+    return " Choose another backup, such as with --backup %s. 'backup verify' shows which ones are intact.".formatted(older);
+  }
+
+  /** Refuses damage that shows without reading the packs. A restore that has begun cannot change to another backup. */
+  void requireFiles(boolean needsAllPacks, PrintWriter err) throws IOException {
+    Repository repository = packs.orElseThrow().repository;
+    Manifest manifest = packs.orElseThrow().manifest;
+    try {
+      repository.index(manifest).close();
+    } catch (DamagedException damaged) {
+      throw new CommandFailedException(damaged.getMessage() + ", so nothing was changed."
+          + insteadOf(manifest.id(), repository), damaged);
+    }
+    Optional<String> fault =
+        needsAllPacks ? new PackCheck(repository, false, err).badPacksOf(manifest).values().stream().findFirst() : Optional.empty();
+    if (fault.isPresent()) {
+      throw new CommandFailedException("%s, so nothing was changed.%s To restore this one without its lost objects, add --accept-loss."
+          .formatted(fault.get(), insteadOf(manifest.id(), repository)));
+    }
+  }
+
+  /** The id of the backup with this SHA-256, if it is in the same repository. */
+  Optional<String> idOf(String sha256) throws IOException {
+    for (String id : packs.isPresent() ? packs.get().repository.ids() : List.<String>of()) {
+      try {
+        if (packs.get().repository.manifest(id).summary().path("sha256").asText().equals(sha256)) {
+          return Optional.of(id);
+        }
+      } catch (DamagedException _) {
+        // No restore could continue with this backup.
+      }
+    }
+    return Optional.empty();
   }
 
   Path path() {

@@ -23,6 +23,12 @@ final class RestoreApi {
     this.nodes = nodes;
   }
 
+  /** The SHA-256 of the backup whose restore has not ended. Empty as well if the node cannot say, as an older one. */
+  Optional<String> unfinished() throws IOException {
+    Endpoints.Answer answer = nodes.send(Request.get("/v1/restore"));
+    return answer.isOk() ? Optional.ofNullable(Endpoints.ok(answer).path("sha256").textValue()) : Optional.empty();
+  }
+
   Restores.Begun begin(Outline backup) throws IOException {
     return begunOf(send(Request.json("POST", "/v1/restore", jsonOf(backup))));
   }

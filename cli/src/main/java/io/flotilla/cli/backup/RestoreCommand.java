@@ -1,5 +1,7 @@
 package io.flotilla.cli.backup;
 
+import static io.flotilla.cli.common.Json.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.BackupSummary;
 import io.flotilla.backup.BadFileException;
@@ -66,7 +68,8 @@ final class RestoreCommand implements Callable<Integer> {
   @Option(names = "--bucket", paramLabel = "NAME", description = "restore only this bucket, which must not exist")
   private String bucket;
 
-  @Option(names = "--as", paramLabel = "NAME", description = "restore the prefix, table or bucket under this name")
+  @Option(names = "--as", paramLabel = "NAME",
+      description = "restore the prefix, table or bucket under this name. A bucket with a new name gets no public policy")
   private String as;
 
   @Option(names = "--overwrite", description = "with --prefix or --table: replace existing values")
@@ -120,15 +123,15 @@ final class RestoreCommand implements Callable<Integer> {
       return 0;
     }
     ClusterRestore restore = new ClusterRestore(endpoints, backup, options, err());
-    ClusterRestore.Verified verified = ClusterRestore.verify(backup, options, err());
     if (onlyTree) {
-      restoreOnlyTree(restore, verified.contents());
+      restoreOnlyTree(restore, ClusterRestore.verify(backup, options, err()).contents());
     } else if (onlyEtcd) {
-      restoreOnlyEtcd(restore, verified.contents());
+      restoreOnlyEtcd(restore, ClusterRestore.verify(backup, options, err()).contents());
     } else {
-      ClusterRestore.Restored restored = restore.run(verified);
-      print(restored.contents().toJson().put("continuesAtRevision", restored.revision())
-          .put("lostObjects", restored.lostVersions()),
+      ClusterRestore.Restored restored = restore.run(ClusterRestore.verifyWhole(backup, options, err()));
+      Contents contents = restored.contents();
+      print(contents.toJson().put("continuesAtRevision", restored.revision()).put("lostObjects", restored.lostVersions())
+          .set("publicBuckets", JSON.valueToTree(contents.has(Parts.FILES) ? contents.files().publicBuckets() : List.of())),
           restored.describe());
     }
     return 0;
@@ -148,8 +151,10 @@ final class RestoreCommand implements Callable<Integer> {
     String target = as == null ? bucket : as;
     PartsApi cluster = new PartsApi(new Retries(endpoints.open(ClusterRestore.ANSWER_LIMIT), Retries.USUAL_LIMIT, err()));
     SingleBucket.Restored restored = new SingleBucket(cluster, backup, options.acceptsLoss, err()).restore(bucket, target);
-    print(restored.tally().toJson().put("lostObjects", restored.lostVersions()), "Restored %s as s3://%s%s.".formatted(
-        restored.tally().describe(), target,
+    List<String> publicBuckets = target.equals(bucket) ? restored.tally().publicBuckets() : List.of();
+    JsonNode result = restored.tally().toJson().put("lostObjects", restored.lostVersions())
+        .set("publicBuckets", JSON.valueToTree(publicBuckets));
+    print(result, "Restored %s as s3://%s%s.".formatted(restored.tally().describe(), target,
         restored.lostVersions() == 0 ? "" : ", except for " + Quantities.count(restored.lostVersions(), "lost object")));
   }
 
@@ -158,6 +163,7 @@ final class RestoreCommand implements Callable<Integer> {
     if (!contents.has(Parts.TREE)) {
       throw new BadFileException("the backup has no ZooKeeper tree");
     }
+    restore.requireNoOtherRestore(contents);
     Interruption.reaching(() -> restore.tree(contents).around(() -> summary, Optional::empty));
     print(BackupFiles.jsonOf(summary).retain("time", "version", "sha256", "tree"),
         "Restored %s, from %s.".formatted(BackupFiles.describeTree(summary), BackupFiles.timeOf(summary)));
@@ -168,6 +174,7 @@ final class RestoreCommand implements Callable<Integer> {
     if (!contents.has(Parts.ETCD)) {
       throw new BadFileException("the backup has no keys of etcd");
     }
+    restore.requireNoOtherRestore(contents);
     Interruption.reaching(() -> restore.etcd(contents).alone());
     print(BackupFiles.jsonOf(summary).retain("time", "version", "sha256", "etcd"),
         "Restored %s, from %s.".formatted(BackupFiles.describeEtcd(summary), BackupFiles.timeOf(summary)));

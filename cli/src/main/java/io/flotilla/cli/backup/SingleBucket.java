@@ -35,18 +35,32 @@ final class SingleBucket {
     OpenedBackup.Packs packs =
         backup.packs().orElseThrow(() -> new CommandFailedException("--bucket needs a repository, not a file"));
     count(bucket);
+    backup.requireFiles(false, err);
     if (!cluster.cluster().orElseThrow(() -> PartsApi.needsLevel("--bucket")).hasData().containsKey(Parts.FILES)) {
       throw new CommandFailedException("the cluster has no file store; start it with --files");
     }
     try (BucketRestore restore =
         new BucketRestore(cluster, packs, name -> Optional.of(target).filter(_ -> name.equals(bucket)),
         tally, acceptsLoss, err)) {
-      restore.run(backup);
+      run(restore, target);
       if (!restore.hasLoaded()) {
         throw new CommandFailedException(("s3://%s has already been restored from this backup, and stays as it is. "
             + "To restore it again, remove it or use --as").formatted(target));
       }
       return new Restored(tally, restore.lostVersions());
+    }
+  }
+
+  private void run(BucketRestore restore, String target) throws IOException, InterruptedException {
+    try {
+      restore.run(backup);
+    } catch (CommandFailedException failure) {
+      if (!restore.hasLoaded()) {
+        throw failure;
+      }
+      throw new CommandFailedException(("%s\nThe restore of s3://%s is unfinished. The same command continues it. Otherwise "
+          + "the bucket can be removed after a day. Until then, --backup and --as restore another backup under another name.")
+          .formatted(failure.getMessage(), target), failure);
     }
   }
 

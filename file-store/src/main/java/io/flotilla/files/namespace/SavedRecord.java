@@ -3,6 +3,7 @@ package io.flotilla.files.namespace;
 import io.flotilla.codec.RecordCodec;
 import io.flotilla.codec.Since;
 import io.flotilla.files.rules.BucketSetting;
+import io.flotilla.files.rules.PublicAccess;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,8 +26,14 @@ public sealed interface SavedRecord {
       ObjectName.checkBucket(name);
     }
 
+    /** A bucket with a new name gets no policy, because the policy has made only the former name public. */
     public SavedBucket named(String other) {
-      return new SavedBucket(other, formerName, createdMillis, settings);
+      return new SavedBucket(other, formerName, createdMillis,
+          other.equals(formerName) ? settings : settings.stream().filter(setting -> !(setting instanceof PublicAccess)).toList());
+    }
+
+    public boolean isPublic() {
+      return settings.stream().anyMatch(PublicAccess.class::isInstance);
     }
 
     public boolean hasVersioning() {

@@ -23,6 +23,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -37,6 +38,8 @@ public final class RestoreRoutes {
   private interface Parser<T> {
     T parse(byte[] lines) throws BadFileException;
   }
+
+  private record UnfinishedJson(Optional<String> sha256) {}
 
   private final Restores restores;
   private final AccessClient access;
@@ -55,10 +58,16 @@ public final class RestoreRoutes {
 
   public List<Route> routes() {
     return List.of(
+        Route.get("/v1/restore", RequiredPermission.ADMIN, this::unfinished),
         Route.post("/v1/restore", RequiredPermission.ADMIN, this::begin),
         Route.post("/v1/restore/names", RequiredPermission.ADMIN, this::names),
         Route.post("/v1/restore/{restore}/keys", RequiredPermission.ADMIN, this::keys),
         Route.post("/v1/restore/{restore}/finish", RequiredPermission.ADMIN, this::finish));
+  }
+
+  private CompletionStage<Response> unfinished(Call call) {
+    call.query();
+    return BackupAnswers.json(restores.unfinished(), UnfinishedJson::new);
   }
 
   private CompletionStage<Response> begin(Call call) {

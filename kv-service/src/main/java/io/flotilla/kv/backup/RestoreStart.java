@@ -8,14 +8,12 @@ import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.cluster.registry.RegistryCommand;
 import io.flotilla.kv.BackupState;
-import io.flotilla.kv.BackupState.Phase;
 import io.flotilla.kv.BackupState.Restore;
 import io.flotilla.kv.RestoreCommand;
 import io.flotilla.kv.move.ShardAdmin;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -49,10 +47,8 @@ final class RestoreStart {
     return resumeOr(_ -> conflict("no restore is in progress"));
   }
 
-  /** If two restores have closed groups, the earlier one is looked at first, because it must give way. */
   private CompletionStage<Answer<Restores.Begun>> resumeOr(Function<States, CompletionStage<Answer<Restores.Begun>>> otherwise) {
-    return Answer.changeAfter(client.survey(), found -> found.states().where(BackupState::isClosed).byGroup().values().stream()
-        .flatMap(state -> state.restore().stream()).min(Comparator.comparingLong(Restore::revision))
+    return Answer.changeAfter(client.survey(), found -> found.states().closingRestore()
         .map(restore -> resume(restore, found.states())).orElseGet(() -> otherwise.apply(found.states())));
   }
 
@@ -112,8 +108,7 @@ final class RestoreStart {
 
   private CompletionStage<Answer<Restores.Begun>> resume(Restore restore, States states) {
     long revision = restore.revision();
-    boolean isOpening = states.any(state -> state.isIn(Phase.OPENED, revision));
-    if (!isOpening && states.any(state -> state.hasSeen(revision) && !state.isClosedFor(revision))) {
+    if (states.hasGivenUp(revision)) {
       return states.where(state -> state.isClosedFor(revision)).keys() == 0 ? abandon(revision, states)
           : conflict("the cluster has a part of a restore that was given up; restore into a new cluster");
     }
@@ -121,7 +116,8 @@ final class RestoreStart {
       return conflict(("the restore of another backup has begun, whose SHA-256 is %s; continue it with that file, "
           + "or use a new cluster").formatted(restore.backup()));
     }
-    return isOpening ? new Answer.Done<>(new Restores.Begun(revision, backup.keys())).now() : close(revision, states);
+    return states.isOpening(revision) ? new Answer.Done<>(new Restores.Begun(revision, backup.keys())).now()
+        : close(revision, states);
   }
 
   private CompletionStage<Answer<Restores.Begun>> abandon(long revision, States groups) {

@@ -12,6 +12,7 @@ import io.flotilla.kv.RestoreCommand;
 import io.flotilla.kv.SavedKey;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -57,6 +58,12 @@ public final class Restores {
   /** Like {@link #begin}, but refuses unless groups are still closed for this backup. */
   public CompletionStage<Answer<Begun>> resume(Outline backup, Instant now) {
     return new RestoreStart(client, changes, planner, backup, now).resumeOnly();
+  }
+
+  /** The SHA-256 of the backup whose restore has begun, and can be continued. */
+  public CompletionStage<Answer<Optional<String>>> unfinished() {
+    return Answer.after(client.survey(), found -> new Answer.Done<>(found.states().closingRestore()
+        .filter(restore -> !found.states().hasGivenUp(restore.revision())).map(BackupState.Restore::backup)).now());
   }
 
   /** Stores the next keys of the backup, and returns their number. */

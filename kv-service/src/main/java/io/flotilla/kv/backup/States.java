@@ -48,6 +48,20 @@ record States(SortedMap<String, BackupState> byGroup) {
     return byGroup.values().stream().mapToLong(BackupState::revision).max().orElse(0);
   }
 
+  /** If two restores have closed groups, this is the earlier one, because it must give way. */
+  Optional<BackupState.Restore> closingRestore() {
+    return where(BackupState::isClosed).byGroup.values().stream().flatMap(state -> state.restore().stream())
+        .min(Comparator.comparingLong(BackupState.Restore::revision));
+  }
+
+  boolean isOpening(long restore) {
+    return any(state -> state.isIn(BackupState.Phase.OPENED, restore));
+  }
+
+  boolean hasGivenUp(long restore) {
+    return !isOpening(restore) && any(state -> state.hasSeen(restore) && !state.isClosedFor(restore));
+  }
+
   /** In the order of the keys. */
   List<Served> ranges() {
     return byGroup.entrySet().stream()
