@@ -1,6 +1,7 @@
 package io.flotilla.scenarios.etcd;
 
 import static io.flotilla.scenarios.etcd.Messages.base64;
+import static io.flotilla.scenarios.etcd.WatchComparison.cancellationOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,6 +38,7 @@ class EtcdComparisonTest {
   @AutoClose
   private static EtcdCluster flotilla;
   private static JsonNode statusOfEmptyStore;
+  private static boolean refusesNegativeStarts;
 
   @AutoClose
   private final GrpcClient theirGrpc = new GrpcClient(etcd.port);
@@ -50,6 +51,7 @@ class EtcdComparisonTest {
   private final Set<String> outcomes = new TreeSet<>();
   private long revision = 1;
   private long floor = -1;
+  private long nextBriefId = WatchTranscript.FIRST_BRIEF_ID;
 
   @BeforeAll
   static void start() throws Exception {
@@ -57,6 +59,9 @@ class EtcdComparisonTest {
     flotilla = EtcdCluster.start(folder.resolve("cluster"), 1, "flotilla.kv.records-in-memory=64 KiB");
     try (JsonClient client = new JsonClient(flotilla.url("n1"))) {
       statusOfEmptyStore = client.call(Method.STATUS, "{}");
+    }
+    try (GrpcClient client = new GrpcClient(etcd.port)) {
+      refusesNegativeStarts = client.call(Method.WATCH, "{'create_request':{'start_revision':-2}}").has("canceled");
     }
   }
 
@@ -68,16 +73,18 @@ class EtcdComparisonTest {
 
   @Test
   void anErrorInAJsonStreamHasTheFieldsOfEachVersionOfEtcd() {
-    JsonNode ours = errorOfALateWatch(ourJson);
+    String creation = "{'create_request':{'key':'YQ=='}}";
+
+    JsonNode ours = errorOfALateWatch(ourJson, creation);
 
     assertThat(ours).isEqualTo(Messages.parse("""
         {"grpc_code":4,"code":4,"http_code":504,"http_status":"Gateway Timeout","message":"context deadline exceeded"}"""));
-    assertThat(errorOfALateWatch(theirJson).fieldNames()).toIterable().isNotEmpty().allMatch(ours::has);
+    assertThat(errorOfALateWatch(theirJson, creation).fieldNames()).toIterable().isNotEmpty().allMatch(ours::has);
   }
 
-  private static JsonNode errorOfALateWatch(JsonClient client) {
-    String body = client.post(Method.WATCH.jsonPath(), "{'create_request':{'key':'YQ=='}}", "Grpc-Timeout", "1S").body();
-    return Messages.parse(body.lines().toList().getLast()).path("error");
+  private static JsonNode errorOfALateWatch(JsonClient client, String requests) {
+    String body = client.post(Method.WATCH.jsonPath(), requests, "Grpc-Timeout", "1S").body();
+    return Messages.parse(body.lines().reduce("{}", (_, later) -> later)).path("error");
   }
 
   @Test
@@ -92,57 +99,137 @@ class EtcdComparisonTest {
         "duplicate key given in txn request", "too many operations in txn request",
         "mvcc: required revision has been compacted",
         "mvcc: required revision is a future revision", "requested lease not found", "lease already exists",
-        "too large lease TTL");
+        "too large lease TTL", "created watcher", "cancelled watcher", "reached start", "unreached start",
+        "mvcc: watcher range is empty", "mvcc: duplicate watch ID provided on the WatchStream");
   }
 
   private void play(RandomRequests random, long seed) {
-    WatchTranscript theirs = new WatchTranscript(theirGrpc);
-    WatchTranscript ours = new WatchTranscript(ourGrpc);
-    String everything = "{'create_request':{'key':'AA==','range_end':'AA==','prev_kv':true}}";
-    assertThat(ours.ask(everything)).isEqualTo(theirs.ask(everything));
-    for (int step = 0; step < REQUESTS; step++) {
-      RandomRequests.Request request = random.next(revision);
-      boolean changesWatchers = random.oneIn(25);
-      if (changesWatchers || request.method() == Method.COMPACT) {
-        compareEvents(ours, theirs, seed);
+    try (WatchComparison watchers = openWatchers("seed " + seed, "'key':'AA==','range_end':'AA==','prev_kv':true")) {
+      for (int step = 0; step < REQUESTS; step++) {
+        if (random.oneIn(10)) {
+          watchers.compareEvents(revision);
+          changeWatchers(watchers, random);
+          watchers.compareEvents(revision);
+        }
+        RandomRequests.Request request = random.next(revision);
+        if (request.method() == Method.COMPACT) {
+          watchers.compareEvents(revision);
+          watchers.cancelSilentWatchers();
+        }
+        JsonNode _ = compare(request.method(), request.json(), random.oneIn(3));
       }
-      if (changesWatchers) {
-        List<Long> ids = ours.openIds();
-        String change = ids.size() < MAX_WATCHERS
-            ? random.watch(revision, floor)
-            : cancellationOf(random.anyOf(ids.subList(1, ids.size())));
-        assertThat(ours.ask(change)).as("seed %d: %s", seed, change).isEqualTo(theirs.ask(change));
-        compareEvents(ours, theirs, seed);
-      }
-      if (request.method() == Method.COMPACT) {
-        // etcd catches up with a new watcher within 100 ms, and ends it if a compaction comes first. Only an event
-        // proves that it has.
-        ours.silentIds().forEach(id -> assertThat(ours.ask(cancellationOf(id))).isEqualTo(theirs.ask(cancellationOf(id))));
-      }
-      JsonNode _ = compare(request.method(), request.json(), random.oneIn(3));
+      watchers.compareEvents(revision);
     }
-    compareEvents(ours, theirs, seed);
-    ours.close();
-    theirs.close();
   }
 
-  private static String cancellationOf(long id) {
-    return "{'cancel_request':{'watch_id':%d}}".formatted(id);
+  /** Its first watcher has these fields, and the id 0. */
+  private WatchComparison openWatchers(String name, String fields) {
+    WatchComparison watchers = new WatchComparison(ourGrpc, theirGrpc, outcomes, name);
+    revision = watchers.compareAnswers("{'create_request':{%s}}".formatted(fields)).path("header").path("revision").asLong();
+    return watchers;
   }
 
-  /** etcd keeps the id of a compacted watcher until its client cancels it. */
-  private void compareEvents(WatchTranscript ours, WatchTranscript theirs, long seed) {
-    ours.readUpTo(revision);
-    theirs.catchUpWith(ours);
-    SortedMap<Long, List<JsonNode>> events = ours.takeReceived();
-    assertThat(events).as("the events of seed %d up to revision %d", seed, revision).isEqualTo(theirs.takeReceived());
-    events.forEach((id, items) -> {
-      boolean isCompacted = items.getLast().has("compact_revision");
-      outcomes.add(isCompacted ? "compacted watcher" : "events");
-      if (isCompacted) {
-        theirs.ask(cancellationOf(id));
+  private void changeWatchers(WatchComparison watchers, RandomRequests random) {
+    List<Long> ids = watchers.laterIds();
+    if (ids.size() >= MAX_WATCHERS) {
+      String cancellation = cancellationOf(random.anyOf(ids));
+      watchers.compareAnswers(cancellation, random.oneIn(3) ? cancellation : "{}");
+    } else if (random.oneIn(6)) {
+      watchers.compareAnswers(cancellationOf(random.chosenWatchId()));
+    } else if (random.oneIn(5)) {
+      watchBriefly(watchers, random);
+    } else {
+      watch(watchers, random);
+    }
+  }
+
+  /** A watcher in the future holds up progress. So the store reaches its start, or the watcher is cancelled. */
+  private void watch(WatchComparison watchers, RandomRequests random) {
+    long start = startOfWatcher(random);
+    JsonNode answer = watchers.compareAnswers(random.watch(start, random.oneIn(2) ? 0 : random.chosenWatchId()));
+    boolean isInTheFuture = !answer.has("canceled") && start > revision + 1;
+    if (isInTheFuture) {
+      write(random, 4);
+      boolean isReached = start <= revision + 1;
+      outcomes.add(isReached ? "reached start" : "unreached start");
+      watchers.compareAnswers(isReached ? "{}" : cancellationOf(answer.path("watch_id").asLong()));
+    }
+  }
+
+  /** The cancellation comes right after the creation, or right after some writes. */
+  private void watchBriefly(WatchComparison watchers, RandomRequests random) {
+    long id = nextBriefId++;
+    String creation = random.watch(startOfWatcher(random), id);
+    if (random.oneIn(2)) {
+      watchers.compareAnswers(creation, cancellationOf(id));
+    } else {
+      watchers.compareAnswers(creation);
+      write(random, 2);
+      watchers.compareAnswers(cancellationOf(id));
+    }
+  }
+
+  /**
+   * Two cases are left out. At the floor itself, etcd lacks previous values, which Flotilla has. And etcd's versions
+   * agree on a negative start only after a compaction, and only before 3.4.38, 3.5.24 and 3.6.6.
+   */
+  private long startOfWatcher(RandomRequests random) {
+    long start = random.watchStart(revision);
+    boolean differs = start == floor || (start < 0 && (floor < 1 || refusesNegativeStarts));
+    return differs ? 0 : start;
+  }
+
+  private void write(RandomRequests random, int puts) {
+    Stream.generate(random::put).limit(puts).forEach(put -> compare(Method.PUT, put, false));
+  }
+
+  @Test
+  void progressHasTheRevisionOfTheLastWrite() {
+    try (WatchComparison watchers = openWatchers("progress", "'key':'%s'".formatted(base64("never written")))) {
+      for (int round = 0; round < 50; round++) {
+        compare(Method.PUT, "{'key':'YQ=='}", false);
+        watchers.compareProgress();
       }
-    });
+    }
+  }
+
+  /** As in etcd 3.6. Early releases of 3.4 and 3.5 answer it, so the real etcd is not asked. */
+  @Test
+  void aRequestForProgressWithoutWatchersGetsNoAnswer() {
+    WatchTranscript ours = new WatchTranscript(ourGrpc);
+
+    assertThat(ours.ask(List.of("{'progress_request':{}}"))).hasSameElementsAs(ours.ask(List.of()));
+  }
+
+  @Test
+  void aHalfClosedStreamStaysOpen() {
+    List<GrpcClient.OpenCall> streams = Stream.of(ourGrpc, theirGrpc)
+        .map(client -> client.open(Method.WATCH).send("{'create_request':{'key':'YQ=='}}").halfClose()).toList();
+    assertThat(streams.getFirst().next()).isEqualTo(streams.getLast().next());
+
+    compare(Method.PUT, "{'key':'YQ=='}", false);
+
+    JsonNode ours = streams.getFirst().next();
+    assertThat(ours).isEqualTo(streams.getLast().next());
+    assertThat(ours.path("events")).hasSize(1);
+    assertThat(List.of(ourJson, theirJson)).as("without any request").noneMatch(client -> errorOfALateWatch(client, "").isEmpty());
+  }
+
+  @Test
+  void aRevisionThatNeedsFragmentsHasTheSameEvents() {
+    String keys = "'key':'%s','range_end':'%s','prev_kv':true".formatted(base64("large/"), base64("large0"));
+    try (WatchComparison watchers = openWatchers("fragments", keys)) {
+      watchers.compareAnswers("{'create_request':{%s,'fragment':true}}".formatted(keys));
+      for (String key : List.of("large/a", "large/b", "large/c")) {
+        compare(Method.PUT, "{'key':'%s','value':'%s'}".formatted(base64(key), base64("v".repeat(800_000))), false);
+        watchers.compareEvents(revision);
+      }
+
+      compare(Method.DELETE_RANGE, "{%s}".formatted(keys), false);
+
+      watchers.compareEvents(revision);
+      assertThat(outcomes).contains("events");
+    }
   }
 
   @Test

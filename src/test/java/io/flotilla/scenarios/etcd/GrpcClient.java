@@ -73,6 +73,11 @@ final class GrpcClient implements AutoCloseable {
       return this;
     }
 
+    OpenCall halfClose() {
+      call.halfClose();
+      return this;
+    }
+
     JsonNode next() {
       return next(Await.LIMIT).orElseThrow(() -> new AssertionError("no response of " + method));
     }

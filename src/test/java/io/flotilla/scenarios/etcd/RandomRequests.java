@@ -18,6 +18,7 @@ final class RandomRequests {
       List.of("\0", "a", "a\0", "a\0b", "a/", "a/x", "a/y", "ab", "b", "c", "\377", "\377\377");
   private static final List<String> VALUES = List.of("", "\0", "1", "2", "10", "\377", "v".repeat(300));
   private static final List<Long> LEASES = List.of(1L, 2L, -3L, Long.MAX_VALUE);
+  private static final List<String> FILTERS = List.of("'NOPUT'", "'NODELETE'", "7");
 
   record Request(Method method, String json) {}
 
@@ -46,14 +47,26 @@ final class RandomRequests {
     };
   }
 
-  /** A watcher at the floor itself is left out. There etcd lacks previous values, which Flotilla has. */
-  String watch(long currentRevision, long floor) {
+  String watch(long startRevision, long id) {
+    return "{'create_request':%s}".formatted(object(oneIn(15) ? "" : keys(), "'start_revision':" + startRevision,
+        "'watch_id':" + id, maybe(2, "'prev_kv':true"), maybe(3, "'fragment':true"),
+        maybe(3, "'filters':" + list(3, () -> anyOf(FILTERS)))));
+  }
+
+  long watchStart(long currentRevision) {
     revision = currentRevision;
-    long start = random.nextBoolean() ? 0 : Math.clamp(nearRevision() - random.nextInt(20), 1, revision + 1);
-    return "{'create_request':%s}"
-        .formatted(object(keys(), "'start_revision':" + (start == floor ? 0 : start), maybe(2, "'prev_kv':true"),
-        maybe(5, "'filters':['%s']".formatted(anyOf(List.of("NOPUT", "NODELETE")))),
-        maybe(4, "'watch_id':" + random.nextInt(1_000_000, 1_000_004)), maybe(3, "'fragment':true")));
+    return switch (random.nextInt(10)) {
+      case 0 -> anyOf(List.of(-1L, -2L, Long.MIN_VALUE));
+      case 1 -> anyOf(List.of(1L, Long.MAX_VALUE));
+      case 2, 3 -> revision + random.nextInt(6);
+      case 4, 5, 6 -> Math.max(1, nearRevision() - random.nextInt(20));
+      default -> 0;
+    };
+  }
+
+  /** Never 0, which leaves the choice to the server. The server's own choices run into the positive ones. */
+  long chosenWatchId() {
+    return anyOf(List.of(Long.MIN_VALUE, -2L, -1L, 1L, 2L, 5L, 6L, 15L));
   }
 
   boolean oneIn(int chances) {
@@ -78,7 +91,7 @@ final class RandomRequests {
         maybe(8, "'min_create_revision':" + nearRevision()), maybe(8, "'max_create_revision':" + nearRevision()));
   }
 
-  private String put() {
+  String put() {
     boolean ignoresValue = oneIn(12);
     return object(key(), ignoresValue && !oneIn(5) ? "" : "'value':'%s'".formatted(Messages.base64(anyOf(VALUES))),
         maybe(5, "'lease':" + anyOf(LEASES)), maybe(2, "'prev_kv':true"), ignoresValue ? "'ignore_value':true" : "",

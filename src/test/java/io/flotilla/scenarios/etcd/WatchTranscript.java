@@ -7,46 +7,53 @@ import io.flotilla.etcd.wire.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /**
  * One stream of watchers, with all that each of them has received. Servers may join revisions into responses in
  * different ways.
  */
 final class WatchTranscript {
+  /** Watchers from this id on are cancelled while their events are on the way. Any number of those may arrive. */
+  static final long FIRST_BRIEF_ID = 1_000_000;
+
+  private static final String EMPTY_RANGE = "{'create_request':{'key':'YQ==','range_end':'YQ=='}}";
+
   private final GrpcClient.OpenCall call;
   private final SortedMap<Long, List<JsonNode>> received = new TreeMap<>();
-  private final SortedSet<Long> open = new TreeSet<>();
+  /** From their creation until the client cancels them, even if they are compacted. */
+  private final Set<Long> open = new LinkedHashSet<>();
   private final Set<Long> heard = new HashSet<>();
 
   WatchTranscript(GrpcClient client) {
     call = client.open(Method.WATCH);
   }
 
-  /** Sends a creation or a cancellation, and returns its response. */
-  JsonNode ask(String request) {
-    call.send(request);
-    return readUntil(response -> response.has("created")
-        || (response.has("canceled") && !response.has("compact_revision")));
+  /**
+   * Sends the requests without a pause, and returns their answers. Some requests get none. So a creation that is always
+   * refused follows them, and its answer is the last one.
+   */
+  List<JsonNode> ask(List<String> requests) {
+    requests.forEach(call::send);
+    call.send(EMPTY_RANGE);
+    List<JsonNode> answers = new ArrayList<>();
+    long creations = 1 + requests.stream().filter(request -> request.contains("create_request")).count();
+    while (creations > 0) {
+      answers.add(nextAnswer());
+      creations -= answers.getLast().has("created") ? 1 : 0;
+    }
+    return answers;
   }
 
-  /**
-   * Reads until the server promises that no event up to the revision is missing. The stream must have a watcher that
-   * stays.
-   */
-  void readUpTo(long revision) {
-    long promised = 0;
-    while (promised < revision) {
-      call.send("{'progress_request':{}}");
-      promised = readUntil(response -> response.path("watch_id").asLong() < 0).path("header").path("revision").asLong();
-    }
+  /** The stream must have a watcher, and none that starts in the future. */
+  JsonNode askForProgress() {
+    call.send("{'progress_request':{}}");
+    return nextAnswer();
   }
 
   /** Reads until it has what the other one has, or until the server is silent for long. */
@@ -58,24 +65,35 @@ final class WatchTranscript {
     } while (next.isPresent());
   }
 
-  private JsonNode readUntil(Predicate<JsonNode> isWanted) {
+  private JsonNode nextAnswer() {
     JsonNode response;
     do {
       response = call.next();
       take(response);
-    } while (!isWanted.test(response));
+    } while (!itemsOf(response).isEmpty());
     return response;
+  }
+
+  private static List<JsonNode> itemsOf(JsonNode response) {
+    return response.has("compact_revision") ? List.of(response) : response.path("events").valueStream().toList();
   }
 
   private void take(JsonNode response) {
     assertThat(response.has("header")).as("%s", response).isTrue();
     long id = response.path("watch_id").asLong();
-    List<JsonNode> items = response.has("compact_revision")
-        ? List.of(response)
-        : response.path("events").valueStream().toList();
-    items.forEach(item -> received.computeIfAbsent(id, _ -> new ArrayList<>()).add(item));
-    boolean _ = response.has("canceled") ? open.remove(id) : response.has("created") && open.add(id);
-    boolean _ = items.isEmpty() ? response.has("canceled") && heard.remove(id) : heard.add(id);
+    List<JsonNode> items = itemsOf(response);
+    if (!items.isEmpty()) {
+      assertThat(open).as("the watchers before %s", response).contains(id);
+      heard.add(id);
+      if (id < FIRST_BRIEF_ID) {
+        received.computeIfAbsent(id, _ -> new ArrayList<>()).addAll(items);
+      }
+    } else if (response.has("created") && !response.has("canceled")) {
+      open.add(id);
+    } else if (response.has("canceled") && !response.has("created")) {
+      open.remove(id);
+      heard.remove(id);
+    }
   }
 
   /** What has arrived since the last call, by watcher. */
@@ -85,13 +103,14 @@ final class WatchTranscript {
     return taken;
   }
 
-  List<Long> openIds() {
-    return List.copyOf(open);
+  /** All watchers except the first one, which stays. */
+  List<Long> laterIds() {
+    return open.stream().skip(1).toList();
   }
 
-  /** The watchers that have had no event yet, except the first one. */
+  /** Those of them that have had no event yet. */
   List<Long> silentIds() {
-    return open.stream().skip(1).filter(id -> !heard.contains(id)).toList();
+    return laterIds().stream().filter(id -> !heard.contains(id)).toList();
   }
 
   void close() {

@@ -19,6 +19,8 @@ import io.flotilla.etcd.wire.LockMessages.LockRequest;
 import io.flotilla.etcd.wire.LockMessages.ProclaimRequest;
 import io.flotilla.etcd.wire.LockMessages.ResignRequest;
 import io.flotilla.etcd.wire.LockMessages.UnlockRequest;
+import io.flotilla.etcd.wire.Method;
+import io.flotilla.etcd.wire.WatchMessages.WatchRequest;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -109,8 +111,15 @@ final class Dispatcher {
     };
   }
 
+  /** As in etcd, a watch stays open even if it has had no request. An empty one makes deadlines and stops apply to it. */
   void onEndOfRequests(Call call) {
-    Optional.ofNullable(streams.get(call)).ifPresentOrElse(RequestStream::onEndOfRequests, call::succeed);
+    if (streams.containsKey(call)) {
+      streams.get(call).onEndOfRequests();
+    } else if (call.method == Method.WATCH) {
+      onRequest(call, new WatchRequest(Optional.empty(), Optional.empty(), Optional.empty()), new CompletableFuture<>());
+    } else {
+      call.succeed();
+    }
   }
 
   private void onEnded(Call call, Code code) {

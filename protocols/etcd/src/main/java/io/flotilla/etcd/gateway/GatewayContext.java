@@ -37,6 +37,7 @@ final class GatewayContext {
   private final WriteLanes reclaiming;
   private final long memberId;
   private long clusterId;
+  private long reportedRevision;
   private boolean isStopping;
 
   GatewayContext(NodeContext node, GatewaySettings settings, Access access, GatewayEvents events) {
@@ -63,7 +64,13 @@ final class GatewayContext {
     if (clusterId == 0) {
       clusterId = node.clusterId().map(id -> id & Long.MAX_VALUE).orElse(0L);
     }
+    reportedRevision = Math.max(reportedRevision, revision);
     return Optional.of(new ResponseHeader(clusterId, memberId, revision, TERM));
+  }
+
+  /** The highest revision in any header so far. The store has reached it, and a client may know that. */
+  long reportedRevision() {
+    return reportedRevision;
   }
 
   Body done(long revision) {

@@ -11,18 +11,20 @@ import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.EtcdException;
 import io.flotilla.etcd.wire.WatchMessages;
-import io.flotilla.etcd.wire.WatchMessages.FilterType;
 import io.flotilla.etcd.wire.WatchMessages.WatchCreateRequest;
 import io.flotilla.etcd.wire.WatchMessages.WatchRequest;
 import io.flotilla.etcd.wire.WatchMessages.WatchResponse;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -37,11 +39,11 @@ final class WatchStream implements RequestStream {
   private static final long NO_TARGET = -1;
   /** One answer serves all open requests for progress, but a request that came during that answer needs a newer one. */
   private static final int MAX_PROGRESS_REQUESTS = 2;
+  /** Some clients never cancel a compacted watcher. Without a limit, their streams would grow forever. */
+  private static final int MAX_COMPACTED_IDS = 128;
   private static final EtcdError EMPTY_RANGE = new EtcdError(Code.UNKNOWN, "mvcc: watcher range is empty");
   private static final EtcdError DUPLICATE_ID =
       new EtcdError(Code.UNKNOWN, "mvcc: duplicate watch ID provided on the WatchStream");
-  private static final EtcdError INVALID =
-      EtcdError.invalid("a watcher must have known filters, and an id that is not negative");
 
   private final GatewayContext context;
   private final Feed feed;
@@ -50,10 +52,13 @@ final class WatchStream implements RequestStream {
   private final Runnable advance = this::advance;
   private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
   private final Set<Watcher> behind = new LinkedHashSet<>();
+  /** As in etcd, a compacted watcher keeps its id until the client cancels it. */
+  private final SequencedSet<Long> compactedIds = new LinkedHashSet<>();
+  /** For each open request for progress, the lowest revision that its answer may have. */
+  private final Deque<Long> progressRequests = new ArrayDeque<>(MAX_PROGRESS_REQUESTS);
   private CompletionStage<Void> requests = completedFuture(null);
   private long nextId;
   private int deliveries;
-  private int progressRequests;
   /**
    * The revision that the next answer to a progress request will have. No watcher passes it meanwhile, so all of them
    * can reach it.
@@ -83,7 +88,7 @@ final class WatchStream implements RequestStream {
       CompletionStage<State> state = context.pages.state(GroupRequest.Kind.QUERY);
       requests = requests.thenCompose(_ -> state).thenAccept(now -> create(request.createRequest().get(), now));
     } else if (request.cancelRequest().isPresent()) {
-      requests = requests.thenRun(() -> cancel(request.cancelRequest().get().watchId(), ""));
+      requests = requests.thenRun(() -> cancel(request.cancelRequest().get().watchId()));
     } else if (request.progressRequest().isPresent()) {
       requests = requests.thenRun(this::requestProgress);
     }
@@ -96,20 +101,20 @@ final class WatchStream implements RequestStream {
     try {
       context.rightsOf(call).requireRead(keys);
       EMPTY_RANGE.unless(!keys.isEmpty());
-      INVALID.unless(request.watchId() >= 0 && !request.filters().contains(FilterType.UNKNOWN));
-      DUPLICATE_ID.unless(request.watchId() == 0 || !watchers.containsKey(request.watchId()));
+      DUPLICATE_ID.unless(request.watchId() == 0 || !isInUse(request.watchId()));
       count.add(keys);
     } catch (EtcdException refused) {
       send(WatchResponse.ofRefusal(context.header(now.revision()), reasonOf(refused.error())));
       return;
     }
-    long start = request.startRevision() == 0 ? now.revision() + 1 : Math.max(1, request.startRevision());
+    long start = request.startRevision() == 0 ? now.revision() + 1 : request.startRevision();
     Watcher watcher = new Watcher(request.watchId() == 0 ? unusedId() : request.watchId(), request, keys, start,
         this::onBehind);
     watchers.put(watcher.id, watcher);
     send(WatchResponse.ofCreation(context.header(now.revision()), watcher.id));
-    if (start < now.floor()) {
-      endAsCompacted(watcher, now.floor());
+    long firstRevision = Math.max(1, now.floor()); // The floor is -1 before the first compaction.
+    if (start < firstRevision) {
+      endAsCompacted(watcher, firstRevision);
     } else {
       feed.add(watcher, now.revision());
       watcher.onChanged(start, feed.begunRevision());
@@ -126,24 +131,33 @@ final class WatchStream implements RequestStream {
         : "rpc error: code = %s desc = %s".formatted(code, error.message());
   }
 
+  private boolean isInUse(long id) {
+    return watchers.containsKey(id) || compactedIds.contains(id);
+  }
+
   private long unusedId() {
-    while (watchers.containsKey(nextId)) {
+    while (isInUse(nextId)) {
       nextId++;
     }
     return nextId++;
   }
 
-  private void cancel(long id, String reason) {
-    Watcher watcher = watchers.get(id);
-    if (watcher != null) {
-      remove(watcher);
-      send(WatchResponse.ofEnd(context.header(feed.revision()), id, reason));
+  /** As in etcd, an unknown id gets no answer. */
+  private void cancel(long id) {
+    if (isInUse(id)) {
+      Optional.ofNullable(watchers.get(id)).ifPresent(this::remove);
+      compactedIds.remove(id);
+      send(WatchResponse.ofEnd(context.header(context.reportedRevision()), id, ""));
       advance();
     }
   }
 
   private void endAsCompacted(Watcher watcher, long floor) {
     remove(watcher);
+    compactedIds.add(watcher.id);
+    if (compactedIds.size() > MAX_COMPACTED_IDS) {
+      compactedIds.removeFirst();
+    }
     send(WatchResponse.ofCompaction(context.header(0), watcher.id, floor));
   }
 
@@ -173,7 +187,7 @@ final class WatchStream implements RequestStream {
     behind.stream().filter(watcher -> !watcher.isDelivering && watcher.nextRevision <= horizon)
         .limit(MAX_DELIVERIES - deliveries).toList()
         .forEach(watcher -> deliver(watcher, Math.min(horizon, watcher.wokenRevision)));
-    if (!behind.isEmpty() || progressRequests > 0) {
+    if (!behind.isEmpty() || !progressRequests.isEmpty()) {
       feed.afterNextPage(advance);
     }
   }
@@ -216,8 +230,12 @@ final class WatchStream implements RequestStream {
 
   // Progress
 
+  /** The feed may lag. As in etcd, the answer must still include each write and read that this node has answered. */
   private void requestProgress() {
-    progressRequests = Math.min(progressRequests + 1, MAX_PROGRESS_REQUESTS);
+    if (progressRequests.size() == MAX_PROGRESS_REQUESTS) {
+      progressRequests.removeLast();
+    }
+    progressRequests.add(context.reportedRevision());
     advance();
   }
 
@@ -226,8 +244,9 @@ final class WatchStream implements RequestStream {
    * starts later.
    */
   private void maybeAnswerProgressRequest() {
-    while (progressRequests > 0 && !watchers.isEmpty()) {
-      long promised = watchers.values().stream().mapToLong(watcher -> watcher.promisedRevision).max().orElseThrow();
+    while (!progressRequests.isEmpty() && !watchers.isEmpty()) {
+      long promised = watchers.values().stream().mapToLong(watcher -> watcher.promisedRevision)
+          .reduce(progressRequests.getFirst(), Math::max);
       if (progressTarget < promised) {
         progressTarget = promised <= feed.revision() ? feed.revision() : NO_TARGET;
       }
@@ -236,9 +255,9 @@ final class WatchStream implements RequestStream {
       }
       sendProgress(WatchMessages.NO_WATCHER, progressTarget);
       progressTarget = NO_TARGET;
-      progressRequests--;
+      progressRequests.removeFirst();
     }
-    progressRequests = 0;
+    progressRequests.clear();
     progressTarget = NO_TARGET;
   }
 

@@ -22,7 +22,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * One stream of watchers. Like the Go client, it resumes at the next node after an error. It compares each response
@@ -61,6 +63,8 @@ final class WatchClient {
   private final List<Watched> all = new ArrayList<>();
   private final Deque<Watched> uncreated = new ArrayDeque<>();
   private final Map<Long, Watched> byId = new TreeMap<>();
+  /** Like the Go client, it cancels a compacted watcher. These still await the answer. */
+  private final Set<Long> compactedIds = new TreeSet<>();
   private final List<EtcdError> errors = new ArrayList<>();
   private Node node;
   private SimulatedCall<WatchResponse> call;
@@ -79,6 +83,7 @@ final class WatchClient {
     node = next;
     uncreated.clear();
     byId.clear();
+    compactedIds.clear();
     call = story.open(node, Method.WATCH, metadata, WatchResponse.class, this::onResponse);
     all.forEach(this::create);
     var _ = call.ended().thenAccept(error -> {
@@ -111,8 +116,12 @@ final class WatchClient {
   void cancelOldest() {
     byId.entrySet().stream().filter(entry -> all.contains(entry.getValue())).findFirst().ifPresent(oldest -> {
       all.remove(oldest.getValue());
-      call.send(new WatchRequest(Optional.empty(), Optional.of(new WatchCancelRequest(oldest.getKey())), Optional.empty()));
+      cancel(oldest.getKey());
     });
+  }
+
+  private void cancel(long id) {
+    call.send(new WatchRequest(Optional.empty(), Optional.of(new WatchCancelRequest(id)), Optional.empty()));
   }
 
   void requestProgress() {
@@ -141,10 +150,12 @@ final class WatchClient {
     } else if (response.watchId() == WatchMessages.NO_WATCHER) {
       progressRevision = revision;
       byId.values().forEach(watched -> onProgress(watched, revision));
+    } else if (response.canceled() && compactedIds.contains(response.watchId())) {
+      compactedIds.remove(response.watchId());
     } else if (ofId.isEmpty()) {
       world.check(false, EXACT_EVENTS, "a response is for the watcher %d, which does not exist", response.watchId());
     } else if (response.canceled()) {
-      onEnded(byId.remove(response.watchId()), response.compactRevision());
+      onEnded(response.watchId(), response.compactRevision());
     } else if (response.events().isEmpty()) {
       onProgress(ofId.get(), revision);
     } else {
@@ -159,11 +170,16 @@ final class WatchClient {
     watched.nextRevision = watched.nextRevision == 0 ? revision + 1 : watched.nextRevision;
   }
 
-  private void onEnded(Watched watched, long compactRevision) {
+  private void onEnded(long id, long compactRevision) {
+    Watched watched = byId.remove(id);
     watched.isCompacted = all.remove(watched);
-    boolean isTrue = compactRevision > watched.nextRevision && compactRevision <= model.floor();
+    boolean isTrue = compactRevision > watched.nextRevision && compactRevision <= Math.max(1, model.floor());
     world.check(!watched.isCompacted || isTrue, KvClient.TRUE_ERRORS, "a watcher at %d ends as compacted to %d",
         watched.nextRevision, compactRevision);
+    if (compactRevision != 0) {
+      compactedIds.add(id);
+      cancel(id);
+    }
   }
 
   private void onProgress(Watched watched, long revision) {
@@ -194,12 +210,12 @@ final class WatchClient {
   // What scenarios expect
 
   boolean hasAllEvents() {
-    return uncreated.isEmpty()
+    return uncreated.isEmpty() && compactedIds.isEmpty()
         && all.stream().allMatch(watched -> model.changes(watched.keys, watched.nextRevision, Long.MAX_VALUE).isEmpty());
   }
 
   void expectAllEvents() {
-    story.expect(this::hasAllEvents, "a watcher lacks events");
+    story.expect(this::hasAllEvents, "a watcher lacks events, or an answer");
   }
 
   /** Like Kubernetes, asks until the answer has the current revision. Each request must get an answer. */
@@ -209,6 +225,13 @@ final class WatchClient {
       require(requests < MAX_PROGRESS_REQUESTS, EtcdStory.PROGRESS, "progress stays below revision %d", wanted);
       story.advance(100);
     }
+  }
+
+  /** The first answer must have at least this revision, which the stream's node has already reported. */
+  void expectProgressAtOnce(long reportedRevision) {
+    long revision = askForProgress();
+    require(revision >= reportedRevision, TRUE_PROGRESS, "a node reports revision %d, and then progress only to %d",
+        reportedRevision, revision);
   }
 
   private long askForProgress() {

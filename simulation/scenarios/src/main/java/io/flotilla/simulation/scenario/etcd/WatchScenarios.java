@@ -45,7 +45,7 @@ final class WatchScenarios {
 
   /**
    * Progress waits for a watcher that catches up and for one that starts in the future, and it comes even while writes
-   * never pause.
+   * never pause. It includes the writes that the node has answered.
    */
   static void progressRequests(World world) {
     EtcdStory story = new EtcdStory(world);
@@ -75,21 +75,25 @@ final class WatchScenarios {
     }
     client.expectAllEvents();
     behind.expectAllEvents();
+
+    Stream.generate(() -> story.kv.put(node, "c", 0, 0)).limit(20).toList().forEach(story::expectSuccess);
+    client.expectProgressAtOnce(story.model.revision());
   }
 
   /**
    * A watcher at the floor gets the deletion at that revision, with the value that it has removed. One below the floor
-   * is told so.
+   * is told so, and its cancellation is answered. A negative start is below any floor.
    */
   static void watchAtTheFloor(World world) {
     EtcdStory story = new EtcdStory(world);
     Node node = story.follower();
     story.put(node, "a", "b", "a");
+    WatchClient client = new WatchClient(story, node, false);
+    story.expect(client.watch(A, -1, false)::isCompacted, "a watcher with a negative start does not end");
     story.expectSuccess(story.kv.delete(node, A));
     long floor = story.model.revision();
     story.compactAll();
     story.put(node, "a");
-    WatchClient client = new WatchClient(story, node, false);
     WatchClient.Watched atFloor = client.watch(KvClient.ALL, floor, false);
     WatchClient.Watched below = client.watch(KvClient.ALL, floor - 1, false);
     client.expectAllEvents();
