@@ -57,7 +57,7 @@ class RepositoryCommandsTest {
         run status --data shop
         """)).containsSubsequence("Imported 1 row", "4 objects", "InvalidAccessKeyId", "status 1", "lies inside the cluster", "status 1",
         "is intact", "The last backup is from", "standard input is intact", "lacks the files",
-        "and lacks the files. The last complete one is from");
+        "and lacks the files and the S3 keys. The last complete one is from");
   }
 
   private void restoreParts(FilesCluster shop) throws Exception {
