@@ -1,6 +1,6 @@
 # A nightly backup of the cluster of kubernetes.yml into a bucket of another store: see docs/backup.md.
-# The secret flotilla-backup has the keys REPOSITORY, FLOTILLA_ACCESS_TOKEN, AWS_ENDPOINT_URL, AWS_ACCESS_KEY_ID and
-# AWS_SECRET_ACCESS_KEY.
+# The secret flotilla-backup has the keys REPOSITORY, FLOTILLA_ACCESS_TOKEN, AWS_ENDPOINT_URL, AWS_REGION,
+# AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
 apiVersion: batch/v1
 kind: CronJob
 metadata:

@@ -7,7 +7,9 @@ import java.util.Base64;
 /** Encodes operations as HTTP/1.1 requests of one store. Used by one thread. */
 interface Dialect {
   /** Enough space for the output of {@link #writeHead}. */
-  int MAX_HEAD_BYTES = 1024;
+  default int maxHeadBytes() {
+    return 1024;
+  }
 
   /** Writes the request up to the point where {@link #body} continues it. */
   void writeHead(Operation operation, ByteBuffer target);

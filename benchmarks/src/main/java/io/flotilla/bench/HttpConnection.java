@@ -23,9 +23,9 @@ final class HttpConnection {
   private final Selector selector;
   private final Dialect dialect;
   private final Listener listener;
-  private final ByteBuffer head = ByteBuffer.allocateDirect(Dialect.MAX_HEAD_BYTES);
+  private final ByteBuffer head;
   private final ByteBuffer incoming;
-  private final ByteBuffer[] outgoing = {head, Dialect.NO_BODY};
+  private final ByteBuffer[] outgoing;
   private ResponseReader responses = new ResponseReader();
   private SocketChannel channel;
   private SelectionKey key;
@@ -39,6 +39,8 @@ final class HttpConnection {
     this.selector = selector;
     this.dialect = dialect;
     this.listener = listener;
+    head = ByteBuffer.allocateDirect(dialect.maxHeadBytes());
+    outgoing = new ByteBuffer[] {head, Dialect.NO_BODY};
     incoming = ByteBuffer.allocateDirect(dialect.readBufferBytes());
   }
 

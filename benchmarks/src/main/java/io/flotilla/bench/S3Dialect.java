@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** S3's PutObject and GetObject in one bucket. The signature does not cover the body, so the generator hashes no values. */
+/** S3's PutObject and GetObject in one bucket. The generator hashes each value only once, before the load begins. */
 final class S3Dialect implements Dialect {
   private static final int MAX_READ_BUFFER_BYTES = 256 << 10;
 
@@ -26,6 +26,8 @@ final class S3Dialect implements Dialect {
   private final String bucket;
   private final int valueSizeBytes;
   private final List<ByteBuffer> bodies;
+  private final List<Map<String, String>> digests;
+  private final int tokenBytes;
 
   S3Dialect(S3Target target, String bucket, int valueSizeBytes) {
     this.bucket = bucket;
@@ -34,6 +36,9 @@ final class S3Dialect implements Dialect {
     endpoint = target.endpoints().getFirst();
     Values values = new Values(valueSizeBytes);
     bodies = IntStream.range(0, values.count()).mapToObj(values::get).map(Dialect::direct).toList();
+    digests = IntStream.range(0, values.count())
+        .mapToObj(number -> Map.of("content-md5", RequestSigner.contentMd5Of(values.get(number)))).toList();
+    tokenBytes = target.key().sessionToken().orElse("").length();
   }
 
   /** Creates the bucket unless it exists. So a wrong key or address is reported before the load begins. */
@@ -52,13 +57,19 @@ final class S3Dialect implements Dialect {
   }
 
   @Override
+  public int maxHeadBytes() {
+    return Dialect.super.maxHeadBytes() + tokenBytes;
+  }
+
+  @Override
   public void writeHead(Operation operation, ByteBuffer target) {
     boolean isRead = operation.kind() == Operation.Kind.READ;
     String method = isRead ? "GET" : "PUT";
     String path = "/" + bucket + "/" + new String(Keys.name(operation.key()), StandardCharsets.US_ASCII);
     String host = S3Endpoint.hostOf(endpoint);
-    StringBuilder head = new StringBuilder(MAX_HEAD_BYTES).append(method + " " + path + " HTTP/1.1\r\nHost: " + host + "\r\n");
-    signer.sign(method, host, path, Map.of(), RequestSigner.UNSIGNED_PAYLOAD, Instant.now())
+    Map<String, String> headers = isRead ? Map.of() : digests.get(operation.value() % digests.size());
+    StringBuilder head = new StringBuilder(maxHeadBytes()).append(method + " " + path + " HTTP/1.1\r\nHost: " + host + "\r\n");
+    signer.sign(method, host, path, headers, RequestSigner.UNSIGNED_PAYLOAD, Instant.now())
         .forEach((name, value) -> head.append(name).append(": ").append(value).append("\r\n"));
     head.append(isRead ? "\r\n" : "Content-Length: " + valueSizeBytes + "\r\n\r\n");
     target.put(head.toString().getBytes(StandardCharsets.US_ASCII));

@@ -4,9 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.flotilla.signer.ClientKey;
+import io.flotilla.signer.S3Target;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -17,7 +26,7 @@ class DialectTest {
   private record Spelled(String head, byte[] body) {}
 
   private static Spelled spell(Dialect dialect, Operation operation) {
-    ByteBuffer whole = ByteBuffer.allocate(10_000);
+    ByteBuffer whole = ByteBuffer.allocate(dialect.maxHeadBytes() + 1_000);
     dialect.writeHead(operation, whole);
     whole.put(dialect.body(operation).duplicate()).flip();
     String text = StandardCharsets.ISO_8859_1.decode(whole).toString();
@@ -34,6 +43,15 @@ class DialectTest {
     if (kind == Operation.Kind.WRITE) {
       assertThat(spelled.head()).contains("Content-Length: 100\r\n");
     }
+  }
+
+  @Test
+  void anS3WriteHasItsMd5AndTheSessionToken() throws NoSuchAlgorithmException {
+    String token = "t".repeat(4_000);
+    S3Target target = new S3Target(List.of(URI.create("http://127.0.0.1:1")), new ClientKey("a", "b", Optional.of(token)), "c");
+    Spelled spelled = spell(new S3Dialect(target, "bench", VALUE_BYTES), new Operation(Operation.Kind.WRITE, 1_234, 7));
+    assertThat(spelled.head()).contains("x-amz-security-token: " + token + "\r\n",
+        "content-md5: " + Base64.getEncoder().encodeToString(MessageDigest.getInstance("MD5").digest(spelled.body())));
   }
 
   @ParameterizedTest

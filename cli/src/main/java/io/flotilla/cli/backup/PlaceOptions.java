@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 public final class PlaceOptions {
   @Option(names = "--s3-endpoint", converter = S3Endpoint.class, split = ",", paramLabel = "URL",
       description = "the store of a repository at s3:// (default: $AWS_ENDPOINT_URL). Its key comes from $AWS_ACCESS_KEY_ID and "
-          + "$AWS_SECRET_ACCESS_KEY, $AWS_SHARED_CREDENTIALS_FILE or $AWS_PROFILE")
+          + "$AWS_SECRET_ACCESS_KEY, $AWS_SHARED_CREDENTIALS_FILE or $AWS_PROFILE, and its region from $AWS_REGION")
   private List<URI> endpoints = List.of();
 
   @Option(names = "--s3-cacert", paramLabel = "FILE", description = "PEM file of the certificates to trust for that store")
@@ -40,7 +40,7 @@ public final class PlaceOptions {
 
   Repository repositoryAt(String place) throws IOException {
     return new Repository(S3Storage.isMeant(place)
-        ? S3Storage.open(place, endpoints, trusted(), spec.commandLine().getErr())
+        ? S3Storage.open(place, endpoints, trusted(), System.getenv(), spec.commandLine().getErr())
         : new FolderStorage(fileAt(place)));
   }
 

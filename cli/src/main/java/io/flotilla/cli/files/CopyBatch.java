@@ -50,7 +50,7 @@ final class CopyBatch {
     try (ProgressDisplay progress = new ProgressDisplay(err, "copying", ProgressDisplay.Unit.BYTES, total);
         ParallelTasks tasks = new ParallelTasks(AT_ONCE)) {
       for (Item item : items) {
-        if (item.size() < Uploader.PART_BYTES) {
+        if (item.size() < PartSizes.MIN_MIB << 20) {
           tasks.start(() -> copy(item, progress));
         } else {
           copy(item, progress);

@@ -42,6 +42,10 @@ final class CpCommand implements Callable<Integer> {
   @Option(names = "--content-type", paramLabel = "TYPE", description = "media type of uploads (default: by the key's extension)")
   private String contentType = "";
 
+  @Option(names = "--part-size", paramLabel = "MIB", description = "upload equal parts of this size, " + PartSizes.MIN_MIB + " to "
+      + PartSizes.MAX_MIB + " (default: a file's size decides; the parts of a pipe grow after 10 GiB)")
+  private Integer partMib;
+
   @Mixin
   private S3Options options;
 
@@ -56,7 +60,8 @@ final class CpCommand implements Callable<Integer> {
     return options.run(store -> {
       CopyBatch batch = new CopyBatch(spec.commandLine().getErr());
       if (from.isEmpty()) {
-        addUploads(batch, new Uploader(store, spec.commandLine().getErr()), to.orElseThrow());
+        Optional<PartSizes> parts = Optional.ofNullable(partMib).map(PartSizes::ofMib);
+        addUploads(batch, new Uploader(store, parts, spec.commandLine().getErr()), to.orElseThrow());
       } else if (to.isEmpty()) {
         addDownloads(batch, store, from.get());
       } else {
@@ -76,6 +81,11 @@ final class CpCommand implements Callable<Integer> {
     options.require(!source.equals(STANDARD_STREAM) || !to.orElseThrow().isFolder(), "standard input has no name, so TARGET must be a whole key");
     options.require(contentType.isEmpty() || from.isEmpty(), "--content-type is only for uploads");
     options.require(contentType.matches("([!-~]+( [!-~]+)*)?"), "--content-type = %s: must be a type such as text/plain".formatted(contentType));
+    if (partMib != null) {
+      options.require(from.isEmpty(), "--part-size is only for uploads");
+      options.require(partMib >= PartSizes.MIN_MIB && partMib <= PartSizes.MAX_MIB,
+          "--part-size = %s: must be %s to %s (MiB)".formatted(partMib, PartSizes.MIN_MIB, PartSizes.MAX_MIB));
+    }
     boolean isFolder = from.map(S3Url::isFolder).orElseGet(() -> Files.isDirectory(UserPaths.of(source)));
     options.require(isRecursive || !isFolder, Printable.line(source) + " is a folder: use --recursive");
   }

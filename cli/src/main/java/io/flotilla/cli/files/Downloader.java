@@ -2,6 +2,7 @@ package io.flotilla.cli.files;
 
 import io.flotilla.cli.common.ParallelTasks;
 import io.flotilla.cli.files.StoreCalls.ListedObject;
+import io.flotilla.signer.RequestSigner;
 import io.flotilla.text.Printable;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -16,7 +17,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.UUID;
 import java.util.function.LongConsumer;
@@ -112,7 +112,7 @@ record Downloader(StoreCalls store, ListedObject object, LongConsumer progress) 
   }
 
   private void read(Sink sink) throws IOException, InterruptedException {
-    MessageDigest md5 = newMd5();
+    MessageDigest md5 = RequestSigner.newMd5();
     boolean isEtagMd5 = object.size() > 0 && object.etag().matches("[0-9a-f]{32}");
     for (long from = 0; from < object.size(); from += RANGE_BYTES) {
       int length = (int) Math.min(RANGE_BYTES, object.size() - from);
@@ -129,14 +129,6 @@ record Downloader(StoreCalls store, ListedObject object, LongConsumer progress) 
     }
     if (isEtagMd5 && !HexFormat.of().formatHex(md5.digest()).equals(object.etag())) {
       throw new UnreadableObject(object.url() + ": the received bytes are damaged, because their MD5 differs from the ETag");
-    }
-  }
-
-  private static MessageDigest newMd5() {
-    try {
-      return MessageDigest.getInstance("MD5");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has MD5", e);
     }
   }
 }

@@ -17,12 +17,22 @@ import org.xml.sax.helpers.DefaultHandler;
 record ResponseXml(Node element) {
   /** Empty unless the bytes are XML with this root and without a DTD. */
   static Optional<ResponseXml> parse(byte[] bytes, String root) {
+    return parse(bytes).filter(xml -> xml.is(root));
+  }
+
+  /** Skips the whitespace that a store sends to keep the connection open during a long call. */
+  static Optional<ResponseXml> parse(byte[] bytes) {
+    int start = 0;
+    while (start < bytes.length && Character.isWhitespace(bytes[start])) {
+      start++;
+    }
     try {
       DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
       factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
       DocumentBuilder parser = factory.newDocumentBuilder();
       parser.setErrorHandler(new DefaultHandler()); // Otherwise the parser prints its errors.
-      return new ResponseXml(parser.parse(new ByteArrayInputStream(bytes))).children(root).findFirst();
+      return Optional.of(new ResponseXml(parser.parse(new ByteArrayInputStream(bytes, start, bytes.length - start))
+          .getDocumentElement()));
     } catch (SAXException | IOException _) {
       return Optional.empty();
     } catch (ParserConfigurationException e) {

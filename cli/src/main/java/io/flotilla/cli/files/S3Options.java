@@ -29,7 +29,8 @@ public final class S3Options {
 
   @Option(names = "--endpoint", converter = S3Endpoint.class, split = ",", paramLabel = "URL",
       description = "S3 endpoints (default: the nodes of --data, or $AWS_ENDPOINT_URL if there is no local cluster). Their key "
-          + "comes from $AWS_ACCESS_KEY_ID and $AWS_SECRET_ACCESS_KEY, $AWS_SHARED_CREDENTIALS_FILE or $AWS_PROFILE")
+          + "comes from $AWS_ACCESS_KEY_ID and $AWS_SECRET_ACCESS_KEY, $AWS_SHARED_CREDENTIALS_FILE or $AWS_PROFILE, and "
+          + "their region from $AWS_REGION")
   private List<URI> endpoints = List.of();
 
   @Option(names = "--data", defaultValue = ".flotilla", paramLabel = "DIR",

@@ -4,8 +4,9 @@ import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Retries;
 import io.flotilla.cli.common.TemporaryFolder;
+import io.flotilla.cli.files.VersionCalls.ListedVersion;
+import io.flotilla.cli.repository.BucketStorage;
 import io.flotilla.cli.repository.LocalFile;
-import io.flotilla.cli.repository.Storage;
 import io.flotilla.signer.S3Target;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -25,7 +26,7 @@ import javax.net.ssl.SSLContext;
 import picocli.CommandLine.TypeConversionException;
 
 /** A repository in a bucket of any S3 store. Drafts and copies lie in this machine's folder for temporary files. */
-public final class S3Storage implements Storage {
+public final class S3Storage implements BucketStorage {
   private static final int READ_BYTES = 8 << 20;
   private static final Duration MAX_SILENCE = Duration.ofSeconds(60);
 
@@ -37,6 +38,7 @@ public final class S3Storage implements Storage {
   private final StoreCalls calls;
   private final S3Url root;
   private final PrintWriter err;
+  private volatile boolean hasLeftMarker;
 
   private S3Storage(S3Transport transport, S3Url root, PrintWriter err) {
     this.transport = transport;
@@ -50,15 +52,14 @@ public final class S3Storage implements Storage {
   }
 
   /** Unlike the commands for files, it never uses the local cluster or its key. */
-  public static S3Storage open(String url, List<URI> endpoints, Optional<SSLContext> trusted, PrintWriter err)
-      throws IOException {
+  public static S3Storage open(String url, List<URI> endpoints, Optional<SSLContext> trusted,
+      Map<String, String> environment, PrintWriter err) throws IOException {
     S3Url root;
     try {
       root = S3Url.parse(url);
     } catch (TypeConversionException invalid) {
       throw new CommandFailedException(invalid.getMessage(), invalid);
     }
-    Map<String, String> environment = System.getenv();
     if (endpoints.isEmpty() && Stream.of("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL").allMatch(name -> environment.getOrDefault(name, "").isBlank())) {
       throw new CommandFailedException(root + ": name its store with --s3-endpoint or AWS_ENDPOINT_URL");
     }
@@ -86,10 +87,12 @@ public final class S3Storage implements Storage {
 
   @Override
   public byte[] read(String name, long from, int length) throws IOException {
+    if (length == 0) {
+      return new byte[0]; // HTTP has no empty range.
+    }
     S3Url url = root.resolve(name);
     try {
-      return run(() -> transport.send(StoreRequest.of("GET", url)
-          .withHeader("range", "bytes=" + from + "-" + (from + length - 1)))).body();
+      return run(() -> transport.send(StoreRequest.of("GET", url).withRange(new ByteRange(from, length)))).body();
     } catch (StoreRefusal refusal) {
       if (refusal.hasCode("InvalidRange")) {
         return new byte[0];
@@ -126,14 +129,69 @@ public final class S3Storage implements Storage {
   @Override
   public void store(LocalFile draft, String name) throws IOException {
     run(() -> {
-      new Uploader(calls, err).upload(draft.path(), root.resolve(name), "application/octet-stream", _ -> { });
+      new Uploader(calls, Optional.empty(), err)
+          .upload(draft.path(), root.resolve(name), "application/octet-stream", _ -> { });
       return name;
     });
   }
 
   @Override
   public void delete(String name) throws IOException {
-    run(() -> transport.send(StoreRequest.of("DELETE", root.resolve(name))));
+    Optional<StoreResponse> response = run(() -> transport.delete(StoreRequest.of("DELETE", root.resolve(name))));
+    if (response.flatMap(answer -> answer.headers().firstValue("x-amz-delete-marker")).orElse("").equals("true")) {
+      hasLeftMarker = true;
+    }
+  }
+
+  /** Some stores have no versions, and some keys may not list them. That matters only if a deletion has left a marker. */
+  @Override
+  public List<Version> versions(String folder) throws IOException {
+    List<Version> versions = new ArrayList<>();
+    try {
+      run(() -> calls.versions().list(root.resolve(folder), true, row -> versions.add(versionOf((ListedVersion) row))));
+      return versions;
+    } catch (StoreRefusal | VersionCalls.Unsupported refusal) {
+      if (hasLeftMarker || !versions.isEmpty()) {
+        throw new Refused(refusal);
+      }
+      return List.of();
+    }
+  }
+
+  private Version versionOf(ListedVersion listed) {
+    Version.Kind ofObject = listed.isCurrent() ? Version.Kind.CURRENT : Version.Kind.OLD;
+    return new Version(listed.url().below(root), listed.id(), listed.object().isPresent() ? ofObject : Version.Kind.MARKER,
+        listed.object().map(StoreCalls.ListedObject::size).orElse(0L));
+  }
+
+  @Override
+  public void destroy(Version version) throws IOException {
+    runRefusable(() -> {
+      calls.versions().destroy(root.resolve(version.name()), version.id());
+      return version;
+    });
+  }
+
+  @Override
+  public List<Upload> uploads(String folder) throws IOException {
+    return runRefusable(() -> calls.uploads().list(root.resolve(folder))).stream()
+        .map(upload -> new Upload(upload.url().below(root), upload.id())).toList();
+  }
+
+  @Override
+  public void abort(Upload upload) throws IOException {
+    runRefusable(() -> {
+      calls.uploads().abort(new UploadCalls.Upload(root.resolve(upload.name()), upload.id()));
+      return upload;
+    });
+  }
+
+  private static <T> T runRefusable(Call<T> call) throws IOException {
+    try {
+      return run(call);
+    } catch (StoreRefusal refusal) {
+      throw new Refused(refusal);
+    }
   }
 
   private static <T> T run(Call<T> call) throws IOException {

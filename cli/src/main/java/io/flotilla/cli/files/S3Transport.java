@@ -30,6 +30,7 @@ final class S3Transport implements AutoCloseable {
   private static final Duration BRIEF_SILENCE = Duration.ofSeconds(3);
 
   private final List<URI> nodes;
+  private final String region;
   private final RequestSigner signer;
   private final HttpClient.Builder builder;
   private final Duration timeout;
@@ -45,10 +46,15 @@ final class S3Transport implements AutoCloseable {
     this.retryLimit = retryLimit;
     this.err = err;
     nodes = target.endpoints();
-    signer = new RequestSigner(target.key(), target.region());
+    region = target.region();
+    signer = new RequestSigner(target.key(), region);
     builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
     trusted.ifPresent(builder::sslContext);
     http = builder.build();
+  }
+
+  String region() {
+    return region;
   }
 
   /**
@@ -67,6 +73,18 @@ final class S3Transport implements AutoCloseable {
       response = attempts.tryEachNode();
     }
     return response.orElseThrow(attempts::failure);
+  }
+
+  /** Sends a DELETE. Empty if its target is already gone: AWS answers 204 for a missing object, but Google 404. */
+  Optional<StoreResponse> delete(StoreRequest request) throws IOException, InterruptedException {
+    try {
+      return Optional.of(send(request));
+    } catch (StoreRefusal refusal) {
+      if (!refusal.isAboutMissingTarget()) {
+        throw refusal;
+      }
+      return Optional.empty();
+    }
   }
 
   /** Tries each node once, for a user who has already waited. */
@@ -133,6 +151,9 @@ final class S3Transport implements AutoCloseable {
       try {
         StoreResponse response = new WatchedExchange().run(used, signed, request, maxSilence);
         hasReachedNode = true;
+        if (request.hasLateOutcome()) {
+          response = response.withStatusOfBody();
+        }
         if (!response.isTemporary()) {
           return Optional.of(response);
         }

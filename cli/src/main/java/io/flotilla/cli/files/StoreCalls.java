@@ -9,8 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -39,6 +37,10 @@ final class StoreCalls {
     return new ExtendedCalls(transport, err);
   }
 
+  UploadCalls uploads() {
+    return new UploadCalls(transport);
+  }
+
   VersionCalls versions() {
     return new VersionCalls(transport);
   }
@@ -51,7 +53,18 @@ final class StoreCalls {
   }
 
   void createBucket(S3Url bucket) throws IOException, InterruptedException {
-    sendChange(StoreRequest.of("PUT", bucket), "BucketAlreadyOwnedByYou");
+    StoreRequest request = StoreRequest.of("PUT", bucket);
+    try {
+      sendChange(request, "BucketAlreadyOwnedByYou");
+    } catch (StoreRefusal refusal) {
+      if (!refusal.hasCode("IllegalLocationConstraintException")) {
+        throw refusal;
+      }
+      // AWS needs the region in the body, except for us-east-1. Other stores may refuse AWS's names there.
+      String document = "<CreateBucketConfiguration><LocationConstraint>%s</LocationConstraint></CreateBucketConfiguration>"
+          .formatted(transport.region());
+      sendChange(request.withBody(document.getBytes(StandardCharsets.UTF_8)), "BucketAlreadyOwnedByYou");
+    }
   }
 
   void deleteBucket(S3Url bucket) throws IOException, InterruptedException {
@@ -105,7 +118,7 @@ final class StoreCalls {
   StoreResponse read(ListedObject object, long from, int length) throws IOException, InterruptedException {
     try {
       return transport.send(StoreRequest.of("GET", object.url()).withHeader("if-match", '"' + object.etag() + '"')
-          .withHeader("range", "bytes=" + from + "-" + (from + length - 1)));
+          .withRange(new ByteRange(from, length)));
     } catch (StoreRefusal refusal) {
       throw refusal;
     } catch (IOException failure) {
@@ -130,39 +143,14 @@ final class StoreCalls {
    */
   boolean maybeDelete(ListedObject object) throws IOException, InterruptedException {
     try {
-      transport.send(StoreRequest.of("DELETE", object.url()).withHeader("if-match", '"' + object.etag() + '"'));
+      transport.delete(StoreRequest.of("DELETE", object.url()).withHeader("if-match", '"' + object.etag() + '"'));
+      return true;
     } catch (StoreRefusal refusal) {
-      if (refusal.hasCode("PreconditionFailed")) {
-        return false;
-      }
-      if (!refusal.hasCode("NoSuchKey")) {
+      if (!refusal.hasCode("PreconditionFailed")) {
         throw refusal;
       }
+      return false;
     }
-    return true;
-  }
-
-  /** Returns the id of a new multipart upload. */
-  String beginUpload(S3Url url, String contentType) throws IOException, InterruptedException {
-    return transport.send(StoreRequest.of("POST", url).withQuery("uploads", "").withHeader("content-type", contentType))
-        .xml("InitiateMultipartUploadResult").text("UploadId");
-  }
-
-  /** Returns the part's ETag. */
-  String putPart(S3Url url, String upload, int number, byte[] bytes) throws IOException, InterruptedException {
-    return transport.send(StoreRequest.of("PUT", url).withQuery("uploadId", upload)
-        .withQuery("partNumber", Integer.toString(number)).withBody(bytes)).header("ETag");
-  }
-
-  void completeUpload(S3Url url, String upload, SortedMap<Integer, String> etags) throws IOException, InterruptedException {
-    StringJoiner parts = new StringJoiner("", "<CompleteMultipartUpload>", "</CompleteMultipartUpload>");
-    etags.forEach((number, etag) -> parts.add("<Part><PartNumber>%s</PartNumber><ETag>%s</ETag></Part>".formatted(number, etag)));
-    transport.send(StoreRequest.of("POST", url).withQuery("uploadId", upload)
-        .withBody(parts.toString().getBytes(StandardCharsets.UTF_8))).xml("CompleteMultipartUploadResult");
-  }
-
-  void abortUpload(S3Url url, String upload) throws IOException, InterruptedException {
-    transport.sendBriefly(StoreRequest.of("DELETE", url).withQuery("uploadId", upload));
   }
 
   /** {@code codeIfDone} is the refusal that a retry gets if the first attempt was applied. */

@@ -2,6 +2,7 @@ package io.flotilla.cli.files;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.util.List;
 import java.util.Set;
 
 /** The store has refused a request for a reason that a retry does not change. */
@@ -20,8 +21,18 @@ final class StoreRefusal extends IOException {
     this.wasRepeated = wasRepeated;
   }
 
-  boolean hasCode(String expected) {
-    return code.equals(expected);
+  boolean hasCode(String... expected) {
+    return List.of(expected).contains(code);
+  }
+
+  boolean isAboutMissingTarget() {
+    return hasCode("NoSuchKey", "NoSuchVersion", "NoSuchUpload");
+  }
+
+  /** S3 has no code for it. The first text is that of AWS and Flotilla, and the second that of MinIO. */
+  boolean isAboutLock() {
+    return (hasCode("AccessDenied") && getMessage().contains("object lock"))
+        || (hasCode("InvalidRequest") && getMessage().contains("WORM protected"));
   }
 
   /** Whether an earlier attempt may have been applied. */

@@ -2,6 +2,7 @@ package io.flotilla.cli.files;
 
 import io.flotilla.signer.RequestSigner;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -11,21 +12,28 @@ import java.util.UUID;
  *
  * @param headers by name in lower case
  */
-record StoreRequest(String method, S3Url url, Map<String, String> query, Map<String, String> headers, byte[] body) {
+record StoreRequest(String method, S3Url url, Map<String, String> query, Map<String, String> headers, byte[] body,
+    Optional<ByteRange> range) {
   static StoreRequest of(String method, S3Url url) {
-    return new StoreRequest(method, url, Map.of(), Map.of(), new byte[0]);
+    return new StoreRequest(method, url, Map.of(), Map.of(), new byte[0], Optional.empty());
   }
 
   StoreRequest withQuery(String name, String value) {
-    return new StoreRequest(method, url, with(query, name, value), headers, body);
+    return new StoreRequest(method, url, with(query, name, value), headers, body, range);
   }
 
   StoreRequest withHeader(String name, String value) {
-    return new StoreRequest(method, url, query, with(headers, name, value), body);
+    return new StoreRequest(method, url, query, with(headers, name, value), body, range);
   }
 
   StoreRequest withBody(byte[] bytes) {
-    return new StoreRequest(method, url, query, headers, bytes);
+    Map<String, String> all = method.equals("PUT") ? with(headers, "content-md5", RequestSigner.contentMd5Of(bytes)) : headers;
+    return new StoreRequest(method, url, query, all, bytes, range);
+  }
+
+  /** A successful response then has exactly these bytes, as far as the object has them. */
+  StoreRequest withRange(ByteRange wanted) {
+    return new StoreRequest(method, url, query, with(headers, "range", wanted.toString()), body, Optional.of(wanted));
   }
 
   /** Marks the request as AWS's SDKs do. So the store can tell a late attempt from a new call. */
@@ -35,6 +43,11 @@ record StoreRequest(String method, S3Url url, Map<String, String> query, Map<Str
 
   boolean isChange() {
     return !method.equals("GET") && !method.equals("HEAD");
+  }
+
+  /** A store sends the status of a copy or of an upload's completion early, and the outcome later in the body. */
+  boolean hasLateOutcome() {
+    return headers.containsKey("x-amz-copy-source") || (method.equals("POST") && query.containsKey("uploadId"));
   }
 
   /** Path and query, in the form that is signed. */

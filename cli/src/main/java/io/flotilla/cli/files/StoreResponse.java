@@ -9,6 +9,20 @@ import java.util.Set;
 
 /** A server's whole response. */
 record StoreResponse(int status, HttpHeaders headers, byte[] body) {
+  private static final Set<String> TEMPORARY_CODES = Set.of("InternalError", "ServiceUnavailable", "SlowDown", "RequestTimeout");
+
+  /** Replaces an early 200 by the status that its body implies. A body that breaks off leaves the outcome unknown. */
+  StoreResponse withStatusOfBody() throws IOException {
+    if (!isOk()) {
+      return this;
+    }
+    if (!ResponseXml.parse(body).orElseThrow(() -> new IOException("the response ends before its result")).is("Error")) {
+      return this;
+    }
+    return new StoreResponse(TEMPORARY_CODES.contains(code()) ? HttpURLConnection.HTTP_INTERNAL_ERROR
+        : HttpURLConnection.HTTP_BAD_REQUEST, headers, body);
+  }
+
   boolean isOk() {
     return status >= HttpURLConnection.HTTP_OK && status < HttpURLConnection.HTTP_MULT_CHOICE;
   }
@@ -22,7 +36,7 @@ record StoreResponse(int status, HttpHeaders headers, byte[] body) {
     return headers.firstValue(name).orElseThrow(() -> new IOException("the server's response lacks the header " + name));
   }
 
-  /** The body, whose root must have this name. S3 may report the failure of a long call after the status 200. */
+  /** The body, whose root must have this name. */
   ResponseXml xml(String root) throws IOException {
     return ResponseXml.parse(body, root).orElseThrow(() -> new IOException(problem()));
   }
@@ -33,8 +47,14 @@ record StoreResponse(int status, HttpHeaders headers, byte[] body) {
   }
 
   String problem() {
-    return error().map(error -> Printable.line("%s (%s)".formatted(error.text("Message"), error.text("Code"))))
+    return error().map(error -> Printable.line("%s (%s)%s".formatted(error.text("Message"), error.text("Code"), adviceFor(error))))
         .orElse("status %s, but no S3 response; the endpoint must be an S3 port".formatted(status));
+  }
+
+  private String adviceFor(ResponseXml error) {
+    String region = headers.firstValue("x-amz-bucket-region").orElse(error.text("Region"));
+    boolean isAboutRegion = Set.of("AuthorizationHeaderMalformed", "PermanentRedirect").contains(error.text("Code"));
+    return isAboutRegion && !region.isEmpty() ? "; set AWS_REGION=%s, and use the endpoint of that region".formatted(region) : "";
   }
 
   private Optional<ResponseXml> error() {

@@ -17,6 +17,15 @@ record VersionCalls(S3Transport transport) {
   record ListedVersion(S3Url url, String id, Instant modified, boolean isCurrent, Optional<StoreCalls.ListedObject> object)
       implements StoreCalls.Listed {}
 
+  /** The store has ignored the question for versions. */
+  static final class Unsupported extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    Unsupported(String message) {
+      super(message);
+    }
+  }
+
   /** Takes the rows of a listing, and may send requests meanwhile. */
   interface Reader {
     void accept(StoreCalls.Listed row) throws IOException, InterruptedException;
@@ -40,7 +49,7 @@ record VersionCalls(S3Transport transport) {
         .withQuery("prefix", prefix.key()).withQuery("delimiter", isRecursive ? "" : "/");
     long count = 0;
     while (true) {
-      ResponseXml page = transport.send(request).xml("ListVersionsResult");
+      ResponseXml page = pageOf(request);
       Function<String, S3Url> urlOf = StoreCalls.urlsOf(page, prefix);
       for (ResponseXml row : page.children("Version", "DeleteMarker", "CommonPrefixes").toList()) {
         reader.accept(row.is("CommonPrefixes")
@@ -54,6 +63,18 @@ record VersionCalls(S3Transport transport) {
       request = request.withQuery("key-marker", urlOf.apply(page.text("NextKeyMarker")).key())
           .withQuery("version-id-marker", page.text("NextVersionIdMarker"));
     }
+  }
+
+  /** Google lists versions in S3's form only with a header, which other stores may refuse. */
+  private ResponseXml pageOf(StoreRequest request) throws IOException, InterruptedException {
+    StoreResponse response = transport.send(request);
+    Optional<ResponseXml> page = ResponseXml.parse(response.body(), "ListVersionsResult");
+    if (page.isPresent()) {
+      return page.get();
+    }
+    response = transport.send(request.withHeader("x-amz-interop-list-objects-format", "enabled"));
+    return ResponseXml.parse(response.body(), "ListVersionsResult")
+        .orElseThrow(() -> new Unsupported(request.url() + ": the store does not list versions"));
   }
 
   private static ListedVersion versionOf(ResponseXml row, Function<String, S3Url> urlOf) {
@@ -88,18 +109,21 @@ record VersionCalls(S3Transport transport) {
     int staying = 0;
     for (ListedVersion version : versions.reversed()) {
       boolean hidesOthers = staying > 0 && version.isCurrent;
-      staying += hidesOthers || !destroy(version.url, version.id) ? 1 : 0;
+      staying += hidesOthers || !destroyUnlessLocked(version.url, version.id) ? 1 : 0;
     }
     return staying;
   }
 
-  /** Returns false if a lock protects the version. */
-  private boolean destroy(S3Url url, String id) throws IOException, InterruptedException {
+  void destroy(S3Url url, String id) throws IOException, InterruptedException {
+    transport.delete(StoreRequest.of("DELETE", url).withQuery("versionId", id));
+  }
+
+  private boolean destroyUnlessLocked(S3Url url, String id) throws IOException, InterruptedException {
     try {
-      transport.send(StoreRequest.of("DELETE", url).withQuery("versionId", id));
+      destroy(url, id);
       return true;
     } catch (StoreRefusal refusal) {
-      if (!refusal.hasCode("AccessDenied") || !refusal.getMessage().contains("object lock")) {
+      if (!refusal.isAboutLock()) {
         throw refusal;
       }
       return false;

@@ -66,6 +66,14 @@ public final class RunMark implements Closeable {
     return storage.list(FOLDER).stream().anyMatch(item -> item.name().endsWith(PRUNE));
   }
 
+  static boolean hasCreate(Storage storage) throws IOException {
+    return storage.list(FOLDER).stream().anyMatch(item -> isOfMark(item.name()) && item.name().endsWith(CREATE));
+  }
+
+  static boolean isOfMark(String name) {
+    return NAME.matcher(name).matches();
+  }
+
   public String name() {
     return name;
   }
@@ -84,7 +92,7 @@ public final class RunMark implements Closeable {
   List<Other> others() throws IOException {
     beat();
     Map<String, List<Storage.Item>> byRun =
-        storage.list(FOLDER).stream().filter(item -> NAME.matcher(item.name()).matches())
+        storage.list(FOLDER).stream().filter(item -> isOfMark(item.name()))
         .collect(Collectors.groupingBy(item -> item.name().substring(0, item.name().lastIndexOf('.'))));
     Instant now = latestOf(byRun.getOrDefault(prefix(), List.of()));
     byRun.remove(prefix());

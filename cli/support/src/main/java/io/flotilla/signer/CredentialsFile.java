@@ -7,12 +7,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads and writes AWS's credentials file: a line {@code [profile]}, followed by lines {@code name = value}. */
 public final class CredentialsFile {
   private static final String ID = "aws_access_key_id";
   private static final String SECRET = "aws_secret_access_key";
+  private static final String TOKEN = "aws_session_token";
   private static final Pattern COMMENT = Pattern.compile("(^|\\s)[#;].*");
 
   private CredentialsFile() {}
@@ -34,7 +36,8 @@ public final class CredentialsFile {
         throw new IOException("%s: must have a value for %s in the profile [%s]".formatted(source, name, profile));
       }
     }
-    return ClientKey.checked(source, settings.get(ID), settings.get(SECRET));
+    Optional<String> token = Optional.ofNullable(settings.get(TOKEN)).filter(value -> !value.isEmpty());
+    return ClientKey.checked(source, settings.get(ID), settings.get(SECRET), token);
   }
 
   private static Map<String, String> settingsOf(String source, List<String> lines, String profile) throws IOException {

@@ -9,6 +9,7 @@ import java.security.MessageDigest;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -66,6 +67,7 @@ public final class RequestSigner {
     }
     SortedMap<String, String> signed = new TreeMap<>(headers);
     signed.putAll(Map.of("host", host, "x-amz-date", second.time(), "x-amz-content-sha256", bodyHash));
+    key.sessionToken().ifPresent(token -> signed.put("x-amz-security-token", token));
     String names = String.join(";", signed.keySet());
 
     StringBuilder canonical = new StringBuilder(method).append('\n');
@@ -90,6 +92,19 @@ public final class RequestSigner {
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(body));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JDK has SHA-256", e);
+    }
+  }
+
+  /** The value of {@code Content-MD5}. AWS refuses a PUT without it if the bucket has a default retention. */
+  public static String contentMd5Of(byte[] body) {
+    return Base64.getEncoder().encodeToString(newMd5().digest(body));
+  }
+
+  public static MessageDigest newMd5() {
+    try {
+      return MessageDigest.getInstance("MD5");
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every JDK has MD5", e);
     }
   }
 

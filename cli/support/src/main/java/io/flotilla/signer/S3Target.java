@@ -90,7 +90,7 @@ public record S3Target(List<URI> endpoints, ClientKey key, String region) {
         throw new IOException("%s and %s must be set together".formatted(ID_VARIABLE, SECRET_VARIABLE));
       }
       if (id.isPresent()) {
-        return ClientKey.checked(ID_VARIABLE, id.get(), secret.get());
+        return ClientKey.checked(ID_VARIABLE, id.get(), secret.get(), variable("AWS_SESSION_TOKEN"));
       }
       Optional<String> file = variable("AWS_SHARED_CREDENTIALS_FILE");
       Optional<String> profile = variable("AWS_PROFILE");

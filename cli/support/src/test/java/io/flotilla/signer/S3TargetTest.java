@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +34,19 @@ class S3TargetTest {
   @Test
   void withoutALocalClusterTheVariablesApply() throws IOException {
     assertThat(find(AWS)).isEqualTo(new S3Target(List.of(URI.create("http://127.0.0.1:2")), new ClientKey("OTHER", "s"), "eu-west-1"));
+  }
+
+  @Test
+  void aSessionTokenComesFromTheSamePlaceAsItsKey() throws IOException {
+    Map<String, String> environment = new HashMap<>(AWS);
+    environment.put("AWS_SESSION_TOKEN", "one\ntwo");
+    assertThatThrownBy(() -> find(environment)).hasMessageContaining("session token").hasMessageNotContaining("two");
+    environment.put("AWS_SESSION_TOKEN", "a+b/c=");
+    assertThat(find(environment).key().sessionToken()).contains("a+b/c=");
+
+    Path file = Files.writeString(data.resolve("keys"), "[work]\naws_access_key_id=ID\naws_secret_access_key=t\naws_session_token = d==");
+    environment.putAll(Map.of("AWS_ACCESS_KEY_ID", "", "AWS_SECRET_ACCESS_KEY", "", "AWS_SHARED_CREDENTIALS_FILE", file.toString()));
+    assertThat(find(environment).key()).isEqualTo(new ClientKey("ID", "t", Optional.of("d==")));
   }
 
   @Test
