@@ -7,6 +7,7 @@ import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.repository.Pruning;
 import io.flotilla.cli.repository.Repository;
 import io.flotilla.cli.repository.Retention;
+import io.flotilla.cli.repository.Sweep;
 import io.flotilla.terminal.Interruption;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -65,17 +66,20 @@ final class PruneCommand implements Callable<Integer> {
     }
     try (Repository repository = places.existingAt(place)) {
       Pruning pruning = new Pruning(repository, new Retention(last, days, weeks, months), spec.commandLine().getErr());
-      print(isDryRun ? pruning.plan() : Interruption.reaching(pruning::run), spec.commandLine().getOut());
+      Pruning.Plan plan = isDryRun ? pruning.plan() : Interruption.reaching(pruning::run);
+      print(plan, Sweep.after(pruning, plan, isDryRun), spec.commandLine().getOut());
     }
     return 0;
   }
 
-  private void print(Pruning.Plan plan, PrintWriter out) {
+  private void print(Pruning.Plan plan, Sweep.Result swept, PrintWriter out) {
     if (json) {
-      ObjectNode result = JSON.createObjectNode().put("kept", plan.kept().size()).put("freedBytes", plan.freedBytes());
+      ObjectNode result = JSON.createObjectNode().put("kept", plan.kept().size()).put("freedBytes", swept.freedBytes())
+          .put("retainedBytes", swept.retainedBytes()).put("abortedUploads", swept.abortedUploads());
       plan.removed().forEach(result.putArray("removed")::add);
       result.set("keptForParts", JSON.valueToTree(plan.keptForParts()));
       out.println(result);
+      swept.notes().forEach(spec.commandLine().getErr()::println);
       return;
     }
     String verb = isDryRun ? "Would remove" : "Removed";
@@ -84,5 +88,6 @@ final class PruneCommand implements Callable<Integer> {
         out.println("%s stays, because no newer backup has %s.".formatted(id, Parts.describe(parts))));
     out.println("%s %s with %s. %s.".formatted(verb, Quantities.count(plan.removed().size(), "backup"),
         Quantities.bytes(plan.freedBytes()), Quantities.count(plan.kept().size(), "stays", "stay")));
+    swept.notes().forEach(out::println);
   }
 }
