@@ -42,7 +42,7 @@ final class WatchedExchange {
     try {
       await(CompletableFuture.anyOf(hasRange, pending), maxSilence);
       StoreResponse response = new StoreResponse(head.statusCode(), head.headers(), received.toByteArray());
-      if (request.range().isPresent() && response.isOk() && !hasWholeObject()) {
+      if (request.range().isPresent() && response.isOk()) {
         requireRange(request.range().get(), response);
       }
       return response;
@@ -54,10 +54,10 @@ final class WatchedExchange {
   }
 
   private static void requireRange(ByteRange wanted, StoreResponse response) throws IOException {
-    String sent = response.header(CONTENT_RANGE);
-    if (!wanted.isAnsweredBy(sent, response.body().length)) {
+    Optional<String> sent = response.headers().firstValue(CONTENT_RANGE);
+    if (sent.isPresent() && !wanted.isAnsweredBy(sent.get(), response.body().length)) {
       throw new IOException("the server answered a request for %s with %s bytes and the range '%s'"
-          .formatted(wanted, response.body().length, Printable.line(sent)));
+          .formatted(wanted, response.body().length, Printable.line(sent.get())));
     }
   }
 

@@ -34,6 +34,8 @@ public final class Sweep {
   private static final int AT_ONCE = 16;
 
   /**
+   * What the prune has achieved.
+   *
    * @param freedBytes of the whole prune, without the uploads
    * @param retainedBytes what the store still keeps of deleted files
    * @param notes sentences for the user
@@ -136,7 +138,7 @@ public final class Sweep {
     return names;
   }
 
-  /** A backup with one of these deleted files as its manifest, which no prune with the same rules has deleted. */
+  /** A backup that the rules keep, although its manifest is among these deleted files. */
   private Optional<String> wantedAmong(Set<String> deleted) throws IOException {
     List<String> ids = deleted.stream().filter(name -> name.endsWith(".json")).map(Manifest::idOf)
         .filter(id -> !plan.removed().contains(id)).sorted().toList();
