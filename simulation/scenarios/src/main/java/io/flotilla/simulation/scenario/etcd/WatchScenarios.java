@@ -3,12 +3,21 @@ package io.flotilla.simulation.scenario.etcd;
 import static io.flotilla.simulation.law.LawBroken.require;
 
 import io.flotilla.etcd.gateway.Gateway;
+import io.flotilla.etcd.gateway.Metadata;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.wire.EtcdError;
+import io.flotilla.etcd.wire.Method;
+import io.flotilla.etcd.wire.WatchMessages;
+import io.flotilla.etcd.wire.WatchMessages.WatchCreateRequest;
+import io.flotilla.etcd.wire.WatchMessages.WatchRequest;
+import io.flotilla.etcd.wire.WatchMessages.WatchResponse;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The races in which etcd and its imitators have lost events, or have reported progress too early or never. */
@@ -16,6 +25,7 @@ final class WatchScenarios {
   private static final KeySpan A = KeySpan.only(Kv.bytes("a"));
   private static final KeySpan B = KeySpan.only(Kv.bytes("b"));
   private static final int LARGE_BYTES = 6_000;
+  private static final int MAX_COMPACTED_IDS = 128;
 
   private WatchScenarios() {}
 
@@ -76,7 +86,8 @@ final class WatchScenarios {
     client.expectAllEvents();
     behind.expectAllEvents();
 
-    Stream.generate(() -> story.kv.put(node, "c", 0, 0)).limit(20).toList().forEach(story::expectSuccess);
+    // The feed needs many pages for one batch of writes, so it lags behind their answers.
+    Stream.generate(() -> story.kv.put(node, "c", 0, 0)).limit(250).toList().forEach(story::expectSuccess);
     client.expectProgressAtOnce(story.model.revision());
   }
 
@@ -99,6 +110,21 @@ final class WatchScenarios {
     client.expectAllEvents();
     require(below.isCompacted() && !atFloor.isCompacted(), KvClient.TRUE_ERRORS,
         "the floor %d divides the watchers wrongly", floor);
+    expectOnlyTheLastCompactedIdsToStay(story, node);
+  }
+
+  /** A client leaves one compacted watcher too many. Then only the oldest id can be chosen again. */
+  private static void expectOnlyTheLastCompactedIdsToStay(EtcdStory story, Node node) {
+    List<WatchResponse> responses = new ArrayList<>();
+    SimulatedCall<WatchResponse> call = story.open(node, Method.WATCH, Metadata.NONE, WatchResponse.class, responses::add);
+    long[] ids = LongStream.concat(LongStream.rangeClosed(1, MAX_COMPACTED_IDS + 1), LongStream.of(2, 1)).toArray();
+    for (long id : ids) {
+      WatchCreateRequest compacted = new WatchCreateRequest(A.start(), A.end(), 1, false, List.of(), false, id, false);
+      call.send(new WatchRequest(Optional.of(compacted), Optional.empty(), Optional.empty()));
+    }
+    story.expect(() -> responses.stream().filter(WatchResponse::created).count() == ids.length, "a creation gets no answer");
+    List<Long> last = responses.stream().filter(WatchResponse::created).skip(ids.length - 2).map(WatchResponse::watchId).toList();
+    require(last.equals(List.of(WatchMessages.NO_WATCHER, 1L)), KvClient.TRUE_ERRORS, "the ids 2 and 1 are reused as %s", last);
   }
 
   /**
