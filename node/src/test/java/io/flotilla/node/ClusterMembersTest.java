@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.Scheduler;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.MemberStatus;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import scala.concurrent.duration.FiniteDuration;
 
 /** Real actor systems with a node's settings for Pekko Cluster. The test decides which of them are peers. */
 @Tag("slow")
@@ -72,6 +74,16 @@ class ClusterMembersTest {
   @AfterEach
   void stop() {
     List.copyOf(members).forEach(Member::stop);
+  }
+
+  @Test
+  void theGossipOfReachabilityIsNeverScheduled() {
+    Cluster cluster = Cluster.get(new Member("n1", 0).testKit.system());
+    FiniteDuration interval = cluster.settings().UnreachableNodesReaperInterval();
+    Scheduler scheduler = cluster.system().scheduler();
+
+    assertThat(scheduler.scheduleOnce(interval, () -> { }, cluster.system().dispatcher()).isCancelled()).isTrue();
+    assertThat(scheduler.scheduleWithFixedDelay(interval, interval, () -> { }, cluster.system().dispatcher()).isCancelled()).isTrue();
   }
 
   @Test
