@@ -9,8 +9,8 @@ import io.flotilla.client.Flotilla;
 import io.flotilla.client.NotAppliedException;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.LocalCluster;
+import io.flotilla.scenarios.traffic.Histories;
 import io.flotilla.simulation.linearizability.Call;
-import io.flotilla.simulation.linearizability.LinearizabilityChecker;
 import io.flotilla.simulation.linearizability.Operation;
 import io.flotilla.simulation.linearizability.Outcome;
 import java.io.IOException;
@@ -132,7 +132,7 @@ class NearCacheTest {
       isEnding.set(true);
       program.destroyForcibly();
     }
-    assertThat(LinearizabilityChecker.check(List.copyOf(history))).isEmpty();
+    Histories.assertLinearizable(history);
   }
 
   private String shardOf(String key) throws IOException {

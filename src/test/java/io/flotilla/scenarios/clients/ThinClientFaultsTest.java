@@ -12,7 +12,7 @@ import io.flotilla.client.OutcomeUnknownException;
 import io.flotilla.client.Topic;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.LocalCluster;
-import io.flotilla.simulation.linearizability.LinearizabilityChecker;
+import io.flotilla.scenarios.traffic.Histories;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,7 +57,7 @@ class ThinClientFaultsTest {
           isEnding = true;
         }
 
-        assertThat(LinearizabilityChecker.check(traffic.finish())).isEmpty();
+        Histories.assertLinearizable(traffic.finish());
         Counted counted = counting.join();
         assertThat(lock.isHeld()).isTrue();
         assertThat(next).isNotDone();

@@ -5,7 +5,6 @@ import io.flotilla.kv.KvClient;
 import io.flotilla.kv.client.KvClients;
 import io.flotilla.simulation.kv.KvCalls;
 import io.flotilla.simulation.linearizability.Call;
-import io.flotilla.simulation.linearizability.LinearizabilityChecker;
 import io.flotilla.simulation.linearizability.Operation;
 import io.flotilla.simulation.linearizability.Outcome;
 import java.util.ArrayList;
@@ -31,9 +30,7 @@ public final class JavaCaller implements AutoCloseable {
 
   /** Checks that all recorded calls are linearizable. */
   public void verify() {
-    LinearizabilityChecker.check(seen).ifPresent(violation -> {
-      throw new AssertionError(violation.toString());
-    });
+    Histories.assertLinearizable(seen);
   }
 
   @Override

@@ -7,7 +7,6 @@ import io.flotilla.kv.register.Registers;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.simulation.linearizability.Call;
-import io.flotilla.simulation.linearizability.LinearizabilityChecker;
 import io.flotilla.simulation.linearizability.Operation;
 import io.flotilla.simulation.linearizability.Outcome;
 import io.flotilla.simulation.scenario.register.RegisterCalls;
@@ -84,7 +83,7 @@ public final class RegisterTraffic implements AutoCloseable {
     }
     assertThat(history).map(Operation::outcome).contains(new Outcome.Deleted(true))
         .hasAtLeastOneElementOfType(Outcome.VersionDiffers.class);
-    assertThat(LinearizabilityChecker.check(List.copyOf(history))).isEmpty();
+    Histories.assertLinearizable(history);
   }
 
   @Override

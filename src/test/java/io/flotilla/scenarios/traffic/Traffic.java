@@ -2,7 +2,6 @@ package io.flotilla.scenarios.traffic;
 
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.simulation.linearizability.Call;
-import io.flotilla.simulation.linearizability.LinearizabilityChecker;
 import io.flotilla.simulation.linearizability.Operation;
 import io.flotilla.simulation.linearizability.Outcome;
 import java.net.URI;
@@ -89,9 +88,7 @@ public final class Traffic implements AutoCloseable {
     List<Operation> history = clients.stream().flatMap(client -> client.seen().stream()).collect(Collectors.toCollection(ArrayList::new));
     Set<String> keys = history.stream().map(Operation::key).collect(Collectors.toCollection(TreeSet::new));
     history.addAll(readAll(keys));
-    LinearizabilityChecker.check(history).ifPresent(violation -> {
-      throw new AssertionError(violation.toString());
-    });
+    Histories.assertLinearizable(history);
   }
 
   /** Reads all keys after the clients have ended. This detects lost writes: the key then has a version that no history explains. */

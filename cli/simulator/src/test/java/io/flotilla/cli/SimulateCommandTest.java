@@ -35,6 +35,7 @@ class SimulateCommandTest {
       assertThat(scenario.path("runs").asInt()).isEqualTo(4);
       assertThat(scenario.path("virtualSeconds").asDouble()).isPositive();
       assertThat(scenario.path("failures")).isEmpty();
+      assertThat(scenario.path("undecided")).hasToString("[]");
     });
   }
 

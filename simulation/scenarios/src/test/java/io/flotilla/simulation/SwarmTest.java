@@ -156,6 +156,7 @@ class SwarmTest {
     return seeds.mapToObj(seed -> dynamicTest("%s, seed %d".formatted(swarm, seed), () -> {
       ScenarioRun run = Players.play(swarm, seed);
       assertThat(run.failure()).as(run.toString()).isEmpty();
+      assertThat(run.undecidedKeys()).as("%s. Give the swarm smaller histories", run).isEmpty();
     }));
   }
 

@@ -45,15 +45,17 @@ final class RunReport {
   }
 
   private void print(List<Tally> tallies, double seconds) {
-    Tables table = new Tables("SCENARIO", "TITLE", "SEEDS", "VIRTUAL", "REAL", "FAILURES");
+    Tables table = new Tables("SCENARIO", "TITLE", "SEEDS", "VIRTUAL", "REAL", "FAILURES", "UNDECIDED");
     tallies.forEach(tally -> table.row(tally.scenario().id(), tally.scenario().title(), tally.runs(), clock(tally.virtualNanos()),
-        clock(tally.realNanos()), tally.failures().size()));
+        clock(tally.realNanos()), tally.failures().size(), tally.undecided().size()));
     table.print(out);
     List<ScenarioRun> failures = tallies.stream().flatMap(tally -> tally.failures().stream()).toList();
     failures.stream().limit(MOST_FAILURES_TOLD).forEach(run -> out.printf("%n%s%n", run));
     if (failures.size() > MOST_FAILURES_TOLD) {
       out.printf("%n%d more failures; --json lists all.%n", failures.size() - MOST_FAILURES_TOLD);
     }
+    tallies.stream().flatMap(tally -> tally.undecided().stream()).filter(run -> run.failure().isEmpty()).limit(MOST_FAILURES_TOLD)
+        .forEach(run -> out.printf("%n%s%n", run));
     out.printf(Locale.ROOT, "%n%d runs, %s of virtual time in %s; %d failed.%n", tallies.stream().mapToLong(Tally::runs).sum(),
         clock(tallies.stream().mapToLong(Tally::virtualNanos).sum()), clock((long) (seconds * 1e9)), failures.size());
   }
@@ -75,6 +77,10 @@ final class RunReport {
       tally.failures().forEach(run -> run.failure().ifPresent(failure -> failures.addObject().put("seed", run.seed())
           .put("law", failure.law()).put("virtualSeconds", seconds(failure.at().toNanos())).put("detail", failure.cause().getMessage())
           .put("replay", run.replayCommand())));
+      ArrayNode undecided = entry.putArray("undecided");
+      for (ScenarioRun run : tally.undecided()) {
+        run.undecidedKeys().forEach(undecided.addObject().put("seed", run.seed()).putArray("keys")::add);
+      }
     }
     return all;
   }

@@ -12,18 +12,20 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Runs every scenario with every seed, on several threads, and counts the results. */
 final class SimulationRuns {
   /** The results of one scenario so far. {@code realNanos} adds up the time of all threads. */
-  record Tally(Scenario scenario, long runs, long virtualNanos, long realNanos, long steps, List<ScenarioRun> failures) {
+  record Tally(Scenario scenario, long runs, long virtualNanos, long realNanos, long steps, List<ScenarioRun> failures,
+      List<ScenarioRun> undecided) {
     private Tally and(ScenarioRun run, long nanos) {
-      List<ScenarioRun> failed = new ArrayList<>(failures);
-      if (run.failure().isPresent()) {
-        failed.add(run);
-      }
       return new Tally(scenario, runs + 1, virtualNanos + run.virtualTime().toNanos(), realNanos + nanos, steps + run.steps(),
-          List.copyOf(failed));
+          run.failure().isEmpty() ? failures : with(failures, run), run.undecidedKeys().isEmpty() ? undecided : with(undecided, run));
+    }
+
+    private static List<ScenarioRun> with(List<ScenarioRun> runs, ScenarioRun run) {
+      return Stream.concat(runs.stream(), Stream.of(run)).toList();
     }
   }
 
@@ -35,7 +37,7 @@ final class SimulationRuns {
   SimulationRuns(List<Scenario> scenarios, SeedRange seeds) {
     this.scenarios = scenarios;
     this.seeds = seeds;
-    scenarios.forEach(scenario -> tallies.add(new Tally(scenario, 0, 0, 0, 0, List.of())));
+    scenarios.forEach(scenario -> tallies.add(new Tally(scenario, 0, 0, 0, 0, List.of(), List.of())));
   }
 
   long total() {

@@ -21,7 +21,6 @@ import io.flotilla.simulation.cluster.SameRecords;
 import io.flotilla.simulation.cluster.SimulatedActors;
 import io.flotilla.simulation.law.LawBroken;
 import io.flotilla.simulation.linearizability.Call;
-import io.flotilla.simulation.linearizability.LinearizabilityChecker;
 import io.flotilla.simulation.linearizability.Operation;
 import io.flotilla.simulation.linearizability.Outcome;
 import io.flotilla.simulation.world.Node;
@@ -128,9 +127,7 @@ public final class KvSimulation {
 
   /** Checks that the clients' history is linearizable. */
   public void checkLinearizable() {
-    LinearizabilityChecker.check(history).ifPresent(violation -> {
-      throw new LawBroken("Linearizability", violation.toString());
-    });
+    world.checkLinearizable(history);
   }
 
   /** One caller, with its own router. Its calls wait in virtual time, so fibers and the scenario itself can use it. */

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -14,19 +13,29 @@ import java.util.TreeMap;
 public final class LinearizabilityChecker {
   private LinearizabilityChecker() {}
 
-  /** Finds the first key, in order, whose operations cannot be linearized. Empty if the history is linearizable. */
-  public static Optional<Violation> check(List<Operation> history) {
-    return byKey(history).values().stream().map(LinearizabilityChecker::checkOneKey).flatMap(Optional::stream).findFirst();
+  /** Finds the first key, in order, whose operations cannot be linearized. A violation counts more than any undecided key. */
+  public static Verdict decide(List<Operation> history) {
+    List<String> undecided = new ArrayList<>();
+    for (List<Operation> operations : byKey(history).values()) {
+      switch (new Search(relevant(operations)).run()) {
+        case Search.Result.OrderFound _ -> { }
+        case Search.Result.TooManyOrders _ -> undecided.add(operations.getFirst().key());
+        case Search.Result.NoOrder(long time) -> {
+          return new Verdict.NotLinearizable(violationAt(time, operations));
+        }
+      }
+    }
+    return undecided.isEmpty() ? new Verdict.Linearizable() : new Verdict.Undecided(undecided);
   }
 
-  private static Optional<Violation> checkOneKey(List<Operation> operations) {
-    List<Operation> relevant = relevant(operations);
-    OptionalLong time = new Search(relevant).run();
-    if (time.isEmpty()) {
-      return Optional.empty();
-    }
-    List<Operation> until = operations.stream().filter(operation -> operation.invoked() <= time.getAsLong()).toList();
-    return Optional.of(new Violation(operations.getFirst().key(), until, new Search(relevant).deadEndAt(time.getAsLong())));
+  /** The violation that {@link #decide} finds. Empty if the history is linearizable, and also if it is undecided. */
+  public static Optional<Violation> check(List<Operation> history) {
+    return decide(history) instanceof Verdict.NotLinearizable(var violation) ? Optional.of(violation) : Optional.empty();
+  }
+
+  private static Violation violationAt(long time, List<Operation> operations) {
+    List<Operation> until = operations.stream().filter(operation -> operation.invoked() <= time).toList();
+    return new Violation(operations.getFirst().key(), until, new Search(relevant(operations)).deadEndAt(time));
   }
 
   private static Map<String, List<Operation>> byKey(List<Operation> history) {

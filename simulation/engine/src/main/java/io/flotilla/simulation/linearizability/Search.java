@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -29,11 +28,19 @@ import java.util.Set;
  * The search remembers which operations were used and which register they led to. It does not continue if it reaches the same state in
  * another order, or with more unknown operations used.
  *
- * <p>A history may still have too many possible orders. If a search has compared so many that it is unlikely to end, it gives up, and the
- * history counts as linearizable, as in the course's suites.
+ * <p>A history may still have too many possible orders. If a search has compared so many that it is unlikely to end, it ends without a result.
  */
 final class Search {
   private static final long MOST_COMPARISONS = 20_000_000;
+
+  sealed interface Result {
+    record OrderFound() implements Result {}
+
+    /** {@code time} is that of the first answer that has no place in any order. */
+    record NoOrder(long time) implements Result {}
+
+    record TooManyOrders() implements Result {}
+  }
 
   /** An event of the list. An invocation refers to its return. An operation with an unknown outcome has no return and is in no list. */
   private static final class Node {
@@ -138,8 +145,7 @@ final class Search {
     path.push(new Place(null, Register.ABSENT, candidates(Register.ABSENT)));
   }
 
-  /** Empty if there is such an order, or if there are too many to try. Otherwise the time of the first answer that has no place in any order. */
-  OptionalLong run() {
+  Result run() {
     while (answeredLeft > 0 && comparisons < MOST_COMPARISONS) {
       Place place = path.element();
       if (place.tried < place.candidates.size()) {
@@ -148,12 +154,12 @@ final class Search {
         furthestTime = Math.max(furthestTime, firstReturn());
         path.pop();
         if (path.isEmpty()) {
-          return OptionalLong.of(furthestTime);
+          return new Result.NoOrder(furthestTime);
         }
         giveBack(place.reachedBy);
       }
     }
-    return OptionalLong.empty();
+    return answeredLeft == 0 ? new Result.OrderFound() : new Result.TooManyOrders();
   }
 
   /** Explains the failure at {@code time}, which {@link #run} of another search returned for the same operations. */

@@ -4,6 +4,9 @@ import io.flotilla.raft.PeerId;
 import io.flotilla.simulation.kernel.Digest;
 import io.flotilla.simulation.kernel.Kernel;
 import io.flotilla.simulation.law.LawBroken;
+import io.flotilla.simulation.linearizability.LinearizabilityChecker;
+import io.flotilla.simulation.linearizability.Operation;
+import io.flotilla.simulation.linearizability.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -44,6 +47,7 @@ public final class World implements AutoCloseable {
   private final Map<String, Node> nodes = new LinkedHashMap<>();
   private final Set<Integer> witnesses = new HashSet<>();
   private final List<Runnable> afterStep = new ArrayList<>();
+  private final List<String> undecidedKeys = new ArrayList<>();
   private Optional<Throwable> failure = Optional.empty();
   private Observer observer = Observer.NONE;
   private boolean isLooking;
@@ -235,6 +239,20 @@ public final class World implements AutoCloseable {
     if (!holds) {
       fail(new LawBroken(law, format.formatted(values)));
     }
+  }
+
+  /** Throws if the history is not linearizable. If the checker cannot decide that, the run continues, and reports the keys. */
+  public void checkLinearizable(List<Operation> history) {
+    switch (LinearizabilityChecker.decide(history)) {
+      case Verdict.Linearizable _ -> { }
+      case Verdict.Undecided(var keys) -> undecidedKeys.addAll(keys);
+      case Verdict.NotLinearizable(var violation) -> throw new LawBroken("Linearizability", violation.toString());
+    }
+  }
+
+  /** The keys whose histories {@link #checkLinearizable} could not decide. */
+  public List<String> undecidedKeys() {
+    return List.copyOf(undecidedKeys);
   }
 
   /** Whether {@link #fail} was called. A scenario that only throws does not count. */

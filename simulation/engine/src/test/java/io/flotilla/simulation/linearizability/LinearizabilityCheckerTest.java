@@ -105,7 +105,7 @@ class LinearizabilityCheckerTest {
   @Test
   void acceptsTensOfThousandsOfOperations() {
     List<Operation> history = RandomHistory.linearizable(new Random(1), 16, 40_000, 4, 5, "");
-    assertThat(LinearizabilityChecker.check(history)).isEmpty();
+    assertThat(LinearizabilityChecker.decide(history)).isEqualTo(new Verdict.Linearizable());
   }
 
   /** Clients with short time limits leave many unknown outcomes. A search that tried all combinations of them would never end. */
@@ -114,10 +114,24 @@ class LinearizabilityCheckerTest {
     for (int seed = 0; seed < 5; seed++) {
       Random random = new Random(seed);
       List<Operation> history = new ArrayList<>(RandomHistory.linearizable(random, 6, 300, 1, 250, "."));
-      assertThat(LinearizabilityChecker.check(history)).as("seed %d", seed).isEmpty();
+      assertThat(LinearizabilityChecker.decide(history)).as("seed %d", seed).isEqualTo(new Verdict.Linearizable());
       history.add(new Operation(99, "key-0", new Call.Get(), new Outcome.Found("never written", 3), 5_000, 5_001));
       assertThat(LinearizabilityChecker.check(history)).as("seed %d", seed).isPresent();
     }
+  }
+
+  /** No order explains the read, but the search would have to try each subset of the writes to find that out. */
+  @Test
+  void aHistoryWithTooManyOrdersIsUndecidedUnlessAnotherKeyIsWrong() {
+    List<Operation> history = new ArrayList<>();
+    for (int client = 0; client < 40; client++) {
+      history.add(new Operation(client, "hard", new Call.Put("v" + client), new Outcome.Unknown(), 0, 1));
+    }
+    history.add(new Operation(40, "hard", new Call.Get(), new Outcome.Found("never written", 20), 2, 3));
+    assertThat(LinearizabilityChecker.decide(history)).isEqualTo(new Verdict.Undecided(List.of("hard")));
+
+    history.add(new Operation(40, "wrong", new Call.Get(), new Outcome.Found("never written", 1), 4, 5));
+    assertThat(LinearizabilityChecker.check(history)).map(Violation::key).contains("wrong");
   }
 
   @Test

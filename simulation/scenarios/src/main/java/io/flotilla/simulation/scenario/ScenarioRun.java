@@ -3,6 +3,7 @@ package io.flotilla.simulation.scenario;
 import io.flotilla.simulation.law.LawBroken;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -12,8 +13,10 @@ import java.util.function.Consumer;
  * @param traceHash equal for equal runs
  * @param virtualTime duration in virtual time
  * @param steps number of messages, callbacks and timers
+ * @param undecidedKeys the keys whose histories had too many orders to check them all
  */
-public record ScenarioRun(Scenario scenario, long seed, long traceHash, Duration virtualTime, long steps, Optional<Failure> failure) {
+public record ScenarioRun(Scenario scenario, long seed, long traceHash, Duration virtualTime, long steps, Optional<Failure> failure,
+    List<String> undecidedKeys) {
   /** The broken law, its cause, and the virtual time. */
   public record Failure(String law, Throwable cause, Duration at) {}
 
@@ -32,7 +35,7 @@ public record ScenarioRun(Scenario scenario, long seed, long traceHash, Duration
     try (World world = World.of(seed)) {
       prepare.accept(world);
       Optional<Failure> failure = failureOf(scenario, world);
-      return new ScenarioRun(scenario, seed, world.trace().hash(), now(world), world.kernel().steps(), failure);
+      return new ScenarioRun(scenario, seed, world.trace().hash(), now(world), world.kernel().steps(), failure, world.undecidedKeys());
     }
   }
 
@@ -61,6 +64,7 @@ public record ScenarioRun(Scenario scenario, long seed, long traceHash, Duration
   public String toString() {
     return failure.map(broken -> "%s, seed %d: %s broke after %.3f s of virtual time%n  %s%n  replay: %s".formatted(scenario, seed,
         broken.law, broken.at.toNanos() / 1e9, broken.cause.getMessage(), replayCommand()))
-        .orElseGet(() -> "%s, seed %d: held for %.3f s of virtual time".formatted(scenario, seed, virtualTime.toNanos() / 1e9));
+        .orElseGet(() -> "%s, seed %d: held for %.3f s of virtual time%s".formatted(scenario, seed, virtualTime.toNanos() / 1e9,
+            undecidedKeys.isEmpty() ? "" : ", but the histories of these keys are undecided: " + String.join(", ", undecidedKeys)));
   }
 }

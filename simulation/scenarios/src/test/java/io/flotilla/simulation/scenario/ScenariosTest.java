@@ -45,6 +45,7 @@ class ScenariosTest {
   void allLawsHold(Scenario scenario, long seed) {
     ScenarioRun run = Players.play(scenario, seed);
     assertThat(run.failure()).as(run.toString()).isEmpty();
+    assertThat(run.undecidedKeys()).as("%s. Give the scenario smaller histories", run).isEmpty();
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")

@@ -14,9 +14,7 @@ import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.cache.NearCaches;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.kv.KvCalls;
-import io.flotilla.simulation.law.LawBroken;
 import io.flotilla.simulation.linearizability.Call;
-import io.flotilla.simulation.linearizability.LinearizabilityChecker;
 import io.flotilla.simulation.linearizability.Operation;
 import io.flotilla.simulation.linearizability.Outcome;
 import io.flotilla.simulation.scenario.cluster.ShardStory;
@@ -80,9 +78,7 @@ final class CacheStory {
     isEnding = true;
     clients.forEach(CachingClient::close);
     shards.end();
-    LinearizabilityChecker.check(history).ifPresent(violation -> {
-      throw new LawBroken("Linearizability", violation.toString());
-    });
+    shards.world().checkLinearizable(history);
   }
 
   // Caches

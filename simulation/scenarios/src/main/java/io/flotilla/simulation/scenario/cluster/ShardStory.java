@@ -21,9 +21,7 @@ import io.flotilla.kv.SessionStamp;
 import io.flotilla.kv.move.ShardAdmin;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.kv.KvCalls;
-import io.flotilla.simulation.law.LawBroken;
 import io.flotilla.simulation.linearizability.Call;
-import io.flotilla.simulation.linearizability.LinearizabilityChecker;
 import io.flotilla.simulation.linearizability.Operation;
 import io.flotilla.simulation.linearizability.Outcome;
 import io.flotilla.simulation.scenario.Scenario;
@@ -157,9 +155,7 @@ public final class ShardStory {
     isEnding = true;
     expect(() -> busy == 0, END_LIMIT, "clients do not end");
     expect(() -> !isMoving(), END_LIMIT, "moves do not end");
-    LinearizabilityChecker.check(history).ifPresent(violation -> {
-      throw new LawBroken("Linearizability", violation.toString());
-    });
+    world.checkLinearizable(history);
   }
 
   public World world() {

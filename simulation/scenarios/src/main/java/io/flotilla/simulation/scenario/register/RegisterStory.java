@@ -17,10 +17,8 @@ import io.flotilla.codec.Level;
 import io.flotilla.raft.PeerId;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.linearizability.Call;
-import io.flotilla.simulation.linearizability.LinearizabilityChecker;
 import io.flotilla.simulation.linearizability.Operation;
 import io.flotilla.simulation.linearizability.Outcome;
-import io.flotilla.simulation.linearizability.Violation;
 import io.flotilla.simulation.scenario.Scenario;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.SimulatedStorage;
@@ -30,7 +28,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -81,7 +78,7 @@ final class RegisterStory {
     await("a new cluster reaches its level", () -> !isNew || cluster.levels().of(Registry.META) > Level.FIRST);
     script.accept(this);
     endLoad();
-    expectLinearizable();
+    world.checkLinearizable(history);
   }
 
   private Service startService(NodeContext context, RegisterLimits limits) {
@@ -271,10 +268,5 @@ final class RegisterStory {
 
   void await(String what, BooleanSupplier condition) {
     require(world.kernel().until(condition, LIMIT), "Progress", "not within %s: %s; the epoch is %s", LIMIT, what, epoch);
-  }
-
-  private void expectLinearizable() {
-    Optional<Violation> violation = LinearizabilityChecker.check(history);
-    require(violation.isEmpty(), "Linearizability", "%s", violation.orElse(null));
   }
 }
