@@ -22,9 +22,8 @@ export async function request(path, options = { signal: AbortSignal.timeout(READ
     .catch(() => throwNoAnswer(options.method));
   if (response.ok) return response;
   const { status } = response;
-  const { detail = `The answer has the status ${status}.` } = await response.json().catch(() => ({}));
-  const lacksPermission = status === 403 && detail.includes('lacks the permission');
-  const message = lacksPermission ? 'Your name has no permission for this. An administrator can grant it.' : detail;
+  const { detail = `The answer has the status ${status}.`, missing } = await response.json().catch(() => ({}));
+  const message = missing === 'permission' ? 'Your name has no permission for this. An administrator can grant it.' : detail;
   throw Object.assign(new Error(message), { status, title: TITLES[status] });
 }
 

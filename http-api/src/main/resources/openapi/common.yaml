@@ -116,7 +116,9 @@ components:
         failedOp: {type: integer, description: With 412 of a batch. The index of the operation.}
         failedCheck: {type: integer, description: With 412 of a batch. The index of the check.}
         border: {type: string, description: With 400 of a batch. The start of a shard inside a checked range.}
-        missing: {type: string, description: With 404. `table` if the table is unknown or being dropped.}
+        missing:
+          type: string
+          description: With 404, `route` if the node has no such path, or `table` if the table is unknown or being dropped. With 403, `permission` if the user lacks one.
         latestSequence: {type: integer, format: int64, description: With 409. The session's latest sequence number.}
         oldest: {type: integer, format: int64, description: With 410 of a watch. The history's first revision.}
         reasons:
@@ -127,6 +129,11 @@ components:
           type: array
           items: {type: string}
           description: With 503 of `/readyz`. The groups whose replicas on the node know no leader.
+        groupsToRepair:
+          type: array
+          items: {type: string}
+          description: With 503 of `/readyz`. The groups whose replicas on the node are lost or damaged, and wait for an operator's repair.
+        removed: {type: boolean, description: With 503 of `/readyz`. Whether the node was removed from the cluster. It then never becomes ready.}
     Note:
       type: object
       description: The answer to a change that continues, or that is done while its new state cannot be read.

@@ -4,6 +4,7 @@ import io.flotilla.cluster.access.Permissions;
 import io.flotilla.cluster.sharding.KeyRange;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -53,6 +54,7 @@ public record Caller(String name, String tokenId, Permissions permissions, Suppl
   }
 
   public RefusedException forbidden(String place, String permission) {
-    return Problem.of(Problem.Kind.FORBIDDEN, "%s: %s lacks the permission %s".formatted(place, name, permission)).refused();
+    return Problem.of(Problem.Kind.FORBIDDEN, "%s: %s lacks the permission %s".formatted(place, name, permission))
+        .with(Map.of("missing", "permission")).refused();
   }
 }

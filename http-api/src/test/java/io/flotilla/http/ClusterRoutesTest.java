@@ -178,12 +178,26 @@ class ClusterRoutesTest {
 
   @Test
   void aNodeThatLacksOnlySomeLeadersGetsTrafficButIsNotReady() {
-    server.cluster.be(new Readiness(List.of("g1: why"), List.of("g1"), true));
+    server.cluster.be(new Readiness(List.of("g1: why"), List.of("g1"), true, List.of(), false));
     assertThat(server.get("/readyz/traffic").statusCode()).isEqualTo(200);
     assertThat(server.get("/readyz").statusCode()).isEqualTo(503);
 
-    server.cluster.be(new Readiness(List.of("g1: why", "meta: why"), List.of("g1", "meta"), false));
+    server.cluster.be(new Readiness(List.of("g1: why", "meta: why"), List.of("g1", "meta")));
     assertThat(server.get("/readyz/traffic").body()).contains("503", "meta: why");
+  }
+
+  @Test
+  void readyzSaysInFieldsThatWaitingDoesNotHelp() {
+    server.cluster.be(new Readiness(List.of("g1: why"), List.of(), false, List.of("g1"), false));
+    assertThat(server.get("/readyz").body()).contains("\"groupsToRepair\":[\"g1\"]", "\"removed\":false");
+
+    server.cluster.be(new Readiness(List.of("why"), List.of(), false, List.of(), true));
+    assertThat(server.get("/readyz").body()).contains("\"groupsToRepair\":[]", "\"removed\":true");
+  }
+
+  @Test
+  void anUnknownPathHasItsFieldAndThePrefixThatReleasedClientsRead() {
+    assertThat(server.get("/v1/nothing").body()).contains("\"missing\":\"route\"", "\"detail\":\"path:");
   }
 
   @Test

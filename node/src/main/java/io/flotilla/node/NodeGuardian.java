@@ -3,6 +3,7 @@ package io.flotilla.node;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.host.HostCommand;
+import io.flotilla.cluster.host.ReplicaFailure;
 import io.flotilla.http.Route;
 import io.flotilla.http.server.HttpServer;
 import io.flotilla.persistence.CorruptedDataException;
@@ -158,8 +159,9 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
   }
 
   private Behavior<Command> onReplicaFailed(String groupId, Throwable cause) {
-    String reason = Failures.describe(cause) + (cause instanceof CorruptedDataException ? howToRepair() : "");
-    wiring.manager().tell(new GroupManager.ReplicaFailed(groupId, reason));
+    boolean isDamaged = cause instanceof CorruptedDataException;
+    String reason = Failures.describe(cause) + (isDamaged ? howToRepair() : "");
+    wiring.manager().tell(new GroupManager.ReplicaFailed(groupId, new ReplicaFailure(reason, isDamaged)));
     return this;
   }
 

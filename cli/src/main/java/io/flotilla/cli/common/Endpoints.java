@@ -122,16 +122,12 @@ public final class Endpoints {
       return read(body).flatMap(Problem::detail);
     }
 
-    /** Why a node is not ready. */
-    public static List<String> reasons(byte[] body) {
-      return read(body).stream().flatMap(problem -> problem.path("reasons").valueStream()).map(JsonNode::asText).toList();
-    }
-
     private static Optional<String> detail(JsonNode problem) {
       return Optional.ofNullable(problem.path("detail").asText(problem.path("title").asText(null)));
     }
 
-    private static Optional<JsonNode> read(byte[] body) {
+    /** Empty if the body is not JSON. */
+    public static Optional<JsonNode> read(byte[] body) {
       try {
         return Optional.of(JSON.readTree(body));
       } catch (IOException _) {

@@ -1,7 +1,6 @@
 package io.flotilla.cli.local;
 
 import io.flotilla.cli.common.CommandFailedException;
-import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.LocalNode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -24,10 +23,6 @@ final class Readiness {
   private static final Duration ANSWER = Duration.ofSeconds(2);
   private static final Duration TELL_EVERY = Duration.ofSeconds(3);
   private static final int OK = 200;
-  /** A node that has lost its data names this command. It does not become ready until an operator runs it, so waiting would be useless. */
-  private static final String REPAIR = "flotilla nodes repair";
-  /** A removed node never becomes ready, and the cluster does not need it. */
-  private static final String REMOVED = " was removed from ";
 
   private final LocalCluster cluster;
   private final PrintWriter err;
@@ -79,11 +74,12 @@ final class Readiness {
       if (answer.statusCode() == OK) {
         return true;
       }
-      String reason = "%s: %s".formatted(node.id(), reasonIn(answer.body()));
-      if (reason.contains(REPAIR)) {
+      NotReady notReady = NotReady.in(answer.body());
+      String reason = "%s: %s".formatted(node.id(), notReady.reason());
+      if (notReady.needsRepair()) {
         throw new CommandFailedException(reason);
       }
-      if (reason.contains(REMOVED)) {
+      if (notReady.isRemoved()) {
         removed.add(node);
         return true;
       }
@@ -101,16 +97,6 @@ final class Readiness {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(url.getHost(), url.getPort()), (int) ANSWER.toMillis());
     }
-  }
-
-  /** A node gives a reason for each of its groups, and it may have hundreds. This shows one of them, if possible one that needs the operator. */
-  static String reasonIn(byte[] problem) {
-    List<String> reasons = Endpoints.Problem.reasons(problem);
-    if (reasons.isEmpty()) {
-      return Endpoints.Problem.detail(problem).orElse("not ready");
-    }
-    return reasons.stream().filter(reason -> reason.contains(REPAIR)).findFirst()
-        .orElse(reasons.size() == 1 ? reasons.getFirst() : "%s (1 of %d reasons)".formatted(reasons.getFirst(), reasons.size()));
   }
 
   private void failIfEnded(List<LocalNode> all) {

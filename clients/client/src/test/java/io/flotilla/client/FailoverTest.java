@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Where a write is repeated, with which stamp, and what its failure says. */
 class FailoverTest {
+  /** As a node up to release 1.1.0 answers. */
   private static final Script LACKS_ROUTE = request -> request.reply(404, "{" + problem("not-applied", "path: not found") + "}");
 
   @RegisterExtension
@@ -54,6 +55,13 @@ class FailoverTest {
 
     assertThat(nodes).allSatisfy(node -> assertThat(node.requests).isNotEmpty());
     assertThat(nodes.stream().flatMap(node -> node.requests.stream()).map(Received::stamp).distinct()).hasSize(1);
+  }
+
+  @Test
+  void aMissingRouteIsRecognisedByItsFieldWhateverTheText() {
+    Script lacksRoute = request -> request.reply(404, "{" + problem("not-applied", "other words") + ",\"missing\":\"route\"}");
+
+    assertNotApplied(failureOf(cluster.client(cluster.node(lacksRoute).url()).async().get("k")), Reason.INVALID);
   }
 
   @Test

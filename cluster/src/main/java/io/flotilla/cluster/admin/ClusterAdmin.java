@@ -103,14 +103,17 @@ public interface ClusterAdmin {
    * @param reasons why it is not ready; empty: it is ready
    * @param groupsWithoutLeader the groups whose replicas on this node know no leader
    * @param lacksOnlyLeaders the node has no other reason, and knows the leader of another group. So it is not cut off
+   * @param groupsToRepair the groups whose replicas on this node are lost or damaged
+   * @param isRemoved whether the node was removed from the cluster
    */
-  record Readiness(List<String> reasons, List<String> groupsWithoutLeader, boolean lacksOnlyLeaders) {
+  record Readiness(List<String> reasons, List<String> groupsWithoutLeader, boolean lacksOnlyLeaders, List<String> groupsToRepair,
+      boolean isRemoved) {
     public Readiness(List<String> reasons) {
       this(reasons, List.of());
     }
 
     public Readiness(List<String> reasons, List<String> groupsWithoutLeader) {
-      this(reasons, groupsWithoutLeader, false);
+      this(reasons, groupsWithoutLeader, false, List.of(), false);
     }
 
     /** Whether the node can serve the groups that work. A group without a leader is no better at another node. */

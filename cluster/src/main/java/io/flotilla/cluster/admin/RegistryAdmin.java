@@ -279,7 +279,7 @@ public final class RegistryAdmin implements ClusterAdmin {
 
   private CompletionStage<Readiness> readiness(GroupManager.Hosted hosted) {
     if (!hosted.refusals().isEmpty()) {
-      return completed(new Readiness(hosted.refusals()));
+      return completed(new Readiness(hosted.refusals(), List.of(), false, List.of(), hosted.isRemoved()));
     }
     SortedSet<String> expected = new TreeSet<>(hosted.groups());
     expected.addAll(hosted.failures().keySet());
@@ -295,7 +295,7 @@ public final class RegistryAdmin implements ClusterAdmin {
           reasons.put(status.groupId(), "its replica on this node is catching up, and has applied %d entries".formatted(status.lastApplied()));
         }
       });
-      reasons.putAll(hosted.failures());
+      hosted.failures().forEach((groupId, failure) -> reasons.put(groupId, failure.reason()));
       // A replica that still recovers knows no leader either, but its group lacks its vote.
       boolean allRun = statuses.stream().allMatch(status -> status.filter(ReplicaStatus::isRunning).isPresent());
       boolean hasOwnFault = !allRun || !hosted.failures().isEmpty() || reasons.size() > withoutLeader.size();
@@ -303,7 +303,7 @@ public final class RegistryAdmin implements ClusterAdmin {
       return new Readiness(expected.isEmpty() && !hosted.registered()
           ? List.of("this node is not registered yet, because that needs a leader of the group meta")
           : reasons.entrySet().stream().map(reason -> reason.getKey() + ": " + reason.getValue()).toList(),
-          List.copyOf(withoutLeader), knowsSomeLeaders && !hasOwnFault);
+          List.copyOf(withoutLeader), knowsSomeLeaders && !hasOwnFault, hosted.groupsToRepair(), false);
     });
   }
 

@@ -52,7 +52,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
   public record ReplicaStopped(String groupId) implements Command {}
 
   /** Reports that a replica failed and stays stopped. */
-  public record ReplicaFailed(String groupId, String reason) implements Command {}
+  public record ReplicaFailed(String groupId, ReplicaFailure failure) implements Command {}
 
   /** Asks for the groups on this node. */
   public record GetHosted(ActorRef<Hosted> replyTo) implements Command {}
@@ -90,12 +90,17 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
    * @param registered whether the registry has this node's current address and data folder
    * @param lastRegistry the registry that this node read last
    * @param refusals see {@link ClusterIdentity#refusals}
+   * @param isRemoved whether this node was removed from the cluster
    */
-  public record Hosted(SortedSet<String> groups, SortedMap<String, String> failures, boolean registered, Registry lastRegistry,
-      List<String> refusals) {
+  public record Hosted(SortedSet<String> groups, SortedMap<String, ReplicaFailure> failures, boolean registered, Registry lastRegistry,
+      List<String> refusals, boolean isRemoved) {
     public Hosted {
       groups = Collections.unmodifiableSortedSet(new TreeSet<>(groups));
       failures = Collections.unmodifiableSortedMap(new TreeMap<>(failures));
+    }
+
+    public List<String> groupsToRepair() {
+      return failures.keySet().stream().filter(group -> failures.get(group).needsRepair()).toList();
     }
   }
 
@@ -218,7 +223,7 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
       }
       case ChangeEnded ended -> members.onEnded(ended);
       case ReplicaStopped(var groupId) -> replicas.onStopped(groupId);
-      case ReplicaFailed(var groupId, var reason) -> replicas.noteFailure(groupId, reason);
+      case ReplicaFailed(var groupId, var failure) -> replicas.noteFailure(groupId, failure);
       case Erased(var groupId) -> replicas.onErased(groupId);
       case GetHosted(var replyTo) -> replyTo.tell(hosted());
       case Told _ -> { }
@@ -318,6 +323,6 @@ public final class GroupManager extends AbstractMatchingBehavior<GroupManager.Co
 
   private Hosted hosted() {
     return new Hosted(new TreeSet<>(identity.record().replicas().keySet()), replicas.failures(), registration.isRegistered(),
-        registry.latest(), identity.refusals());
+        registry.latest(), identity.refusals(), identity.wasRemoved());
   }
 }

@@ -48,6 +48,7 @@ final class IdentityCheck {
   private boolean hasReadForeignRegistry;
   /** Why this process has no place in the cluster. It stays so. Otherwise it would take the id as soon as its owner restarts. */
   private Optional<String> exclusion = Optional.empty();
+  private boolean wasRemoved;
 
   /**
    * Creates the check of a node that has just started.
@@ -229,8 +230,14 @@ final class IdentityCheck {
 
   /** A reason that is still true is worded again, because the node may have learned the cluster's id meanwhile. */
   private Optional<String> exclusion() {
+    wasRemoved |= isRemoved();
     exclusion = removal().or(this::duplicate).or(() -> exclusion);
     return exclusion;
+  }
+
+  /** Like the exclusion, this stays true if another folder takes over the node's id. */
+  boolean wasRemoved() {
+    return wasRemoved;
   }
 
   private Optional<NodeEntry> ownEntry() {

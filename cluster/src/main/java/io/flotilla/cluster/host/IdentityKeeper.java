@@ -74,6 +74,10 @@ final class IdentityKeeper {
     return check.mayRegister();
   }
 
+  boolean wasRemoved() {
+    return check.wasRemoved();
+  }
+
   List<String> refusals() {
     return gate.identity().refusals();
   }

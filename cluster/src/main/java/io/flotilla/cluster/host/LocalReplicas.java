@@ -25,7 +25,7 @@ final class LocalReplicas {
   private final ActorRef<HostCommand> guardian;
   private final Set<String> running = new HashSet<>();
   private final Set<String> removing = new HashSet<>();
-  private final SortedMap<String, String> failures = new TreeMap<>();
+  private final SortedMap<String, ReplicaFailure> failures = new TreeMap<>();
 
   LocalReplicas(ActorContext<Command> context, String nodeId, IdentityKeeper identity, RegistryLink registry, ReplicaFactory factory,
       ActorRef<HostCommand> guardian) {
@@ -63,7 +63,7 @@ final class LocalReplicas {
     switch (action) {
       // The planner moves such a replica away. If the node recorded it, the node could not start again until then.
       case Action.Start(var replica) when factory.lacksCode(replica.groupId()) ->
-          failures.put(replica.groupId(), "this node lacks the group's state machine");
+          noteFailure(replica.groupId(), "this node lacks the group's state machine");
       case Action.Start(var replica) -> {
         identity.remember(identity.record().with(replica));
         failures.remove(replica.groupId());
@@ -81,7 +81,7 @@ final class LocalReplicas {
       }
       case Action.ReportLost(var groupId) -> {
         String lost = "this node has lost its replica; to create a new one, run: flotilla nodes repair " + nodeId;
-        if (noteFailure(groupId, lost)) {
+        if (noteFailure(groupId, new ReplicaFailure(lost, true))) {
           context.getLog().error("{}/{}: {}", nodeId, groupId, lost);
         }
       }
@@ -115,13 +115,17 @@ final class LocalReplicas {
   }
 
   /** By group, the reason why its replica does not run. */
-  SortedMap<String, String> failures() {
+  SortedMap<String, ReplicaFailure> failures() {
     return Collections.unmodifiableSortedMap(failures);
   }
 
   /** Returns whether the reason is new, so that the caller logs it only once. */
   boolean noteFailure(String groupId, String reason) {
-    return !reason.equals(failures.put(groupId, reason));
+    return noteFailure(groupId, new ReplicaFailure(reason, false));
+  }
+
+  boolean noteFailure(String groupId, ReplicaFailure failure) {
+    return !failure.equals(failures.put(groupId, failure));
   }
 
   void clearFailure(String groupId) {
@@ -130,6 +134,6 @@ final class LocalReplicas {
 
   /** Keeps any other reason. */
   void clearFailure(String groupId, String reason) {
-    failures.remove(groupId, reason);
+    failures.remove(groupId, new ReplicaFailure(reason, false));
   }
 }

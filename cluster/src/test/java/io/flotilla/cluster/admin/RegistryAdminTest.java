@@ -290,7 +290,7 @@ class RegistryAdminTest {
   }
 
   private static GroupManager.Hosted hosted(boolean registered, String... groups) {
-    return new GroupManager.Hosted(nodes(groups), new TreeMap<>(), registered, Registry.EMPTY, List.of());
+    return new GroupManager.Hosted(nodes(groups), new TreeMap<>(), registered, Registry.EMPTY, List.of(), false);
   }
 
   private static SortedSet<String> nodes(String... nodes) {

@@ -95,8 +95,8 @@ class GroupManagerTest {
   void theFailureOfAReplicaIsReported() {
     ActorRef<GroupManager.Command> manager = start(founding("meta"));
     await(manager, GroupManager.Hosted::registered);
-    manager.tell(new GroupManager.ReplicaFailed("meta", "disk full"));
-    assertThat(await(manager, hosted -> !hosted.failures().isEmpty()).failures()).containsEntry("meta", "disk full");
+    manager.tell(new GroupManager.ReplicaFailed("meta", new ReplicaFailure("disk full", false)));
+    assertThat(await(manager, hosted -> !hosted.failures().isEmpty()).failures()).containsEntry("meta", new ReplicaFailure("disk full", false));
   }
 
   @Test
@@ -106,7 +106,9 @@ class GroupManagerTest {
       meta.apply(command);
     }
     ActorRef<GroupManager.Command> manager = start(new TreeMap<>());
-    assertThat(await(manager, hosted -> hosted.failures().size() == 2).failures().get("g1")).contains("flotilla nodes repair n1");
+    GroupManager.Hosted lost = await(manager, hosted -> hosted.failures().size() == 2);
+    assertThat(lost.failures().get("g1").reason()).contains("flotilla nodes repair n1");
+    assertThat(lost.groupsToRepair()).containsExactly("g1", "meta");
     host.expectNoMessage(Duration.ZERO);
   }
 

@@ -17,9 +17,10 @@ import java.util.function.Supplier;
 
 /** The state machine of the group {@code files_1}, without its sessions. */
 public final class NamespaceMachine implements StateMachine {
-  /** Begins the refusal of a command above the group's level. Release 1.0.0 sends this very text, so it must not change. */
+  /** Begins the refusal of a command above the group's level. Releases up to 1.1.0 send and look for this very text, so it must not change. */
   public static final String CANNOT_READ = "the table cannot read the request: ";
 
+  private static final int LEVEL_OF_NEEDS_UPGRADE = 3;
   /** The parts of an aborted upload have no readers, so they need no pin. */
   private static final byte[] EXPIRE = Proposal.CODEC.encode(new Proposal(0, 0, new TableCommand.Expire()));
 
@@ -41,7 +42,7 @@ public final class NamespaceMachine implements StateMachine {
       return replyOf(() -> namespace.apply(index, timeMillis, proposal, level));
     } catch (MalformedException malformed) {
       UnknownEntryException.throwUnlessUnchecked(index, level, malformed.getMessage());
-      return refusalOf(malformed);
+      return refusalOf(malformed, level);
     }
   }
 
@@ -51,7 +52,7 @@ public final class NamespaceMachine implements StateMachine {
       TableQuery query = TableQuery.CODEC.decode(bytes);
       return Optional.of(replyOf(() -> namespace.answer(query)));
     } catch (MalformedException malformed) {
-      return Optional.of(refusalOf(malformed));
+      return Optional.of(refusalOf(malformed, level));
     }
   }
 
@@ -65,9 +66,10 @@ public final class NamespaceMachine implements StateMachine {
     }
   }
 
-  private static byte[] refusalOf(MalformedException malformed) {
-    return TableReply.CODEC.encode(
-        new TableReply.Refused(Refusal.UNAVAILABLE, CANNOT_READ + malformed.getMessage()));
+  /** A node of release 1.0.0 could not decode {@link Refusal#NEEDS_UPGRADE}. */
+  private static byte[] refusalOf(MalformedException malformed, int level) {
+    Refusal refusal = level >= LEVEL_OF_NEEDS_UPGRADE ? Refusal.NEEDS_UPGRADE : Refusal.UNAVAILABLE;
+    return TableReply.CODEC.encode(new TableReply.Refused(refusal, CANNOT_READ + malformed.getMessage()));
   }
 
   @Override
@@ -108,6 +110,7 @@ public final class NamespaceMachine implements StateMachine {
 
   @Override
   public CommandCheck commandCheck() {
-    return new CodecCheck(Proposal.CODEC, level, NamespaceMachine::refusalOf);
+    int checkedLevel = level;
+    return new CodecCheck(Proposal.CODEC, checkedLevel, malformed -> refusalOf(malformed, checkedLevel));
   }
 }

@@ -140,8 +140,10 @@ public final class NamespaceClient {
 
   private static TableReply accepted(TableReply reply) {
     if (reply instanceof TableReply.Refused(var refusal, var message)) {
-      throw message.startsWith(NamespaceMachine.CANNOT_READ)
-          ? Refusal.NEEDS_UPGRADE.because("this needs level 3; run 'flotilla upgrade finish'")
+      // Only the text says so if the group is below level 3, or if its replica runs release 1.1.0.
+      boolean needsUpgrade = refusal == Refusal.NEEDS_UPGRADE || message.startsWith(NamespaceMachine.CANNOT_READ);
+      throw needsUpgrade
+          ? Refusal.NEEDS_UPGRADE.because("this needs a higher level than the cluster has; run 'flotilla upgrade finish'")
           : new StoreException(refusal, message);
     }
     return reply;

@@ -62,4 +62,16 @@ class AttemptsTest {
     assertThat(((TableReply.Refused) TableReply.CODEC.decodeTrusted(reply)).message())
         .startsWith("the table cannot read the request: ");
   }
+
+  @Test
+  void level3RefusesAnUnknownCommandWithAFieldAndTheSameText() {
+    NamespaceMachine machine = new NamespaceMachine();
+    machine.useLevel(3);
+
+    byte[] reply = machine.commandCheck().refusalOf(new byte[] {1}).orElseThrow();
+
+    TableReply.Refused refused = (TableReply.Refused) TableReply.CODEC.decodeTrusted(reply);
+    assertThat(refused.refusal()).isEqualTo(Refusal.NEEDS_UPGRADE);
+    assertThat(refused.message()).startsWith("the table cannot read the request: ");
+  }
 }

@@ -66,7 +66,8 @@ public final class OperationsRoutes {
     return admin.readiness().thenApply(purpose).thenApply(readiness -> {
       List<String> reasons = readiness.withServices(whyNotReady.get()).reasons();
       return reasons.isEmpty() ? status("ready") : Answers.problem(Problem.unavailable(String.join("; ", reasons), 1)
-          .with(Map.of("reasons", reasons, "groupsWithoutLeader", readiness.groupsWithoutLeader())));
+          .with(Map.of("reasons", reasons, "groupsWithoutLeader", readiness.groupsWithoutLeader(),
+              "groupsToRepair", readiness.groupsToRepair(), "removed", readiness.isRemoved())));
     });
   }
 

@@ -18,6 +18,7 @@ import io.flotilla.http.access.Origins;
 import io.flotilla.http.server.RouteTable.Resource;
 import io.flotilla.metrics.LoadMeter;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -84,7 +85,12 @@ final class Api {
   private static Problem noRoute(Optional<Resource> resource, String method) {
     return resource.map(found -> Problem.methodNotAllowed(
         "method %s: %s allows %s".formatted(method, found.template(), found.allow()), found.allow()))
-        .orElseGet(() -> Problem.of(Problem.Kind.NOT_FOUND, "path: not found; the path of a key is /v1/kv/KEY"));
+        .orElseGet(Api::unknownPath);
+  }
+
+  /** The thin clients up to release 1.1.0 recognise this answer by the prefix "path:", so that must stay. */
+  private static Problem unknownPath() {
+    return Problem.of(Problem.Kind.NOT_FOUND, "path: not found; the path of a key is /v1/kv/KEY").with(Map.of("missing", "route"));
   }
 
   private CompletionStage<Response> answer(Call anonymous) {

@@ -1,0 +1,40 @@
+package io.flotilla.cli.local;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.flotilla.cli.common.Endpoints;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The answer of {@code /readyz} from a node that is not ready.
+ *
+ * @param reason one of the node's reasons, if possible one that needs the operator. A node gives one for each group, and may have hundreds
+ * @param needsRepair the node has lost data, and stays unready until an operator repairs it
+ * @param isRemoved the node never becomes ready, and the cluster does not need it
+ */
+record NotReady(String reason, boolean needsRepair, boolean isRemoved) {
+  /** Nodes up to release 1.1.0 send no fields, only these words. */
+  private static final String OLD_REPAIR = "flotilla nodes repair";
+  private static final String OLD_REMOVED = " was removed from ";
+
+  static NotReady in(byte[] body) {
+    JsonNode problem = Endpoints.Problem.read(body).orElse(MissingNode.getInstance());
+    List<String> reasons = problem.path("reasons").valueStream().map(JsonNode::asText).toList();
+    if (reasons.isEmpty()) {
+      return new NotReady(Endpoints.Problem.detail(body).orElse("not ready"), false, false);
+    }
+    Optional<String> repair = reasons.stream().filter(asksForRepair(problem)).findFirst();
+    String first = reasons.size() == 1 ? reasons.getFirst() : "%s (1 of %d reasons)".formatted(reasons.getFirst(), reasons.size());
+    boolean isRemoved = problem.has("removed") ? problem.path("removed").asBoolean() : first.contains(OLD_REMOVED);
+    return new NotReady(repair.orElse(first), repair.isPresent() || !problem.path("groupsToRepair").isEmpty(), isRemoved);
+  }
+
+  private static Predicate<String> asksForRepair(JsonNode problem) {
+    if (!problem.has("groupsToRepair")) {
+      return reason -> reason.contains(OLD_REPAIR);
+    }
+    return reason -> problem.path("groupsToRepair").valueStream().anyMatch(group -> reason.startsWith(group.asText() + ": "));
+  }
+}
