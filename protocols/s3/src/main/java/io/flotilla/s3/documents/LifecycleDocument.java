@@ -10,6 +10,7 @@ import io.flotilla.files.rules.LifecycleRule.Expiration;
 import io.flotilla.files.rules.LifecycleRule.LoneMarkers;
 import io.flotilla.files.rules.LifecycleRule.OldVersions;
 import io.flotilla.files.rules.LifecycleRule.Selection;
+import io.flotilla.s3.wire.IsoTimes;
 import io.flotilla.s3.wire.S3Dates;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.XmlElement;
@@ -119,7 +120,7 @@ public final class LifecycleDocument {
   }
 
   private static long midnightOf(String text) {
-    return S3Dates.ofIso(text).filter(date -> date.equals(date.truncatedTo(ChronoUnit.DAYS))).map(Instant::toEpochMilli)
+    return IsoTimes.parse(text).filter(date -> date.equals(date.truncatedTo(ChronoUnit.DAYS))).map(Instant::toEpochMilli)
         .orElseThrow(() -> S3Error.INVALID_ARGUMENT.forValue("Date", text,
             "a midnight in UTC, such as 2027-01-01T00:00:00Z"));
   }

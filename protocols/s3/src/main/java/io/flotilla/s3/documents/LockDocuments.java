@@ -4,7 +4,7 @@ import io.flotilla.files.rules.BucketSetting;
 import io.flotilla.files.rules.DefaultRetention;
 import io.flotilla.files.rules.RetentionPeriod;
 import io.flotilla.files.rules.RetentionPeriod.LockMode;
-import io.flotilla.s3.wire.S3Dates;
+import io.flotilla.s3.wire.IsoTimes;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.XmlElement;
 import io.flotilla.s3.wire.XmlWriter;
@@ -73,7 +73,7 @@ public final class LockDocuments {
   /** A mistyped year could not be undone, so there is a latest date. */
   public static long untilOf(String name, String text, Instant now) {
     Instant latest = now.atZone(ZoneOffset.UTC).plusYears(MAX_YEARS + 1).toInstant();
-    return S3Dates.ofIso(text).filter(date -> date.isAfter(now) && date.isBefore(latest)).map(Instant::toEpochMilli)
+    return IsoTimes.parse(text).filter(date -> date.isAfter(now) && date.isBefore(latest)).map(Instant::toEpochMilli)
         .orElseThrow(() ->
         S3Error.INVALID_ARGUMENT.forValue(name, text,
             "a time such as 2027-01-01T00:00:00Z, in the next %d years".formatted(MAX_YEARS)));

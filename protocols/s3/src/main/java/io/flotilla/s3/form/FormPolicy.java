@@ -3,8 +3,8 @@ package io.flotilla.s3.form;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.flotilla.s3.wire.Digits;
+import io.flotilla.s3.wire.IsoTimes;
 import io.flotilla.s3.wire.JsonValue;
-import io.flotilla.s3.wire.S3Dates;
 import io.flotilla.s3.wire.S3Error;
 import io.flotilla.s3.wire.S3Exception;
 import java.time.Instant;
@@ -37,7 +37,7 @@ public record FormPolicy(Instant expiration, List<FieldCondition> conditions, lo
       throw MALFORMED.forValue("fields of the policy", policy.fields().keySet(), "expiration and conditions");
     }
     String expiration = policy.require("expiration").text();
-    FormPolicy read = new FormPolicy(S3Dates.ofIso(expiration).orElseThrow(() ->
+    FormPolicy read = new FormPolicy(IsoTimes.parse(expiration).orElseThrow(() ->
         MALFORMED.forValue("expiration", expiration, "a time such as 2027-01-01T12:00:00.000Z")), List.of(), 0,
             Long.MAX_VALUE);
     for (JsonValue condition : policy.require("conditions").items()) {

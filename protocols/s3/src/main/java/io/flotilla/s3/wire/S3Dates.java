@@ -4,14 +4,12 @@ import io.netty.handler.codec.DateFormatter;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 
 /** The three forms of time in the protocol, all in whole seconds. Formatters would cost more than the rest of a small GET. */
 public final class S3Dates {
-  private static final int LAST_YEAR = 9999;
   private static final List<String> DAYS = List.of("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun");
   private static final List<String> MONTHS =
       List.of("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec");
@@ -42,17 +40,6 @@ public final class S3Dates {
 
   private static String twoDigits(int number) {
     return number < 10 ? "0" + number : Integer.toString(number);
-  }
-
-  /** Such as {@code 2013-05-24T00:00:00Z}, also with a fraction or an offset. Empty if the text is malformed. */
-  public static Optional<Instant> ofIso(String text) {
-    try {
-      return Optional.of(OffsetDateTime.parse(text.strip()))
-          .filter(time -> time.getYear() >= 0 && time.getYear() <= LAST_YEAR)
-          .map(OffsetDateTime::toInstant);
-    } catch (DateTimeException _) {
-      return Optional.empty();
-    }
   }
 
   /** Empty if the text is malformed. */
