@@ -32,12 +32,13 @@ abstract class PublicCases extends BucketFixture {
   void aStrangerGetsWhatThePolicyNamesAndNothingElse() throws IOException {
     assertThat(asStranger("GET", "/pub/a")).endsWith("text of pub/a").contains("Content-Security-Policy: sandbox");
     assertThat(asStranger("GET", "?list-type=2&prefix=pub/list/&start-after=a")).contains("<KeyCount>1</KeyCount>");
+    assertThat(asStranger("GET", "/pub/a?v=4")).endsWith("text of pub/a");
     assertThat(asStranger("GET", "/pub/list/missing")).isEqualTo("404 NoSuchKey");
     assertThat(asStranger("GET", "/pub/a?response-content-type=text/html")).isEqualTo("400 InvalidRequest");
     for (String target : List.of("/public", "/secret/c", "/pub/../secret/c", "/pub/missing", "", "?prefix=pub/",
         "?versions&prefix=pub/list/",
         "?uploads&prefix=pub/list/", "?policy", "?location", "/pub/a?tagging", "/pub/a?acl", "/pub/a?attributes",
-        "/pub/a?versionId=null", "-missing/pub/a")) {
+        "/pub/a?versionId=null", "/pub/a?torrent", "/secret/c?v=4", "-missing/pub/a")) {
       assertThat(asStranger("GET", target)).as(target).isEqualTo("403 AccessDenied");
     }
     assertThat(List.of(asStranger("PUT", "/pub/a"), asStranger("DELETE", "/pub/a"), asStranger("DELETE", "?policy")))

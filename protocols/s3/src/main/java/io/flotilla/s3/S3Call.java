@@ -8,10 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The calls that the port knows. A request must fit one with all of its parameters. Otherwise {@code PUT ?tagging} would
- * overwrite the object.
+ * overwrite the object. Only GetObject and HeadObject ignore unknown parameters, as at AWS, because web pages have links such
+ * as {@code a.css?v=4}.
  */
 enum S3Call {
   LIST_BUCKETS("GET /", "prefix max-buckets continuation-token bucket-region"),
@@ -78,6 +80,13 @@ enum S3Call {
   private static final String READ_OPTIONS = "versionId partNumber response-content-type response-content-encoding "
       + "response-content-language response-content-disposition response-cache-control response-expires";
   private static final Map<String, List<S3Call>> BY_SHAPE = Arrays.stream(values()).collect(Collectors.groupingBy(call -> call.shape));
+  /** The parameters that select those calls of AWS that the port lacks. */
+  private static final String OTHER_SELECTORS = "abac accelerate analytics annotation encryption intelligent-tiering inventory "
+      + "logging metadataConfiguration metadataInventoryTable metadataJournalTable metadataTable metrics notification "
+      + "ownershipControls publicAccessBlock replication restore select select-type session torrent website";
+  private static final Set<String> SELECTORS =
+      Stream.concat(Stream.of(OTHER_SELECTORS.split(" ", -1)), Arrays.stream(values()).map(call -> call.selector))
+          .collect(Collectors.toUnmodifiableSet());
 
   private final String shape;
   /** The parameter that selects the call; empty if it has none. */
@@ -123,11 +132,17 @@ enum S3Call {
 
   private boolean takes(Set<String> parameters) {
     for (String name : parameters) {
-      if (!name.equals(selector) && !options.contains(name) && !selectsNothing(name)) {
+      if (!name.equals(selector) && !options.contains(name) && !selectsNothing(name) && !ignores(name)) {
         return false;
       }
     }
     return selector.isEmpty() || parameters.contains(selector);
+  }
+
+  /** A client that asks for a torrent must not get the object, nor one that asks for a header that it cannot have. */
+  private boolean ignores(String parameter) {
+    boolean readsObject = this == GET_OBJECT || this == HEAD_OBJECT;
+    return readsObject && !SELECTORS.contains(parameter) && !parameter.startsWith("response-");
   }
 
   /** Such as {@code x-id}, which is only for logs. Those that begin with {@code x-amz-} count as headers. */

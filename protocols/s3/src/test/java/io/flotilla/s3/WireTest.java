@@ -57,6 +57,16 @@ class WireTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"GET, /b/a.css?v=4, GetObject", "HEAD, /b/a.css?1801388000, HeadObject",
+      "GET, /b/k?utm_source=a&versionId=null&prefix=, GetObject", "GET, /b/k?tagging, GetObjectTagging",
+      "GET, /b/k?uploadId=1, ListParts", "GET, /b/k?torrent,", "GET, /b/k?v=4&torrent,", "GET, /b/k?v=4&acl,",
+      "HEAD, /b/k?tagging,", "GET, /b/k?versions,", "GET, /b/k?response-etag=a,", "GET, /b?v=4,", "PUT, /b/k?v=4,",
+      "DELETE, /b/k?versionid=1,"})
+  void onlyTheReadOfAnObjectIgnoresAParameterThatNamesNoCall(String method, String target, String call) {
+    assertThat(S3Call.of(method, S3Target.parse(target), false).map(S3Call::title)).isEqualTo(Optional.ofNullable(call));
+  }
+
+  @ParameterizedTest
   @CsvSource({"bytes=0-0, bytes 0-0/10", "bytes=2-, bytes 2-9/10", "bytes=-3, bytes 7-9/10", "bytes=-30, bytes 0-9/10",
       "bytes=9-99999999999999999999999, bytes 9-9/10", "bytes=5-4,", "bytes=-,", "'bytes=0-1,3-4',", "lines=1-2,", "bytes=+1-2,"})
   void aRangeIsCutToTheObjectOrIgnored(String header, String expected) {
