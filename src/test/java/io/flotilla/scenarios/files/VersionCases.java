@@ -99,6 +99,48 @@ abstract class VersionCases extends BucketFixture {
         .toList();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aListingContinuesWithOlderVersionsAfterTheVersionNullHasGone(boolean isReplaced) {
+    for (String text : List.of("1", "22", "333")) {
+      setVersioning(!text.equals("22"));
+      put("a", text);
+    }
+    var pages = other.listObjectVersionsPaginator(request -> request.bucket(bucket).maxKeys(2)).iterator();
+    assertThat(pages.next().versions().getLast().versionId()).isEqualTo("null");
+
+    if (isReplaced) {
+      setVersioning(false);
+      put("a", "4444");
+    } else {
+      s3.deleteObject(request -> request.bucket(bucket).key("a").versionId("null"));
+    }
+
+    assertThat(pages.next().versions()).map(version -> version.size()).containsExactly(1L);
+    assertThat(pages.hasNext()).isFalse();
+  }
+
+  @Test
+  void aClientMayDeleteEachPageBeforeItAsksForTheNext() {
+    List<String> keys = List.of("a", "b", "c");
+    keys.forEach(key -> put(key, "text"));
+    List<String> uploads = Stream.of("a", "a", "b").map(this::beginUpload).toList();
+    setVersioning(true);
+
+    assertThat(other.listObjectsV2Paginator(request -> request.bucket(bucket).maxKeys(1)).contents().stream().map(object -> {
+      s3.deleteObject(request -> request.bucket(bucket).key(object.key()));
+      return object.key();
+    })).isEqualTo(keys);
+    assertThat(other.listObjectVersionsPaginator(request -> request.bucket(bucket).maxKeys(1)).versions().stream().map(old -> {
+      s3.deleteObject(request -> request.bucket(bucket).key(old.key()).versionId(old.versionId()));
+      return old.key();
+    })).isEqualTo(keys);
+    assertThat(other.listMultipartUploadsPaginator(request -> request.bucket(bucket).maxUploads(1)).uploads().stream().map(upload -> {
+      s3.abortMultipartUpload(request -> request.bucket(bucket).key(upload.key()).uploadId(upload.uploadId()));
+      return upload.uploadId();
+    })).isEqualTo(uploads);
+  }
+
   @Test
   void aDeleteMarkerHidesItsKeyAndItsFolder() {
     setVersioning(true);

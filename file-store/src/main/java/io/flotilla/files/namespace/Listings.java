@@ -42,7 +42,10 @@ record Listings(Buckets buckets, Versions versions) {
     return new TableReply.VersionPage(page.items(), page.commonPrefixes(), page.next());
   }
 
-  /** If the version without an id has gone, its place is unknown. The key begins again, which leaves nothing out. */
+  /**
+   * A client may send the id null instead of {@link ListedVersion#place}. If that version has gone, its place is
+   * unknown. The key then begins again, which leaves nothing out.
+   */
   private byte[] startOf(long top, TableQuery.ListVersions query) {
     String key = query.listing().after();
     long sequence = query.afterId().map(id -> !id.isNull() ? id.number()

@@ -162,7 +162,15 @@ public sealed interface TableReply {
       implements TableReply {}
 
   @Since(3)
-  record ListedVersion(ListedObject object, VersionId id, boolean isCurrent, boolean isMarker) {}
+  record ListedVersion(ListedObject object, VersionId id, boolean isCurrent, boolean isMarker) {
+    /**
+     * What a listing continues after. It is the id, except for {@link VersionId#NULL}. That id has no place once its
+     * version is deleted, and another place once its version is replaced.
+     */
+    public VersionId place() {
+      return new VersionId(object.version());
+    }
+  }
 
   @Since(3)
   record FoundUpload(UploadTraits traits) implements TableReply {}

@@ -72,7 +72,7 @@ record ListCalls(ObjectStore store) {
         .add("VersionIdMarker", idMarker);
     // After a common prefix, the id has no effect.
     page.next().ifPresent(next -> xml.add("NextKeyMarker", question.encode(next))
-        .add("NextVersionIdMarker", page.versions().isEmpty() ? VersionId.NULL : page.versions().getLast().id()));
+        .add("NextVersionIdMarker", page.versions().isEmpty() ? VersionId.NULL : page.versions().getLast().place()));
     for (TableReply.ListedVersion version : page.versions()) {
       TableReply.ListedObject object = version.object();
       if (version.isMarker()) {
