@@ -20,7 +20,7 @@ public final class BucketSettings {
   }
 
   public <S extends BucketSetting> Optional<S> find(String bucket, SettingKind kind, Class<S> type) {
-    return NamespaceCalls.orBelowLevel3(
+    return NamespaceCalls.orBelowItsLevel(
         () -> calls.ask(new TableQuery.GetSetting(bucket, kind), TableReply.Setting.class).setting().map(type::cast),
         () -> {
           var _ = calls.ask(new TableQuery.GetBucket(bucket), TableReply.Bucket.class);

@@ -37,7 +37,7 @@ public final class FileBackups {
   FileBackups(FileNode node, Streams streams) {
     this.node = node;
     this.streams = streams;
-    this.calls = new NamespaceCalls(node, Optional.empty(), false);
+    this.calls = new NamespaceCalls(node);
   }
 
   /** A pin ends after this time without a renewal. */

@@ -1,6 +1,7 @@
 package io.flotilla.files;
 
 import io.flotilla.files.namespace.Attempt;
+import io.flotilla.files.namespace.LockRights;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.namespace.StoreException;
 import io.flotilla.files.namespace.TableCommand;
@@ -10,11 +11,28 @@ import io.flotilla.files.node.FileNode;
 import io.flotilla.files.node.NamespaceClient;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** How the calls of one request reach the namespace. */
-record NamespaceCalls(FileNode node, Optional<Attempt> attempt, boolean isOfStranger) {
+record NamespaceCalls(FileNode node, Optional<Attempt> attempt, boolean isOfStranger, boolean isOfAdmin) {
   private static final TableCommand.Retention OUTCOMES = new TableCommand.Retention(Duration.ofHours(1), 20_000);
+
+  NamespaceCalls(FileNode node) {
+    this(node, Optional.empty(), false, false);
+  }
+
+  NamespaceCalls during(Optional<Attempt> current) {
+    return new NamespaceCalls(node, current, isOfStranger, isOfAdmin);
+  }
+
+  NamespaceCalls withAdmin(boolean isAdmin) {
+    return new NamespaceCalls(node, attempt, isOfStranger, isAdmin);
+  }
+
+  NamespaceCalls asStranger() {
+    return new NamespaceCalls(node, Optional.empty(), true, false);
+  }
 
   <R extends TableReply> R ask(TableQuery query, Class<R> replyType) {
     if (!isOfStranger) {
@@ -24,8 +42,8 @@ record NamespaceCalls(FileNode node, Optional<Attempt> attempt, boolean isOfStra
         .orElseThrow(() -> Refusal.NOT_PUBLIC.because("nothing is public until the upgrade is finished"));
   }
 
-  /** For a call that a node of 1.0.0 can serve only in another way. */
-  static <R> R orBelowLevel3(Supplier<R> call, Supplier<R> other) {
+  /** For a call that a namespace below its level can serve only in another way. */
+  static <R> R orBelowItsLevel(Supplier<R> call, Supplier<R> other) {
     try {
       return call.get();
     } catch (StoreException failure) {
@@ -51,9 +69,18 @@ record NamespaceCalls(FileNode node, Optional<Attempt> attempt, boolean isOfStra
 
   private <R extends TableReply> R execute(TableCommand command, String request,
       Optional<TableCommand.Retention> retention, Class<R> replyType) {
-    return attempt.isEmpty() ? namespace().execute(command, replyType)
-        : namespace().executeAttempt(new TableCommand.Attempted(attempt.get().about(request), retention, command),
-            replyType);
+    return withRights(command, sent -> attempt.isEmpty() ? namespace().execute(sent, replyType)
+        : namespace().executeAttempt(new TableCommand.Attempted(attempt.get().about(request), retention, sent),
+            replyType));
+  }
+
+  /** Sends the command so that the namespace checks the caller's {@link LockRights}. Below level 4, it checks none. */
+  <R> R withRights(TableCommand command, Function<TableCommand, R> send) {
+    if (isOfAdmin || !LockRights.concern(command) || !namespace().mayBeAtLevel4()) {
+      return send.apply(command);
+    }
+    TableCommand limited = new TableCommand.WithoutAdmin(node.settings().complianceLimit(), command);
+    return orBelowItsLevel(() -> send.apply(limited), () -> send.apply(command));
   }
 
   /** A node that is not ready serves nothing. Its files may belong to another namespace. */

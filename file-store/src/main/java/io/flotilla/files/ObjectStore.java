@@ -7,6 +7,7 @@ import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.Content;
 import io.flotilla.files.namespace.FolderName;
 import io.flotilla.files.namespace.Listing;
+import io.flotilla.files.namespace.LockRights;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.Refusal;
@@ -61,7 +62,7 @@ public final class ObjectStore {
   private final NamespaceCalls calls;
 
   ObjectStore(FileNode node, Streams streams) {
-    this(streams, new NamespaceCalls(node, Optional.empty(), false));
+    this(streams, new NamespaceCalls(node));
   }
 
   private ObjectStore(Streams streams, NamespaceCalls calls) {
@@ -75,7 +76,12 @@ public final class ObjectStore {
    * has ended. For buckets and aborts, a retry also gets the success of the first attempt.
    */
   public ObjectStore during(Optional<Attempt> current) {
-    return new ObjectStore(streams, new NamespaceCalls(node, current, calls.isOfStranger()));
+    return new ObjectStore(streams, calls.during(current));
+  }
+
+  /** Only the store of an admin may exceed the {@link LockRights}. By default, a store is not that of an admin. */
+  public ObjectStore withAdmin(boolean isAdmin) {
+    return new ObjectStore(streams, calls.withAdmin(isAdmin));
   }
 
   /**
@@ -83,7 +89,7 @@ public final class ObjectStore {
    * nothing else.
    */
   public ObjectStore asStranger() {
-    return new ObjectStore(streams, new NamespaceCalls(node, Optional.empty(), true));
+    return new ObjectStore(streams, calls.asStranger());
   }
 
   public ObjectVersions versions() {
@@ -221,16 +227,16 @@ public final class ObjectStore {
   public TableReply.UploadInfo createUpload(ObjectName name, SortedMap<String, String> headers, UploadTraits traits) {
     TableCommand.CreateUpload create = new TableCommand.CreateUpload(name, headers, node.settings().uploadLifetime());
     Supplier<TableReply.UploadInfo> plain = () -> namespace().execute(create, TableReply.UploadInfo.class);
-    Supplier<TableReply.UploadInfo> withTraits =
-        () -> namespace().execute(new TableCommand.UploadWithTraits(create, traits), TableReply.UploadInfo.class);
+    Supplier<TableReply.UploadInfo> withTraits = () -> calls.withRights(new TableCommand.UploadWithTraits(create, traits),
+        sent -> namespace().execute(sent, TableReply.UploadInfo.class));
     if (traits.equals(UploadTraits.NONE)) {
       return plain.get();
     }
-    return traits.traits().equals(Traits.NONE) ? NamespaceCalls.orBelowLevel3(withTraits, plain) : withTraits.get();
+    return traits.traits().equals(Traits.NONE) ? NamespaceCalls.orBelowItsLevel(withTraits, plain) : withTraits.get();
   }
 
   public UploadTraits traitsOfUpload(ObjectName name, long uploadId) {
-    return NamespaceCalls.orBelowLevel3(() ->
+    return NamespaceCalls.orBelowItsLevel(() ->
         calls.ask(new TableQuery.GetUpload(name, uploadId), TableReply.FoundUpload.class).traits(), () -> {
           var _ = listParts(name, uploadId, 0, 0);
           return UploadTraits.NONE;

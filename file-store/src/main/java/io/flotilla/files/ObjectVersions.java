@@ -28,7 +28,7 @@ public final class ObjectVersions {
 
   /** Begin to read an object within a few seconds. */
   public TableReply.Lookup find(TableQuery.GetVersion query) {
-    return NamespaceCalls.orBelowLevel3(() -> calls.ask(query, TableReply.Lookup.class), () -> {
+    return NamespaceCalls.orBelowItsLevel(() -> calls.ask(query, TableReply.Lookup.class), () -> {
       if (query.id().filter(id -> !id.isNull()).isPresent()) {
         throw Refusal.NO_SUCH_VERSION.because("%s has no version %s", query.name(), query.id().get());
       }
@@ -38,7 +38,7 @@ public final class ObjectVersions {
 
   /** Each page shows one moment. See {@link TableQuery.ListVersions}. */
   public TableReply.VersionPage list(Listing listing, Optional<VersionId> afterId) {
-    return NamespaceCalls.orBelowLevel3(
+    return NamespaceCalls.orBelowItsLevel(
         () -> calls.ask(new TableQuery.ListVersions(listing, afterId), TableReply.VersionPage.class), () -> {
           TableReply.ObjectPage page = store.list(listing);
           return new TableReply.VersionPage(
@@ -59,7 +59,7 @@ public final class ObjectVersions {
         new TableCommand.DeleteVersions(deletions, bypassesGovernance), "delete " + deletions, TableReply.Removed.class)
             .removals();
     boolean areNull = deletions.stream().allMatch(deletion -> deletion.id().orElse(VersionId.NULL).isNull());
-    return areNull ? NamespaceCalls.orBelowLevel3(ofVersions, ofKeys) : ofVersions.get();
+    return areNull ? NamespaceCalls.orBelowItsLevel(ofVersions, ofKeys) : ofVersions.get();
   }
 
   /** Without an id, it changes the current version. Returns the id of the changed one. */

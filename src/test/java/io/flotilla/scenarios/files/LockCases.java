@@ -68,6 +68,44 @@ abstract class LockCases extends BucketFixture {
   }
 
   @Test
+  void onlyAnAdminWeakensTheDefaultRetention() {
+    enableLock();
+    setDefault(s3, "COMPLIANCE", 30);
+
+    try (S3Client admin = clientOf("{'admin':true}")) {
+      Stream.<Runnable>of(this::enableLock, () -> setDefault(s3, "COMPLIANCE", 29), () -> setDefault(s3, "GOVERNANCE", 30),
+          () -> s3.deleteBucket(request -> request.bucket(bucket))).forEach(call -> assertRefused("403 AccessDenied", call));
+      setDefault(admin, "GOVERNANCE", 1);
+      assertThat(other.getObjectLockConfiguration(request -> request.bucket(bucket)).objectLockConfiguration().rule()
+          .defaultRetention().days()).isEqualTo(1);
+      admin.deleteBucket(request -> request.bucket(bucket));
+    }
+  }
+
+  @Test
+  void onlyAnAdminSetsAComplianceLockBeyondTheLimit() {
+    enableLock();
+    String id = putLocked("a", "COMPLIANCE", Duration.ofDays(399));
+    Instant until = Instant.now().plus(Duration.ofDays(401));
+    List<Consumer<S3Client>> calls = List.of(
+        client -> client.putObject(request -> request.bucket(bucket).key("b").objectLockMode("COMPLIANCE")
+            .objectLockRetainUntilDate(until), RequestBody.empty()),
+        client -> client.copyObject(request -> request.sourceBucket(bucket).sourceKey("a").destinationBucket(bucket)
+            .destinationKey("b").objectLockMode("COMPLIANCE").objectLockRetainUntilDate(until)),
+        client -> client.createMultipartUpload(request -> request.bucket(bucket).key("b").objectLockMode("COMPLIANCE")
+            .objectLockRetainUntilDate(until)),
+        client -> retain(client, "a", id, "COMPLIANCE", Duration.ofDays(401)),
+        client -> setDefault(client, "COMPLIANCE", 401));
+
+    calls.forEach(call -> assertRefused("403 AccessDenied", () -> call.accept(s3)));
+    assertThat(versionIds()).containsExactly(id);
+    try (S3Client admin = clientOf("{'admin':true}")) {
+      calls.forEach(call -> call.accept(admin));
+    }
+    assertThat(versionIds()).hasSize(3);
+  }
+
+  @Test
   void eachNewVersionGetsTheDefaultRetention() {
     String locked = bucket + "-locked";
     s3.createBucket(request -> request.bucket(locked).objectLockEnabledForBucket(true));
@@ -123,6 +161,11 @@ abstract class LockCases extends BucketFixture {
     setVersioning(true);
     s3.putObjectLockConfiguration(request ->
         request.bucket(bucket).objectLockConfiguration(lock -> lock.objectLockEnabled("Enabled")));
+  }
+
+  private void setDefault(S3Client client, String mode, int days) {
+    client.putObjectLockConfiguration(request -> request.bucket(bucket).objectLockConfiguration(lock -> lock
+        .objectLockEnabled("Enabled").rule(rule -> rule.defaultRetention(retention -> retention.mode(mode).days(days)))));
   }
 
   private String putLocked(String key, String mode, Duration period) {

@@ -79,7 +79,13 @@ final class Namespace {
       case TableCommand.LoadPiece load           -> loads.note(load, now);
       case TableCommand.Repeatable repeatable    -> receipts.once(repeatable, now, () -> applyFirst(repeatable, now));
       case TableCommand.Attempted attempted      -> attempts.once(attempted, now, () -> apply(attempted.command(), now));
+      case TableCommand.WithoutAdmin limited     -> applyIfAllowed(limited, now);
     };
+  }
+
+  private TableReply applyIfAllowed(TableCommand.WithoutAdmin limited, Moment now) {
+    new LockRights(buckets, settings, reads, limited.complianceLimit(), now.wallMillis()).check(limited.command());
+    return apply(limited.command(), now);
   }
 
   private TableReply applyFirst(TableCommand.Repeatable command, Moment now) {

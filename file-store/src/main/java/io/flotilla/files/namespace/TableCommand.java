@@ -159,6 +159,20 @@ public sealed interface TableCommand {
     }
   }
 
+  /**
+   * The command of a caller without the permission admin. See {@link LockRights}.
+   *
+   * @param complianceLimit how far from now the caller may set a retention in the mode COMPLIANCE
+   */
+  @Since(4)
+  record WithoutAdmin(Duration complianceLimit, TableCommand command) implements TableCommand {
+    public WithoutAdmin {
+      if (command instanceof Attempted || command instanceof WithoutAdmin) {
+        throw new IllegalArgumentException("WithoutAdmin must be directly around its command");
+      }
+    }
+  }
+
   /** Beyond {@code maxOutcomes}, the oldest outcomes end early. */
   @Since(3)
   record Retention(Duration lifetime, int maxOutcomes) {}

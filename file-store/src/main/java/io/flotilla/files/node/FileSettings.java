@@ -17,7 +17,8 @@ import java.util.List;
  */
 public record FileSettings(int replicationFactor, int chunkBytes, Duration holdTime, Duration memberTimeout, Duration requestTimeout,
     long reserveBytes, long repairBytesPerSecond, Duration scrubInterval, Duration uploadLifetime, long bufferBytes, boolean balance,
-    TableCommand.SnapshotLimits snapshotLimits, boolean maySpill, Duration lifecycleDay, int lifecycleStep) {
+    TableCommand.SnapshotLimits snapshotLimits, boolean maySpill, Duration lifecycleDay, int lifecycleStep,
+    Duration complianceLimit) {
 
   public static final String BLOCK = "flotilla.files";
 
@@ -50,7 +51,8 @@ public record FileSettings(int replicationFactor, int chunkBytes, Duration holdT
             Duration.ofHours(1)),
         RaftGroupSettings.from(root).recordsInMemoryBytes().isPresent(),
         block.duration("lifecycle-day", Duration.ofMillis(100), Duration.ofDays(1)),
-        block.integer("lifecycle-step", 1, 100_000));
+        block.integer("lifecycle-step", 1, 100_000),
+        block.duration("compliance-limit", Duration.ZERO, Duration.ofDays(40_000)));
   }
 
   /** How often a node renews its pins. One renewal may fail without harm. */

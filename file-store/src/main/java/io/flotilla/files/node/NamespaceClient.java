@@ -30,6 +30,7 @@ public final class NamespaceClient {
 
   private static final Duration SNAPSHOT_PAUSE = Duration.ofMillis(100);
   private static final int LEVEL_3 = 3;
+  private static final int LEVEL_4 = 4;
 
   private final MachineClient machine;
   private final FilePlatform platform;
@@ -46,6 +47,10 @@ public final class NamespaceClient {
   /** An upgrade raises the group later than the node's folder. */
   public boolean mayBeAtLevel3() {
     return folderLevel.getAsInt() >= LEVEL_3;
+  }
+
+  public boolean mayBeAtLevel4() {
+    return folderLevel.getAsInt() >= LEVEL_4;
   }
 
   /** Sends the bare command while the namespace is below level 3. */
@@ -96,11 +101,19 @@ public final class NamespaceClient {
 
   private <R extends TableReply> R executeOnce(TableCommand command, Class<R> replyType) {
     byte[] bytes = Proposal.CODEC.encode(new Proposal(settings.holdTime().toMillis(), platform.wallClock().millis(), command));
-    TableCommand bare = command instanceof TableCommand.Attempted attempted ? attempted.command() : command;
+    TableCommand bare = bareOf(command);
     boolean endsHold = bare instanceof TableCommand.Amend(_, _, Amendment.SetLegalHold(boolean isOn)) && !isOn;
     CompletionStage<Result> result = bare instanceof TableCommand.Reclaiming || endsHold
         ? machine.proposeReclaiming(bytes, settings.requestTimeout()) : machine.propose(bytes, settings.requestTimeout());
     return replyType.cast(await(result, Refusal.OUTCOME_UNKNOWN));
+  }
+
+  private static TableCommand bareOf(TableCommand command) {
+    return switch (command) {
+      case TableCommand.Attempted attempted  -> bareOf(attempted.command());
+      case TableCommand.WithoutAdmin limited -> limited.command();
+      default                                -> command;
+    };
   }
 
   public <R extends TableReply> R ask(TableQuery query, Class<R> replyType) {

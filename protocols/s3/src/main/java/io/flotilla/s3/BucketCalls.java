@@ -36,7 +36,7 @@ record BucketCalls(ObjectStore store) {
         }
       }
     }
-    ObjectStore attempt = store.during(Stamps.attemptOf(request));
+    ObjectStore attempt = request.changing(store);
     if (request.headers().get(AcceptedHeaders.OBJECT_LOCK).filter("true"::equalsIgnoreCase).isPresent()) {
       attempt.createLockBucket(bucket);
     } else {
@@ -50,7 +50,7 @@ record BucketCalls(ObjectStore store) {
   }
 
   void delete(S3Request request, S3Reply reply) throws IOException {
-    store.during(Stamps.attemptOf(request)).deleteBucket(request.access().writableBucket());
+    request.changing(store).deleteBucket(request.access().writableBucket());
     reply.noContent();
   }
 

@@ -63,7 +63,7 @@ record DeleteCalls(ObjectStore store) {
   }
 
   private List<TableReply.Removal> apply(List<VersionDeletion> deletions, S3Request request) {
-    return store.during(Stamps.attemptOf(request)).versions().delete(deletions, request.bypassesGovernance());
+    return request.changing(store).versions().delete(deletions, request.bypassesGovernance());
   }
 
   private static Optional<VersionDeletion> deletionOf(XmlElement object, RequestAccess access, XmlWriter result) {

@@ -68,7 +68,7 @@ record FormCall(ObjectStore store) {
     exchange.trust(); // Not earlier, because a signature stays right after its policy has expired.
     Optional<URI> redirect = redirectOf(fields);
     long maxBytes = Math.min(Math.min(length, policy.maxBytes()), S3Body.MAX_WRITE_BYTES);
-    TableReply.Stored stored = store(reader, name, fields, policy.minBytes(), maxBytes);
+    TableReply.Stored stored = store(reader, name, fields, policy.minBytes(), maxBytes, access.isAdmin());
     TraitHeaders.addTo(reply, stored);
     answer(reply, Elements.urlOf(exchange.origin(), target, name), name, stored.info(), redirect,
         fields.getOrDefault(STATUS, ""));
@@ -94,8 +94,7 @@ record FormCall(ObjectStore store) {
   }
 
   private TableReply.Stored store(FormReader reader, ObjectName name, Map<String, String> fields, long minBytes,
-      long maxBytes)
-      throws IOException {
+      long maxBytes, boolean isOfAdmin) throws IOException {
     S3Headers headers = headersOf(fields);
     SortedMap<String, String> stored = headers.toStore();
     Traits traits = traitsOf(fields, headers, name);
@@ -111,7 +110,7 @@ record FormCall(ObjectStore store) {
         throw S3Error.ENTITY_TOO_SMALL.forValue("bytes of the file", draft.sizeBytes(), "at least " + minBytes)
             .with("ProposedSize", draft.sizeBytes()).with("MinSizeAllowed", minBytes);
       }
-      return store.put(name, draft, hashes.verify(draft.md5()), stored, Condition.NONE, traits);
+      return store.withAdmin(isOfAdmin).put(name, draft, hashes.verify(draft.md5()), stored, Condition.NONE, traits);
     } catch (StoreException failure) {
       throw failure.refusal() == Refusal.TOO_LARGE ? StoreErrors.of(failure).with("MaxSizeAllowed", maxBytes) : failure;
     }

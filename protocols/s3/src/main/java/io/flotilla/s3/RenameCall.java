@@ -31,7 +31,7 @@ record RenameCall(ObjectStore store) {
     refuseIfAmbiguous(headers.get(SOURCE).orElseThrow(), source);
     Condition ofSource = conditionOf(source, headers);
     try {
-      store.during(Stamps.attemptOf(request)).rename(source, ofSource, target, headers.condition(), Stamps.of(request));
+      request.changing(store).rename(source, ofSource, target, headers.condition(), Stamps.of(request));
     } catch (StoreException failure) {
       throw explained(failure, source, ofSource, headers);
     }

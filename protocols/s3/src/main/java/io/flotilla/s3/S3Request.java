@@ -1,5 +1,6 @@
 package io.flotilla.s3;
 
+import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Listing;
 import io.flotilla.files.rules.VersionId;
 import io.flotilla.s3.wire.Digits;
@@ -23,6 +24,11 @@ record S3Request(String origin, S3Target target, S3Headers headers, RequestAcces
 
   Optional<VersionId> versionId() {
     return target.parameter("versionId").map(S3Names::version);
+  }
+
+  /** The store for this attempt at a change, with the caller's rights. */
+  ObjectStore changing(ObjectStore store) {
+    return store.during(Stamps.attemptOf(this)).withAdmin(access.isAdmin());
   }
 
   /** Only an admin may. Otherwise a stolen key of a writer could destroy what it has written. */

@@ -98,13 +98,13 @@ record SettingCalls(ObjectStore store) {
   }
 
   void delete(S3Request request, S3Reply reply, SettingKind kind) throws IOException {
-    store.during(Stamps.attemptOf(request)).settings().remove(request.access().writableBucket(), kind);
+    request.changing(store).settings().remove(request.access().writableBucket(), kind);
     reply.noContent();
   }
 
   private void put(S3Request request, S3Reply reply, int status, Reader reader) throws IOException {
     String bucket = request.access().writableBucket();
-    store.during(Stamps.attemptOf(request)).settings().put(bucket, reader.read(bucket));
+    request.changing(store).settings().put(bucket, reader.read(bucket));
     reply.send(reply.head(status));
   }
 

@@ -64,7 +64,7 @@ record TraitCalls(ObjectStore store) {
 
   private void amend(ObjectName name, Amendment amendment, S3Request request, S3Reply reply) {
     TraitHeaders.addUnlessNull(reply,
-        store.during(Stamps.attemptOf(request)).versions().amend(name, request.versionId(), amendment));
+        request.changing(store).versions().amend(name, request.versionId(), amendment));
   }
 
   private S3Exception lacks(S3Request request, String trait) {

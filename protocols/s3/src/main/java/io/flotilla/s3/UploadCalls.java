@@ -45,7 +45,7 @@ record UploadCalls(ObjectStore store, Quota copies) {
     ObjectName name = request.access().writableObject();
     UploadTraits traits = new UploadTraits(TraitHeaders.ofWrite(request.headers(), name, store),
         PartChecksums.choiceOf(request.headers()));
-    long id = store.createUpload(name, request.headers().toStore(), traits).id();
+    long id = request.changing(store).createUpload(name, request.headers().toStore(), traits).id();
     traits.checksum().ifPresent(choice -> {
       reply.add(AcceptedHeaders.ALGORITHM, choice.algorithm());
       reply.add(PartChecksums.TYPE, PartChecksums.typeOf(choice.isComposite()));
@@ -118,7 +118,7 @@ record UploadCalls(ObjectStore store, Quota copies) {
     Optional<Checksum> checksum = checksumOf(name, id, parts, new CompletionClaims(request.headers(), elements));
     TableReply.Stored stored;
     try {
-      stored = store.during(Stamps.attemptOf(request)).completeUpload(name, id, parts, checksum, condition);
+      stored = request.changing(store).completeUpload(name, id, parts, checksum, condition);
     } catch (StoreException failure) {
       throw explained(failure, name, id, parts);
     }
@@ -156,7 +156,7 @@ record UploadCalls(ObjectStore store, Quota copies) {
   }
 
   void abort(S3Request request, S3Reply reply) throws IOException {
-    store.during(Stamps.attemptOf(request)).abortUpload(request.access().writableObject(), idOf(request));
+    request.changing(store).abortUpload(request.access().writableObject(), idOf(request));
     reply.noContent();
   }
 

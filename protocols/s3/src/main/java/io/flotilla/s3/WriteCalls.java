@@ -24,7 +24,7 @@ record WriteCalls(ObjectStore store) {
     Traits traits = TraitHeaders.ofWrite(request.headers(), name, store);
     TableReply.Stored stored = request.body().store(store, () -> store.bucket(name.bucket()),
         (draft, checksum) ->
-        store.during(Stamps.attemptOf(request)).put(name, draft, checksum, headers, condition, traits));
+        request.changing(store).put(name, draft, checksum, headers, condition, traits));
     TraitHeaders.addTo(reply, stored);
     reply.stored(stored.info().etag(), stored.info().checksum());
   }
@@ -38,7 +38,7 @@ record WriteCalls(ObjectStore store) {
     TableCommand.Copy copy = new TableCommand.Copy(source.name(), source.info().version(), source.info().etag(), name,
         headersOf(request.headers(), source, name), request.headers().condition());
     TableReply.Stored stored =
-        store.during(Stamps.attemptOf(request)).copy(copy, source.mayBeOld(), traitsOf(request.headers(), source, name));
+        request.changing(store).copy(copy, source.mayBeOld(), traitsOf(request.headers(), source, name));
     TraitHeaders.addTo(reply, stored);
     ObjectInfo info = stored.info();
     return Elements.addChecksum(Elements.addVersion(XmlWriter.of("CopyObjectResult"), info.modifiedMillis(), info.etag()), info.checksum());

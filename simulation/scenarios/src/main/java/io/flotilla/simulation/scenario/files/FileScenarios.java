@@ -27,7 +27,8 @@ public final class FileScenarios {
         new Scenario("FS16", "LostPiece", DiskScenarios::lostPiece),
         new Scenario("FS17", "WrongClock", ClockScenario::play),
         new Scenario("FS18", "SlowBackupOfFiles", BackupOfFiles::slowBackup),
-        new Scenario("FS19", "RestoredBucket", BackupOfFiles::restoreBucket));
+        new Scenario("FS19", "RestoredBucket", BackupOfFiles::restoreBucket),
+        new Scenario("FS20", "RightsToLock", world -> new LockRightsScenario(world).play()));
   }
 
   public static Scenario swarm() {

@@ -178,10 +178,10 @@ final class FileStory {
     return world.kernel().await(result);
   }
 
-  /** Begins a call that the history does not follow. The result says whether it has succeeded. */
+  /** Begins an admin's call that the history does not follow. The result says whether it has succeeded. */
   CompletableFuture<Boolean> start(Node node, Consumer<ObjectStore> call) {
     CompletableFuture<Boolean> result = new CompletableFuture<>();
-    ObjectStore store = service(node).objects();
+    ObjectStore store = service(node).objects().withAdmin(true);
     started.get(node.id()).threads.start("call", () -> result.complete(Answer.of(() -> {
       call.accept(store);
       return "";
