@@ -576,6 +576,7 @@ components:
         detail: {type: string}
         outcome: {type: string, enum: [not-applied, unknown]}
         latestSequence: {type: integer, format: int64}
+        missing: {type: string, description: With 403. `permission` if the user lacks one.}
         retryAfter: {type: integer, description: With 503. Seconds.}
     TransactionList:
       type: object
