@@ -43,9 +43,12 @@ public enum Program {
         .sorted(Comparator.comparing(jar -> !isOurs(jar))).toList();
   }
 
-  /** Up to version 1.0.0, the node was in http-api, and the simulator in cli. */
+  /** Up to version 1.0.0, the node was in http-api. A release is built without the module of the simulator. */
   private List<String> modulesIn(Path home) {
-    return Files.exists(home.resolve("node/pom.xml")) ? modules : List.of(this == NODE ? "http-api" : "cli");
+    if (home.equals(HOME)) {
+      return modules;
+    }
+    return List.of(this == NODE && !Files.exists(home.resolve("node/pom.xml")) ? "http-api" : modules.getFirst());
   }
 
   /** The folder of the node's module in the checkout at {@code home}. */
