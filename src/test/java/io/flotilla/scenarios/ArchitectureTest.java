@@ -3,6 +3,7 @@ package io.flotilla.scenarios;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -17,6 +18,8 @@ import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.planner.Planner;
 import io.flotilla.cluster.upgrade.Upgrader;
 import io.flotilla.raft.machine.StateMachine;
+import java.io.FileWriter;
+import java.nio.file.Files;
 import java.time.Duration;
 
 /** Checks that dependencies between modules go in one direction, and that the pure packages depend on no actors, clocks or I/O. */
@@ -126,6 +129,20 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule THE_STATE_MACHINE_API_DOES_NOT_DEPEND_ON_ACTORS = noClasses().that().resideInAPackage("io.flotilla.raft.machine..")
       .should().dependOnClassesThat().resideInAnyPackage("org.apache.pekko..", "io.flotilla.raft.actor..");
+
+  /**
+   * A file that is written or renamed without a sync may be empty after a power cut. The exceptions sync by themselves,
+   * or no later start reads their files.
+   */
+  @ArchTest
+  static final ArchRule FILES_SURVIVE_A_POWER_CUT = noClasses().that()
+      .resideOutsideOfPackages("io.flotilla.bench..", "io.flotilla.junit..", "io.flotilla.simulation..")
+      .and().haveNameNotMatching(".*\\.(DurableFiles|FolderSwap|NewBackupFile|FolderStorage|LocalFile|Replay|DiskReserve"
+          + "|RecordFolders|RocksRecords|JobChildren|JobLog|SegmentConnection|SegmentFileWriter)(\\$.*)?")
+      .should().callMethodWhere(target(owner(belongToAnyOf(Files.class)))
+          .and(target(nameMatching("write|writeString|newBufferedWriter|newOutputStream|copy|move"))))
+      .orShould().dependOnClassesThat().belongToAnyOf(FileWriter.class)
+      .because("DurableFiles syncs a file and its folder");
 
   /** The only exceptions are main threads. A node's pauses before it restarts the actor system, and a trial run's waits for its nodes. */
   @ArchTest

@@ -1,12 +1,10 @@
 package io.flotilla.convert;
 
+import io.flotilla.os.DurableFiles;
 import java.io.IOException;
-import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,22 +37,23 @@ final class FolderSwap {
     if (Files.exists(folder.path())) {
       Files.setPosixFilePermissions(staged, Files.getPosixFilePermissions(folder.path()));
     }
-    sync(Files.writeString(staged.resolve(MARKER), id));
+    // Written in place: after a crash, a temporary file without the marker would look like another program's file.
+    DurableFiles.sync(Files.writeString(staged.resolve(MARKER), id));
     return staged;
   }
 
   /** Makes the swap take effect. All folders must be staged, and {@link #settle} must follow. */
   void commit() throws IOException {
     for (NodeFolder folder : folders) {
-      sync(folder.staged());
-      sync(folder.staged().getParent());
+      DurableFiles.sync(folder.staged());
+      DurableFiles.sync(folder.staged().getParent());
     }
     for (NodeFolder folder : folders) {
       if (Files.exists(folder.path())) {
-        move(folder.path(), folder.kept());
+        DurableFiles.rename(folder.path(), folder.kept());
       }
     }
-    move(folders.getFirst().staged(), folders.getFirst().path());
+    DurableFiles.rename(folders.getFirst().staged(), folders.getFirst().path());
   }
 
   /** Leaves no staged folder, whichever swap created it. Returns whether one of them was moved into place. */
@@ -79,7 +78,7 @@ final class FolderSwap {
 
   private static void finish(NodeFolder folder) throws IOException {
     requireFree(folder);
-    move(folder.staged(), folder.path());
+    DurableFiles.rename(folder.staged(), folder.path());
   }
 
   private static void undo(NodeFolder folder) throws IOException {
@@ -90,14 +89,14 @@ final class FolderSwap {
     }
     if (Files.exists(folder.kept())) {
       requireFree(folder);
-      move(folder.kept(), folder.path());
+      DurableFiles.rename(folder.kept(), folder.path());
     }
     for (Path file : content) {
       if (!file.equals(marker)) {
         Files.delete(file);
       }
     }
-    sync(folder.staged());
+    DurableFiles.sync(folder.staged());
     Files.deleteIfExists(marker);
     Files.delete(folder.staged());
   }
@@ -119,17 +118,5 @@ final class FolderSwap {
 
   private static String swapOf(Path folder) throws IOException {
     return Files.readString(folder.resolve(MARKER));
-  }
-
-  private static void move(Path from, Path to) throws IOException {
-    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    sync(to.getParent());
-  }
-
-  /** Unlike a plain channel, this one ignores interrupts. So Ctrl-C does not leave a swap half done. */
-  private static void sync(Path path) throws IOException {
-    try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
   }
 }

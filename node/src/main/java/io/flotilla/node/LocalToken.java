@@ -1,10 +1,11 @@
 package io.flotilla.node;
 
 import io.flotilla.cluster.access.Secrets;
+import io.flotilla.os.DurableFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.slf4j.LoggerFactory;
 
 /** The token in a node's data folder. Its readers can read the data anyway, so the node accepts them as administrators. It is new at each start. */
@@ -18,7 +19,7 @@ public final class LocalToken {
     Path file = folder.resolve(FILE);
     try {
       Files.deleteIfExists(file);
-      Files.writeString(Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))), token + "\n");
+      DurableFiles.writeSecret(file, (token + "\n").getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       LoggerFactory.getLogger(LocalToken.class).warn("Cannot write {}, so only other tokens work: {}", file, e.toString()); // A full disk must not stop the node.
     }

@@ -3,6 +3,7 @@ package io.flotilla.os;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.channels.AsynchronousFileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -83,11 +84,15 @@ public final class DurableFiles {
     }
   }
 
-  /** Syncs the folder that has this new name. A folder that the user may write to but not list cannot be synced. */
+  /** Syncs the folder that has this new name, unless the user may not list it or its file system cannot sync folders. */
   public static void syncName(Path fileOrFolder) throws IOException {
-    Path folder = fileOrFolder.toAbsolutePath().getParent();
-    if (Files.isReadable(folder)) {
-      sync(folder);
+    try {
+      sync(fileOrFolder.toAbsolutePath().getParent());
+    } catch (IOException failure) {
+      // Java reports EINVAL only by its text.
+      if (!(failure instanceof AccessDeniedException) && !"Invalid argument".equals(failure.getMessage())) {
+        throw failure;
+      }
     }
   }
 }

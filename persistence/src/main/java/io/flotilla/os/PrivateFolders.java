@@ -19,8 +19,10 @@ public final class PrivateFolders {
     if (Files.isDirectory(folder) || !hasModes(folder)) {
       return Files.createDirectories(folder);
     }
-    Files.createDirectories(folder.toAbsolutePath().getParent());
-    return Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
+    DurableFiles.createFolders(folder.toAbsolutePath().getParent());
+    Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
+    DurableFiles.syncName(folder); // Otherwise a power cut could take the folder, with all that was synced in it.
+    return folder;
   }
 
   /** A warning if other users can enter or list the folder. */

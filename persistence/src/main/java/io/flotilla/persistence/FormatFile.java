@@ -1,16 +1,14 @@
 package io.flotilla.persistence;
 
 import io.flotilla.codec.Level;
+import io.flotilla.os.DurableFiles;
 import io.flotilla.persistence.DataDirectory.RefusedException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Properties;
 import java.util.zip.CRC32C;
@@ -65,13 +63,9 @@ record FormatFile(String nodeId, int level, int creatorLevel) {
     marker.setProperty(NODE_ID_KEY, nodeId);
     marker.setProperty(CREATOR_KEY, Integer.toString(creatorLevel));
     marker.setProperty(CHECKSUM_KEY, checksumOf(marker));
-    Path unfinished = folder.resolve(NAME + ".new");
-    try (OutputStream out = Files.newOutputStream(unfinished)) {
-      marker.store(out, "Flotilla data folder");
-    }
-    sync(unfinished);
-    Files.move(unfinished, folder.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
-    sync(folder); // Otherwise a power failure could bring the former level back.
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    marker.store(content, "Flotilla data folder");
+    DurableFiles.write(folder.resolve(NAME), content.toByteArray());
   }
 
   private static String checksumOf(Properties marker) {
@@ -92,11 +86,5 @@ record FormatFile(String nodeId, int level, int creatorLevel) {
           "its file %s is damaged: %s is '%s', expected a positive number".formatted(NAME, key, value));
     }
     return Integer.parseInt(value);
-  }
-
-  private static void sync(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
   }
 }

@@ -3,8 +3,10 @@ package io.flotilla.cli.common;
 import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.flotilla.node.NodeIds;
+import io.flotilla.os.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +39,9 @@ public record ClusterPlan(List<String> founders, int groups, boolean formed, Str
   public static final Comparator<String> BY_NUMBER = Comparator
       .<String>comparingInt(id -> id.replace(NodeIds.WITNESS_SUFFIX, "").length()).thenComparing(Comparator.naturalOrder());
 
+  private static final String REMEDY = "It has the options of 'up', and none of the nodes' data. Run 'up --rebuild' with "
+      + "all options that the cluster had, such as --http-port, --zones, --files and -Dflotilla.access.";
+
   /** One node's ports on this machine. */
   public record Node(String id, int httpPort, int remotingPort) {
     @JsonIgnore
@@ -64,15 +69,12 @@ public record ClusterPlan(List<String> founders, int groups, boolean formed, Str
     if (!Files.exists(file)) {
       return Optional.empty();
     }
-    try {
-      return Optional.of(JSON.readValue(file.toFile(), ClusterPlan.class));
-    } catch (IOException e) {
-      throw new IOException("%s cannot be read: %s".formatted(file, e.getMessage()), e);
-    }
+    return Optional.of(JsonFile.read(file, new TypeReference<ClusterPlan>() {}, REMEDY)
+        .orElseThrow(() -> new JsonFile.DamagedException(file, "is empty, probably after a power cut", REMEDY)));
   }
 
   public void write(Path folder) throws IOException {
-    NodesFile.replace(folder.resolve(NAME), JSON.writer(SerializationFeature.INDENT_OUTPUT).writeValueAsBytes(this));
+    DurableFiles.write(folder.resolve(NAME), JSON.writer(SerializationFeature.INDENT_OUTPUT).writeValueAsBytes(this));
   }
 
   /** The plan of a new cluster. Its nodes have no ports yet. */

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import io.flotilla.node.NodeMain;
 import io.flotilla.node.NodeSettings;
+import io.flotilla.os.DurableFiles;
 import io.flotilla.s3.S3Settings;
 import io.flotilla.text.RawText;
 import java.io.IOException;
@@ -69,10 +70,10 @@ public final class NodeConfig {
 
   public static Path write(Path folder, ClusterPlan plan, ClusterPlan.Node node) throws IOException {
     Path file = fileOf(folder, node.id());
-    Files.createDirectories(file.getParent());
+    DurableFiles.createFolders(file.getParent());
     String text = HEADER + " at each start.\n"
         + of(folder, plan, node).root().render(ConfigRenderOptions.concise().setFormatted(true).setJson(false));
-    NodesFile.replace(file, text.getBytes(StandardCharsets.UTF_8));
+    DurableFiles.write(file, text.getBytes(StandardCharsets.UTF_8));
     return file;
   }
 

@@ -8,12 +8,12 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.node.NodeIds;
+import io.flotilla.os.DurableFiles;
 import io.flotilla.zookeeper.ZooKeeperSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -72,11 +72,9 @@ public final class NodesFile {
     if (!Files.exists(file)) {
       return List.of();
     }
-    try {
-      return List.copyOf(JSON.readValue(file.toFile(), new TypeReference<List<Entry>>() {}));
-    } catch (IOException e) {
-      throw new IOException("%s cannot be read: %s".formatted(file, e.getMessage()), e);
-    }
+    // No node outlives the power cut that has emptied the file.
+    return List.copyOf(JsonFile.read(file, new TypeReference<List<Entry>>() {},
+        "It only lists the running nodes. End their processes, delete the file, and run 'up'.").orElse(List.of()));
   }
 
   /** Replaces the file, or deletes it if no node is running. */
@@ -85,15 +83,8 @@ public final class NodesFile {
     if (nodes.isEmpty()) {
       Files.deleteIfExists(file);
     } else {
-      replace(file, JSON.writeValueAsBytes(nodes));
+      DurableFiles.write(file, JSON.writeValueAsBytes(nodes));
     }
-  }
-
-  /** Replaces a file atomically: a reader sees either the old content or the new. */
-  public static void replace(Path file, byte[] content) throws IOException {
-    Path next = file.resolveSibling(file.getFileName() + ".next");
-    Files.write(next, content);
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
   /** The URLs of the running nodes. A witness is left out if there are others, so that no value passes through it. */

@@ -2,6 +2,7 @@ package io.flotilla.cli.files;
 
 import io.flotilla.cli.common.ParallelTasks;
 import io.flotilla.cli.files.StoreCalls.ListedObject;
+import io.flotilla.os.DurableFiles;
 import io.flotilla.signer.RequestSigner;
 import io.flotilla.text.Printable;
 import java.io.FileDescriptor;
@@ -13,7 +14,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
@@ -86,7 +86,7 @@ record Downloader(StoreCalls store, ListedObject object, LongConsumer progress) 
       read(bytes -> write(out, bytes, target));
       out.getFD().sync();
       Files.setLastModifiedTime(partial, FileTime.from(object.modified()));
-      Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.rename(partial, target);
     } catch (AccessDeniedException _) {
       throw new AccessDeniedException(target.toString());
     } catch (FileSystemException refused) {

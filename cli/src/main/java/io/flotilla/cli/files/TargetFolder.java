@@ -1,5 +1,6 @@
 package io.flotilla.cli.files;
 
+import io.flotilla.os.DurableFiles;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -30,7 +31,7 @@ record TargetFolder(Path root) {
 
   static void create(Path folder) throws IOException {
     try {
-      Files.createDirectories(folder);
+      DurableFiles.createFolders(folder);
     } catch (FileAlreadyExistsException file) {
       throw new FileSystemException(file.getFile(), null, "it is a file, and must be a folder");
     }

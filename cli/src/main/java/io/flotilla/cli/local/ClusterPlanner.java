@@ -4,7 +4,6 @@ import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.LocalNode;
 import io.flotilla.node.NodeIds;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -33,8 +32,7 @@ record ClusterPlanner(Optional<Integer> nodes, Optional<Integer> httpPort, int g
    *     this set
    * @throws CommandFailedException another program uses one of the HTTP ports
    */
-  ClusterPlan plan(Path folder, List<LocalNode> running, Set<String> removed) throws IOException {
-    Optional<ClusterPlan> before = ClusterPlan.read(folder);
+  ClusterPlan plan(Path folder, Optional<ClusterPlan> before, List<LocalNode> running, Set<String> removed) {
     int known = before.map(plan -> plan.dataNodesWithout(removed).size()).orElse(0);
     int usual = witness ? DEFAULT_NODES_WITH_WITNESS : DEFAULT_NODES;
     int wanted = Math.max(nodes.orElse(known > 0 ? known : usual), known);

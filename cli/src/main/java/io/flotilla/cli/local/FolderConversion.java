@@ -2,9 +2,9 @@ package io.flotilla.cli.local;
 
 import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.CommandFailedException;
-import io.flotilla.cli.common.NodesFile;
 import io.flotilla.convert.Conversion;
 import io.flotilla.convert.NodeFolder;
+import io.flotilla.os.DurableFiles;
 import io.flotilla.terminal.Interruption;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -92,7 +92,7 @@ public final class FolderConversion {
   private static void keepPlan(Path folder) throws IOException {
     Path plan = folder.resolve(ClusterPlan.NAME);
     if (Files.exists(plan)) {
-      NodesFile.replace(folder.resolve(ClusterPlan.NAME + NodeFolder.KEPT_SUFFIX), Files.readAllBytes(plan));
+      DurableFiles.write(folder.resolve(ClusterPlan.NAME + NodeFolder.KEPT_SUFFIX), Files.readAllBytes(plan));
     }
   }
 

@@ -1,14 +1,14 @@
 package io.flotilla.cli.local;
 
+import io.flotilla.os.DurableFiles;
 import io.flotilla.signer.ClientKey;
 import io.flotilla.signer.CredentialsFile;
 import io.flotilla.signer.S3Target;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -29,15 +29,12 @@ record KeyFile(Path path) {
 
   /** A former file gets a new name, which is returned. It may have other profiles, or the key of another store. */
   Optional<Path> write(ClientKey key) throws IOException {
-    Path next = Files.createTempFile(path.getParent(), S3Target.CREDENTIALS, ".next"); // Only its owner can read it.
-    try {
-      Files.writeString(next, CredentialsFile.textOf(key), StandardOpenOption.SYNC);
-      Optional<Path> former = exists(path) ? Optional.of(Files.move(path, unusedName())) : Optional.empty();
-      Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
-      return former;
-    } finally {
-      Files.deleteIfExists(next);
+    Optional<Path> former = exists(path) ? Optional.of(unusedName()) : Optional.empty();
+    if (former.isPresent()) {
+      DurableFiles.rename(path, former.get());
     }
+    DurableFiles.writeSecret(path, CredentialsFile.textOf(key).getBytes(StandardCharsets.UTF_8));
+    return former;
   }
 
   private Path unusedName() {

@@ -2,8 +2,10 @@ package io.flotilla.cli.local;
 
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.LocalNode;
-import io.flotilla.cli.common.NodesFile;
+import io.flotilla.node.NodeIds;
+import io.flotilla.os.DurableFiles;
 import io.flotilla.terminal.Pause;
+import io.flotilla.text.RawText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,14 +30,17 @@ final class RemovedNodes {
 
   private RemovedNodes() {}
 
+  /** Skips what a power cut has left of an id. The cluster refuses that node, and {@code up} then lists it again. */
   static SortedSet<String> read(Path folder) throws IOException {
     Path file = folder.resolve(NAME);
-    return Files.exists(file) ? new TreeSet<>(Files.readAllLines(file)) : new TreeSet<>();
+    List<String> lines = Files.exists(file) ? RawText.of(Files.readAllBytes(file)).lines().toList() : List.of();
+    return lines.stream().filter(NodeIds::isValid).collect(Collectors.toCollection(TreeSet::new));
   }
 
   static void write(Path folder, SortedSet<String> ids) throws IOException {
     if (!ids.equals(read(folder))) {
-      NodesFile.replace(folder.resolve(NAME), ids.stream().map(id -> id + "\n").collect(Collectors.joining()).getBytes(StandardCharsets.UTF_8));
+      DurableFiles.write(folder.resolve(NAME),
+          ids.stream().map(id -> id + "\n").collect(Collectors.joining()).getBytes(StandardCharsets.UTF_8));
     }
   }
 

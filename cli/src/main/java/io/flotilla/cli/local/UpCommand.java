@@ -118,6 +118,10 @@ public final class UpCommand implements Callable<Integer> {
       description = "heap of each node that is started, at least 64m (default: as before in DIR, otherwise " + ClusterPlan.DEFAULT_HEAP + ")")
   private String heap;
 
+  @Option(names = "--rebuild", description = "replace a damaged cluster.json, for the nodes that have data in DIR. "
+      + "Give all other options that the cluster had again")
+  private boolean rebuilds;
+
   @Option(names = "--detach", description = "return once the cluster is ready; 'down' stops it")
   private boolean detach;
 
@@ -201,7 +205,7 @@ public final class UpCommand implements Callable<Integer> {
     FolderConversion.obstacle(cluster.folder()).ifPresent(obstacle -> {
       throw new CommandFailedException(obstacle);
     });
-    Optional<ClusterPlan> before = ClusterPlan.read(cluster.folder());
+    Optional<ClusterPlan> before = earlierPlan(cluster.folder());
     if (before.isEmpty()) {
       cluster.refuseForeignFiles();
     }
@@ -214,7 +218,8 @@ public final class UpCommand implements Callable<Integer> {
     List<LocalNode> running = cluster.running();
     running.forEach(node -> say("%s is already running (pid %d, %s)".formatted(node.id(), node.entry().pid(), node.entry().http())));
     SortedSet<String> removed = RemovedNodes.read(cluster.folder());
-    ClusterPlan plan = planner().plan(cluster.folder(), running, removed).with(Optional.ofNullable(heap), zones, settings);
+    ClusterPlan plan = planner().plan(cluster.folder(), before, running, removed)
+        .with(Optional.ofNullable(heap), zones, settings);
     WitnessRules.check(cluster.folder(), before, plan, removed);
     checkSettings(cluster.folder(), plan);
     refuseTlsForSome(before, plan, running);
@@ -256,6 +261,11 @@ public final class UpCommand implements Callable<Integer> {
       return new Ready(all, List.of());
     }
     return new Ready(all, hasFiles ? new FileStoreStart(cluster.folder(), all, this::say).finish(files.areAskedFor(settings)) : List.of());
+  }
+
+  private Optional<ClusterPlan> earlierPlan(Path folder) throws IOException {
+    int firstPort = httpPort == null ? ClusterPlanner.DEFAULT_HTTP_PORT : httpPort;
+    return rebuilds ? Optional.of(PlanRebuild.of(folder, firstPort, groups)) : ClusterPlan.read(folder);
   }
 
   private void closeForRestore(Path folder, Optional<ClusterPlan> before) {

@@ -11,7 +11,9 @@ import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.LocalNode;
 import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.cli.common.NodesFile;
+import io.flotilla.node.NodeIds;
 import io.flotilla.node.NodeSettings;
+import io.flotilla.persistence.DataDirectory;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -26,6 +28,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the files that {@code up} stores in the folder of a cluster. */
 class LocalFilesTest {
@@ -58,10 +62,50 @@ class LocalFilesTest {
         .hasMessageContaining(folder.toString());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"[{", "null", "{}", "[1]", " "})
+  void aDamagedFileIsReportedWithItsPathAndTheWayOut(String content) throws IOException {
+    Path nodes = Files.writeString(folder.resolve("nodes.json"), content);
+    Path plan = Files.writeString(folder.resolve("cluster.json"), content);
+
+    assertThatThrownBy(() -> NodesFile.read(folder)).hasMessageStartingWith(nodes + " is damaged")
+        .hasMessageEndingWith("delete the file, and run 'up'.");
+    assertThatThrownBy(() -> ClusterPlan.read(folder)).hasMessageStartingWith(plan + " is damaged")
+        .hasMessageContaining("up --rebuild");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 300})
+  void ofTheFilesThatAPowerCutHasEmptiedOnlyThePlanIsMissed(int zeros) throws IOException {
+    for (String name : List.of("nodes.json", "removed-nodes", "cluster.json")) {
+      Files.write(folder.resolve(name), new byte[zeros]);
+    }
+    assertThat(NodesFile.read(folder)).isEmpty();
+    assertThat(RemovedNodes.read(folder)).isEmpty();
+    assertThatThrownBy(() -> ClusterPlan.read(folder)).hasMessageContainingAll("is empty", "up --rebuild");
+  }
+
   @Test
-  void aDamagedFileIsReportedWithItsPath() throws IOException {
-    Path file = Files.writeString(folder.resolve("nodes.json"), "[{");
-    assertThatThrownBy(() -> NodesFile.read(folder)).hasMessageContaining(file.toString());
+  void aRebuiltPlanHasAllNodesAndNoneOfThemBootstraps() throws IOException {
+    Files.writeString(folder.resolve("cluster.json"), "{\"heap\":");
+    assertThatThrownBy(() -> PlanRebuild.of(folder, 8080, 1)).hasMessageContaining("no data of any node");
+
+    String witness = "n3" + NodeIds.WITNESS_SUFFIX;
+    for (String id : List.of("n1", witness, "n4")) {
+      DataDirectory.open(folder.resolve(id), id).close();
+    }
+    ClusterPlan plan = PlanRebuild.of(folder, 8080, 1);
+
+    assertThat(plan.nodes()).map(node -> node.id() + ":" + node.httpPort())
+        .containsExactly("n1:8080", "n2:8081", witness + ":8082", "n4:8083");
+    assertThat(plan.nodes()).allSatisfy(node -> assertThat(settings(plan, node.id()).founding()).isEmpty());
+    assertThat(folder.resolve("cluster.json.damaged")).hasContent("{\"heap\":");
+  }
+
+  @Test
+  void anIntactPlanIsNotRebuilt() throws IOException {
+    PLAN.write(folder);
+    assertThatThrownBy(() -> PlanRebuild.of(folder, 8080, 1)).hasMessageContaining("is intact");
   }
 
   @Test
@@ -114,7 +158,8 @@ class LocalFilesTest {
     one.write(folder);
 
     List<LocalNode> running = List.of(new LocalNode(N1, ProcessHandle.current()));
-    assertThat(new ClusterPlanner(Optional.empty(), Optional.empty(), 1, false).plan(folder, running, new HashSet<>())).isEqualTo(one);
+    assertThat(new ClusterPlanner(Optional.empty(), Optional.empty(), 1, false)
+        .plan(folder, Optional.of(one), running, new HashSet<>())).isEqualTo(one);
   }
 
   @Test

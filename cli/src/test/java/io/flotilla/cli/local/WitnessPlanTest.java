@@ -66,7 +66,8 @@ class WitnessPlanTest {
   private String up(Integer nodes, boolean witness, String zones) throws IOException {
     int port = IntStream.range(2_000, 9_000).filter(first -> IntStream.range(first, first + 6).allMatch(Ports::isFree))
         .findFirst().orElseThrow();
-    ClusterPlan plan = new ClusterPlanner(Optional.ofNullable(nodes), Optional.of(port), 1, witness).plan(folder, List.of(), removed)
+    ClusterPlan plan = new ClusterPlanner(Optional.ofNullable(nodes), Optional.of(port), 1, witness)
+        .plan(folder, ClusterPlan.read(folder), List.of(), removed)
         .with(Optional.empty(), zones.isEmpty() ? List.of() : List.of(zones.split(",")), Map.of());
     WitnessRules.check(folder, ClusterPlan.read(folder), plan, removed);
     plan.whenFormed().write(folder);

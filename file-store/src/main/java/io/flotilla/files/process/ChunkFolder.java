@@ -8,6 +8,7 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.flotilla.files.platform.ChunkDisk;
+import io.flotilla.os.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -18,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -67,7 +67,7 @@ public final class ChunkFolder implements ChunkDisk {
     createDurably(path.getParent());
     OpenFile file = new OpenFile(FileChannel.open(path, CREATE_NEW, WRITE));
     try {
-      syncFolder(path.getParent());
+      DurableFiles.sync(path.getParent());
       return file;
     } catch (IOException failure) {
       file.close();
@@ -182,14 +182,8 @@ public final class ChunkFolder implements ChunkDisk {
     for (Path missing : List.of(root, folder)) {
       if (!Files.isDirectory(missing)) {
         Files.createDirectory(missing);
-        syncFolder(missing.getParent());
+        DurableFiles.sync(missing.getParent());
       }
-    }
-  }
-
-  private static void syncFolder(Path folder) throws IOException {
-    try (FileChannel channel = FileChannel.open(folder, READ)) {
-      channel.force(true);
     }
   }
 
@@ -229,8 +223,7 @@ public final class ChunkFolder implements ChunkDisk {
 
     @Override
     public void publish() throws IOException {
-      Files.move(unfinished(target), target, StandardCopyOption.ATOMIC_MOVE);
-      syncFolder(target.getParent());
+      DurableFiles.rename(unfinished(target), target);
     }
 
     @Override

@@ -2,12 +2,12 @@ package io.flotilla.mapreduce.io;
 
 import io.flotilla.mapreduce.api.OutputFormat;
 import io.flotilla.mapreduce.job.AttemptId;
+import io.flotilla.os.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /** One part of a file output. It is written to the job's temporary folder, synced, and then renamed. */
@@ -29,8 +29,7 @@ final class FilePart<K, V> extends LinePart<K, V> {
     channel.force(true);
     channel.close();
     if (!Files.exists(part)) {
-      Files.move(temporary, part, StandardCopyOption.ATOMIC_MOVE);
-      OutputFolder.sync(part.getParent());
+      DurableFiles.rename(temporary, part);
     }
   }
 

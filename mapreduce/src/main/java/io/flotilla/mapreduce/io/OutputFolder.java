@@ -2,14 +2,12 @@ package io.flotilla.mapreduce.io;
 
 import io.flotilla.mapreduce.job.AttemptId;
 import io.flotilla.mapreduce.job.JobRefusedException;
+import io.flotilla.os.DurableFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 
 /**
@@ -43,14 +41,14 @@ public record OutputFolder(Path path) implements JobOutput {
     }
     requireAvailable();
     if (path.getParent() != null) {
-      Files.createDirectories(path.getParent());
+      DurableFiles.createFolders(path.getParent());
     }
     // Create the folder under a temporary name, with the owner's id inside, and then rename it. Otherwise a crash could leave a folder without
     // an owner.
     Path nascent = path.resolveSibling(".%s.%s".formatted(path.getFileName(), jobId));
-    Files.createDirectories(nascent.resolve(TEMPORARY).resolve(jobId));
+    DurableFiles.createFolders(nascent.resolve(TEMPORARY).resolve(jobId));
     try {
-      Files.move(nascent, path, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.rename(nascent, path);
     } catch (FileSystemException e) {
       Folders.remove(nascent);
       if (!isOurs(jobId)) {
@@ -72,7 +70,7 @@ public record OutputFolder(Path path) implements JobOutput {
     if (!Files.exists(success)) {
       Files.createFile(success);
     }
-    sync(path);
+    DurableFiles.sync(path);
     Folders.remove(path.resolve(TEMPORARY));
   }
 
@@ -97,12 +95,5 @@ public record OutputFolder(Path path) implements JobOutput {
 
   private Path owned(String jobId) {
     return path.resolve(TEMPORARY).resolve(jobId);
-  }
-
-  /** Syncs a folder, so that new and renamed files in it are durable. */
-  static void sync(Path folder) throws IOException {
-    try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
   }
 }

@@ -1,5 +1,6 @@
 package io.flotilla.persistence.rocksdb;
 
+import io.flotilla.os.DurableFiles;
 import io.flotilla.persistence.RecordDatabases;
 import io.flotilla.persistence.SnapshotFiles;
 import java.io.FileOutputStream;
@@ -45,13 +46,13 @@ final class IncomingFolder implements RecordDatabases.Incoming {
   @Override
   public SnapshotFiles finish() throws IOException {
     syncLatest();
-    RecordFolders.sync(folder);
+    DurableFiles.sync(folder);
     return records.verified(folder);
   }
 
   private void syncLatest() throws IOException {
     if (unsynced.isPresent()) {
-      RecordFolders.sync(unsynced.get());
+      DurableFiles.sync(unsynced.get());
     }
   }
 

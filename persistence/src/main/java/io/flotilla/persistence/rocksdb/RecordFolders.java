@@ -1,12 +1,11 @@
 package io.flotilla.persistence.rocksdb;
 
+import io.flotilla.os.DurableFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -41,10 +40,9 @@ final class RecordFolders {
   /** Makes a folder with durable files that of a snapshot. */
   void keep(Path folder, long contentId) throws IOException {
     Files.createDirectories(snapshots);
-    Files.move(folder, snapshot(contentId), StandardCopyOption.ATOMIC_MOVE);
-    for (Path parent : List.of(snapshots, snapshots.getParent(), snapshots.getParent().getParent())) {
-      sync(parent);
-    }
+    DurableFiles.rename(folder, snapshot(contentId));
+    DurableFiles.syncName(snapshots);
+    DurableFiles.syncName(snapshots.getParent());
   }
 
   /**
@@ -88,12 +86,6 @@ final class RecordFolders {
   static List<Path> list(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files.toList();
-    }
-  }
-
-  static void sync(Path fileOrFolder) throws IOException {
-    try (FileChannel channel = FileChannel.open(fileOrFolder, StandardOpenOption.READ)) {
-      channel.force(true);
     }
   }
 }

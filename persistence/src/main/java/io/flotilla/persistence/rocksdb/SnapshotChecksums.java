@@ -1,5 +1,6 @@
 package io.flotilla.persistence.rocksdb;
 
+import io.flotilla.os.DurableFiles;
 import io.flotilla.persistence.CorruptedDataException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,8 +52,7 @@ final class SnapshotChecksums {
     }
     StringBuilder text = new StringBuilder();
     sums.forEach((name, sum) -> text.append("%s %s %08x\n".formatted(name, sum.sizeBytes, sum.crc)));
-    RecordFolders.sync(Files.write(folder.resolve(FILE), Checksum.add(KEY, text.toString().getBytes(StandardCharsets.US_ASCII))));
-    RecordFolders.sync(folder);
+    DurableFiles.write(folder.resolve(FILE), Checksum.add(KEY, text.toString().getBytes(StandardCharsets.US_ASCII)));
     return new SnapshotChecksums(sums);
   }
 

@@ -1,0 +1,64 @@
+package io.flotilla.cli.local;
+
+import io.flotilla.cli.common.ClusterPlan;
+import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.cli.common.JsonFile;
+import io.flotilla.node.NodeIds;
+import io.flotilla.os.DurableFiles;
+import io.flotilla.persistence.DataDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * {@code up --rebuild}: derives a plan from the nodes' folders, if {@code cluster.json} is damaged. The folders do not
+ * show the settings, so the operator must ask for this. Otherwise a cluster could start without its access control.
+ */
+final class PlanRebuild {
+  private PlanRebuild() {}
+
+  /** The plan is formed, so a node that has lost its data cannot bootstrap a second cluster. */
+  static ClusterPlan of(Path folder, int firstHttpPort, int groups) throws IOException {
+    requireDamage(folder);
+    Set<String> removed = RemovedNodes.read(folder);
+    ClusterPlan plan = ClusterPlan.founding(0, groups).whenFormed();
+    Set<Integer> taken = new HashSet<>();
+    int last = lastNumber(folder, removed);
+    for (int number = 1; number <= last; number++) {
+      String witness = "n" + number + NodeIds.WITNESS_SUFFIX;
+      int http = firstHttpPort + number - 1;
+      int remoting = Ports.forRemoting(http, taken);
+      taken.add(remoting);
+      plan = plan.with(new ClusterPlan.Node(isKnown(folder, removed, witness) ? witness : "n" + number, http, remoting));
+    }
+    // The damaged file may still show some of the settings.
+    DurableFiles.writeSecret(folder.resolve(ClusterPlan.NAME + ".damaged"),
+        Files.readAllBytes(folder.resolve(ClusterPlan.NAME)));
+    return plan;
+  }
+
+  private static void requireDamage(Path folder) throws IOException {
+    try {
+      String state = ClusterPlan.read(folder).isPresent() ? "is intact" : "does not exist";
+      throw new CommandFailedException("--rebuild is for a damaged file, but %s %s"
+          .formatted(folder.resolve(ClusterPlan.NAME), state));
+    } catch (JsonFile.DamagedException _) {
+      // This is the case that the option is for.
+    }
+  }
+
+  private static int lastNumber(Path folder, Set<String> removed) throws IOException {
+    for (int number = UpCommand.MAX_NODES + 1 + removed.size(); number > 0; number--) {
+      if (isKnown(folder, removed, "n" + number) || isKnown(folder, removed, "n" + number + NodeIds.WITNESS_SUFFIX)) {
+        return number;
+      }
+    }
+    throw new CommandFailedException("%s has no data of any node; choose another folder with --data".formatted(folder));
+  }
+
+  private static boolean isKnown(Path folder, Set<String> removed, String id) throws IOException {
+    return removed.contains(id) || DataDirectory.levelOf(folder.resolve(id)).isPresent();
+  }
+}
