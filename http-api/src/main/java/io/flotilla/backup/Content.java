@@ -7,6 +7,8 @@ import io.flotilla.text.FileKind;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -39,10 +41,12 @@ public final class Content extends FilterInputStream {
   private static final String CONSUL_SNAPSHOT = "meta.json\0";
 
   private final Kind kind;
+  private final Optional<Charset> marked;
 
-  private Content(InputStream text, Kind kind) {
+  private Content(InputStream text, Kind kind, Optional<Charset> marked) {
     super(text);
     this.kind = kind;
+    this.marked = marked;
   }
 
   /** Reads the first bytes. Closes the stream if that fails. */
@@ -70,7 +74,8 @@ public final class Content extends FilterInputStream {
     return switch (FileKind.of(file.head())) {
       case FileKind.Text(var charset, var markBytes) -> {
         file.skipNBytes(markBytes);
-        yield ofText(new Peeked(charset.equals(UTF_8) ? file : new Transcoded(file, charset)));
+        yield ofText(new Peeked(charset.equals(UTF_8) ? file : new Transcoded(file, charset)),
+            markBytes > 0 ? Optional.of(charset) : Optional.empty());
       }
       case FileKind.Compressed packed ->
           throw new BadFileException("the file is %s; unpack it first".formatted(packed.description()));
@@ -79,7 +84,7 @@ public final class Content extends FilterInputStream {
     };
   }
 
-  private static Content ofText(Peeked text) throws BadFileException {
+  private static Content ofText(Peeked text, Optional<Charset> marked) throws BadFileException {
     String head = textOf(text.head());
     Kind kind = Stream.of(Kind.values()).filter(known -> known.start.matcher(head).lookingAt()).findFirst().orElseThrow();
     if (kind == Kind.EMPTY && head.length() == FileKind.HEAD_BYTES) { // More may follow these blank lines.
@@ -88,7 +93,7 @@ public final class Content extends FilterInputStream {
     if (kind == Kind.EMPTY || kind == Kind.OTHER) {
       text.requireUndamaged();
     }
-    return new Content(text, kind);
+    return new Content(text, kind, marked);
   }
 
   /** One character for each byte. */
@@ -98,6 +103,11 @@ public final class Content extends FilterInputStream {
 
   public Kind kind() {
     return kind;
+  }
+
+  /** The encoding that the file's byte order mark names. */
+  public Optional<Charset> markedCharset() {
+    return marked;
   }
 
   /** For messages, as in "the file is …". It names the command that reads such a file. */

@@ -3,85 +3,88 @@ package io.flotilla.cli.transfer;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Fields;
 import java.io.IOException;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * How a CSV file is written, as its first lines show. {@code headerLine} is the number of the line with the columns'
- * names.
+ * How a CSV file is written, as its first lines show.
+ *
+ * @param headerLine the number of the line with the columns' names
+ * @param firstColumn the number of empty columns on the left
  */
-record CsvLayout(char delimiter, long headerLine, boolean isSpaced) {
-  static final int SAMPLE_CHARS = 256 << 10;
-
+record CsvLayout(char delimiter, long headerLine, int firstColumn, boolean isSpaced) {
   private static final String DELIMITERS = ",;\t|";
-  private static final int SAMPLE_LINES = 50;
+  private static final int MAX_NAMED_READINGS = 3;
+  private static final Comparator<CsvReading> LIKELIEST_FIRST =
+      Comparator.comparing(CsvReading::isProse).thenComparingLong(reading -> -reading.fitting());
 
   /** Excel reads and writes this first line. */
-  private static final Pattern HINT = Pattern.compile("\"?sep=(.)\"?[\r\n]");
+  private static final Pattern HINT = Pattern.compile("\"?sep=([^\"\r\n])\"?[\r\n]");
 
-  /** {@code fits} if all lines of the sample have as many cells as the header. */
-  private record Guess(CsvLayout layout, int columns, boolean fits) {}
-
-  /** Lines with at most one cell above the header are a title. */
+  /** Compares each pair of a delimiter and a header, and refuses the file unless one beats all others. */
   static CsvLayout of(String sample, Optional<Character> delimiter, Optional<Long> headerLine) throws IOException {
     Matcher hint = HINT.matcher(sample);
-    Optional<Character> known =
-        delimiter.or(() -> Optional.of(hint).filter(Matcher::lookingAt).map(found -> found.group(1).charAt(0)));
-    List<Guess> guesses = new ArrayList<>();
+    Optional<Character> known = delimiter.isEmpty() && hint.lookingAt() ? Optional.of(hint.group(1).charAt(0)) : delimiter;
+    List<String> lines = sample.lines().toList();
+    List<CsvReading> readings = new ArrayList<>();
     for (char candidate : known.map(String::valueOf).orElse(DELIMITERS).toCharArray()) {
-      guess(sample, candidate, headerLine).ifPresent(guesses::add);
+      readings.addAll(CsvReading.allOf(lines, candidate, headerLine));
     }
-    guesses.sort(Comparator.comparing((Guess guess) -> !guess.fits).thenComparingLong(guess -> guess.fits ? guess.layout.headerLine : 0)
-        .thenComparingInt(guess -> -guess.columns));
-    if (guesses.isEmpty()) {
+    if (readings.isEmpty()) {
       throw new BadFileException("line " + headerLine.orElse(1L),
-          "found no header with at least two columns, between which stand "
-          + known.map(given -> Fields.quoted(given.toString())).orElse("commas, semicolons, tabs or bars"));
+          "found no header with at least two columns between %s; see --delimiter and --header-line"
+              .formatted(known.map(CsvLayout::nameOf).orElse("commas, semicolons, tabs or bars")));
     }
-    CsvLayout best = guesses.getFirst().layout;
-    if (guesses.size() > 1 && guesses.get(1).fits && guesses.get(1).layout.headerLine == best.headerLine) {
-      throw new BadFileException("line " + best.headerLine, "both %s and %s could be the delimiter; name it with --delimiter"
-          .formatted(Fields.quoted(String.valueOf(best.delimiter)),
-              Fields.quoted(String.valueOf(guesses.get(1).layout.delimiter))));
+    List<CsvReading> left = undefeated(readings);
+    CsvReading best = left.getFirst();
+    if (headerLine.isEmpty() && left.stream().allMatch(reading -> valueInHeader(reading, known.isPresent()).isPresent())) {
+      throw new BadFileException(best.header().place(),
+          "%s looks like a value, and not like a column's name. Add a header, or confirm this one with %s"
+              .formatted(Fields.quoted(valueInHeader(best, known.isPresent()).orElseThrow()), optionsOf(best)));
     }
-    return best;
+    if (left.size() > 1) {
+      throw new BadFileException(best.header().place(), "the file can be read in several ways; choose "
+          + left.stream().limit(MAX_NAMED_READINGS).map(CsvLayout::optionsOf).collect(Collectors.joining(", or ")));
+    }
+    long header = best.header().number();
+    return new CsvLayout(best.delimiter(), header, best.firstColumn(),
+        isSpaced(lines.get((int) header - 1), best.delimiter()));
   }
 
-  private static Optional<Guess> guess(String sample, char delimiter, Optional<Long> headerLine) throws IOException {
-    List<CsvLines.Line> lines = linesOf(sample, delimiter).stream()
-        .dropWhile(line -> headerLine.map(number -> line.number() < number).orElse(line.filled() < 2)).toList();
-    if (lines.isEmpty() || lines.getFirst().filled() < 2 || headerLine.filter(number -> number != lines.getFirst().number()).isPresent()) {
-      return Optional.empty();
+  /** As the value of {@code --delimiter}. */
+  static String nameOf(char delimiter) {
+    return delimiter == '\t' ? "tab" : Fields.quoted(String.valueOf(delimiter));
+  }
+
+  /** The one reading that beats all others. Otherwise, those between which the user must choose, the likeliest first. */
+  private static List<CsvReading> undefeated(List<CsvReading> readings) {
+    List<CsvReading> rivals = readings.stream().filter(reading -> readings.stream()
+        .noneMatch(other -> other.delimiter() == reading.delimiter() && other.beats(reading))).sorted(LIKELIEST_FIRST).toList();
+    List<CsvReading> unbeaten = rivals.stream().filter(reading -> rivals.stream().noneMatch(other -> other.beats(reading))).toList();
+    return rivals.stream().filter(reading -> unbeaten.stream().noneMatch(other -> other.beats(reading))).toList();
+  }
+
+  private static Optional<String> valueInHeader(CsvReading reading, boolean isDelimiterKnown) {
+    Optional<String> value = CsvValues.inHeader(reading.lines());
+    // Below a title, "Smith, John" is more likely a value of a file with one column.
+    if (value.isEmpty() && reading.isProse() && reading.header().number() > 1 && !isDelimiterKnown) {
+      return Optional.of(String.join(reading.delimiter() + " ", reading.header().cells()));
     }
-    List<String> names = lines.getFirst().cells();
-    boolean isSpaced = new CsvLayout(delimiter, lines.getFirst().number(), false).hasSpacesInHeader(sample);
-    return Optional.of(new Guess(new CsvLayout(delimiter, lines.getFirst().number(), isSpaced), names.size(),
-        lines.stream().allMatch(line -> line.cells().size() == names.size())));
+    return value;
+  }
+
+  private static String optionsOf(CsvReading reading) {
+    return "--delimiter %s --header-line %s".formatted(nameOf(reading.delimiter()), reading.header().number());
   }
 
   /** Otherwise spaces are a part of the values, because spreadsheets do not quote those. */
-  private boolean hasSpacesInHeader(String sample) {
-    String header = sample.lines().skip(headerLine - 1).findFirst().orElse("");
+  private static boolean isSpaced(String header, char delimiter) {
     return header.contains(delimiter + " ")
         && !Pattern.compile(Pattern.quote(String.valueOf(delimiter)) + "[^ ]").matcher(header).find();
-  }
-
-  /** Those before the first mistake. The last line of a full sample may be cut off. */
-  private static List<CsvLines.Line> linesOf(String sample, char delimiter) throws IOException {
-    List<CsvLines.Line> lines = new ArrayList<>();
-    CsvLines all = new CsvLines(new StringReader(sample), delimiter, true, 1);
-    try {
-      for (Optional<CsvLines.Line> next = all.next(); next.isPresent() && lines.size() < SAMPLE_LINES; next = all.next()) {
-        lines.add(next.get());
-      }
-    } catch (BadFileException _) {
-      // The import reports it, if this is the delimiter.
-    }
-    return sample.length() == SAMPLE_CHARS && lines.size() > 1 ? lines.subList(0, lines.size() - 1) : lines;
   }
 }

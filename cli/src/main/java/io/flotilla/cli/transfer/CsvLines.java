@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.commons.csv.CSVException;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
@@ -14,14 +15,23 @@ import org.apache.commons.csv.CSVRecord;
 
 /** The lines of a CSV file that have any text. A line may span several in the file, if a cell has line breaks. */
 final class CsvLines {
-  /** {@code number} is that of its first line in the file. */
-  record Line(long number, List<String> cells) {
+  /** {@code number} is that of its first line in the file, and {@code height} counts its lines there. */
+  record Line(long number, long height, List<String> cells) {
     String place() {
       return "line " + number;
     }
 
     long filled() {
       return cells.stream().filter(cell -> !cell.isBlank()).count();
+    }
+
+    int firstFilled() {
+      return IntStream.range(0, cells.size()).filter(at -> !cells.get(at).isBlank()).findFirst().orElseThrow();
+    }
+
+    /** The number of cells up to the last one with text. */
+    int width() {
+      return (int) cells.reversed().stream().dropWhile(String::isBlank).count();
     }
   }
 
@@ -47,7 +57,7 @@ final class CsvLines {
         throw failure.getCause() instanceof CSVException ? new BadFileException("line " + number,
             "a quotation mark is not closed, or text follows it. Within quotes, write it twice") : failure.getCause();
       }
-      Line line = new Line(number, records.next().toList());
+      Line line = new Line(number, Math.max(1, parser.getCurrentLineNumber() + firstLine - number), records.next().toList());
       if (line.filled() > 0) {
         return Optional.of(line);
       }

@@ -7,91 +7,123 @@ import io.flotilla.backup.Fields;
 import io.flotilla.cli.common.Quantities;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.PushbackReader;
 import java.io.Reader;
-import java.nio.CharBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
-/**
- * Reads the rows of a table from CSV, as spreadsheets save it. An empty cell has no value.
- *
- * @param key the name of the column with the rows' names. By default, the first one
- */
-record CsvRows(TableColumns columns, Optional<String> key, Optional<Character> delimiter, Optional<Long> headerLine) {
-  /** {@code columns} has nothing for the key and for cells without a name. */
-  private record Header(CsvLines.Line line, int key, List<Optional<String>> columns) {}
+/** Reads the rows of a table from CSV, as spreadsheets save it. An empty cell has no value. */
+record CsvRows(TableColumns columns, RowNames rows, Optional<Character> delimiter, Optional<Long> headerLine) {
+  private static final int SAMPLE_CHARS = 256 << 10;
+  /** The sample goes on to the end of its last line. This is enough for the header of any export. */
+  private static final int MAX_SAMPLE_CHARS = 20 << 20;
+  private static final int MAX_SHOWN_COLUMNS = 10;
+  /** The name of a first column that has none, as R and pandas write it. */
+  private static final String INDEX = "index";
+  private static final int NO_KEY = -1;
 
-  /** Returns the number of the header's line. */
-  long read(Reader source, TableRow.Sink sink) throws IOException {
-    BufferedReader text = new BufferedReader(source);
-    CsvLayout layout = CsvLayout.of(sampleOf(text), delimiter, headerLine);
+  /** {@code columns} ends with the last name, and has nothing for the key and for cells without a name. */
+  private record Header(CsvLines.Line line, List<String> names, int key, List<Optional<String>> columns) {}
+
+  /** Describes to {@code tell} how it reads the file, before the first row. */
+  void read(Reader source, TableRow.Sink sink, Consumer<String> tell) throws IOException {
+    BufferedReader rest = new BufferedReader(source);
+    String sample = sampleOf(rest);
+    CsvLayout layout = CsvLayout.of(sample, delimiter, headerLine);
+    PushbackReader whole = new PushbackReader(rest, sample.length());
+    whole.unread(sample.toCharArray());
+    BufferedReader text = new BufferedReader(whole);
     for (long skipped = 1; skipped < layout.headerLine(); skipped++) {
       var _ = text.readLine();
     }
     CsvLines lines = new CsvLines(text, layout.delimiter(), layout.isSpaced(), layout.headerLine());
-    Header header = headerOf(lines.next().orElseThrow());
+    Header header = headerOf(lines.next().orElseThrow(), layout.firstColumn());
+    tell.accept(describe(layout, header));
     for (Optional<CsvLines.Line> next = lines.next(); next.isPresent(); next = lines.next()) {
       sink.add(rowOf(next.get(), header));
     }
-    return layout.headerLine();
   }
 
   private static String sampleOf(BufferedReader text) throws IOException {
-    text.mark(CsvLayout.SAMPLE_CHARS + 1);
-    CharBuffer sample = CharBuffer.allocate(CsvLayout.SAMPLE_CHARS);
-    while (sample.hasRemaining() && text.read(sample) >= 0) {
-      // The next call reads more.
+    StringBuilder sample = new StringBuilder();
+    for (int next = text.read(); next >= 0; next = text.read()) {
+      sample.append((char) next);
+      if (sample.length() >= (next == '\n' || next == '\r' ? SAMPLE_CHARS : MAX_SAMPLE_CHARS)) {
+        break;
+      }
     }
-    text.reset();
-    return sample.flip().toString();
+    return sample.toString();
   }
 
-  private Header headerOf(CsvLines.Line line) throws BadFileException {
+  private Header headerOf(CsvLines.Line line, int firstColumn) throws BadFileException {
     List<String> names = namesIn(line);
-    int keyAt = names.indexOf(key.orElseGet(() ->
-        names.stream().filter(name -> !name.isEmpty()).findFirst().orElseThrow()));
-    if (keyAt < 0) {
-      throw new BadFileException(line.place(),
-          "the header has no column %s for --row-column".formatted(Fields.quoted(key.orElseThrow())));
-    }
+    int keyAt = keyOf(line, names, firstColumn);
     List<Optional<String>> found = new ArrayList<>();
-    for (int at = 0; at < names.size(); at++) {
-      String name = names.get(at);
+    Set<String> seen = new HashSet<>();
+    for (int at = 0; at < line.width(); at++) {
+      String name = at == firstColumn && names.get(at).isEmpty() ? INDEX : names.get(at);
       Optional<String> column = at == keyAt || name.isEmpty()
           ? Optional.empty()
           : Optional.of(columns.columnOf(line.place(), name));
-      if (column.isPresent() && (found.contains(column) || name.equals(names.get(keyAt)))) {
+      if (column.isPresent() && (!seen.add(column.get()) || (keyAt != NO_KEY && name.equals(names.get(keyAt))))) {
         throw new BadFileException(line.place(), "the header has the column %s twice".formatted(Fields.quoted(name)));
       }
       found.add(column);
     }
-    return new Header(line, keyAt, found);
+    return new Header(line, names, keyAt, found);
+  }
+
+  private int keyOf(CsvLines.Line line, List<String> names, int firstColumn) throws BadFileException {
+    if (rows.column().isEmpty()) {
+      return rows.areNumbered() ? NO_KEY : firstColumn;
+    }
+    int at = names.subList(0, line.width()).indexOf(rows.column().get());
+    if (at < 0) {
+      throw new BadFileException(line.place(),
+          "the header has no column %s for --row-column".formatted(Fields.quoted(rows.column().get())));
+    }
+    return at;
   }
 
   /** Spaces around a name are a slip, unless it has its family, as in an export. */
   private static List<String> namesIn(CsvLines.Line line) {
-    return line.cells().stream().map(FormulaGuard::remove)
-        .map(name -> name.contains(":") ? name.stripLeading() : name.replace('\u00a0', ' ').strip()).toList();
+    return line.cells().stream().map(FormulaGuard::remove).map(String::stripLeading)
+        .map(name -> TableColumns.hasFamily(name) ? name : name.replace('\u00a0', ' ').strip()).toList();
   }
 
-  private static TableRow rowOf(CsvLines.Line line, Header header) throws BadFileException {
+  private static String describe(CsvLayout layout, Header header) {
+    List<String> all = header.columns.stream().flatMap(Optional::stream).toList();
+    String shown = all.stream().limit(MAX_SHOWN_COLUMNS).map(Fields::quoted).collect(Collectors.joining(", "));
+    return "Reading with the delimiter %s and the header in line %s.%s%nThe rows are %s. Columns: %s%s.".formatted(
+        CsvLayout.nameOf(layout.delimiter()), layout.headerLine(),
+        layout.headerLine() > 1 ? " The lines above it are left out." : "", describeKey(header), shown,
+        all.size() > MAX_SHOWN_COLUMNS ? " and %s more".formatted(all.size() - MAX_SHOWN_COLUMNS) : "");
+  }
+
+  private static String describeKey(Header header) {
+    if (header.key == NO_KEY) {
+      return "numbered";
+    }
+    String name = header.names.get(header.key);
+    return "named by " + (name.isEmpty() ? "column " + (header.key + 1) : Fields.quoted(name));
+  }
+
+  private TableRow rowOf(CsvLines.Line line, Header header) throws BadFileException {
     List<String> cells = line.cells();
-    long named = IntStream.range(0, header.columns.size())
-        .filter(at -> at == header.key || header.columns.get(at).isPresent()).max().orElseThrow() + 1L;
+    int named = header.columns.size();
     if (cells.size() < named) {
-      throw new BadFileException(line.place(), "it has %s, but the header in %s has %d"
+      throw new BadFileException(line.place(), "it has %s, but the header in %s has %d. Complete the row, or remove the line"
           .formatted(Quantities.count(cells.size(), "cell"), header.line.place(), named));
     }
-    if (namesIn(line).equals(namesIn(header.line))) {
+    if (namesIn(line).subList(0, named).equals(header.names.subList(0, named))) {
       throw new BadFileException(line.place(), "it repeats the header; remove it");
     }
-    if (cells.get(header.key).isBlank()) {
-      throw new BadFileException(line.place(),
-          "cell %d is empty, but must have the name of the row".formatted(header.key + 1));
-    }
-    TableRow row = TableRow.named(line.place(), FormulaGuard.remove(cells.get(header.key)));
+    TableRow row = header.key == NO_KEY ? rows.next(line.place()) : namedRow(line, header.key);
     for (int at = 0; at < cells.size(); at++) {
       Optional<String> column = at < named ? header.columns.get(at) : Optional.empty();
       if (column.isPresent() && !cells.get(at).isEmpty()) {
@@ -102,10 +134,14 @@ record CsvRows(TableColumns columns, Optional<String> key, Optional<Character> d
             + "or name the header's line with --header-line").formatted(at + 1, header.line.place()));
       }
     }
-    if (row.sets().isEmpty()) {
-      throw new BadFileException(line.place(),
-          "the row %s has no value, and a table has no empty rows".formatted(Fields.quoted(row.row())));
-    }
     return row;
+  }
+
+  private TableRow namedRow(CsvLines.Line line, int key) throws BadFileException {
+    if (line.cells().get(key).isBlank()) {
+      throw new BadFileException(line.place(),
+          "cell %d is empty, but must have the name of the row; see --row-column and --number-rows".formatted(key + 1));
+    }
+    return rows.named(line.place(), FormulaGuard.remove(line.cells().get(key)));
   }
 }

@@ -8,11 +8,12 @@ import java.util.regex.Pattern;
  */
 final class FormulaGuard {
   private static final Pattern RISKY = Pattern.compile("'*+ *+[=+\\-@\\t\\r\\n]");
+  private static final Pattern NEGATIVE_NUMBER = Pattern.compile("-\\d+(?:[.,]\\d+)?(?:[eE][-+]?\\d+)?");
 
   private FormulaGuard() {}
 
   static String add(String text) {
-    return RISKY.matcher(text).lookingAt() ? "'" + text : text;
+    return RISKY.matcher(text).lookingAt() && !NEGATIVE_NUMBER.matcher(text).matches() ? "'" + text : text;
   }
 
   static String remove(String cell) {

@@ -11,44 +11,56 @@ import java.util.Optional;
 
 /**
  * Reads the rows of a table from JSON Lines. A line is either that of an export, with {@code row} and {@code cells}, or a
- * flat object whose fields are the columns.
- *
- * @param key the field of a flat object with the row's name. By default, it is {@code id}, because fields have no order
+ * flat object whose fields are the columns. By default, its field {@code id} names the row, because fields have no order.
  */
-record JsonRows(TableColumns columns, Optional<String> key) {
+record JsonRows(TableColumns columns, RowNames rows) {
   private static final long MAX_TIMESTAMP = 1L << 53;
 
   /** An export continues a long row on the next line. */
   void read(Lines lines, TableRow.Sink sink) throws IOException {
     Optional<TableRow> open = Optional.empty();
-    String keyField = key.orElse("id");
     for (Optional<Fields> next = lines.nextObject(); next.isPresent(); next = lines.nextObject()) {
       Fields line = next.get();
       String place = "line " + lines.number();
       boolean isExported = line.has("row") && line.isArray("cells");
-      if (!isExported && !line.has(keyField)) {
-        throw line.refused("it has no field %s with the row's name. --row-column names another field"
-            .formatted(Fields.quoted(keyField)));
-      }
-      String name = isExported ? line.text("row") : line.scalar(keyField);
-      if (open.isPresent() && !(isExported && open.get().row().equals(name))) {
+      TableRow row = isExported ? exportedRow(line, place) : flatRow(line, place);
+      if (open.isPresent() && isExported && open.get().row().equals(row.row())) {
+        row = open.get();
+      } else if (open.isPresent()) {
         sink.add(open.get());
-        open = Optional.empty();
       }
-      TableRow row = open.isPresent() ? open.get() : TableRow.named(place, name);
       if (isExported) {
         addCells(line, place, row);
       } else {
-        addFields(line, keyField, row);
-      }
-      if (row.sets().isEmpty()) {
-        throw line.refused("the row %s has no value, and a table has no empty rows".formatted(Fields.quoted(name)));
+        addFields(line, row);
       }
       open = Optional.of(row);
     }
     if (open.isPresent()) {
       sink.add(open.get());
     }
+  }
+
+  private TableRow exportedRow(Fields line, String place) throws BadFileException {
+    if (rows.areNumbered()) {
+      throw line.refused("the rows of an export have names; leave out --number-rows");
+    }
+    return rows.named(place, line.text("row"));
+  }
+
+  private TableRow flatRow(Fields line, String place) throws BadFileException {
+    if (rows.areNumbered()) {
+      return rows.next(place);
+    }
+    if (!line.has(keyField())) {
+      throw line.refused("it has no field %s with the row's name; see --row-column and --number-rows"
+          .formatted(Fields.quoted(keyField())));
+    }
+    return rows.named(place, line.scalar(keyField()));
+  }
+
+  private String keyField() {
+    return rows.column().orElse("id");
   }
 
   private void addCells(Fields line, String place, TableRow row) throws BadFileException {
@@ -62,9 +74,9 @@ record JsonRows(TableColumns columns, Optional<String> key) {
     }
   }
 
-  private void addFields(Fields line, String keyField, TableRow row) throws BadFileException {
+  private void addFields(Fields line, TableRow row) throws BadFileException {
     for (String field : line.fieldNames()) {
-      if (!field.equals(keyField) && line.has(field)) {
+      if ((rows.areNumbered() || !field.equals(keyField())) && line.has(field)) {
         row.set(columns.columnOf(row.place(), field), line.scalar(field).getBytes(UTF_8));
       }
     }

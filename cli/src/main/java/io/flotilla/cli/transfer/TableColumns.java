@@ -16,11 +16,20 @@ record TableColumns(SortedSet<String> families, Optional<String> chosen) {
     if (chosen.isPresent()) {
       return checked(place, chosen.get() + ":" + name);
     }
-    if (colon < 0 && families.size() == 1) {
+    if (!hasFamily(name) && families.size() == 1) {
       return checked(place, families.getFirst() + ":" + name);
     }
     throw new BadFileException(place, "the column %s must begin with one of the families %s and a colon, or --family must name one"
         .formatted(Fields.quoted(name), String.join(", ", families)));
+  }
+
+  /**
+   * Whether the name begins like a column, as "page:title" does and "Start (hh:mm)" does not. If the table
+   * lacks that family, the file is probably for another table.
+   */
+  static boolean hasFamily(String name) {
+    int colon = name.indexOf(':');
+    return colon >= 0 && TableNames.isName(name.substring(0, colon));
   }
 
   private static String checked(String place, String column) throws BadFileException {

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Content;
+import io.flotilla.backup.Fields;
 import io.flotilla.backup.Lines;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
@@ -69,6 +70,12 @@ public final class TableImport {
       description = "the column with the names of the rows (default: the first of a CSV file, or the field id)")
   private String key;
 
+  @Option(names = "--number-rows", description = "name the rows 00000001 and so on, if no column is unique")
+  private boolean numbersRows;
+
+  @Option(names = "--row-prefix", paramLabel = "P", description = "put this text before the name of each row")
+  private String rowPrefix = "";
+
   @Option(names = "--family", paramLabel = "FAMILY",
       description = "the family of columns that name none (default: the only one)")
   private String family;
@@ -77,7 +84,7 @@ public final class TableImport {
       description = "of a CSV file, such as ';' or tab (default: as the first lines show)")
   private Character delimiter;
 
-  @Option(names = "--header-line", paramLabel = "N", description = "of a CSV file (default: the first with two cells)")
+  @Option(names = "--header-line", paramLabel = "N", description = "of a CSV file (default: as the first lines show)")
   private Long headerLine;
 
   @Option(names = "--encoding", paramLabel = "NAME",
@@ -85,11 +92,16 @@ public final class TableImport {
   private Charset encoding;
 
   private long cells;
+  private long emptyRows;
+  private String firstEmptyRow = "";
 
   /** Returns the exit status. */
   public int run(String table) throws IOException, InterruptedException {
     if (headerLine != null && headerLine < 1) {
       throw new ParameterException(spec.commandLine(), "--header-line = " + headerLine + ": must be at least 1");
+    }
+    if (numbersRows && key != null) {
+      throw new ParameterException(spec.commandLine(), "--number-rows and --row-column both name the rows; choose one");
     }
     Endpoints.keepConnections(RowWriter.AT_ONCE);
     Retries nodes = new Retries(endpoints.open(), Retries.USUAL_LIMIT, err());
@@ -122,6 +134,10 @@ public final class TableImport {
   private void read(TableColumns columns, Spool spool) throws IOException {
     Duplicates duplicates = new Duplicates(Runtime.getRuntime().maxMemory() / 4);
     TableRow.Sink sink = row -> {
+      if (row.sets().isEmpty()) { // A table has no empty rows.
+        firstEmptyRow = emptyRows++ == 0 ? Fields.quoted(row.row()) + " in " + row.place() : firstEmptyRow;
+        return;
+      }
       Entry entry = new Entry(row.place(), new Key(row.row().getBytes(UTF_8)), JSON.writeValueAsBytes(row.sets()));
       duplicates.note(entry.key());
       spool.add(entry);
@@ -132,13 +148,18 @@ public final class TableImport {
       if (content.kind() == Content.Kind.EMPTY) {
         throw new BadFileException("line 1", "the input is empty");
       }
-      read(new BufferedInputStream(content), content.kind(), columns, sink);
+      read(content, columns, sink);
     }
-    duplicates.requireNone(spool);
+    try {
+      duplicates.requireNone(spool);
+    } catch (BadFileException twice) {
+      throw new BadFileException(twice.getMessage() + "; see --row-column and --number-rows");
+    }
   }
 
-  private void read(BufferedInputStream text, Content.Kind kind, TableColumns columns, TableRow.Sink sink)
-      throws IOException {
+  private void read(Content content, TableColumns columns, TableRow.Sink sink) throws IOException {
+    Content.Kind kind = content.kind();
+    BufferedInputStream text = new BufferedInputStream(content);
     text.mark(FileKind.HEAD_BYTES);
     boolean isJson = new String(text.readNBytes(FileKind.HEAD_BYTES), ISO_8859_1).matches("(?s)\\s*\\{\\s*\".*");
     text.reset();
@@ -150,16 +171,23 @@ public final class TableImport {
     if (isJson && Stream.of(delimiter, headerLine, encoding).anyMatch(Objects::nonNull)) {
       throw new BadFileException("line 1", "the file is JSON, but --delimiter, --header-line and --encoding are for CSV");
     }
+    RowNames rows = new RowNames(Optional.ofNullable(key), numbersRows, rowPrefix);
     if (isJson) {
-      new JsonRows(columns, Optional.ofNullable(key)).read(new Lines(text), sink);
-      return;
+      new JsonRows(columns, rows).read(new Lines(text), sink);
+    } else {
+      new CsvRows(columns, rows, Optional.ofNullable(delimiter), Optional.ofNullable(headerLine))
+          .read(new TextLines(text, charsetOf(content, Optional.ofNullable(encoding))), sink, err()::println);
     }
-    long header = new CsvRows(columns, Optional.ofNullable(key), Optional.ofNullable(delimiter),
-        Optional.ofNullable(headerLine))
-        .read(new TextLines(text, Objects.requireNonNullElse(encoding, UTF_8)), sink);
-    if (header > 1) {
-      err().println("The header is in line %d. The lines above it are left out.".formatted(header));
+  }
+
+  /** The content of a file with a byte order mark is already UTF-8. Decoding it as anything else would garble it. */
+  static Charset charsetOf(Content content, Optional<Charset> given) throws BadFileException {
+    Optional<Charset> marked = content.markedCharset();
+    if (marked.isPresent() && given.isPresent() && !marked.get().name().startsWith(given.get().name())) {
+      throw new BadFileException("line 1", "the file's byte order mark says %s, and not %s; leave out --encoding"
+          .formatted(marked.get(), given.get()));
     }
+    return marked.isPresent() ? UTF_8 : given.orElse(UTF_8);
   }
 
   /** Prints a failure itself, because after Ctrl-C the process ends as soon as this returns. */
@@ -168,6 +196,10 @@ public final class TableImport {
       writer.write(spool, err());
       spec.commandLine().getOut().println("Imported %s with %s."
           .formatted(Quantities.count(writer.rows(), "row"), Quantities.count(cells, "cell")));
+      if (emptyRows > 0) {
+        err().println("Skipped %s without any value, %s %s.".formatted(Quantities.count(emptyRows, "row"),
+            emptyRows == 1 ? "which is" : "the first of which is", firstEmptyRow));
+      }
       return 0;
     } catch (IOException | CommandFailedException | InterruptedException failure) {
       err().println(failure instanceof InterruptedException

@@ -2,6 +2,7 @@ package io.flotilla.cli.transfer;
 
 import static io.flotilla.cli.common.Json.JSON;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,11 +11,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.Content;
 import io.flotilla.backup.Lines;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVRecord;
@@ -36,6 +40,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TableFilesTest {
   private static final TableColumns COLUMNS = new TableColumns(new TreeSet<>(Set.of("f")), Optional.empty());
 
+  private final List<String> told = new ArrayList<>();
+  private RowNames rows = new RowNames(Optional.empty(), false, "");
+
   @TempDir
   private Path folder;
 
@@ -44,7 +51,8 @@ class TableFilesTest {
       "id\tf:name\tprice/a\tÄ\t1,5/b\tB\t/",
     "sep=;/id;name;price/a;Ä;1,5/b;B;/", "Prices, May;;/;;/id;name;price/;;/a;Ä;1,5//b;B;/;;/",
     "`Prices, May`,,/id,name,price/a,Ä,`1,5`/b,B,",
-    ";id;name;price;;/;a;Ä;1,5;;/;b;B;;;/", "id, name, price/a, Ä, `1,5`/b, B,",
+    ";id;name;price;;/;a;Ä;1,5;;/;b;B;;;/", "id, name, price/a, Ä, `1,5`/b, B,", "id;name;price/a;Ä;1,5;/b;B;;", ",name,price/a,Ä,`1,5`/b,B,",
+    "Prices, May/id,name,price/a,Ä,`1,5`/b,B,", ",Prices,/id,name,price/a,Ä,`1,5`/b,B,",
     "`id`|` name `|`price`/`a`|`Ä`|`1,5`/`b`|`B`|``"})
   void filesOfSpreadsheetsGiveTheSameTable(String file) throws IOException {
     for (String lineEnd : List.of("\n", "\r\n", "\r")) {
@@ -63,15 +71,87 @@ class TableFilesTest {
       id,a/x,1/id,a/y,2             # line 3: it repeats the header
       id,a,f:a/x,1,2                # line 1: the header has the column 'f:a' twice
       id,g:a/x,1                    # line 1: the column 'g:a' must begin with one of the families f
-      id,a;b/x,1;2                  # line 1: both ',' and ';' could be the delimiter
+      id,a;b/x,1;2                  # line 1: the file can be read in several ways; choose --delimiter ',' --header-line 1, or --delimiter ';'
       id/x                          # line 1: found no header
-      id,a/x,                       # line 2: the row 'x' has no value
+      bolt,40/nut,75                # line 1: '40' looks like a value
+      Parts/bolt;0,25/nut;0,10      # line 2: '0,25' looks like a value
+      a,2020-01-05/b,2020-01-06     # line 1: '2020-01-05' looks like a value
+      stock,/bolt,40/nut,75         # line 2: '40' looks like a value
+      name/Smith, J/Doe, K          # line 2: 'Smith, J' looks like a value
+      ,city/ann,Graz/bob,Turku      # line 1: the file can be read in several ways
+      Prices, May/id,price/a,1      # line 2: the file can be read in several ways
+      id;a;b/x;Doe, J/y;Roe, K      # line 2: it has 2 cells
+      id;a/x;Doe, J/From a, b       # line 3: it has 1 cell
+      id,a/x,1/Source; me           # line 3: it has 1 cell
+      sep=`/id                      # line 1: found no header
       id,a/x,1/y,ä                  # line 3: the text is not UTF-8
       """)
   void whatIsAmbiguousIsRefusedWithItsLine(String file, String message) {
     assertThatThrownBy(() -> csv(file.replace('/', '\n').replace('`', '"').getBytes(ISO_8859_1)))
         .isInstanceOf(BadFileException.class)
         .hasMessageStartingWith(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '#', quoteCharacter = '"', textBlock = """
+      part;weight/bolt;0,25;/nut;0,10;   # {bolt={f:weight=0,25}, nut={f:weight=0,10}}
+      ,stock/bolt,40/nut,75              # {bolt={f:stock=40}, nut={f:stock=75}}
+      ``,`city`/`1`,`Graz`               # {1={f:city=Graz}}
+      id,city/1,Graz/2,/3,Turku          # {1={f:city=Graz}, 2={}, 3={f:city=Turku}}
+      id,Start (hh:mm) /a,08:30          # {a={f:Start (hh:mm)=08:30}}
+      Prices, May/id;price/a;1,5/b;2,5   # {a={f:price=1,5}, b={f:price=2,5}}
+      id,tags/a,x;y/b,u;v                # {a={f:tags=x;y}, b={f:tags=u;v}}
+      id;price, net;n/a;1,5;2            # {a={f:n=2, f:price, net=1,5}}
+      land,2020,2021/at,5,7              # {at={f:2020=5, f:2021=7}}
+      ,0,1,2/0,5,6,7                     # {0={f:0=5, f:1=6, f:2=7}}
+      """)
+  void ordinaryFilesAreRead(String file, String table) throws IOException {
+    assertThat(csv(file)).hasToString(table);
+  }
+
+  @Test
+  void theReadingIsDescribed() throws IOException {
+    csv("Parts/part\tweight/bolt\t1");
+    assertThat(told.getFirst()).isEqualToNormalizingWhitespace("Reading with the delimiter tab and the header in line 2. "
+        + "The lines above it are left out. The rows are named by 'part'. Columns: 'f:weight'.");
+  }
+
+  @Test
+  void rowsCanBeNumbered() throws IOException {
+    rows = new RowNames(Optional.empty(), true, "may-");
+    assertThat(csv("city,sold/Graz,1/Graz,1/,2"))
+        .hasToString("{may-00000001={f:city=Graz, f:sold=1}, may-00000002={f:city=Graz, f:sold=1}, may-00000003={f:sold=2}}");
+    rows = new RowNames(Optional.empty(), true, "");
+    assertThat(json("{`id`:1}/{`id`:1}")).hasToString("{00000001={f:id=1}, 00000002={f:id=1}}");
+    assertThatThrownBy(() -> json("{`row`:`r`,`cells`:[]}")).hasMessageContaining("leave out --number-rows");
+  }
+
+  @Test
+  void anUnnamedIndexIsKeptIfAnotherColumnNamesTheRows() throws IOException {
+    rows = new RowNames(Optional.of("part"), false, "");
+    assertThat(csv(",part,stock/0,bolt,40")).hasToString("{bolt={f:index=0, f:stock=40}}");
+  }
+
+  @Test
+  void anEncodingCannotContradictAByteOrderMark() throws IOException {
+    try (Content content = Content.of(new ByteArrayInputStream("id,ä".getBytes(UTF_16)))) {
+      assertThat(TableImport.charsetOf(content, Optional.of(UTF_16))).isEqualTo(UTF_8);
+      assertThatThrownBy(() -> TableImport.charsetOf(content, Optional.of(ISO_8859_1))).hasMessageContaining("says UTF-16BE");
+    }
+  }
+
+  @Test
+  void aPlainNumberIsExportedWithoutAnApostrophe() throws IOException {
+    assertThat(export(Map.of("-5", Map.of("f:a", "-0,25", "f:b", "-1.5e-3", "f:c", "-5+1", "f:d", "'-5", "f:e", "+43"))))
+        .endsWith("`-5`,`-0,25`,`-1.5e-3`,`'-5+1`,`''-5`,`'+43`\n".replace('`', '"'));
+    assertThat(csv("row,a,b/x,'-5,''-5")).hasToString("{x={f:a=-5, f:b='-5}}");
+  }
+
+  @Test
+  void anExportWithAVeryLongHeaderComesBack() throws IOException {
+    Map<String, Map<String, String>> table = Map.of("r",
+        IntStream.range(0, 400).boxed().collect(Collectors.toMap(at -> "f:" + "q".repeat(1_000) + at, _ -> "x")));
+    assertThat(csv(export(table).getBytes(UTF_8))).isEqualTo(table);
   }
 
   @Test
@@ -87,7 +167,7 @@ class TableFilesTest {
 
       assertThat(csv(file.getBytes(UTF_8))).as(file).isEqualTo(table);
       assertThat(CSVFormat.RFC4180.parse(new StringReader(file)).stream().flatMap(CSVRecord::stream))
-          .noneMatch(cell -> cell.matches("(?s)[=+@-].*"));
+          .noneMatch(cell -> cell.matches("(?s)[=+@-].*") && !cell.matches("-\\d"));
     }
   }
 
@@ -133,16 +213,20 @@ class TableFilesTest {
     }
   }
 
-  private static Map<String, Map<String, String>> csv(byte[] file) throws IOException {
+  private Map<String, Map<String, String>> csv(String file) throws IOException {
+    return csv(file.replace('/', '\n').replace('`', '"').getBytes(UTF_8));
+  }
+
+  private Map<String, Map<String, String>> csv(byte[] file) throws IOException {
     Map<String, Map<String, String>> table = new TreeMap<>();
-    new CsvRows(COLUMNS, Optional.empty(), Optional.empty(), Optional.empty())
-        .read(new TextLines(new ByteArrayInputStream(file), UTF_8), row -> add(row, table));
+    new CsvRows(COLUMNS, rows, Optional.empty(), Optional.empty())
+        .read(new TextLines(new ByteArrayInputStream(file), UTF_8), row -> add(row, table), told::add);
     return table;
   }
 
-  private static Map<String, Map<String, String>> json(String file) throws IOException {
+  private Map<String, Map<String, String>> json(String file) throws IOException {
     Map<String, Map<String, String>> table = new TreeMap<>();
-    new JsonRows(COLUMNS, Optional.empty())
+    new JsonRows(COLUMNS, rows)
         .read(new Lines(new ByteArrayInputStream(file.replace('/', '\n').replace('`', '"').getBytes(UTF_8))),
             row -> add(row, table));
     return table;
