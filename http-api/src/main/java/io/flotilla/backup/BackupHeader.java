@@ -1,6 +1,7 @@
 package io.flotilla.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.flotilla.cluster.backup.PartialBackup;
 import io.flotilla.etcd.store.Saved;
 import io.flotilla.zookeeper.tree.SavedZnode;
 import java.time.Instant;
@@ -47,6 +48,11 @@ public record BackupHeader(Instant time, String version, long revision, Optional
   /** For a backup without etcd's keys. */
   public BackupHeader(Instant time, String version, long revision, OptionalLong treeZxid) {
     this(time, version, revision, treeZxid, OptionalLong.empty());
+  }
+
+  /** Whether the backup silences the alert. */
+  public boolean isComplete() {
+    return PartialBackup.savesAllData(lacks);
   }
 
   public static boolean isNameOfPart(String name) {

@@ -10,7 +10,6 @@ import io.flotilla.cli.common.Retries;
 import io.flotilla.cli.repository.Manifest;
 import io.flotilla.cli.repository.PackWriter;
 import io.flotilla.cli.repository.Repository;
-import io.flotilla.cluster.backup.PartialBackup;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.terminal.Terminal;
 import java.io.FileDescriptor;
@@ -167,11 +166,11 @@ final class CreateCommand implements Callable<Integer> {
 
   private void noteBackup(PartsApi api, Contents contents) throws IOException {
     BackupHeader header = contents.summary().header();
-    if (!PartialBackup.savesAllData(header.lacks())) {
+    if (!header.isComplete()) {
       err().println("It does not count as a complete backup, so it does not silence the alert.");
     }
     try {
-      api.noteBackup(header.time(), header.lacks());
+      api.noteBackup(header);
     } catch (CommandFailedException failure) {
       err().println("The backup is stored, but the cluster does not know that: " + failure.getMessage());
     }

@@ -1,17 +1,16 @@
 package io.flotilla.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.PartRecord;
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Retries;
-import io.flotilla.cluster.backup.PartialBackup;
 import io.flotilla.files.PieceLists;
 import io.flotilla.files.namespace.Piece;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,16 +51,17 @@ final class PartsApi {
   }
 
   /** An older node answers 400 to the field {@code lacks}, and a cluster at level 3 answers 409. */
-  void noteBackup(Instant time, List<String> lacks) throws IOException {
-    if (!lacks.isEmpty()) {
-      Endpoints.Answer answer = putState(Map.of("lastBackup", time.toString(), "lacks", lacks));
+  void noteBackup(BackupHeader header) throws IOException {
+    String time = header.time().toString();
+    if (!header.lacks().isEmpty()) {
+      Endpoints.Answer answer = putState(Map.of("lastBackup", time, "lacks", header.lacks()));
       if (answer.status() != HttpURLConnection.HTTP_BAD_REQUEST && answer.status() != HttpURLConnection.HTTP_CONFLICT) {
         Endpoints.ok(answer);
         return;
       }
     }
-    if (PartialBackup.savesAllData(lacks)) {
-      Endpoints.ok(putState(Map.of("lastBackup", time.toString())));
+    if (header.isComplete()) {
+      Endpoints.ok(putState(Map.of("lastBackup", time)));
     }
   }
 
