@@ -105,6 +105,11 @@ public final class ObjectStore {
     return node.settings().bufferBytes();
   }
 
+  /** How many drafts of more than one block group may be open. Further ones wait. */
+  public int maxLongWrites() {
+    return streams.maxLongWrites();
+  }
+
   // Buckets
 
   public void createBucket(String bucket) {

@@ -1,5 +1,6 @@
 package io.flotilla.http;
 
+import io.flotilla.port.budget.Share;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,31 +18,29 @@ public final class Bodies {
   private static final int SMALL_BYTES = 64 * 1024;
 
   private final HttpSettings settings;
-  private final ByteBudget budget;
   private final Executor forLarge;
 
-  public Bodies(HttpSettings settings, ByteBudget budget, Executor forLarge) {
+  public Bodies(HttpSettings settings, Executor forLarge) {
     this.settings = settings;
-    this.budget = budget;
     this.forLarge = forLarge;
   }
 
   /**
-   * Reads the body and passes it to {@code use}. Its bytes count against the budget until the result is known.
+   * Reads the body and passes it to {@code use}. Its bytes count against the budget from their arrival until the result is known.
    *
    * @param what names the body in error messages
    */
   public <T> CompletionStage<T> read(Request request, String what, long maxBytes, Function<byte[], CompletionStage<T>> use) {
     long declaredBytes = request.body().declaredBytes().orElse(0);
     checkSize(what, declaredBytes, maxBytes);
-    ByteBudget.Share share = budget.take(declaredBytes);
+    Share share = request.memory().newShareOfBody();
     BodyCollector collector = new BodyCollector(what, declaredBytes, maxBytes, share);
     return request.body().read(collector::append)
         .exceptionally(failure -> {
           throw refusalOf(what, maxBytes, failure);
         })
-        .thenCompose(_ -> pass(collector.bytes(), use))
-        .whenComplete((_, _) -> share.giveBack());
+        .thenCompose(_ -> pass(collector.finish(), use))
+        .whenComplete((_, _) -> share.close());
   }
 
   private <T> CompletionStage<T> pass(byte[] body, Function<byte[], CompletionStage<T>> use) {

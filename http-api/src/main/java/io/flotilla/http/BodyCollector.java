@@ -1,28 +1,35 @@
 package io.flotilla.http;
 
+import io.flotilla.port.budget.Share;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** Collects one body within its limit and its share of the memory. Only the connection's thread uses it. */
 final class BodyCollector {
-  private static final int FIRST_CAPACITY_BYTES = 4096;
-
   private final String what;
   private final long maxBytes;
-  private final ByteBudget.Share share;
-  private ByteBuffer collected;
+  /** The most that the body can have. */
+  private final long finalBytes;
+  private final Share share;
+  private ByteBuffer collected = ByteBuffer.allocate(0);
 
   /**
-   * Creates a collector for one body.
+   * Creates a collector for one body. Throws a {@link RefusedException} if the budget has no room now, so that the client
+   * does not send the body in vain.
    *
    * @param what names the body in error messages
-   * @param declaredBytes its length, or 0 if that is unknown. The share already covers these bytes, and grows with further ones
+   * @param declaredBytes its length, or 0 if that is unknown
+   * @param share an empty one, which grows as the bytes arrive
    */
-  BodyCollector(String what, long declaredBytes, long maxBytes, ByteBudget.Share share) {
+  BodyCollector(String what, long declaredBytes, long maxBytes, Share share) {
     this.what = what;
     this.maxBytes = maxBytes;
     this.share = share;
-    this.collected = ByteBuffer.allocate((int) declaredBytes);
+    finalBytes = declaredBytes == 0 ? maxBytes : declaredBytes;
+    if (declaredBytes > CallMemory.SMALL_BYTES) {
+      CallMemory.throwUnless(share.tryGrow(declaredBytes), declaredBytes);
+      share.shrink(declaredBytes);
+    }
   }
 
   /** Throws a {@link RefusedException} if the body is too large, or the budget is exhausted. */
@@ -35,17 +42,28 @@ final class BodyCollector {
     if (receivedBytes > collected.capacity()) {
       growTo(receivedBytes);
     }
+    if (receivedBytes > CallMemory.SMALL_BYTES) {
+      share.onMoved(bytes.remaining());
+    }
     collected.put(bytes);
   }
 
   private void growTo(long neededBytes) {
-    long doubled = Math.max(FIRST_CAPACITY_BYTES, 2L * collected.capacity());
-    int capacity = (int) Math.min(maxBytes, Math.max(neededBytes, doubled));
-    share.grow(capacity - collected.capacity());
+    long mostBytes = neededBytes <= CallMemory.SMALL_BYTES ? Math.min(finalBytes, CallMemory.SMALL_BYTES) : finalBytes;
+    int capacity = (int) Math.min(mostBytes, Math.max(neededBytes, 2L * collected.capacity()));
+    CallMemory.throwUnless(share.tryGrowTo(capacity, finalBytes), capacity);
+    if (capacity > CallMemory.SMALL_BYTES) {
+      share.setAwaitsClient(true);
+    }
     collected = ByteBuffer.allocate(capacity).put(collected.flip());
   }
 
-  byte[] bytes() {
+  /** Returns the whole body. */
+  byte[] finish() {
+    if (collected.capacity() > CallMemory.SMALL_BYTES) {
+      share.setAwaitsClient(false);
+      share.shrink(Math.max(0, share.bytes() - collected.position()));
+    }
     return collected.hasRemaining() ? Arrays.copyOf(collected.array(), collected.position()) : collected.array();
   }
 }

@@ -19,6 +19,11 @@ public record Call(Route route, Target target, Request request, Caller caller) {
     return new Call(route, target, request, known);
   }
 
+  /** Counts a large response against the memory of this call's connection and user. */
+  public ReadAnswers reads() {
+    return new ReadAnswers(request.memory().ofResponse());
+  }
+
   /** Whether the method is GET or HEAD. */
   public boolean isRead() {
     return route.method().equals("GET");

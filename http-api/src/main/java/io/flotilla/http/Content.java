@@ -14,15 +14,13 @@ public sealed interface Content {
   void close();
 
   static Content of(String type, byte[] bytes) {
-    return new Whole(type, bytes, () -> { });
+    return new Whole(type, bytes);
   }
 
   /** A body that is in memory. */
-  record Whole(String type, byte[] bytes, Runnable onClose) implements Content {
+  record Whole(String type, byte[] bytes) implements Content {
     @Override
-    public void close() {
-      onClose.run();
-    }
+    public void close() {}
   }
 
   /**

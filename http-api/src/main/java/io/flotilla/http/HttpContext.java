@@ -1,6 +1,8 @@
 package io.flotilla.http;
 
 import io.flotilla.metrics.LoadMeter;
+import io.flotilla.port.budget.FairBudget;
+import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -8,15 +10,16 @@ import org.apache.pekko.actor.typed.ActorSystem;
  *
  * @param load measures the requests of clients for the console's charts
  */
-public record HttpContext(HttpSettings settings, ByteBudget budget, Bodies bodies, ReadAnswers reads, Watchers watchers,
-    LoadMeter load, ActorSystem<?> system) {
-  public static HttpContext of(ActorSystem<?> system, HttpSettings settings, LoadMeter load) {
-    ByteBudget budget = new ByteBudget(settings.maxRequestBytesInFlight());
-    return new HttpContext(settings, budget, new Bodies(settings, budget, system.executionContext()),
-        new ReadAnswers(budget), new Watchers(settings.maxWatchers()), load, system);
+public record HttpContext(HttpSettings settings, FairBudget budget, Bodies bodies, Watchers watchers, LoadMeter load,
+    ActorSystem<?> system) {
+  /** {@code clock} gives the nanoseconds by which the budget finds stalled clients. */
+  public static HttpContext of(ActorSystem<?> system, HttpSettings settings, LoadMeter load, LongSupplier clock) {
+    FairBudget budget = new FairBudget(settings.maxRequestBytesInFlight(), CallMemory.SMALL_BYTES, clock);
+    return new HttpContext(settings, budget, new Bodies(settings, system.executionContext()),
+        new Watchers(settings.maxWatchers()), load, system);
   }
 
-  public LineAnswer lineAnswer(int lines) {
-    return new LineAnswer(system, budget, lines);
+  public LineAnswer lineAnswer(Call call, int lines) {
+    return new LineAnswer(system, call.request().memory().ofResponse(), lines);
   }
 }

@@ -76,7 +76,7 @@ public record HttpSettings(String host, int port, Optional<URI> advertisedUrl, i
         connections.watchers(),
         connections.spare(),
         reader.isAuto("flotilla.http.max-request-bytes-in-flight")
-            ? Math.max(largestBody, limits.heapBytes() / HEAP_SHARE)
+            ? Math.max(largestBody, limits.heapBytes() / HEAP_SHARE - largestBody) // The last body may exceed the limit.
             : reader.size("flotilla.http.max-request-bytes-in-flight", largestBody, Long.MAX_VALUE),
         maxValueBytes,
         maxBatchBytes,

@@ -1,5 +1,6 @@
 package io.flotilla.http;
 
+import io.flotilla.port.budget.Share;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -30,7 +31,7 @@ public final class LineAnswer {
   private record Line(byte[] text, long countedBytes) {}
 
   private final ActorSystem<?> system;
-  private final ByteBudget.Share share;
+  private final Share share;
   private final CompletableFuture<Response> response = new CompletableFuture<>();
   private final Queue<Line> ready = new ArrayDeque<>();
   private final Queue<Runnable> postponed = new ArrayDeque<>();
@@ -44,13 +45,13 @@ public final class LineAnswer {
   private boolean hasBegun;
   private boolean isClosed;
 
-  LineAnswer(ActorSystem<?> system, ByteBudget budget, int lines) {
+  LineAnswer(ActorSystem<?> system, Share share, int lines) {
     this.system = system;
-    this.share = budget.take(0);
+    this.share = share;
     this.missingLines = lines;
   }
 
-  /** The caller must send the response, or close its content. Otherwise the memory stays reserved. */
+  /** The caller must send the response, or close its content. Otherwise postponed reads never end. */
   public CompletionStage<Response> response() {
     return response;
   }
@@ -94,12 +95,12 @@ public final class LineAnswer {
   }
 
   private boolean reserve(long bytes) {
-    if (unsentBytes + bytes <= ReadAnswers.SMALL_BYTES) {
+    if (unsentBytes + bytes <= CallMemory.SMALL_BYTES) {
       share.overdraw(bytes);
       return true;
     }
     if (unsentBytes == 0) {
-      share.grow(bytes);
+      CallMemory.throwUnless(share.tryGrow(bytes), bytes);
       return true;
     }
     return unsentBytes + bytes <= MAX_UNSENT_BYTES && share.tryGrow(bytes);
@@ -140,7 +141,6 @@ public final class LineAnswer {
   }
 
   private Response whole() {
-    share.giveBack();
     return Response.of(JSON_LINES, takeChunk());
   }
 
@@ -202,7 +202,6 @@ public final class LineAnswer {
     List<Runnable> retries;
     synchronized (this) {
       isClosed = true;
-      share.giveBack();
       ready.clear();
       chunk = List.of();
       retries = List.copyOf(postponed);

@@ -1,8 +1,7 @@
 package io.flotilla.http;
 
-import java.util.Optional;
+import io.flotilla.port.budget.Share;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
@@ -10,36 +9,26 @@ import java.util.function.Supplier;
  * part at a time, so a slow client cannot hold more memory than was reserved for it.
  */
 public final class ReadAnswers {
-  /** Responses up to this size are not counted, because the limit on connections bounds their total size. */
-  static final int SMALL_BYTES = 16 * 1024;
-
   /** Enough for the results of a batch that reads no values. */
   private static final int WRITE_RESULTS_BYTES = 128 * 1024;
 
-  private final ByteBudget budget;
+  private final Share share;
 
-  public ReadAnswers(ByteBudget budget) {
-    this.budget = budget;
+  public ReadAnswers(Share share) {
+    this.share = share;
   }
 
   /** Builds a response that needs this much memory. Throws a {@link RefusedException} (503) if the budget has no room for it. */
   public Response within(long bytes, Supplier<Response> response) {
-    if (bytes <= SMALL_BYTES) {
-      return response.get();
+    if (bytes > CallMemory.SMALL_BYTES) {
+      CallMemory.throwUnless(share.tryGrow(bytes), bytes);
     }
-    ByteBudget.Share share = budget.take(bytes);
-    try {
-      return holding(response.get(), share);
-    } catch (RuntimeException e) {
-      share.giveBack();
-      throw e;
-    }
+    return response.get();
   }
 
   /** The same for a response that is already built. */
   public Response counted(Response response) {
-    long bytes = response.bytes().length;
-    return bytes <= SMALL_BYTES ? response : holding(response, budget.take(bytes));
+    return within(response.bytes().length, () -> response);
   }
 
   /** The same after a write. A refusal must not say that the write was not applied. */
@@ -54,28 +43,11 @@ public final class ReadAnswers {
 
   /** A response in pieces, of which one at a time counts. If the budget has no room, this closes the pieces. */
   public Response streamed(String type, long length, int pieceBytes, Pieces pieces) {
-    ByteBudget.Share share;
-    try {
-      share = budget.take(pieceBytes);
-    } catch (RefusedException full) {
+    boolean hasRoom = share.tryGrow(pieceBytes);
+    if (!hasRoom) {
       pieces.close();
-      throw full;
     }
-    return Response.of(new Content.Streamed(type, new Pieces() {
-      @Override
-      public CompletionStage<Optional<byte[]>> next() {
-        return pieces.next();
-      }
-
-      @Override
-      public void close() {
-        share.giveBack();
-        pieces.close();
-      }
-    }, false, OptionalLong.of(length)));
-  }
-
-  private static Response holding(Response response, ByteBudget.Share share) {
-    return response.withContent(new Content.Whole(response.content().type(), response.bytes(), share::giveBack));
+    CallMemory.throwUnless(hasRoom, pieceBytes);
+    return Response.of(new Content.Streamed(type, pieces, false, OptionalLong.of(length)));
   }
 }

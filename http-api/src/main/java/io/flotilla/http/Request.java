@@ -23,6 +23,8 @@ public interface Request {
 
   RequestBody body();
 
+  CallMemory memory();
+
   InetAddress clientAddress();
 
   /** Empty without TLS. The handshake has checked the client's certificate, if there is one. */

@@ -7,7 +7,7 @@
  *
  * <p>An invalid request throws a {@code RefusedException}, whose {@code Problem} (RFC 9457) becomes the response.
  *
- * <p>Memory is bounded: {@code ByteBudget} limits the total size of request bodies and large responses, and {@code Bodies} limits each body.
+ * <p>Memory is bounded: a {@code FairBudget} limits the total size of request bodies and large responses, and {@code Bodies} limits each body.
  * No code in these packages blocks a thread: a handler runs on a thread that serves many connections.
  */
 package io.flotilla.http;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.kv.Key;
 import io.flotilla.kv.KvReply;
+import io.flotilla.port.budget.FairBudget;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -20,40 +21,69 @@ class OverloadTest {
   private static final int LARGE_BYTES = 32 << 20;
   private static final KvReply LARGE = new KvReply.Found(new byte[LARGE_BYTES], 1, 1);
   private static final String PUT = "PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: ";
+  private static final String SMALL_BUDGET = """
+      flotilla { kv.max-value-size = 100000 B, http { max-batch-size = 100000 B, max-request-bytes-in-flight = 100000 B } }""";
 
   @Test
-  void bodiesBeyondTheMemoryBudgetAreRefused() throws InterruptedException {
-    try (TestServer server = new TestServer("""
-        flotilla { kv.max-value-size = 1000 B, http { max-batch-size = 1000 B, max-request-bytes-in-flight = 1500 B } }""");
+  void bodiesBeyondTheMemoryBudgetAreRefusedButSmallOnesPass() throws InterruptedException {
+    try (TestServer server = new TestServer(SMALL_BUDGET);
         RawConnection first = server.connect(); RawConnection second = server.connect()) {
       CompletableFuture<KvReply> reply = new CompletableFuture<>();
-      server.store.answerWhenDone(reply);
-      first.send(PUT + "1000\r\n\r\n" + "x".repeat(1000));
+      server.store.answerKeyWhenDone("a", reply);
+      first.send(put(100_000));
       assertThat(server.store.awaitRequest()).isTrue();
 
-      RawConnection.Response refused = second.send(PUT + "501\r\n\r\n" + "x".repeat(501)).receive();
+      RawConnection.Response refused = second.send(put(50_100)).receive();
       assertThat(refused.status()).isEqualTo(503);
       assertThat(refused.headers()).containsKey("retry-after");
-      assertThat(refused.body()).contains("1000 bytes", "501", "1500", "\"outcome\":\"not-applied\"");
+      assertThat(refused.body()).contains("50100 bytes", "max-request-bytes-in-flight", "\"outcome\":\"not-applied\"");
       assertThat(server.store.requests()).hasSize(1);
+      assertThat(server.send("PUT", "/v1/kv/b", "x".repeat(16_000)).statusCode()).isEqualTo(200);
 
-      reply.complete(new KvReply.Written(1, 1, 1000));
+      reply.complete(new KvReply.Written(1, 1, 100_000));
       assertThat(first.receive().status()).isEqualTo(200);
-      assertThat(second.send(PUT + "501\r\n\r\n" + "x".repeat(501)).receive().status()).isEqualTo(200);
+      assertThat(second.send(put(50_100)).receive().status()).isEqualTo(200);
+    }
+  }
+
+  private static String put(int bytes) {
+    return PUT + bytes + "\r\n\r\n" + "x".repeat(bytes);
+  }
+
+  @Test
+  void aBodyCountsWhenItArrivesAndIsDroppedIfItStallsWhileOthersNeedItsRoom() {
+    try (TestServer server = new TestServer(SMALL_BUDGET);
+        RawConnection stalled = server.connect(); RawConnection other = server.connect()) {
+      stalled.send(PUT + "100000\r\nExpect: 100-continue\r\n\r\n");
+      assertThat(stalled.receive().status()).isEqualTo(100);
+      assertThat(other.send(put(60_000)).receive().status()).isEqualTo(200);
+
+      stalled.send("x".repeat(99_000));
+      awaitBytesInFlight(server, 100_000);
+      assertThat(other.send(put(60_000)).receive().status()).isEqualTo(503);
+
+      server.awaitAssert(() -> {
+        server.budgetNanos.addAndGet(FairBudget.STALL.toNanos());
+        assertThat(other.send(put(60_000)).receive().status()).isEqualTo(200);
+      });
+      assertThat(stalled.isClosedByServer()).isTrue();
+      assertThat(server.store.requests()).hasSize(2);
     }
   }
 
   @Test
-  void memoryIsReservedBeforeTheBodyArrives() {
-    try (TestServer server = new TestServer("""
-        flotilla { kv.max-value-size = 1000 B, http { max-batch-size = 1000 B, max-request-bytes-in-flight = 1500 B } }""");
+  void aResponseThatIsNotReadIsDroppedIfOthersNeedItsRoom() {
+    try (TestServer server = new TestServer("flotilla.http.max-request-bytes-in-flight = 40 MiB");
         RawConnection stalled = server.connect(); RawConnection other = server.connect()) {
-      stalled.send(PUT + "1000\r\nExpect: 100-continue\r\n\r\n");
-      assertThat(stalled.receive().status()).isEqualTo(100);
-      assertThat(other.send(PUT + "600\r\n\r\n" + "x".repeat(600)).receive().status()).isEqualTo(503);
+      server.store.answerWith(LARGE);
+      stalled.send(GET);
+      awaitBytesInFlight(server, LARGE_BYTES);
 
-      assertThat(stalled.send("x".repeat(1000)).receive().status()).isEqualTo(200);
-      assertThat(other.send(PUT + "600\r\n\r\n" + "x".repeat(600)).receive().status()).isEqualTo(200);
+      server.awaitAssert(() -> {
+        server.budgetNanos.addAndGet(FairBudget.STALL.toNanos());
+        assertThat(other.send(GET).receive().status()).isEqualTo(200);
+      });
+      awaitBytesInFlight(server, 0);
     }
   }
 
@@ -64,6 +94,7 @@ class OverloadTest {
           http { max-batch-size = 1000 B, max-request-bytes-in-flight = 1000 B, body-timeout = 100 ms } }""");
         RawConnection slow = server.connect()) {
       assertThat(slow.send(PUT + "1000\r\n\r\nx").receive().status()).isEqualTo(408);
+      awaitBytesInFlight(server, 0);
       // On a slow machine a complete body may time out as well.
       assertThat(IntStream.range(0, 600).map(_ -> putOnANewConnection(server)).filter(status -> status != 408).findFirst()).hasValue(200);
       assertThat(server.store.requests()).hasSize(1);
@@ -117,8 +148,10 @@ class OverloadTest {
 
   @Test
   void theResponseToAScanCountsAsWell() {
-    try (TestServer server = new TestServer("flotilla { kv.max-value-size = 1000 B, http { max-batch-size = 1000 B,"
-        + " max-request-bytes-in-flight = 100000 B } }"); RawConnection connection = server.connect()) {
+    try (TestServer server = new TestServer(SMALL_BUDGET);
+        RawConnection stalled = server.connect(); RawConnection connection = server.connect()) {
+      stalled.send(PUT + "100000\r\n\r\n" + "x".repeat(99_000));
+      awaitBytesInFlight(server, 100_000);
       server.store.answerWith(new KvReply.Scanned(List.of(new KvReply.Item(Key.of("a"), new byte[50_000], 1, 1)), Optional.empty(), 1));
       assertThat(connection.send("GET /v1/kv HTTP/1.1\r\nHost: localhost\r\n\r\n").receive().status()).isEqualTo(503);
     }

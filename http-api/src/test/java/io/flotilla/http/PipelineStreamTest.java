@@ -78,7 +78,9 @@ class PipelineStreamTest {
     try (TestServer server = new TestServer("flotilla.http.max-request-bytes-in-flight = 4 MiB");
         RawConnection stalled = server.connect()) {
       String head = "POST /v1/pipeline HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/jsonl\r\n";
-      stalled.send(head + "Expect: 100-continue\r\nContent-Length: " + (4 * MIB - 60) + "\r\n\r\n").receive();
+      stalled.send(head + "Expect: 100-continue\r\nContent-Length: " + 4 * MIB + "\r\n\r\n").receive();
+      stalled.send(" ".repeat(4 * MIB - 1));
+      server.awaitAssert(() -> assertThat(bytesInFlight(server)).isEqualTo(4 * MIB));
       server.store.answerKeyWhenDone("a", CompletableFuture.completedFuture(LARGE));
 
       String lines = (GET + "{'op':'delete','key':'b'}").replace('\'', '"');

@@ -83,6 +83,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
@@ -105,6 +107,8 @@ final class TestServer implements AutoCloseable {
   private static final PlannerClient NO_PLANNER = () -> CompletableFuture.completedFuture(Optional.empty());
 
   final FakeStore store = new FakeStore();
+  /** No client counts as stalled until a test moves this clock. */
+  final AtomicLong budgetNanos = new AtomicLong();
   final FakeCluster cluster = new FakeCluster();
   final FakeJobs jobs = new FakeJobs();
   final FakeRegisters registers = new FakeRegisters();
@@ -124,21 +128,22 @@ final class TestServer implements AutoCloseable {
     testKit = ActorTestKit.create("http", root);
     groupClient = KvClients.inNode(group, new ClusterDirectory(ClusterView.EMPTY), KvSettings.from(root),
         new ClientTime(testKit.system(), RaftClock.system()), new Random());
-    HttpServer.Setup setup = setup(testKit.system(), store, cluster, jobs, tree, Tables.of(groupClient), registers);
+    HttpServer.Setup setup = setup(testKit.system(), store, cluster, jobs, tree, Tables.of(groupClient), registers,
+        budgetNanos::get);
     routes = setup.routes();
     binding = HttpServer.start(testKit.system(), setup).toCompletableFuture().join();
   }
 
   static HttpServer.Binding start(ActorSystem<?> system, KvClient store, FakeCluster cluster, FakeJobs jobs) {
-    return HttpServer.start(system, setup(system, store, cluster, jobs, new LocalTree(), Tables.of(store), new FakeRegisters()))
-        .toCompletableFuture().join();
+    return HttpServer.start(system, setup(system, store, cluster, jobs, new LocalTree(), Tables.of(store), new FakeRegisters(),
+        System::nanoTime)).toCompletableFuture().join();
   }
 
   private static HttpServer.Setup setup(ActorSystem<?> system, KvClient store, FakeCluster cluster, FakeJobs jobs,
-      LocalTree tree, Tables tables, FakeRegisters registers) {
+      LocalTree tree, Tables tables, FakeRegisters registers, LongSupplier budgetClock) {
     Config config = system.settings().config();
     HttpSettings settings = HttpSettings.from(config);
-    HttpContext http = HttpContext.of(system, settings, new LoadMeter(Path.of(".")));
+    HttpContext http = HttpContext.of(system, settings, new LoadMeter(Path.of(".")), budgetClock);
     PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     ProcessMetrics.bindTo(metrics, BuildInfo.version());
     RaftClock clock = RaftClock.system();
@@ -168,13 +173,13 @@ final class TestServer implements AutoCloseable {
         new ImportRoutes(new TreeClient(NO_GROUPS, new ClientTime(system, clock)), directory, ZnodeLimits.from(config),
             Duration.ofMinutes(1), http.bodies(), Runnable::run).routes(),
         new JobRoutes(jobs, SettingsReader.of(config).absolutePaths("flotilla.mapreduce.folders"), http.bodies()).routes(),
-        new BrowseRoutes(new TreeClient(tree, new ClientTime(system, clock)), tree.directory, tree::ports, http.reads()).routes(),
-        new EtcdRoutes(NO_GROUPS, directory, http.reads()).routes(),
+        new BrowseRoutes(new TreeClient(tree, new ClientTime(system, clock)), tree.directory, tree::ports).routes(),
+        new EtcdRoutes(NO_GROUPS, directory).routes(),
         new EtcdImportRoutes(NO_GROUPS, directory, EtcdSettings.maxRequestBytes(config), http.bodies(), Runnable::run)
         .routes(),
-        new FileStatusRoutes(Optional.empty(), http.reads()).routes(),
-        new BucketRoutes(Optional.empty(), http.reads()).routes(),
-        new ContentRoutes(Optional.empty(), http.reads()).routes(),
+        new FileStatusRoutes(Optional.empty()).routes(),
+        new BucketRoutes(Optional.empty()).routes(),
+        new ContentRoutes(Optional.empty()).routes(),
         new UploadRoutes(Optional.empty(), http).routes(),
         HistoryRoutes.routes(() -> CompletableFuture.completedFuture(new History(List.of(), List.of(), true))),
         new AccessRoutes(access, new S3KeyClient(meta, access), settings, http.bodies()).routes(),

@@ -55,7 +55,7 @@ final class EtcdFrontend implements ServiceFrontend {
   @Override
   public Started start(NodeContext node, HttpContext http, MeterRegistry registry) {
     Executor blocking = node.system().dispatchers().lookup(DispatcherSelector.blocking());
-    List<Route> routes = Stream.of(new EtcdRoutes(node.groups(), node.directory(), http.reads()).routes(),
+    List<Route> routes = Stream.of(new EtcdRoutes(node.groups(), node.directory()).routes(),
         new EtcdImportRoutes(node.groups(), node.directory(), maxRequestBytes, http.bodies(), blocking).routes())
         .flatMap(List::stream).toList();
     List<Service> services = settings.map(on -> startWithPort(on, node, accessOf(node, http), registry))

@@ -116,9 +116,9 @@ final class FileFrontend implements ServiceFrontend {
   /** Without the store, the routes say how to turn it on. */
   private static List<Route> routesOf(Optional<FileService> files, HttpContext http) {
     return Stream.of(
-        new FileStatusRoutes(files.map(FileService::admin), http.reads()).routes(),
-        new BucketRoutes(files.map(FileService::objects), http.reads()).routes(),
-        new ContentRoutes(files.map(FileService::objects), http.reads()).routes(),
+        new FileStatusRoutes(files.map(FileService::admin)).routes(),
+        new BucketRoutes(files.map(FileService::objects)).routes(),
+        new ContentRoutes(files.map(FileService::objects)).routes(),
         new UploadRoutes(files.map(FileService::objects), http).routes(),
         new PieceRoutes(files.map(FileService::backups), http).routes()).flatMap(List::stream).toList();
   }

@@ -59,7 +59,7 @@ final class NodeWiring {
     // Before the services start, so that the earlier ones are stopped if a later one cannot start.
     onStop(CoordinatedShutdown.PhaseServiceStop(), "stop-services", core::stop);
     NodeContext node = core.context();
-    http = HttpContext.of(system, settings.http(), new LoadMeter(settings.folder()));
+    http = HttpContext.of(system, settings.http(), new LoadMeter(settings.folder()), System::nanoTime);
 
     add(BackupFrontend.start(core, settings.awaitsRestore(), http, metrics));
     AccessFrontend access = AccessFrontend.start(node, http, settings.folder());

@@ -94,7 +94,7 @@ final class ZooKeeperFrontend implements ServiceFrontend {
   private List<Route> browseRoutes(NodeContext node, HttpContext http) {
     PortDirectory ports = PortDirectory.start(node, settings.map(ZooKeeperSettings::port)
         .map(port -> AdvertisedAddresses.ofPort(port.host(), port.port(), node.self())));
-    return new BrowseRoutes(new TreeClient(node.groups(), node.time()), node.directory(), ports::askAll, http.reads()).routes();
+    return new BrowseRoutes(new TreeClient(node.groups(), node.time()), node.directory(), ports::askAll).routes();
   }
 
   private static Started startWithPort(ZooKeeperSettings settings, NodeContext node, MeterRegistry registry, List<Route> routes,

@@ -124,7 +124,7 @@ class BudgetsTest {
     HttpSettings http = HttpSettings.from(config, limits);
     long bufferBytes = 16 * KIB; // One write.
     long eventPageBytes = limits.heapBytes() / 16;
-    sum.add(http.maxRequestBytesInFlight() + eventPageBytes, 0);
+    sum.add(http.maxRequestBytesInFlight() + http.maxBatchBytes() + eventPageBytes, 0); // The last body may exceed the limit.
     sum.addConnections(http.maxConnections(), 40 * KIB + tlsBytes, bufferBytes, 1);
     sum.addConnections(http.maxWatchers(), 32 * KIB + tlsBytes, bufferBytes, 1);
     sum.addConnections(http.spareConnections(), 20 * KIB + tlsBytes, 0, 1);
@@ -154,10 +154,11 @@ class BudgetsTest {
 
   /** The sizes of a connection, a call and a watcher are estimates from their objects and windows. */
   private static void addEtcd(Sum sum, EtcdSettings settings, boolean hasTls) {
+    long allowanceBytes = io.flotilla.etcd.socket.PortSettings.ALLOWANCE_BYTES + settings.gateway().answerAllowanceBytes();
     sum.add(2 * settings.port().maxBytesInFlight() + settings.gateway().maxAnswerBytes(),
         settings.gateway().maxAnswerBytes() + NETTY_CHUNK_BYTES);
     sum.add(4 * KIB * settings.port().maxCalls() + 640L * settings.gateway().maxWatchers(), 0);
-    sum.addConnections(settings.port().maxConnections(), (hasTls ? 80 : 20) * KIB, 16 * KIB, 1);
+    sum.addConnections(settings.port().maxConnections(), (hasTls ? 80 : 20) * KIB + allowanceBytes, 16 * KIB, 1);
   }
 
   @ParameterizedTest

@@ -9,8 +9,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.scenarios.cluster.Await;
+import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpResponse;
@@ -42,6 +44,7 @@ class EtcdLimitsTest {
   private static final String ALL = "'key':'AA==','range_end':'AA=='";
   private static final int LARGE_BYTES = 1_400_000;
   private static final int MAX_WATCHERS = 200;
+  private static final int MAX_CALLS = 600;
 
   @TempDir
   private static Path folder;
@@ -55,7 +58,8 @@ class EtcdLimitsTest {
 
   @BeforeAll
   static void start() {
-    cluster = EtcdCluster.start(folder.resolve("cluster"), 1, "flotilla.etcd.max-watchers=" + MAX_WATCHERS);
+    cluster = EtcdCluster.start(folder.resolve("cluster"), 1, "flotilla.etcd.max-watchers=" + MAX_WATCHERS,
+        "flotilla.etcd.max-calls=" + MAX_CALLS);
   }
 
   /** Nothing of a client may stay, and no request may have met a bug. */
@@ -149,6 +153,65 @@ class EtcdLimitsTest {
       assertThat(grpc.call(Method.DELETE_RANGE, "{%s,'prev_kv':true}".formatted(keys)).path("prev_kvs")).hasSize(6);
       assertThat(streams.getFirst().next().path("events")).hasSize(6);
     }
+  }
+
+  @Test
+  void stoppedWatchersShareAnEventAndGetItWhenTheyContinue() throws IOException {
+    grpc.call(Method.PUT, putOf("other", 5_000));
+    List<GrpcClient> stopped = Stream.generate(() -> new GrpcClient(cluster.port("n1"))).limit(100).toList();
+    try {
+      List<GrpcClient.OpenCall> streams = stopped.stream()
+          .map(client -> client.open(Method.WATCH).send("{'create_request':{'key':'%s'}}".formatted(base64("wide")))).toList();
+      streams.forEach(GrpcClient.OpenCall::next);
+
+      grpc.call(Method.PUT, putOf("wide", 1_000_000));
+      assertThat(streams.getFirst().next().path("events")).hasSize(1);
+
+      assertThat(grpc.call(Method.RANGE, "{'key':'%s'}".formatted(base64("other"))).path("kvs")).hasSize(1);
+      assertThat(cluster.metric("n1", "flotilla_etcd_answer_bytes_in_flight")).isLessThan(1_100_000);
+      assertThat(streams.stream().skip(1)).allMatch(stream -> stream.next().path("events").size() == 1);
+    } finally {
+      stopped.forEach(GrpcClient::close);
+    }
+  }
+
+  /** OpenStack's etcd3gw parses each chunk as one response. The revision is larger than a page, and so is the last value. */
+  @Test
+  void eachResponseOfAJsonStreamIsOneChunk() throws IOException {
+    String watch = "{'create_request':{'key':'%s','range_end':'%s'}}".formatted(base64("chunk/"), base64("chunk0"));
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), cluster.port("n1"))) {
+      socket.setSoTimeout((int) Await.LIMIT.toMillis());
+      socket.getOutputStream().write("POST /v3/watch HTTP/1.1\r\nHost: a\r\nContent-Length: %d\r\n\r\n%s"
+          .formatted(watch.length(), watch.replace('\'', '"')).getBytes(UTF_8));
+      BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), ISO_8859_1));
+      assertThat(in.lines().takeWhile(line -> !line.isEmpty()).toList()).contains("Transfer-Encoding: chunked");
+      assertThat(nextChunk(in).path("created").asBoolean()).isTrue();
+
+      grpc.call(Method.TXN, "{'success':[{'request_put':%s},{'request_put':%s},{'request_put':%s}]}"
+          .formatted(putOf("chunk/a", 100_000), putOf("chunk/b", 100_000), putOf("chunk/c", 100_000)));
+      assertThat(nextChunk(in).path("events")).hasSize(3);
+      grpc.call(Method.PUT, putOf("chunk/d", LARGE_BYTES));
+      assertThat(nextChunk(in).at("/events/0/kv/value").asText().equals(base64("v".repeat(LARGE_BYTES)))).isTrue();
+    }
+  }
+
+  private static JsonNode nextChunk(BufferedReader in) throws IOException {
+    int length = Integer.parseInt(in.readLine(), 16);
+    String line = in.readLine();
+    assertThat(line.length() + 1).as("the length of the response and its line feed").isEqualTo(length);
+    assertThat(in.readLine()).isEmpty();
+    return Messages.parse(line).path("result");
+  }
+
+  /** The Go client takes ResourceExhausted as the end of all its watchers. */
+  @Test
+  void overloadEndsAStreamAsUnavailableAndSparesOtherConnections() {
+    List<GrpcClient.OpenCall> streams = Stream.generate(() -> grpc.open(Method.LEASE_KEEP_ALIVE).send("{'ID':999}"))
+        .limit(MAX_CALLS).toList();
+
+    assertThat(streams.stream().map(GrpcClient.OpenCall::next).filter(response -> response.has("code"))
+        .map(error -> error.path("code").asInt())).isNotEmpty().containsOnly(Code.UNAVAILABLE.number());
+    assertThat(json.put("small", "1")).isTrue();
   }
 
   @Test

@@ -26,6 +26,7 @@ final class ChunkPool {
   /** Each borrowed chunk needs a thread, a file and a connection on each member. */
   private static final int MAX_LONG_WRITES = 64;
 
+  final int maxLongWrites;
   final Permits longWrites;
 
   private final FileNode node;
@@ -41,7 +42,8 @@ final class ChunkPool {
     this.random = random;
     // If all nodes do the same, chains take half of the connections of each chunk port.
     int share = node.platform().network().maxConnections() / (2 * node.settings().replicationFactor());
-    longWrites = new Permits("large uploads", Math.clamp(share, 1, MAX_LONG_WRITES), node.threads(), node.settings().requestTimeout());
+    maxLongWrites = Math.clamp(share, 1, MAX_LONG_WRITES);
+    longWrites = new Permits("large uploads", maxLongWrites, node.threads(), node.settings().requestTimeout());
     openingShared = new Permits("writes wait for a new chunk", 1, node.threads(), node.settings().requestTimeout());
   }
 

@@ -24,6 +24,10 @@ public final class Streams {
     this.pins = new Pins(node, pool);
   }
 
+  public int maxLongWrites() {
+    return pool.maxLongWrites;
+  }
+
   public Draft write(long maxBytes) {
     return new Draft(this, maxBytes);
   }

@@ -19,7 +19,6 @@ import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
-import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
@@ -50,12 +49,10 @@ public final class EtcdRoutes {
 
   private final EtcdGroup group;
   private final ClusterDirectory directory;
-  private final ReadAnswers reads;
 
-  public EtcdRoutes(GroupClient groups, ClusterDirectory directory, ReadAnswers reads) {
+  public EtcdRoutes(GroupClient groups, ClusterDirectory directory) {
     group = new EtcdGroup(groups, LIMIT);
     this.directory = directory;
-    this.reads = reads;
   }
 
   public List<Route> routes() {
@@ -98,7 +95,7 @@ public final class EtcdRoutes {
   private CompletionStage<Response> read(Call call, Scan scan, Function<Scanned, Response> answer) {
     GroupAnswers.requireGroup(directory);
     return GroupAnswers.orProblem(call,
-        group.ask(scan, Kind.QUERY).thenApply(page -> reads.counted(answer.apply((Scanned) page))));
+        group.ask(scan, Kind.QUERY).thenApply(page -> call.reads().counted(answer.apply((Scanned) page))));
   }
 
   private static Optional<byte[]> keyIn(QueryParameters query, String name) {

@@ -28,26 +28,24 @@ final class BlockingCalls<T> {
   private static final Executor THREADS = call -> Thread.ofVirtual().name("files-route").start(call);
 
   private final Optional<T> part;
-  private final ReadAnswers reads;
   private final Semaphore permits = new Semaphore(MAX_CALLS);
 
-  BlockingCalls(Optional<T> part, ReadAnswers reads) {
+  BlockingCalls(Optional<T> part) {
     this.part = part;
-    this.reads = reads;
   }
 
   /** Answers with the call's result as JSON. */
-  CompletionStage<Response> answer(Function<T, Object> call) {
-    return answer(USUAL_LIMIT, call);
+  CompletionStage<Response> answer(ReadAnswers reads, Function<T, Object> call) {
+    return answer(reads, USUAL_LIMIT, call);
   }
 
   /** A call that is late gets 503, but counts until it ends. */
-  CompletionStage<Response> answer(Duration limit, Function<T, Object> call) {
-    return respond(limit, call.andThen(Answers::json));
+  CompletionStage<Response> answer(ReadAnswers reads, Duration limit, Function<T, Object> call) {
+    return respond(reads, limit, call.andThen(Answers::json));
   }
 
   /** The same for any response. */
-  CompletionStage<Response> respond(Duration limit, Function<T, Response> call) {
+  CompletionStage<Response> respond(ReadAnswers reads, Duration limit, Function<T, Response> call) {
     return start(limit, BlockingCalls::repeatable, call).exceptionally(BlockingCalls::answerTo)
         .thenApply(reads::counted);
   }

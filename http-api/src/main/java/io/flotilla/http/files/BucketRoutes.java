@@ -8,7 +8,6 @@ import io.flotilla.files.namespace.StoredObject;
 import io.flotilla.files.namespace.TableReply;
 import io.flotilla.http.Call;
 import io.flotilla.http.QueryParameters;
-import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
@@ -36,8 +35,8 @@ public final class BucketRoutes {
   private final BlockingCalls<ObjectStore> calls;
 
   /** {@code store} is empty if the file store is off. */
-  public BucketRoutes(Optional<ObjectStore> store, ReadAnswers reads) {
-    calls = new BlockingCalls<>(store, reads);
+  public BucketRoutes(Optional<ObjectStore> store) {
+    calls = new BlockingCalls<>(store);
   }
 
   public List<Route> routes() {
@@ -50,7 +49,7 @@ public final class BucketRoutes {
   private CompletionStage<Response> buckets(Call call) {
     call.query();
     S3Permissions permissions = new S3Permissions(call.caller().permissions());
-    return calls.answer(store -> new BucketsJson(store.buckets().stream().filter(bucket -> permissions.maySee(bucket.name()))
+    return calls.answer(call.reads(), store -> new BucketsJson(store.buckets().stream().filter(bucket -> permissions.maySee(bucket.name()))
         .map(bucket -> new BucketJson(bucket.name(), bucket.createdMillis())).toList()));
   }
 
@@ -59,7 +58,7 @@ public final class BucketRoutes {
     String prefix = ObjectNames.keyIn(query, "prefix");
     Listing listing = new Listing(ObjectNames.readableBucket(call, prefix), prefix, "/",
         ObjectNames.keyIn(query, "after"), (int) query.number("limit", 1, Listing.MAX_ITEMS).orElse(DEFAULT_ITEMS));
-    return calls.answer(store -> {
+    return calls.answer(call.reads(), store -> {
       TableReply.ObjectPage page = store.list(listing);
       List<ListedJson> objects = page.objects().stream()
           .map(object -> new ListedJson(object.key(), object.sizeBytes(), object.modifiedMillis())).toList();
@@ -69,7 +68,7 @@ public final class BucketRoutes {
 
   private CompletionStage<Response> object(Call call) {
     ObjectName name = ObjectNames.readable(call, call.query("key"));
-    return calls.answer(store -> {
+    return calls.answer(call.reads(), store -> {
       StoredObject object = store.find(name).object();
       ObjectInfo info = object.info();
       return new ObjectJson(name.key(), info.sizeBytes(), info.modifiedMillis(), info.etag(), object.pieces().size(),

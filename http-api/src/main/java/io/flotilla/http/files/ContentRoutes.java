@@ -12,7 +12,6 @@ import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
-import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
@@ -26,13 +25,11 @@ import java.util.concurrent.Semaphore;
 /** Downloads and deletes objects, for the console. */
 public final class ContentRoutes {
   private final BlockingCalls<ObjectStore> calls;
-  private final ReadAnswers reads;
   private final Semaphore streams = new Semaphore(BlockingCalls.MAX_CALLS);
 
   /** {@code store} is empty if the file store is off. */
-  public ContentRoutes(Optional<ObjectStore> store, ReadAnswers reads) {
-    this.calls = new BlockingCalls<>(store, reads);
-    this.reads = reads;
+  public ContentRoutes(Optional<ObjectStore> store) {
+    this.calls = new BlockingCalls<>(store);
   }
 
   public List<Route> routes() {
@@ -54,23 +51,23 @@ public final class ContentRoutes {
         throw changed(name);
       }
       return new Download(store, found, Math.min(limit, info.sizeBytes()));
-    }).thenApply(this::answer);
+    }).thenApply(download -> answer(call, download));
   }
 
   /** The stored type is not sent. Otherwise a browser could run a stored page with the user's rights. */
-  private Response answer(Download download) {
-    Response response = download.whole().map(bytes -> reads.counted(Response.of(Answers.OCTET_STREAM, bytes)))
-        .orElseGet(() -> stream(download));
+  private Response answer(Call call, Download download) {
+    Response response = download.whole().map(bytes -> call.reads().counted(Response.of(Answers.OCTET_STREAM, bytes)))
+        .orElseGet(() -> stream(call, download));
     return response.withHeader("X-Content-Type-Options", "nosniff").withHeader("Content-Disposition", "attachment");
   }
 
   /** Otherwise slow clients could take the buffers that the S3 port needs. */
-  private Response stream(Download download) {
+  private Response stream(Call call, Download download) {
     if (!streams.tryAcquire()) {
       throw Problem.unavailable("overloaded: %d downloads are in progress".formatted(BlockingCalls.MAX_CALLS), 1).refused();
     }
     download.afterClose(streams::release);
-    return reads.streamed(Answers.OCTET_STREAM, download.length(), Download.PIECE_BYTES, download);
+    return call.reads().streamed(Answers.OCTET_STREAM, download.length(), Download.PIECE_BYTES, download);
   }
 
   /** The ETag is required, so that a late request cannot delete an object with other content. */

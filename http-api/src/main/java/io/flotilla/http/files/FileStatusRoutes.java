@@ -3,7 +3,6 @@ package io.flotilla.http.files;
 import io.flotilla.files.FileAdmin;
 import io.flotilla.files.chunk.NodeStatus;
 import io.flotilla.http.Call;
-import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
@@ -25,8 +24,8 @@ public final class FileStatusRoutes {
   private final BlockingCalls<FileAdmin> calls;
 
   /** {@code admin} is empty if the file store is off. */
-  public FileStatusRoutes(Optional<FileAdmin> admin, ReadAnswers reads) {
-    calls = new BlockingCalls<>(admin, reads);
+  public FileStatusRoutes(Optional<FileAdmin> admin) {
+    calls = new BlockingCalls<>(admin);
   }
 
   public List<Route> routes() {
@@ -38,17 +37,17 @@ public final class FileStatusRoutes {
 
   private CompletionStage<Response> status(Call call) {
     call.query();
-    return calls.answer(admin -> StatusJson.of(admin.status()));
+    return calls.answer(call.reads(), admin -> StatusJson.of(admin.status()));
   }
 
   private CompletionStage<Response> beginCheck(Call call) {
     call.query();
-    return calls.answer(admin -> StatusJson.of(admin.beginCheck()));
+    return calls.answer(call.reads(), admin -> StatusJson.of(admin.beginCheck()));
   }
 
   private CompletionStage<Response> damaged(Call call) {
     call.query();
-    return calls.answer(SEARCH_LIMIT, admin -> {
+    return calls.answer(call.reads(), SEARCH_LIMIT, admin -> {
       FileAdmin.Status status = admin.status();
       List<NameJson> names = admin.damagedObjects(status, MAX_DAMAGED_OBJECTS + 1).stream()
           .map(name -> new NameJson(name.bucket(), name.key())).toList();

@@ -34,7 +34,7 @@ public final class PieceRoutes {
   private final Bodies bodies;
 
   public PieceRoutes(Optional<FileBackups> backups, HttpContext http) {
-    calls = new BlockingCalls<>(backups, http.reads());
+    calls = new BlockingCalls<>(backups);
     bodies = http.bodies();
   }
 
@@ -49,7 +49,7 @@ public final class PieceRoutes {
   private CompletionStage<Response> renew(Call call) {
     call.query();
     UUID pin = BackupIds.of(call.text("pin"));
-    return calls.answer(backups -> {
+    return calls.answer(call.reads(), backups -> {
       backups.renew(pin);
       return Map.of("lifetimeMillis", backups.pinLifetime().toMillis());
     });
@@ -58,7 +58,7 @@ public final class PieceRoutes {
   private CompletionStage<Response> end(Call call) {
     call.query();
     UUID pin = BackupIds.of(call.text("pin"));
-    return calls.answer(backups -> {
+    return calls.answer(call.reads(), backups -> {
       backups.end(pin);
       return Map.of("lifetimeMillis", 0);
     });
@@ -72,7 +72,7 @@ public final class PieceRoutes {
         throw Problem.badRequest("body: the pieces must have at most %d bytes together".formatted(MAX_ANSWER_BYTES))
             .refused();
       }
-      return calls.respond(LIMIT, backups -> Response.of(Answers.OCTET_STREAM, backups.bytesOf(pieces)));
+      return calls.respond(call.reads(), LIMIT, backups -> Response.of(Answers.OCTET_STREAM, backups.bytesOf(pieces)));
     });
   }
 
@@ -80,7 +80,7 @@ public final class PieceRoutes {
     UUID backup = BackupIds.required(call.query("backup"));
     return bodies.read(call.request(), "body", MAX_UPLOAD_BYTES, body -> {
       List<FileBackups.PieceBytes> pieces = parse(PieceLists::readWithBytes, body);
-      return calls.answer(LIMIT, backups -> {
+      return calls.answer(call.reads(), LIMIT, backups -> {
         backups.store(backup, pieces);
         return Map.of("pieces", pieces.size());
       });

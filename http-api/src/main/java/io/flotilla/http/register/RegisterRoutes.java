@@ -59,7 +59,7 @@ public final class RegisterRoutes {
     return client.list()
         .thenApply(reply -> reply instanceof RegisterReply.Listed all ? readableBy(call.caller(), all) : reply)
         .thenApply(RegisterAnswers::of)
-        .thenApply(http.reads()::counted);
+        .thenApply(call.reads()::counted);
   }
 
   private CompletionStage<Response> execute(RegisterRequest request) {

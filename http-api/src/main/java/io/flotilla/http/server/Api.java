@@ -121,7 +121,9 @@ final class Api {
       return call;
     }
     origins.check(call.request());
-    return call.from(credentials.callerOf(call.request()));
+    Caller caller = credentials.callerOf(call.request());
+    call.request().memory().logIn(caller);
+    return call.from(caller);
   }
 
   private CompletionStage<Response> dispatch(Call call) {

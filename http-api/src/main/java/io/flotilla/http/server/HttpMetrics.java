@@ -1,9 +1,9 @@
 package io.flotilla.http.server;
 
-import io.flotilla.http.ByteBudget;
 import io.flotilla.http.PathTemplate;
 import io.flotilla.http.Watchers;
 import io.flotilla.metrics.Latencies;
+import io.flotilla.port.budget.FairBudget;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -24,10 +24,10 @@ final class HttpMetrics {
   /** Finding a timer in the registry would cost more than the rest of a read. */
   private final Map<Labels, Timer> timers = new ConcurrentHashMap<>();
 
-  HttpMetrics(MeterRegistry registry, ByteBudget budget, Connections connections, Watchers watchers) {
+  HttpMetrics(MeterRegistry registry, FairBudget budget, Connections connections, Watchers watchers) {
     requests = Timer.builder("flotilla.http.requests").description("count and latency of answered requests")
         .serviceLevelObjectives(Latencies.buckets()).withRegistry(registry);
-    Gauge.builder("flotilla.http.request.bytes.in.flight", budget, ByteBudget::takenBytes)
+    Gauge.builder("flotilla.http.request.bytes.in.flight", budget, FairBudget::heldBytes)
         .description("bytes of request bodies and large answers in memory").register(registry);
     Gauge.builder("flotilla.http.connections", connections, Connections::open)
         .description("open connections").register(registry);

@@ -75,7 +75,8 @@ public final class HttpServer {
     TcpServer.Setup port = new TcpServer.Setup("flotilla-http-port", THREADS, new InetSocketAddress(settings.host(), settings.port()),
         settings.protocol().backlog(), tls, Optional.of(limit));
     try {
-      TcpServer server = new TcpServer(port, new RestProtocol(new RestConnection.Shared(settings, api, connections, new DiscardPace()), THREADS));
+      var shared = new RestConnection.Shared(settings, api, connections, new DiscardPace(), setup.http().budget());
+      TcpServer server = new TcpServer(port, new RestProtocol(shared, THREADS));
       // The system waits for this. So a node that starts again in the same JVM finds the port free.
       system.classicSystem().registerOnTermination(() -> server.close().toCompletableFuture().join());
       return CompletableFuture.completedFuture(new Bound(server, server.address(), connections));

@@ -5,7 +5,9 @@ import io.flotilla.http.Pieces;
 import io.flotilla.http.Response;
 import io.flotilla.port.Link;
 import io.flotilla.port.ResponseHead;
+import io.flotilla.port.budget.Share;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.DateFormatter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -40,10 +42,13 @@ final class ResponseWriter {
 
   private final Link link;
   private final Content content;
+  private final Share memory;
   private final Framing framing;
   private final Runnable onEnd;
   private final Queue<ByteBuffer> unsent = new ArrayDeque<>(4);
   private long unsentBytes;
+  /** Written, but not yet reported as the client's progress. */
+  private long unreportedBytes;
   /** Present until the last piece is queued. */
   private Optional<Pieces> pieces = Optional.empty();
   private boolean awaitsPiece;
@@ -51,9 +56,10 @@ final class ResponseWriter {
   private boolean hasEnded;
 
   /** {@code onEnd} runs once: when the socket has taken the last byte, or the connection is closed. */
-  ResponseWriter(Link link, Response response, Framing framing, String serverHeader, Runnable onEnd) {
+  ResponseWriter(Link link, Response response, Share memory, Framing framing, String serverHeader, Runnable onEnd) {
     this.link = link;
     this.content = response.content();
+    this.memory = memory;
     this.framing = framing;
     this.onEnd = onEnd;
     queue(headOf(response, serverHeader).encode(framing.keepsAlive));
@@ -176,11 +182,22 @@ final class ResponseWriter {
     }
     unsentBytes -= size;
     awaitsSocket = true;
+    ChannelFuture write = link.channel().writeAndFlush(buffer);
+    boolean isBlocked = !write.isDone();
+    unreportedBytes += size;
+    if (isBlocked) {
+      memory.onMoved(unreportedBytes - size);
+      unreportedBytes = size;
+      memory.setAwaitsClient(true);
+    }
     // Netty limits the depth to which listeners call each other, and so lets other connections take turns.
-    var _ = link.channel().writeAndFlush(buffer).addListener(written -> onWritten(written.isSuccess()));
+    var _ = write.addListener(written -> onWritten(written.isSuccess(), isBlocked));
   }
 
-  private void onWritten(boolean isSuccess) {
+  private void onWritten(boolean isSuccess, boolean wasBlocked) {
+    if (wasBlocked) {
+      memory.setAwaitsClient(false);
+    }
     awaitsSocket = false;
     if (isSuccess) {
       advance();
@@ -199,6 +216,7 @@ final class ResponseWriter {
     if (!hasEnded) {
       hasEnded = true;
       content.close();
+      memory.close();
       onEnd.run();
     }
   }

@@ -1,6 +1,7 @@
 package io.flotilla.http.server;
 
 import io.flotilla.http.Answers;
+import io.flotilla.http.CallMemory;
 import io.flotilla.http.Content;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.http.Problem;
@@ -8,6 +9,7 @@ import io.flotilla.http.RefusedException;
 import io.flotilla.http.Request;
 import io.flotilla.http.Response;
 import io.flotilla.port.Link;
+import io.flotilla.port.budget.FairBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -32,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RestConnection extends ChannelInboundHandlerAdapter implements IncomingBody.Source {
   /** What all connections of a server use. */
-  record Shared(HttpSettings settings, Api api, Connections connections, DiscardPace pace) {}
+  record Shared(HttpSettings settings, Api api, Connections connections, DiscardPace pace, FairBudget budget) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(RestConnection.class);
   /** For the handshake and the head of the first request. The idle timeout would begin again with each byte. */
@@ -184,7 +186,7 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
   private void refuseAndClose(Problem problem) {
     isBusy = true;
     connections.busy();
-    write(Answers.problem(problem), new ResponseWriter.Framing(false, false, false));
+    write(Answers.problem(problem), newMemory(), new ResponseWriter.Framing(false, false, false));
   }
 
   private void begin(RequestParser.Head head) {
@@ -196,11 +198,16 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
     }
     isBusy = true;
     connections.busy();
-    IncomingRequest request = new IncomingRequest(head, new IncomingBody(head.message(), link, this, parser, shared.settings), link);
+    IncomingBody incoming = new IncomingBody(head.message(), link, this, parser, shared.settings);
+    IncomingRequest request = new IncomingRequest(head, incoming, newMemory(), link);
     body = Optional.of(request.body());
     Function<Request, CompletionStage<Response>> handler = isWithinLimit ? shared.api::handle : shared.api::turnAway;
     var _ = CompletableFuture.completedFuture(request).thenCompose(handler)
         .whenComplete((response, bug) -> deliver(request, bug == null ? response : Api.failed(request, bug)));
+  }
+
+  private CallMemory newMemory() {
+    return new CallMemory(shared.budget, link::closeSoon);
   }
 
   /** Called by the thread that completes the response. */
@@ -224,17 +231,17 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
     boolean endsWithConnection = response.content() instanceof Content.Streamed streamed && (!streamed.endsSoon() || request.isHttp10());
     boolean takesMore = isWithinLimit && !connections.isStopping() && request.body().isComplete();
     boolean keepsAlive = takesMore && request.wantsToKeepAlive() && !endsWithConnection;
-    write(response, new ResponseWriter.Framing(request.method().equals("HEAD"), request.isHttp10(), keepsAlive));
+    write(response, request.memory(), new ResponseWriter.Framing(request.method().equals("HEAD"), request.isHttp10(), keepsAlive));
   }
 
-  private void write(Response response, ResponseWriter.Framing framing) {
+  private void write(Response response, CallMemory memory, ResponseWriter.Framing framing) {
     boolean isLong = response.content() instanceof Content.Streamed streamed && !streamed.endsSoon();
     if (isLong) {
       connections.streamOpened();
     }
     body = Optional.empty();
-    ResponseWriter next = new ResponseWriter(link, response, framing, shared.settings.protocol().serverHeader(),
-        () -> onWritten(isLong, framing.keepsAlive()));
+    ResponseWriter next = new ResponseWriter(link, response, memory.ofResponse(), framing,
+        shared.settings.protocol().serverHeader(), () -> onWritten(isLong, framing.keepsAlive()));
     writer = Optional.of(next);
     next.advance();
   }

@@ -95,7 +95,7 @@ public final class CacheRoutes {
 
   private CompletionStage<Response> read(Call call) {
     call.query();
-    return caches.read(StoreAccess.keyOf(call, "key")).thenApply(fill -> StoreAnswers.ofRead(fill.reply(), http.reads())
+    return caches.read(StoreAccess.keyOf(call, "key")).thenApply(fill -> StoreAnswers.ofRead(fill.reply(), call.reads())
         .withHeader("Flotilla-Cacheable", Boolean.toString(fill.isCacheable())));
   }
 

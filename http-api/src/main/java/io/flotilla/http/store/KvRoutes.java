@@ -8,7 +8,6 @@ import io.flotilla.http.HttpContext;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
-import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
@@ -28,14 +27,12 @@ final class KvRoutes {
   private final ClusterDirectory directory;
   private final HttpSettings settings;
   private final Bodies bodies;
-  private final ReadAnswers reads;
 
   KvRoutes(CoordinationClient client, ClusterDirectory directory, HttpContext http) {
     this.client = client;
     this.directory = directory;
     this.settings = http.settings();
     this.bodies = http.bodies();
-    this.reads = http.reads();
   }
 
   List<Route> routes() {
@@ -59,7 +56,7 @@ final class KvRoutes {
       case KvReply.Found found when ifMatch.isPresent() && !ifMatch.get().match(found.revision()) ->
           StoreAnswers.of(new KvReply.ConditionFailed(found.version(), found.revision(), 0));
       case KvReply.Found found when ifNoneMatch.isPresent() && ifNoneMatch.get().match(found.revision()) -> StoreAnswers.notModified(found);
-      default -> StoreAnswers.ofRead(reply, reads);
+      default -> StoreAnswers.ofRead(reply, call.reads());
     });
   }
 
@@ -113,7 +110,7 @@ final class KvRoutes {
       if (!delimiter.isEmpty() || isSet(query, "checkable")) {
         throw Problem.badRequest("query parameter reverse: must not be combined with delimiter or checkable").refused();
       }
-      return reverseScan(new KvRequest.ReverseScan(scan, values.equals("all")));
+      return reverseScan(call, new KvRequest.ReverseScan(scan, values.equals("all")));
     }
     if (isSet(query, "checkable")) {
       if (!delimiter.isEmpty() || values.equals("none")) {
@@ -121,15 +118,15 @@ final class KvRoutes {
       }
       CheckableScan page = new CheckableScan(scan, directory.latest().shards());
       return client.execute(page.request()).thenApply(reply -> reply instanceof KvReply.Scanned scanned
-          ? reads.within(StoreAnswers.bytes(scanned), () -> page.answer(scanned)) : StoreAnswers.of(reply));
+          ? call.reads().within(StoreAnswers.bytes(scanned), () -> page.answer(scanned)) : StoreAnswers.of(reply));
     }
-    return delimiter.isEmpty() && values.equals("all") ? client.execute(scan).thenApply(reply -> StoreAnswers.ofRead(reply, reads))
-        : client.execute(new KvRequest.ListKeys(scan, delimiter, values.equals("all"))).thenApply(StoreAnswers::of).thenApply(reads::counted);
+    return delimiter.isEmpty() && values.equals("all") ? client.execute(scan).thenApply(reply -> StoreAnswers.ofRead(reply, call.reads()))
+        : client.execute(new KvRequest.ListKeys(scan, delimiter, values.equals("all"))).thenApply(StoreAnswers::of).thenApply(call.reads()::counted);
   }
 
-  private CompletionStage<Response> reverseScan(KvRequest.ReverseScan scan) {
+  private CompletionStage<Response> reverseScan(Call call, KvRequest.ReverseScan scan) {
     return client.execute(scan)
-        .thenApply(reply -> scan.withValues() ? StoreAnswers.ofRead(reply, reads) : reads.counted(StoreAnswers.of(reply)));
+        .thenApply(reply -> scan.withValues() ? StoreAnswers.ofRead(reply, call.reads()) : call.reads().counted(StoreAnswers.of(reply)));
   }
 
   private static boolean isSet(QueryParameters query, String flag) {
@@ -157,7 +154,7 @@ final class KvRoutes {
     return bodies.read(call.request(), "body", settings.maxBatchBytes(), body -> {
       KvRequest.Batch batch = BatchParser.parse(body, settings.maxValueBytes(), call.caller());
       return writer.apply(batch).thenApply(reply -> StoreAnswers.ofBatch(batch, reply, directory.latest().shards()))
-          .thenApply(batch.onlyReads() ? reads::counted : reads::countedAfterWrite);
+          .thenApply(batch.onlyReads() ? call.reads()::counted : call.reads()::countedAfterWrite);
     });
   }
 

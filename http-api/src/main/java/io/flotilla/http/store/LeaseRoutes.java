@@ -2,7 +2,6 @@ package io.flotilla.http.store;
 
 import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
-import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
@@ -17,12 +16,10 @@ import java.util.concurrent.CompletionStage;
 final class LeaseRoutes {
   private final CoordinationClient client;
   private final Bodies bodies;
-  private final ReadAnswers reads;
 
-  LeaseRoutes(CoordinationClient client, Bodies bodies, ReadAnswers reads) {
+  LeaseRoutes(CoordinationClient client, Bodies bodies) {
     this.client = client;
     this.bodies = bodies;
-    this.reads = reads;
   }
 
   List<Route> routes() {
@@ -47,7 +44,7 @@ final class LeaseRoutes {
   }
 
   private CompletionStage<Response> show(Call call) {
-    return client.execute(new KvRequest.InspectLease(lease(call))).thenApply(StoreAnswers::of).thenApply(reads::counted);
+    return client.execute(new KvRequest.InspectLease(lease(call))).thenApply(StoreAnswers::of).thenApply(call.reads()::counted);
   }
 
   private CompletionStage<Response> revoke(Call call) {

@@ -4,7 +4,6 @@ import io.flotilla.http.Bodies;
 import io.flotilla.http.Call;
 import io.flotilla.http.Caller;
 import io.flotilla.http.JsonFields;
-import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
@@ -28,13 +27,11 @@ final class LockRoutes {
 
   private final CoordinationClient client;
   private final Bodies bodies;
-  private final ReadAnswers reads;
   private final Watchers watchers;
 
-  LockRoutes(CoordinationClient client, Bodies bodies, ReadAnswers reads, Watchers watchers) {
+  LockRoutes(CoordinationClient client, Bodies bodies, Watchers watchers) {
     this.client = client;
     this.bodies = bodies;
-    this.reads = reads;
     this.watchers = watchers;
   }
 
@@ -78,16 +75,16 @@ final class LockRoutes {
 
   private CompletionStage<Response> show(Call call) {
     call.query();
-    return read(new KvRequest.GetLock(StoreAccess.keyOf(call, "name")));
+    return read(call, new KvRequest.GetLock(StoreAccess.keyOf(call, "name")));
   }
 
   private CompletionStage<Response> list(Call call) {
     KvRequest.Scan scan = call.query("prefix", "limit", "cursor").scan();
     StoreAccess.checkScan(call.caller(), scan);
-    return read(new KvRequest.ScanLocks(scan));
+    return read(call, new KvRequest.ScanLocks(scan));
   }
 
-  private CompletionStage<Response> read(KvRequest.Read read) {
-    return client.execute(read).thenApply(StoreAnswers::of).thenApply(reads::counted);
+  private CompletionStage<Response> read(Call call, KvRequest.Read read) {
+    return client.execute(read).thenApply(StoreAnswers::of).thenApply(call.reads()::counted);
   }
 }

@@ -44,7 +44,7 @@ final class PipelineRoutes {
     var _ = http.bodies().read(call.request(), "body", http.settings().maxBatchBytes(), body -> {
       List<PipelineParser.Line> lines = PipelineParser.parse(body, http.settings().maxValueBytes(), call.caller());
       boolean hasForbidden = lines.stream().anyMatch(PipelineRoutes::isForbidden);
-      LineAnswer answer = http.lineAnswer(lines.size());
+      LineAnswer answer = http.lineAnswer(call, lines.size());
       var _ = answer.response()
           .thenAccept(begun -> response.complete(hasForbidden ? begun.asPartlyForbidden() : begun));
       return new PipelineRun(client, call.caller(), answer, metrics, startedNanos).start(lines);

@@ -19,9 +19,9 @@ public final class StoreRoutes {
     return Stream.of(
         new KvRoutes(client, directory, http).routes(),
         new PipelineRoutes(client, http, metrics).routes(),
-        new LeaseRoutes(client, http.bodies(), http.reads()).routes(),
-        new LockRoutes(client, http.bodies(), http.reads(), http.watchers()).routes(),
-        new WatchRoutes(client.watches(), http.watchers(), http.reads(), watchMetrics).routes(),
+        new LeaseRoutes(client, http.bodies()).routes(),
+        new LockRoutes(client, http.bodies(), http.watchers()).routes(),
+        new WatchRoutes(client.watches(), http.watchers(), watchMetrics).routes(),
         new ShardRoutes(shards, http.bodies()).routes(),
         new MoveRoutes(shards).routes()).flatMap(List::stream).toList();
   }

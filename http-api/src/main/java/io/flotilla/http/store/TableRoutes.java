@@ -70,7 +70,7 @@ public final class TableRoutes {
   private CompletionStage<Response> list(Call call) {
     call.query();
     call.caller().checkRange("the list of tables", KeyRange.prefix(TableKeys.ROOT));
-    return catalog.list().thenApply(TableAnswers::of).thenApply(http.reads()::counted);
+    return catalog.list().thenApply(TableAnswers::of).thenApply(call.reads()::counted);
   }
 
   private CompletionStage<Response> describe(Call call) {
@@ -148,7 +148,7 @@ public final class TableRoutes {
     QueryParameters query = call.query("prefix", "start", "end", "limit", "cursor", "consistency", "columns", "versions",
         "from", "to", "where", "equals");
     return table.scan(TableParser.filtered(TableParser.rows(query), query)).thenApply(TableAnswers::ofRows)
-        .thenApply(http.reads()::counted);
+        .thenApply(call.reads()::counted);
   }
 
   private CompletionStage<Response> read(Call call) {
@@ -157,7 +157,7 @@ public final class TableRoutes {
     QueryParameters query = call.query("cursor", "consistency", "columns", "versions", "from", "to", "where", "equals");
     return table.scan(TableParser.filtered(RowScan.row(row), query))
         .thenApply(page -> TableAnswers.ofRow(row, page, TableParser.cursor(query).isEmpty()))
-        .thenApply(http.reads()::counted);
+        .thenApply(call.reads()::counted);
   }
 
   private CompletionStage<Response> mutate(Call call) {

@@ -8,7 +8,6 @@ import io.flotilla.http.Keys;
 import io.flotilla.http.Pieces;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
-import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
@@ -34,14 +33,12 @@ final class WatchRoutes {
 
   private final Watches watches;
   private final Watchers watchers;
-  private final ReadAnswers reads;
   private final WatchMetrics metrics;
   private final EventPages pages = new EventPages();
 
-  WatchRoutes(Watches watches, Watchers watchers, ReadAnswers reads, WatchMetrics metrics) {
+  WatchRoutes(Watches watches, Watchers watchers, WatchMetrics metrics) {
     this.watches = watches;
     this.watchers = watchers;
-    this.reads = reads;
     this.metrics = metrics;
   }
 
@@ -60,7 +57,7 @@ final class WatchRoutes {
         .or(() -> query.string("after").map(text -> id("query parameter after", topic, text)));
     return watches.current(topic, after).thenCompose(reply -> {
       if (!(reply instanceof WatchReply.Page now)) {
-        return CompletableFuture.completedFuture(answer(reply));
+        return CompletableFuture.completedFuture(answer(call, reply));
       }
       watchers.checkRoom();
       WatchId start = after.orElse(now.next());
@@ -71,9 +68,9 @@ final class WatchRoutes {
       }
       Duration limit = start.equals(now.next()) ? wait.get() : Collections.max(List.of(wait.get(), FETCH_TIME));
       WatchReply nothing = WatchReply.Page.empty(start);
-      return isHead || limit.isZero() ? CompletableFuture.completedFuture(answer(nothing))
+      return isHead || limit.isZero() ? CompletableFuture.completedFuture(answer(call, nothing))
           : watchers.await(() -> watches.next(topic, start, limit), nothing)
-              .thenApplyAsync(page -> answer(caller.mayStillRead(topic.range()) ? page : nothing)); // Encoding would delay the hub.
+              .thenApplyAsync(page -> answer(call, caller.mayStillRead(topic.range()) ? page : nothing)); // Encoding would delay the hub.
     });
   }
 
@@ -97,10 +94,10 @@ final class WatchRoutes {
     return Response.of(EVENT_STREAM, ": %s\nretry: %d\n\n".formatted(problem, seconds * 1000).getBytes(StandardCharsets.UTF_8));
   }
 
-  private Response answer(WatchReply reply) {
+  private Response answer(Call call, WatchReply reply) {
     metrics.sent(reply);
     return switch (reply) {
-      case WatchReply.Page page -> reads.counted(Answers.json(CoordinationJson.of(page)));
+      case WatchReply.Page page -> call.reads().counted(Answers.json(CoordinationJson.of(page)));
       case WatchReply.Refused(var reason) -> StoreAnswers.of(reason);
     };
   }

@@ -5,7 +5,6 @@ import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.Problem;
 import io.flotilla.http.QueryParameters;
-import io.flotilla.http.ReadAnswers;
 import io.flotilla.http.RequiredPermission;
 import io.flotilla.http.Response;
 import io.flotilla.http.Route;
@@ -32,14 +31,12 @@ public final class BrowseRoutes {
   private final TreeClient tree;
   private final ClusterDirectory directory;
   private final Supplier<CompletionStage<List<PortDirectory.OfNode>>> ports;
-  private final ReadAnswers reads;
 
   public BrowseRoutes(TreeClient tree, ClusterDirectory directory,
-      Supplier<CompletionStage<List<PortDirectory.OfNode>>> ports, ReadAnswers reads) {
+      Supplier<CompletionStage<List<PortDirectory.OfNode>>> ports) {
     this.tree = tree;
     this.directory = directory;
     this.ports = ports;
-    this.reads = reads;
   }
 
   public List<Route> routes() {
@@ -61,51 +58,51 @@ public final class BrowseRoutes {
 
   private CompletionStage<Response> summary(Call call) {
     call.query();
-    return ask(new TreeQuery.Summarize(), "the tree", TreeReply.Summary.class,
+    return ask(call, new TreeQuery.Summarize(), "the tree", TreeReply.Summary.class,
         found -> Answers.json(BrowseJson.summary(found)));
   }
 
   private CompletionStage<Response> znode(Call call) {
     String path = pathIn(call.query("path"));
-    return ask(new TreeQuery.Describe(path), znodeAt(path), TreeReply.Described.class,
+    return ask(call, new TreeQuery.Describe(path), znodeAt(path), TreeReply.Described.class,
         found -> Answers.json(BrowseJson.znode(path, found)));
   }
 
   /** Without the header, a browser could run a stored page or script with the administrator's rights. */
   private CompletionStage<Response> data(Call call) {
     String path = pathIn(call.query("path"));
-    return ask(new TreeQuery.GetData(path), znodeAt(path), TreeReply.Data.class, found -> Answers.value(found.bytes()));
+    return ask(call, new TreeQuery.GetData(path), znodeAt(path), TreeReply.Data.class, found -> Answers.value(found.bytes()));
   }
 
   private CompletionStage<Response> children(Call call) {
     QueryParameters query = call.query("path", "start", "limit");
     String path = pathIn(query);
-    return ask(new TreeQuery.ListChildren(path, query.string("start").orElse(""), limitIn(query)), znodeAt(path),
+    return ask(call, new TreeQuery.ListChildren(path, query.string("start").orElse(""), limitIn(query)), znodeAt(path),
         TreeReply.ChildPage.class, page -> Answers.json(BrowseJson.children(page)));
   }
 
   private CompletionStage<Response> sessions(Call call) {
     QueryParameters query = call.query("start", "limit");
     long start = query.string("start").map(text -> sessionId("query parameter start", text)).orElse(0L);
-    return ask(new TreeQuery.ListSessions(start, limitIn(query)), "the tree", TreeReply.SessionPage.class,
+    return ask(call, new TreeQuery.ListSessions(start, limitIn(query)), "the tree", TreeReply.SessionPage.class,
         page -> Answers.json(BrowseJson.sessions(page)));
   }
 
   private CompletionStage<Response> session(Call call) {
     QueryParameters query = call.query("start", "limit");
     long id = sessionId("session", call.text("session"));
-    return ask(new TreeQuery.ListEphemerals(id, query.string("start").orElse(""), limitIn(query)),
+    return ask(call, new TreeQuery.ListEphemerals(id, query.string("start").orElse(""), limitIn(query)),
         "session " + BrowseJson.hex(id), TreeReply.EphemeralPage.class, page -> Answers.json(BrowseJson.session(id, page)));
   }
 
   /** {@code subject} names what may not exist. */
-  private <R extends TreeReply> CompletionStage<Response> ask(TreeQuery query, String subject, Class<R> expected,
+  private <R extends TreeReply> CompletionStage<Response> ask(Call call, TreeQuery query, String subject, Class<R> expected,
       Function<R, Response> answer) {
     TreeGroup.require(directory);
     return tree.ask(query, LIMIT).thenApply(outcome -> switch (outcome) {
       case TreeOutcome.Replied(TreeReply.NotFound _) ->
           Answers.problem(Problem.of(Problem.Kind.NOT_FOUND, subject + " does not exist"));
-      case TreeOutcome.Replied(var reply) -> reads.counted(answer.apply(expected.cast(reply)));
+      case TreeOutcome.Replied(var reply) -> call.reads().counted(answer.apply(expected.cast(reply)));
       case TreeOutcome.Full _, TreeOutcome.Unknown _ ->
           Answers.problem(Problem.unavailable("the group %s has not answered in time".formatted(TreeClient.GROUP), 1));
     });

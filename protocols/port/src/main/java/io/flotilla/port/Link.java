@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
@@ -35,7 +36,7 @@ public final class Link {
       closed.complete(null);
     });
     // The limit may choose this very connection, whose protocol has no handlers yet.
-    this.place = limit.map(all -> all.admit(peer, () -> channel.eventLoop().execute(this::closeNow)));
+    this.place = limit.map(all -> all.admit(peer, this::closeSoon));
   }
 
   public SocketChannel channel() {
@@ -89,6 +90,15 @@ public final class Link {
   public void closeNow() {
     ChannelHandlerContext first = channel.pipeline().firstContext();
     var _ = first == null ? channel.close() : first.close();
+  }
+
+  /** The same, in a later turn of the channel's thread. So the caller may hold a lock, or be inside a handler. */
+  public void closeSoon() {
+    try {
+      channel.eventLoop().execute(this::closeNow);
+    } catch (RejectedExecutionException _) {
+      // The port has stopped, and has closed this socket.
+    }
   }
 
   /** Drops the bytes that follow the client's last message of TLS. The engine would not take them, so they would pile up in front of it. */

@@ -10,23 +10,33 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketOption;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import jdk.net.ExtendedSocketOptions;
 
 /** Listens on a port, and passes each connection to a protocol. Thread-safe. */
 public final class TcpServer {
   private static final int CLOSE_SECONDS = 5;
   /** Between two such turns, a thread serves all its connections. With Netty's 16, a burst of clients would wait for many of those rounds. */
   private static final int ACCEPTS_IN_A_ROW = 256;
+  /**
+   * The kernel probes a silent connection after 15 s, and closes it after three probes 5 s apart. With its default of two
+   * hours, a client that has vanished would keep its watchers and its place for so long.
+   */
+  private static final Map<SocketOption<Integer>, Integer> KEEP_ALIVE = Map.of(ExtendedSocketOptions.TCP_KEEPIDLE, 15,
+      ExtendedSocketOptions.TCP_KEEPINTERVAL, 5, ExtendedSocketOptions.TCP_KEEPCOUNT, 3);
 
   /**
    * What differs between ports.
@@ -41,7 +51,7 @@ public final class TcpServer {
   /** What a port does with its connections. */
   public interface Protocol {
     /** Sets further options of the connections, such as their buffers. */
-    void configure(ServerBootstrap bootstrap);
+    default void configure(ServerBootstrap bootstrap) {}
 
     /** If not, a new connection is closed before any of its bytes are read. So its client tries again. */
     default boolean isOpen() {
@@ -68,6 +78,7 @@ public final class TcpServer {
         .option(ChannelOption.SO_REUSEADDR, true)
         .option(ChannelOption.RCVBUF_ALLOCATOR, new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(ACCEPTS_IN_A_ROW))
         .childOption(ChannelOption.TCP_NODELAY, true)
+        .childOption(ChannelOption.SO_KEEPALIVE, true)
         .childHandler(new ChannelInitializer<SocketChannel>() {
           @Override
           protected void initChannel(SocketChannel channel) {
@@ -79,6 +90,7 @@ public final class TcpServer {
             var _ = protocol.serve(link).thenRun(link::releasePlace);
           }
         });
+    KEEP_ALIVE.forEach((option, value) -> bootstrap.childOption(NioChannelOption.of(option), value));
     protocol.configure(bootstrap);
     ChannelFuture bound = bootstrap.bind(setup.address()).awaitUninterruptibly();
     if (!bound.isSuccess()) {

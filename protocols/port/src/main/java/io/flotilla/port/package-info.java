@@ -3,6 +3,7 @@
  *
  * <p>Start with {@link io.flotilla.port.TcpServer}. It accepts connections, counts them, adds TLS, and stops in order. A protocol gets each
  * connection as a {@link io.flotilla.port.Link}. The protocols on HTTP/1.1 read with a {@link io.flotilla.port.RequestDecoder}, and begin
- * each response with a {@link io.flotilla.port.ResponseHead}.
+ * each response with a {@link io.flotilla.port.ResponseHead}. All ports divide their memory with a
+ * {@link io.flotilla.port.budget.FairBudget}.
  */
 package io.flotilla.port;

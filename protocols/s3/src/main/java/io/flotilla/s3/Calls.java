@@ -29,7 +29,7 @@ final class Calls {
     traits = new TraitCalls(store);
     writes = new WriteCalls(store);
     deletions = new DeleteCalls(store);
-    uploads = new UploadCalls(store, UploadCalls.copyQuota(store.bufferBytes(), Quota.USUAL_WAIT));
+    uploads = new UploadCalls(store);
     appends = new AppendCall(store);
     renames = new RenameCall(store);
     snapshots = new SnapshotCall(store);

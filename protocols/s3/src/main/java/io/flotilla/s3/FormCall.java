@@ -53,7 +53,7 @@ record FormCall(ObjectStore store) {
     RequestAccess admit(Map<String, String> fields);
   }
 
-  void post(Exchange exchange, S3Target target, Gate gate, S3Reply reply) throws IOException {
+  void post(Exchange exchange, S3Target target, Gate gate, Reservations memory, S3Reply reply) throws IOException {
     long length = Digits.parse(exchange.headers().get("content-length", ""));
     if (length == Digits.MALFORMED) {
       throw S3Error.MISSING_CONTENT_LENGTH.because("The request must have the header Content-Length");
@@ -68,6 +68,7 @@ record FormCall(ObjectStore store) {
     exchange.trust(); // Not earlier, because a signature stays right after its policy has expired.
     Optional<URI> redirect = redirectOf(fields);
     long maxBytes = Math.min(Math.min(length, policy.maxBytes()), S3Body.MAX_WRITE_BYTES);
+    memory.reserveUpload(maxBytes);
     TableReply.Stored stored = store(reader, name, fields, policy.minBytes(), maxBytes, access.isAdmin());
     TraitHeaders.addTo(reply, stored);
     answer(reply, Elements.urlOf(exchange.origin(), target, name), name, stored.info(), redirect,

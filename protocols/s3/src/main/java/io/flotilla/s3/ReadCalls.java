@@ -44,6 +44,7 @@ record ReadCalls(ObjectStore store) {
     OutputStream body = reply.begin(head, range.length());
     if (withBody && range.length() > 0) {
       // The head leaves only with the first bytes. So if these cannot be read, the client still gets an error response.
+      request.memory().reserveDownload(range.length());
       try (ObjectStream bytes = store.read(found.found(), range.first(), range.length())) {
         bytes.transferTo(body);
       }

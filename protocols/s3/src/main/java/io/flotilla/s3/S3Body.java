@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 
 /** Reads the body of a request, as the bytes of an object or as a document. Only a signed request has one. */
 record S3Body(Exchange exchange, S3Headers stated, String payloadHash, Optional<SignatureChain> signatures,
-    DocumentBudget.Share memory) {
+    Reservations memory) {
   static final long MAX_WRITE_BYTES = 5L << 30;
   private static final int MAX_XML_BYTES = 2 << 20;
   private static final int LARGE_BYTES = 1 << 20;
@@ -63,9 +63,10 @@ record S3Body(Exchange exchange, S3Headers stated, String payloadHash, Optional<
     return payload;
   }
 
-  private static <R> R store(ObjectStore store, Payload payload, Optional<UploadTraits.ChecksumChoice> wanted,
+  private <R> R store(ObjectStore store, Payload payload, Optional<UploadTraits.ChecksumChoice> wanted,
       BiFunction<Draft, Optional<Checksum>, R> naming) throws IOException {
     PartChecksums.Computed computed = new PartChecksums.Computed(wanted);
+    memory.reserveUpload(payload.length());
     try (Draft draft = store.draft(payload.length())) {
       draft.readFrom(computed.watching(payload));
       payload.verifyMd5(draft.md5());

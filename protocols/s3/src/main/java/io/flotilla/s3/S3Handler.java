@@ -2,7 +2,6 @@ package io.flotilla.s3;
 
 import io.flotilla.cluster.access.Permissions;
 import io.flotilla.files.ObjectStore;
-import io.flotilla.files.chunk.Blocks;
 import io.flotilla.files.namespace.StoreException;
 import io.flotilla.s3.signature.Authorization;
 import io.flotilla.s3.signature.SignatureChain;
@@ -27,11 +26,7 @@ final class S3Handler implements BlockingServer.Handler {
   private static final Logger LOG = LoggerFactory.getLogger(S3Handler.class);
 
   private final Signatures signatures = new Signatures();
-  private final DocumentBudget budget = new DocumentBudget(Runtime.getRuntime().maxMemory(), Quota.USUAL_WAIT);
-  /** Requests without a signature have limits of their own, so that slow ones cannot hold up those with one. */
-  private final DocumentBudget budgetOfStrangers =
-      new DocumentBudget(Runtime.getRuntime().maxMemory() / 2, Quota.USUAL_WAIT);
-  private final Quota strangers;
+  private final S3Budgets budgets;
   private final Calls calls;
   private final HostNames hosts;
   private final CrossOrigin crossOrigin;
@@ -40,8 +35,8 @@ final class S3Handler implements BlockingServer.Handler {
   private final S3Events events;
 
   S3Handler(ObjectStore store, String domain, S3Keys keys, S3Events events) {
-    this.strangers = new Quota("requests without a signature",
-        Math.max(1, store.bufferBytes() / 2 / Blocks.GROUP_BYTES), Quota.USUAL_WAIT);
+    this.budgets = S3Budgets.of(Runtime.getRuntime().maxMemory(), store.bufferBytes(), store.maxLongWrites(),
+        S3Budgets.USUAL_WAIT, System::nanoTime);
     this.calls = new Calls(store);
     this.hosts = new HostNames(domain, store);
     this.crossOrigin = new CrossOrigin(store);
@@ -77,6 +72,7 @@ final class S3Handler implements BlockingServer.Handler {
   private final class Run {
     private final Exchange exchange;
     private final S3Reply reply;
+    private final Reservations memory;
     private String title = "Unknown";
     private String resource = "";
     private String name = "";
@@ -87,12 +83,14 @@ final class S3Handler implements BlockingServer.Handler {
     Run(Exchange exchange) {
       this.exchange = exchange;
       reply = new S3Reply(exchange);
+      memory = new Reservations(budgets, exchange::disconnect);
+      exchange.reportTo(memory);
     }
 
     void run() throws IOException {
       long startNanos = System.nanoTime();
-      try (DocumentBudget.Share memory = budget.newShare()) {
-        serve(targetOf(exchange), memory);
+      try (memory) {
+        serve(targetOf(exchange));
       } catch (S3Exception refusal) {
         refuse(refusal);
       } catch (CancellationException _) {
@@ -105,14 +103,14 @@ final class S3Handler implements BlockingServer.Handler {
       }
     }
 
-    private void serve(S3Target target, DocumentBudget.Share memory) throws IOException {
+    private void serve(S3Target target) throws IOException {
       S3Headers headers = new S3Headers(exchange.headers(), target.query());
       Optional<S3Call> call = S3Call.of(exchange.method(), target, headers.get(CopySource.HEADER).isPresent())
           .map(found -> found.refinedBy(headers));
       title = call.map(S3Call::title).orElse(title);
       resource = S3Permissions.urlOf(target.bucket(), target.key());
       try {
-        serve(call, target, headers, memory);
+        serve(call, target, headers);
       } catch (S3Exception refusal) {
         throw ErrorElements.complete(refusal, target, headers);
       } catch (StoreException refusal) {
@@ -120,8 +118,7 @@ final class S3Handler implements BlockingServer.Handler {
       }
     }
 
-    private void serve(Optional<S3Call> call, S3Target target, S3Headers headers, DocumentBudget.Share memory)
-        throws IOException {
+    private void serve(Optional<S3Call> call, S3Target target, S3Headers headers) throws IOException {
       if (call.equals(Optional.of(S3Call.PREFLIGHT))) {
         crossOrigin.preflight(target, headers, reply);
         return;
@@ -130,19 +127,12 @@ final class S3Handler implements BlockingServer.Handler {
       crossOrigin.prepare(exchange, target, isForm, reply);
       if (isForm) {
         AcceptedHeaders.checkHeadOfForm(headers);
-        forms.post(exchange, target, fields -> admit(target, fields), reply);
+        forms.post(exchange, target, fields -> admit(target, fields), memory, reply);
         return;
       }
       boolean isAnonymous = call.filter(S3Call::mayBePublic).isPresent()
           && Authorization.isAbsent(target, exchange.headers());
-      if (!isAnonymous) {
-        serve(call, authenticate(target, headers, memory));
-        return;
-      }
-      try (Quota.Share turn = strangers.newShare(); DocumentBudget.Share ofStranger = budgetOfStrangers.newShare()) {
-        turn.reserve(1);
-        serve(call, anonymous(target, headers, ofStranger));
-      }
+      serve(call, isAnonymous ? anonymous(target, headers) : authenticate(target, headers));
     }
 
     private void serve(Optional<S3Call> call, S3Request request) throws IOException {
@@ -157,13 +147,13 @@ final class S3Handler implements BlockingServer.Handler {
       }
     }
 
-    private S3Request anonymous(S3Target target, S3Headers headers, DocumentBudget.Share memory) {
+    private S3Request anonymous(S3Target target, S3Headers headers) {
       RequestAccess access = new RequestAccess("", new S3Permissions(Permissions.NONE), target, this::audit);
       S3Body body = new S3Body(exchange, headers, Authorization.UNSIGNED_PAYLOAD, Optional.empty(), memory);
       return new S3Request(exchange.origin(), target, headers, access, body, memory);
     }
 
-    private S3Request authenticate(S3Target target, S3Headers headers, DocumentBudget.Share memory) {
+    private S3Request authenticate(S3Target target, S3Headers headers) {
       Authorization authorization = Authorization.of(target, exchange.headers());
       authorization.checkTime(Instant.now());
       S3Keys.Key key = keyOf(authorization);
@@ -182,6 +172,7 @@ final class S3Handler implements BlockingServer.Handler {
 
     private RequestAccess accessOf(S3Target target, Authorization authorization, S3Keys.Key key) {
       name = key.name();
+      memory.logIn(name);
       accessKeyId = authorization.accessKeyId();
       return new RequestAccess(name, new S3Permissions(key.permissions()), target, this::audit);
     }

@@ -13,7 +13,7 @@ import java.util.Optional;
  * A request whose signature is right, or a read without one. {@code origin} is the URL of the port, as the client knows
  * it.
  */
-record S3Request(String origin, S3Target target, S3Headers headers, RequestAccess access, S3Body body, DocumentBudget.Share memory) {
+record S3Request(String origin, S3Target target, S3Headers headers, RequestAccess access, S3Body body, Reservations memory) {
   /** An entry of a listing is in the heap as a record, as text and as bytes. */
   private static final int BYTES_PER_ENTRY = 4096;
 
@@ -48,7 +48,7 @@ record S3Request(String origin, S3Target target, S3Headers headers, RequestAcces
   /** Reads a parameter such as {@code max-keys}, and reserves the memory for such a page. */
   int reservePage(String name, int most) {
     int entries = Math.clamp(target.parameter(name).map(text -> Digits.require(name, text)).orElse((long) most), 0, most);
-    memory.working().reserve((long) BYTES_PER_ENTRY * Math.min(entries, Listing.MAX_ITEMS));
+    memory.reserveDocument((long) BYTES_PER_ENTRY * Math.min(entries, Listing.MAX_ITEMS));
     return entries;
   }
 }

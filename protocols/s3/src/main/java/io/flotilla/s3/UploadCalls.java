@@ -21,7 +21,6 @@ import io.flotilla.s3.wire.S3Exception;
 import io.flotilla.s3.wire.XmlElement;
 import io.flotilla.s3.wire.XmlWriter;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -30,16 +29,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The calls of one multipart upload. All of them need the permission to write its key. */
-record UploadCalls(ObjectStore store, Quota copies) {
+record UploadCalls(ObjectStore store) {
   static final int MAX_PARTS = 10_000;
-  private static final int MAX_COPIES = 32;
-  /** Four times what a copy needs. */
-  private static final int BUFFER_BYTES_PER_COPY = 2 << 20;
-
-  /** A copy holds a buffer for reading while it waits for one for writing. So copies must never hold all buffers. */
-  static Quota copyQuota(long bufferBytes, Duration maxWait) {
-    return new Quota("copies of parts", Math.min(bufferBytes / BUFFER_BYTES_PER_COPY, MAX_COPIES), maxWait);
-  }
 
   XmlWriter create(S3Request request, S3Reply reply) {
     ObjectName name = request.access().writableObject();
@@ -67,20 +58,12 @@ record UploadCalls(ObjectStore store, Quota copies) {
     int number = partNumber(request.parameter("partNumber"));
     long id = idOf(request);
     PartChecksums.Computed checksum = new PartChecksums.Computed(store.traitsOfUpload(name, id).checksum());
-    try (Quota.Share turn = copies.newShare()) {
-      turn.reserve(1);
-      return copyInto(name, id, number, checksum, request, reply);
-    }
-  }
-
-  private XmlWriter copyInto(ObjectName name, long id, int number, PartChecksums.Computed checksum, S3Request request,
-      S3Reply reply)
-      throws IOException {
     CopySource source = CopySource.find(request, store, reply);
     long size = source.info().sizeBytes();
     ByteRange range = request.headers().get(CopySource.HEADER + "-range").map(header -> ByteRange.parseForCopy(header, size))
         .orElse(new ByteRange(0, size));
     S3Body.checkWriteSize(range.length());
+    request.memory().reserveCopy(range.length());
     try (ObjectStream bytes = store.read(source.version().found(), range.first(), range.length()); Draft draft =
         store.draft(range.length())) {
       draft.readFrom(checksum.watching(bytes));

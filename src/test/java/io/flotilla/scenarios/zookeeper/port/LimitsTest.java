@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.scenarios.cluster.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -247,7 +248,7 @@ class LimitsTest {
 
     node.expectClose("slow_writer", () -> {
       for (int number = 0; number < 40; number++) {
-        node.session().writeInt(MAX_FRAME_BYTES);
+        node.session().write(ByteBuffer.allocate(200_000).putInt(MAX_FRAME_BYTES).array());
         assertThat(other.exists("/large")).isZero();
       }
       assertThat(node.metric("request_bytes_in_flight")).isLessThan(ROOM_BYTES + 2 * MAX_FRAME_BYTES);

@@ -87,11 +87,20 @@ public final class Access {
       return Rights.ALL;
     }
     AccessList list = list();
+    return Rights.of(list.names().get(nameOf(metadata, list)));
+  }
+
+  /** Only with access control. Refuses a call without a valid token or certificate. */
+  String nameOf(Metadata metadata) {
+    return nameOf(metadata, list());
+  }
+
+  private String nameOf(Metadata metadata, AccessList list) {
     String name = metadata.token().isPresent()
         ? nameOf(metadata.token().get(), list).orElseThrow(EtcdError.INVALID_TOKEN::exception)
         : metadata.certificateName().orElseThrow(EtcdError.USER_EMPTY::exception);
     EtcdError.PERMISSION_DENIED.unless(list.names().containsKey(name));
-    return Rights.of(list.names().get(name));
+    return name;
   }
 
   /**

@@ -74,15 +74,22 @@ final class Body {
     return bytes;
   }
 
-  /** Neighbours that are ready become one part, so that a small response is one write. */
-  List<Part> joinedParts() {
+  /** All parts must be ready. */
+  void measure(Sink.Meter meter) {
+    for (Part part : parts) {
+      meter.add(((Ready) part).bytes());
+    }
+  }
+
+  /** Neighbours that are ready become one part, so that a small response is one write. Larger parts are not copied. */
+  List<Part> joinedParts(long maxJoinedBytes) {
     if (parts.size() == 1) {
       return parts;
     }
     List<Part> joined = new ArrayList<>();
     ByteArrayOutputStream ready = new ByteArrayOutputStream();
     for (Part part : parts) {
-      if (part instanceof Ready(byte[] bytes)) {
+      if (part instanceof Ready(byte[] bytes) && bytes.length <= maxJoinedBytes) {
         ready.writeBytes(bytes);
       } else {
         moveTo(joined, ready);

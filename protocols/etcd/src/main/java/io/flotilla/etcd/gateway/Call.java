@@ -5,6 +5,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.Method;
+import io.flotilla.port.budget.Account;
+import io.flotilla.port.budget.Share;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.SequencedSet;
@@ -22,27 +24,22 @@ final class Call {
   /** So small an answer is sent without any waiting or counting. The limit of calls bounds their memory. */
   static final int SMALL_BYTES = 4 * 1024;
 
-  private static final EtcdError TOO_LARGE =
-      EtcdError.ofFlotilla(Code.RESOURCE_EXHAUSTED, "the answer would be larger than 2 GiB; ask for pages with a limit");
-
   final Method method;
   final Metadata metadata;
   final long beganNanos;
-  private final Sink sink;
-  private final Loop loop;
-  private final AnswerMemory memory;
+  final Sink sink;
+  final Loop loop;
+  final AnswerShare memory;
   private final SequencedSet<Consumer<Code>> endActions = new LinkedHashSet<>();
   private CompletionStage<Void> turn = completedFuture(null);
-  private long heldBytes;
-  private long progressNanos;
   private boolean isEnded;
 
-  Call(Method method, Metadata metadata, Sink sink, Loop loop, AnswerMemory memory) {
+  Call(Method method, Metadata metadata, Sink sink, Account account, GatewayContext context) {
     this.method = method;
     this.metadata = metadata;
     this.sink = sink;
-    this.loop = loop;
-    this.memory = memory;
+    loop = context.loop;
+    memory = new AnswerShare(account, context.sharedEvents, loop, () -> fail(EtcdError.TIMED_OUT));
     beganNanos = loop.nanos();
   }
 
@@ -50,9 +47,10 @@ final class Call {
 
   /** Sends the only response, and ends the call. */
   CompletionStage<Void> finish(Body body) {
-    release(heldBytes);
-    hold(body.readyBytes());
-    return new Response(body, true).write().thenRun(() -> markEnded(Code.OK));
+    long formerBytes = heldBytes();
+    Response response = new Response(this, body, 0, true);
+    release(formerBytes);
+    return response.write().thenRun(() -> markEnded(Code.OK));
   }
 
   /** Sends a response of a stream, after the earlier ones. */
@@ -62,10 +60,13 @@ final class Call {
 
   /** The same, unless the response is no longer wanted when its turn has come. */
   CompletionStage<Void> sendIf(BooleanSupplier isWanted, Body body) {
-    hold(body.readyBytes());
+    Response response = new Response(this, body, wireBytesOf(body), false);
     return inTurn(() -> {
-      release(body.readyBytes());
-      return isWanted.getAsBoolean() ? write(body) : completedFuture(null);
+      if (isWanted.getAsBoolean()) {
+        return response.write();
+      }
+      response.drop();
+      return completedFuture(null);
     });
   }
 
@@ -88,87 +89,47 @@ final class Call {
     return done;
   }
 
-  /** Sends a response at once. Only a step in its turn may call this. */
+  /** Sends a response that is ready, at once. Only a step in its turn may call this. */
   CompletionStage<Void> write(Body body) {
-    hold(body.readyBytes());
-    return new Response(body, false).write();
+    return write(body, wireBytesOf(body));
   }
 
-  /** One response on its way. The call holds its ready parts. */
-  private final class Response {
-    private final Body body;
-    private final long sizeBytes;
-    private final boolean endsCall;
-    private long offset;
+  /** The same for a body with parts that are read later. The caller has measured it with {@link Sink#newMeter}. */
+  CompletionStage<Void> write(Body body, long wireBytes) {
+    return new Response(this, body, wireBytes, false).write();
+  }
 
-    Response(Body body, boolean endsCall) {
-      this.body = body;
-      this.sizeBytes = body.sizeBytes();
-      this.endsCall = endsCall;
-    }
-
-    CompletionStage<Void> write() {
-      TOO_LARGE.unless(sizeBytes <= Integer.MAX_VALUE);
-      CompletionStage<Void> written = completedFuture(null);
-      for (Body.Part part : body.joinedParts()) {
-        written = written.thenCompose(_ -> switch (part) {
-          case Body.Ready(byte[] bytes) -> write(bytes);
-          case Body.Later later -> write(later, later.sizeBytes());
-        });
-      }
-      return written;
-    }
-
-    private CompletionStage<Void> write(Body.Later later, long leftBytes) {
-      return leftBytes == 0 ? completedFuture(null) : later.pages().get().thenCompose(bytes -> {
-        if (bytes.length > leftBytes) {
-          throw new IllegalStateException("a page has %d bytes, but only %d were left".formatted(bytes.length, leftBytes));
-        }
-        hold(bytes.length);
-        return write(bytes).thenCompose(_ -> write(later, leftBytes - bytes.length));
-      });
-    }
-
-    private CompletionStage<Void> write(byte[] bytes) {
-      requireOpen();
-      boolean isEnd = endsCall && offset + bytes.length == sizeBytes;
-      CompletionStage<Void> written = sink.write(new Sink.Piece(bytes, offset, sizeBytes, isEnd));
-      offset += bytes.length;
-      return isEnd && bytes.length <= SMALL_BYTES ? completedFuture(null) : loop.adopt(written).thenRun(() -> {
-        progressNanos = loop.nanos();
-        release(bytes.length);
-      });
-    }
+  private long wireBytesOf(Body body) {
+    Sink.Meter meter = sink.newMeter();
+    body.measure(meter);
+    return meter.finish();
   }
 
   // Memory
 
   long heldBytes() {
-    return heldBytes;
-  }
-
-  /** Since then, the call has held memory without sending anything. */
-  long progressNanos() {
-    return progressNanos;
+    return memory.heldBytes();
   }
 
   /** Counts memory until it is released, or until the call ends. */
   void hold(long bytes) {
-    if (heldBytes == 0) {
-      progressNanos = loop.nanos();
-    }
-    change(bytes);
+    memory.add(bytes);
   }
 
   void release(long bytes) {
-    change(-bytes);
+    memory.add(-bytes);
   }
 
-  private void change(long bytes) {
-    if (!isEnded && bytes != 0) {
-      heldBytes += bytes;
-      memory.add(bytes);
-    }
+  /** Runs a read once the call has room for a page of this size. The read also runs if the call ends, and must then fail. */
+  <T> CompletionStage<T> withRoom(long pageBytes, Supplier<CompletionStage<T>> read) {
+    CompletableFuture<Void> due = new CompletableFuture<>();
+    Consumer<Code> giveUp = _ -> loop.execute(() -> due.complete(null));
+    onEnd(giveUp);
+    Share room = memory.reserve(pageBytes, () -> due.complete(null));
+    return due.thenCompose(_ -> read.get()).whenComplete((_, _) -> {
+      forget(giveUp);
+      loop.execute(room::close); // By then the caller has counted the page.
+    });
   }
 
   // The end
@@ -202,13 +163,14 @@ final class Call {
   /** A client gives up its watchers after "no leader". So only one that has asked for that error gets it. */
   void fail(EtcdError error) {
     if (!isEnded) {
-      sink.end(Optional.of(error.equals(EtcdError.NO_LEADER) && !metadata.requiresLeader() ? EtcdError.TIMED_OUT : error));
-      markEnded(error.code());
+      EtcdError sent = error.forCallOf(method);
+      sink.end(Optional.of(sent.equals(EtcdError.NO_LEADER) && !metadata.requiresLeader() ? EtcdError.TIMED_OUT : sent));
+      markEnded(sent.code());
     }
   }
 
   private void markEnded(Code code) {
-    release(heldBytes);
+    memory.close();
     isEnded = true;
     while (!endActions.isEmpty()) {
       endActions.removeFirst().accept(code);

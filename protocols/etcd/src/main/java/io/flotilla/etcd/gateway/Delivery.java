@@ -72,33 +72,46 @@ final class Delivery {
   }
 
   private Body responseOf(long revision, boolean isFragment) {
+    promise(revision);
+    return headOf(revision, isFragment);
+  }
+
+  private void promise(long revision) {
     watcher.promisedRevision = revision;
     watcher.hasHadEvents = true;
+  }
+
+  private Body headOf(long revision, boolean isFragment) {
     return Body.of(WatchResponse.ofEvents(context.header(revision), watcher.id, List.of(), isFragment));
   }
 
   // Large revisions
 
   private CompletionStage<Void> sendLargeRevision() {
-    return measure().thenCompose(_ -> {
+    Body head = headOf(firstRevision, false);
+    Sink.Meter meter = call.sink.newMeter();
+    head.measure(meter);
+    return measure(meter).thenCompose(_ -> {
       position = Position.startOf(firstRevision);
       return unsentBytes == 0
           ? completedFuture(null)
-          : call.inTurn(() -> watcher.isEnded ? completedFuture(null) : writeLargeRevision());
+          : call.inTurn(() -> watcher.isEnded ? completedFuture(null) : writeLargeRevision(head, meter.finish()));
     });
   }
 
-  private CompletionStage<Void> measure() {
+  private CompletionStage<Void> measure(Sink.Meter meter) {
     return nextPage().thenCompose(events -> {
+      meter.add(events);
       unsentBytes += events.length;
-      return position.revision() > firstRevision ? completedFuture(null) : measure();
+      return position.revision() > firstRevision ? completedFuture(null) : measure(meter);
     });
   }
 
   /** A client resumes after an error of the kind "unavailable". It then learns of a compaction in the usual way. */
-  private CompletionStage<Void> writeLargeRevision() {
+  private CompletionStage<Void> writeLargeRevision(Body head, long wireBytes) {
+    promise(firstRevision);
     CompletionStage<Void> written = watcher.request.fragment() ? writeFragments()
-        : call.write(responseOf(firstRevision, false).plus(Body.later(unsentBytes, this::nextPage)));
+        : call.write(head.plus(Body.later(unsentBytes, this::nextPage)), wireBytes);
     return written.exceptionallyCompose(failure ->
         failedFuture(EtcdError.in(failure).isPresent() ? EtcdError.TIMED_OUT.exception() : failure));
   }

@@ -133,7 +133,7 @@ final class Dispatcher {
     context.loop.ignoreErrors(context.loop.after(TICK).thenRun(this::onTick));
     long nowNanos = context.loop.nanos();
     failAll(call -> isLate(call, nowNanos), EtcdError.DEADLINE_EXCEEDED);
-    context.memory.endStalled(calls, nowNanos);
+    context.answers.endStalled();
     List.copyOf(streams.values()).forEach(stream -> stream.onTick(nowNanos));
     if (calls.stream().anyMatch(Dispatcher::needsLeader)) {
       leaderCheck.maybeBegin(nowNanos, () -> failAll(Dispatcher::needsLeader, EtcdError.NO_LEADER));

@@ -5,6 +5,8 @@ import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.EtcdException;
 import io.flotilla.etcd.wire.Method;
+import io.flotilla.port.budget.Account;
+import io.flotilla.port.budget.User;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -55,19 +57,25 @@ public final class Gateway {
     context.loop.execute(dispatcher::onTick);
   }
 
-  public Exchange open(Method method, Metadata metadata, Sink sink) {
-    return new Exchange(new Call(method, metadata, sink, context.loop, context.memory));
+  /** Each connection needs one, for the answers that its client has not taken yet. */
+  public Account newAccount(User user) {
+    return context.answers.newAccount(user);
+  }
+
+  public Exchange open(Method method, Metadata metadata, Account account, Sink sink) {
+    return new Exchange(new Call(method, metadata, sink, account, context));
   }
 
   /** Counts a call that the port does not open, and returns the exception for it. */
   public EtcdException refuse(Method method, EtcdError error) {
-    events.ended(method, error.code(), 0);
-    return error.exception();
+    EtcdError sent = error.forCallOf(method);
+    events.ended(method, sent.code(), 0);
+    return sent.exception();
   }
 
   /** With access control, throws an {@link EtcdException} unless the caller proves a name. */
-  public void requireName(Metadata metadata) {
-    Access.Rights _ = access.rightsOf(metadata);
+  public User userOf(Metadata metadata) {
+    return access.isOn() ? new User.Named(access.nameOf(metadata)) : User.UNCHECKED;
   }
 
   /** Whether the group's leader answers, and serves clients. */
@@ -77,7 +85,7 @@ public final class Gateway {
   }
 
   public Status status() {
-    return new Status(dispatcher.watchers(), context.memory.heldBytes());
+    return new Status(dispatcher.watchers(), context.answers.heldBytes());
   }
 
   /**

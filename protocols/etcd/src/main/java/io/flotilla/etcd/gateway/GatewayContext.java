@@ -11,6 +11,7 @@ import io.flotilla.etcd.store.Transaction;
 import io.flotilla.etcd.store.Write;
 import io.flotilla.etcd.wire.Done;
 import io.flotilla.etcd.wire.ResponseHeader;
+import io.flotilla.port.budget.FairBudget;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
@@ -28,7 +29,8 @@ final class GatewayContext {
   final GatewaySettings settings;
   final Access access;
   final Loop loop;
-  final AnswerMemory memory;
+  final FairBudget answers;
+  final SharedEvents sharedEvents = new SharedEvents();
   final Pages pages;
   final Feed feed;
   final RandomGenerator random;
@@ -46,8 +48,8 @@ final class GatewayContext {
     this.access = access;
     EtcdGroup group = new EtcdGroup(node.groups(), settings.requestTimeout());
     loop = new Loop(node, events);
-    memory = new AnswerMemory(settings.maxAnswerBytes(), loop);
-    pages = new Pages(group, loop, memory);
+    answers = new FairBudget(settings.maxAnswerBytes(), settings.answerAllowanceBytes(), loop::nanos);
+    pages = new Pages(group, loop);
     feed = new Feed(pages, loop);
     random = node.newRandom();
     adding = new WriteLanes(group, loop, random, true);

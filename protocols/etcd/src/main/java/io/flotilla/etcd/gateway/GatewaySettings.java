@@ -10,4 +10,12 @@ import java.util.Optional;
  * @param retention empty if only clients compact the history
  */
 public record GatewaySettings(Duration requestTimeout, int maxOperations, int maxWatchers, long maxAnswerBytes,
-    Duration sweepDelay, Optional<Duration> retention) {}
+    Duration sweepDelay, Optional<Duration> retention) {
+  private static final int MAX_ALLOWANCE_BYTES = 8 * 1024;
+  private static final int ALLOWANCE_FRACTION = 16;
+
+  /** What a connection may hold of answers, whatever the others hold. */
+  public long answerAllowanceBytes() {
+    return Math.min(MAX_ALLOWANCE_BYTES, maxAnswerBytes / ALLOWANCE_FRACTION);
+  }
+}

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Reads pages for calls, within the {@link AnswerMemory}. */
+/** Reads pages for calls, within the memory for answers. */
 final class Pages {
   /**
    * A page at a position is the same at any leader, old or new. So it needs no round of messages, and depends on no
@@ -32,14 +32,12 @@ final class Pages {
 
   private final EtcdGroup group;
   private final Loop loop;
-  private final AnswerMemory memory;
   /** Watchers with the same question share its query. */
   private final Map<ByteBuffer, CompletionStage<EtcdReply>> shared = new HashMap<>();
 
-  Pages(EtcdGroup group, Loop loop, AnswerMemory memory) {
+  Pages(EtcdGroup group, Loop loop) {
     this.group = group;
     this.loop = loop;
-    this.memory = memory;
   }
 
   /** A linearizable query with a small reply. */
@@ -57,8 +55,17 @@ final class Pages {
 
   /** With {@code maybeStale}, any replica answers, even without a majority. */
   CompletionStage<Scanned> scan(Call call, Scan scan, boolean maybeStale) {
-    Kind kind = maybeStale ? Kind.STALE_QUERY : scan.moment() instanceof AtRevision ? Kind.QUERY : AT_POSITION;
-    return withinMemory(call, () -> ask(scan, kind)).thenApply(Scanned.class::cast);
+    return withinMemory(call, () -> ask(scan, kindOf(scan, maybeStale))).thenApply(Scanned.class::cast);
+  }
+
+  /** The same for a page that the caller drops at once. It needs no room, so calls that hold a page never wait for each other. */
+  CompletionStage<Scanned> survey(Call call, Scan scan, boolean maybeStale) {
+    call.requireOpen();
+    return ask(scan, kindOf(scan, maybeStale)).thenApply(Scanned.class::cast);
+  }
+
+  private static Kind kindOf(Scan scan, boolean maybeStale) {
+    return maybeStale ? Kind.STALE_QUERY : scan.moment() instanceof AtRevision ? Kind.QUERY : AT_POSITION;
   }
 
   /** The current version of one key, with its value. */
@@ -80,7 +87,7 @@ final class Pages {
   }
 
   /**
-   * A large page that finds no room is dropped, and is read again in its turn. So slow clients never delay a small
+   * A large page that finds no room is dropped, and is read again when there is room. So slow clients never delay a small
    * answer.
    */
   private CompletionStage<EtcdReply> withinMemory(Call call, Supplier<CompletionStage<EtcdReply>> query) {
@@ -88,9 +95,10 @@ final class Pages {
       call.requireOpen();
       return query.get();
     };
-    return read.get().thenCompose(page -> memory.hasRoom() || sizeOf(page) <= Call.SMALL_BYTES
-        ? completedFuture(page)
-        : memory.inTurn(read));
+    return read.get().thenCompose(page -> {
+      long bytes = sizeOf(page);
+      return bytes <= Call.SMALL_BYTES || call.memory.hasRoomFor(bytes) ? completedFuture(page) : call.withRoom(bytes, read);
+    });
   }
 
   private static long sizeOf(EtcdReply page) {

@@ -78,7 +78,7 @@ final class StreamedRange {
     }
     Scan rest = scan.continuedIn(scan.keys().from(page.next().get()), page.at()).withLimit(scan.limit() - taken)
         .withValues(false);
-    return pages.scan(call, rest, maybeStale).thenCompose(next -> survey(next, false));
+    return pages.survey(call, rest, maybeStale).thenCompose(next -> survey(next, false));
   }
 
   private Listing listingOf(long revision, Position at, Body kept) {

@@ -3,7 +3,7 @@
  * {@code Dispatcher} passes each request to the class of its service, such as {@code KvCalls}.
  *
  * <p>A write goes through {@code WriteLanes}. A read goes through {@code Pages}, and {@code Listings} joins the pages
- * of a range into a {@code Body}, which a {@code Call} sends at the client's pace. {@code AnswerMemory} bounds what
+ * of a range into a {@code Body}, which a {@code Call} sends at the client's pace. {@code AnswerShare} bounds what
  * waits for slow clients.
  *
  * <p>A {@code Watcher} is a revision in the log. The {@code Feed} follows the log, and wakes the watchers whose keys

@@ -7,8 +7,6 @@ import io.flotilla.port.Link;
 import io.flotilla.port.ServerTls;
 import io.flotilla.port.TcpServer;
 import io.flotilla.tls.TlsFiles;
-import io.netty.bootstrap.ServerBootstrap;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.ImmediateEventExecutor;
@@ -19,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,18 +54,13 @@ public final class EtcdPort implements Service {
       }
 
       @Override
-      public void configure(ServerBootstrap bootstrap) {
-        // A client may be silent for days, so only this finds a dead one.
-        bootstrap.childOption(ChannelOption.SO_KEEPALIVE, true);
-      }
-
-      @Override
       public CompletionStage<?> serve(Link link) {
         connections.add(link.channel());
         link.channel().pipeline().addLast(new ProtocolChooser(link, requests));
         return link.closed();
       }
     });
+    var _ = server.threads().scheduleWithFixedDelay(requests.memory()::endStalled, 1, 1, TimeUnit.SECONDS);
     LOG.info("Serving etcd's clients at {}:{}{}", settings.host(), settings.port(),
         settings.tls().isPresent() ? " with TLS" : "");
   }
@@ -88,7 +82,7 @@ public final class EtcdPort implements Service {
   }
 
   public Status status() {
-    return new Status(connections.size(), requests.calls(), requests.memory().usedBytes());
+    return new Status(connections.size(), requests.calls(), requests.memory().heldBytes());
   }
 
   /** Answers the requests in progress. Watchers and waiting clients continue at other nodes. */

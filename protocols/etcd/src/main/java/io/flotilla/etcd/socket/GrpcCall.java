@@ -60,6 +60,7 @@ final class GrpcCall extends PortCall {
   @Override
   public void onBytes(ByteBuf bytes) {
     if (takesInput() && bytes.isReadable()) {
+      onReceived(bytes.readableBytes());
       unread = (unread.isReadable() ? unread : Unpooled.buffer(bytes.readableBytes())).writeBytes(bytes);
       maybeRead();
     }
@@ -76,14 +77,19 @@ final class GrpcCall extends PortCall {
     boolean mustWait = false;
     while (unread.readableBytes() >= PREFIX_BYTES) {
       int length = lengthOfNext();
-      mustWait = unanswered >= MAX_UNANSWERED || !isAdmitted(length);
+      if (unanswered >= MAX_UNANSWERED) {
+        awaitReader();
+      }
+      mustWait = unanswered >= MAX_UNANSWERED || !hasRoom(Math.min(length, unread.readableBytes() - PREFIX_BYTES), length);
       if (mustWait || unread.readableBytes() < PREFIX_BYTES + length) {
         break;
       }
       passNext(length);
     }
     unread = unread.isReadable() ? unread.discardReadBytes() : Unpooled.EMPTY_BUFFER;
-    outlet.setReading(!mustWait);
+    if (!mustWait) {
+      resume();
+    }
     if (hasInputEnded && !mustWait && !isEndPassed) {
       passEnd();
     }

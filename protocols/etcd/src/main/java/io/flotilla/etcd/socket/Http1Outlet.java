@@ -21,6 +21,7 @@ import java.util.function.Supplier;
  * long response.
  */
 final class Http1Outlet implements Outlet {
+  private static final byte[] NOTHING = {};
   private static final byte[] LINE_END = "\r\n".getBytes(ISO_8859_1);
   private static final byte[] LAST_CHUNK = "0\r\n\r\n".getBytes(ISO_8859_1);
 
@@ -34,6 +35,8 @@ final class Http1Outlet implements Outlet {
   private boolean isReading = true;
   private boolean hasBodyEnded;
   private boolean hasResponded;
+  private long chunkBytes;
+  private long unwrittenChunkBytes;
 
   /** {@code onAnswered} learns whether the connection can serve another request. */
   Http1Outlet(Peer peer, HttpRequest request, Runnable onResumed, Consumer<Boolean> onAnswered) {
@@ -82,7 +85,7 @@ final class Http1Outlet implements Outlet {
   public CompletionStage<Void> respond(int status, Map<String, String> headers, byte[] body) {
     ResponseHead head = new ResponseHead(status).withLength(body.length);
     headers.forEach(head::with);
-    return finish(Unpooled.wrappedBuffer(encode(head), isHead ? new byte[0] : body));
+    return finish(Unpooled.wrappedBuffer(encode(head), isHead ? NOTHING : body));
   }
 
   @Override
@@ -97,14 +100,25 @@ final class Http1Outlet implements Outlet {
     return head.encode(keepsAlive);
   }
 
+  @Override
+  public void beginChunk(long sizeBytes) {
+    chunkBytes = sizeBytes;
+    unwrittenChunkBytes = sizeBytes;
+  }
+
   /** An empty chunk would end the response. */
   @Override
   public CompletionStage<Void> write(ByteBuf bytes) {
     if (!isHttp11 || !bytes.isReadable()) {
       return send(bytes);
     }
-    ByteBuf size = Unpooled.wrappedBuffer(Integer.toHexString(bytes.readableBytes()).getBytes(ISO_8859_1), LINE_END);
-    return send(Unpooled.wrappedBuffer(size, bytes, Unpooled.wrappedBuffer(LINE_END)));
+    if (unwrittenChunkBytes == 0) {
+      beginChunk(bytes.readableBytes());
+    }
+    byte[] start = unwrittenChunkBytes == chunkBytes ? (Long.toHexString(chunkBytes) + "\r\n").getBytes(ISO_8859_1) : NOTHING;
+    unwrittenChunkBytes -= bytes.readableBytes();
+    byte[] end = unwrittenChunkBytes == 0 ? LINE_END : NOTHING;
+    return send(Unpooled.wrappedBuffer(Unpooled.wrappedBuffer(start), bytes, Unpooled.wrappedBuffer(end)));
   }
 
   @Override

@@ -25,6 +25,8 @@ final class JsonCall extends PortCall {
   private static final int MAX_STREAM_REQUESTS = 256;
   /** Base64 makes a request a third longer, and the names of its fields add to that. */
   private static final int BODY_FACTOR = 2;
+  /** A stream whose client does not read holds only so much JSON. Its events are shared with other streams. */
+  private static final int SLICE_BYTES = 16 * 1024;
   private static final byte[] NOTHING = {};
   private static final byte[] BEFORE_RESULT = "{\"result\":".getBytes(UTF_8);
   private static final byte[] AFTER_RESULT = "}\n".getBytes(UTF_8);
@@ -66,6 +68,7 @@ final class JsonCall extends PortCall {
     if (takesInput() && body.readableBytes() + bytes.readableBytes() > expectedBytes) {
       refuse(EtcdError.TOO_LARGE);
     } else if (takesInput()) {
+      onReceived(bytes.readableBytes());
       body.writeBytes(bytes);
       maybeRead();
     }
@@ -82,10 +85,11 @@ final class JsonCall extends PortCall {
     if (isPassed) {
       return;
     }
-    boolean hasRoom = isAdmitted(hasInputEnded ? body.readableBytes() : expectedBytes);
-    outlet.setReading(hasRoom);
-    if (hasRoom && hasInputEnded) {
-      passBody();
+    if (hasRoom(body.readableBytes(), hasInputEnded ? body.readableBytes() : expectedBytes)) {
+      resume();
+      if (hasInputEnded) {
+        passBody();
+      }
     }
   }
 
@@ -107,23 +111,69 @@ final class JsonCall extends PortCall {
   // Responses
 
   @Override
+  public Meter newMeter() {
+    JsonOutput json = new JsonOutput(method.response(), Long.MAX_VALUE);
+    return new Meter() {
+      private long bytes = BEFORE_RESULT.length + AFTER_RESULT.length;
+
+      @Override
+      public void add(byte[] piece) {
+        json.begin(piece);
+        while (json.hasNext()) {
+          bytes += json.next(SLICE_BYTES).length;
+        }
+      }
+
+      @Override
+      public long finish() {
+        return bytes + json.finish().length;
+      }
+    };
+  }
+
+  @Override
   CompletionStage<Void> writePiece(Piece piece) {
     if (piece.isFirst()) {
       message = Optional.of(new JsonOutput(method.response(), piece.messageBytes()));
     }
+    return method.hasManyResponses() ? writeOfLine(piece) : writeOfOnly(piece);
+  }
+
+  private CompletionStage<Void> writeOfOnly(Piece piece) {
     byte[] json = message.orElseThrow().translate(piece.bytes());
     if (piece.isFirst() && piece.endsCall()) {
       return outlet.respond(Code.OK.httpStatus(), Map.of("content-type", CONTENT_TYPE), json);
     }
     maybeBegin();
-    boolean isLine = method.hasManyResponses();
-    CompletionStage<Void> written = outlet.write(
-        Unpooled.wrappedBuffer(isLine && piece.isFirst() ? BEFORE_RESULT : NOTHING, json,
-            isLine && piece.isLast() ? AFTER_RESULT : NOTHING));
+    CompletionStage<Void> written = outlet.write(Unpooled.wrappedBuffer(json));
     if (piece.endsCall()) {
       outlet.end(Map.of());
     }
     return written;
+  }
+
+  /** Some clients, such as OpenStack's etcd3gw, parse each chunk of HTTP/1.1 as one response. */
+  private CompletionStage<Void> writeOfLine(Piece piece) {
+    maybeBegin();
+    if (piece.isFirst()) {
+      outlet.beginChunk(piece.wireBytes());
+    }
+    message.orElseThrow().begin(piece.bytes());
+    return writeSlices(piece.isFirst() ? BEFORE_RESULT : NOTHING, piece.isLast() ? AFTER_RESULT : NOTHING);
+  }
+
+  private CompletionStage<Void> writeSlices(byte[] before, byte[] after) {
+    byte[] slice = message.orElseThrow().next(SLICE_BYTES);
+    if (!isInsidePiece()) {
+      return outlet.write(Unpooled.wrappedBuffer(before, slice, after));
+    }
+    // In a new task, because a closed connection completes each write at once.
+    return outlet.write(Unpooled.wrappedBuffer(before, slice)).thenComposeAsync(_ -> writeSlices(NOTHING, after), this::execute);
+  }
+
+  @Override
+  boolean isInsidePiece() {
+    return message.isPresent() && message.get().hasNext();
   }
 
   private void maybeBegin() {

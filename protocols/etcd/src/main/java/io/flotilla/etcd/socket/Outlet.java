@@ -14,6 +14,9 @@ interface Outlet {
   /** Begins a successful response whose body follows in pieces. */
   void begin(String contentType);
 
+  /** The next writes have so many bytes, and form one chunk if the version of HTTP has chunks. */
+  default void beginChunk(long sizeBytes) {}
+
   /** The result completes once the bytes have been sent or dropped. */
   CompletionStage<Void> write(ByteBuf bytes);
 

@@ -7,12 +7,14 @@ import java.util.concurrent.RejectedExecutionException;
 /** One connection, with the common name in its client's certificate. */
 final class Peer {
   final Link link;
+  final Accounts accounts;
   boolean hasNamedCaller;
   final Optional<String> certificateName;
   private boolean isFlushDue;
 
-  Peer(Link link, Optional<String> certificateName) {
+  Peer(Link link, Accounts accounts, Optional<String> certificateName) {
     this.link = link;
+    this.accounts = accounts;
     this.certificateName = certificateName;
   }
 

@@ -8,6 +8,7 @@ import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.EtcdException;
 import io.flotilla.etcd.wire.Method;
+import io.flotilla.port.budget.Share;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -26,6 +27,12 @@ abstract class PortCall implements Incoming, Sink {
   private static final int MAX_UNSENT_AT_ERROR = 4 * 1024;
   private static final EtcdError TOO_SLOW = EtcdError.ofFlotilla(Code.DEADLINE_EXCEEDED,
       "a request must arrive completely within %d s".formatted(Requests.ARRIVAL_LIMIT.toSeconds()));
+  private static final EtcdError STALLED = EtcdError.ofFlotilla(Code.UNAVAILABLE,
+      "the client has stopped sending or reading, and other clients need the memory of its request");
+  /** What a client may send before it notices that nothing is read. */
+  private static final int WINDOW_BYTES = 64 * 1024;
+  /** The objects around one request. */
+  private static final int OVERHEAD_BYTES = 512;
 
   final Requests requests;
   final Method method;
@@ -34,8 +41,12 @@ abstract class PortCall implements Incoming, Sink {
   private final Head head;
   private final Peer peer;
   private final long openedNanos = System.nanoTime();
+  private final Share place;
   /** The memory of the request that is arriving. */
-  private Optional<RequestMemory.Share> arriving = Optional.empty();
+  private Optional<Share> arriving = Optional.empty();
+  /** The memory of the bytes that arrive while the call does not read. */
+  private Optional<Share> paused = Optional.empty();
+  private boolean awaitsClient;
   private OptionalLong arrivingSinceNanos;
   private boolean takesInput = true;
   private boolean isAnswered;
@@ -49,7 +60,8 @@ abstract class PortCall implements Incoming, Sink {
     this.outlet = outlet;
     this.head = head;
     peer = head.peer();
-    exchange = requests.gateway().open(method, head.metadata(), this);
+    place = peer.accounts.calls().newShare();
+    exchange = requests.gateway().open(method, head.metadata(), peer.accounts.answers(), this);
     arrivingSinceNanos = method.hasManyRequests() ? OptionalLong.empty() : OptionalLong.of(System.nanoTime());
   }
 
@@ -61,7 +73,17 @@ abstract class PortCall implements Incoming, Sink {
   /** Ends the response, which is between two messages. */
   abstract void writeEnd(Optional<EtcdError> error);
 
+  /** Whether more of the latest piece is to follow. */
+  boolean isInsidePiece() {
+    return false;
+  }
+
   // Requests
+
+  /** False if the port has too many calls. */
+  final boolean tryTakePlace() {
+    return place.tryGrow(1);
+  }
 
   final boolean takesInput() {
     return takesInput;
@@ -78,21 +100,67 @@ abstract class PortCall implements Incoming, Sink {
   }
 
   /**
-   * Reserves the memory for the arriving request at the first call. Once there is room, {@link #readRequests} runs
-   * again.
+   * Counts the bytes of the arriving request. Without room, the call pauses, and {@link #readRequests} runs again once
+   * there is room.
+   *
+   * @param announcedBytes the most that the request can have
    */
-  final boolean isAdmitted(long requestBytes) {
+  final boolean hasRoom(long arrivedBytes, long announcedBytes) {
     if (arriving.isEmpty()) {
-      arriving = Optional.of(requests.memory().take(requestBytes, () -> peer.execute(this::maybeRead)));
+      arriving = Optional.of(peer.accounts.requests().newShare(this::onStalled));
       arrivingSinceNanos = OptionalLong.of(System.nanoTime());
     }
-    return arriving.get().isAdmitted();
+    Share share = arriving.get();
+    if (awaitsClient) {
+      share.setAwaitsClient(false);
+    }
+    boolean hasRoom = share.growTo(OVERHEAD_BYTES + arrivedBytes, OVERHEAD_BYTES + announcedBytes, () -> execute(this::maybeRead));
+    awaitsClient = hasRoom && arrivedBytes < announcedBytes;
+    if (awaitsClient) {
+      share.setAwaitsClient(true);
+    }
+    if (!hasRoom) {
+      pause(method.hasManyRequests() ? WINDOW_BYTES : Math.min(announcedBytes, WINDOW_BYTES)).setAwaitsClient(false);
+    }
+    return hasRoom;
+  }
+
+  final void onReceived(int bytes) {
+    arriving.ifPresent(share -> share.onMoved(bytes));
+  }
+
+  /** Reads no more requests until the client has taken earlier responses. */
+  final void awaitReader() {
+    pause(WINDOW_BYTES).setAwaitsClient(true);
+  }
+
+  private Share pause(long comingBytes) {
+    if (paused.isEmpty()) {
+      paused = Optional.of(peer.accounts.paused().newShare(this::onStalled));
+      EtcdError.TOO_MANY_REQUESTS.unless(paused.get().tryGrow(OVERHEAD_BYTES + comingBytes));
+      outlet.setReading(false);
+    }
+    return paused.get();
+  }
+
+  final void resume() {
+    endPause();
+    outlet.setReading(true);
+  }
+
+  private void endPause() {
+    paused.ifPresent(Share::close);
+    paused = Optional.empty();
+  }
+
+  private void onStalled() {
+    execute(() -> refuse(STALLED));
   }
 
   /** Gives the gateway what has arrived. Its memory is released when the gateway has answered. */
   final CompletionStage<Void> pass(List<Record> messages, int sizeBytes) {
-    RequestMemory.Share share = arriving.orElseThrow();
-    share.shrinkTo(sizeBytes);
+    Share share = arriving.orElseThrow();
+    share.shrink(Math.max(0, share.bytes() - sizeBytes - OVERHEAD_BYTES));
     arriving = Optional.empty();
     arrivingSinceNanos = OptionalLong.empty();
     CompletionStage<Void> handled = completedFuture(null);
@@ -100,7 +168,7 @@ abstract class PortCall implements Incoming, Sink {
       CompletionStage<Void> next = exchange.receive(message);
       handled = handled.thenCompose(_ -> next);
     }
-    return handled.thenRun(share::release);
+    return handled.thenRun(share::close);
   }
 
   final void execute(Runnable task) {
@@ -114,15 +182,16 @@ abstract class PortCall implements Incoming, Sink {
 
   private void endInput() {
     takesInput = false;
-    arriving.ifPresent(RequestMemory.Share::release);
+    arriving.ifPresent(Share::close);
     arriving = Optional.empty();
+    endPause();
   }
 
   /** A stream may be silent for any time, but only if its caller has a name. */
   @Override
   public final void checkArrival() {
     if (takesInput && arrivingSinceNanos.isPresent() && isLate(arrivingSinceNanos.getAsLong())) {
-      refuse(arriving.filter(share -> !share.isAdmitted()).isPresent() ? EtcdError.TOO_MANY_REQUESTS : TOO_SLOW);
+      refuse(arriving.filter(Share::awaitsRoom).isPresent() ? EtcdError.TOO_MANY_REQUESTS : TOO_SLOW);
     } else if (takesInput && isLate(openedNanos)) {
       requests.recognise(head).ifPresent(this::refuse);
     }
@@ -135,7 +204,7 @@ abstract class PortCall implements Incoming, Sink {
   @Override
   public final void onClosed() {
     endInput();
-    requests.onCallClosed();
+    place.close();
     if (!isAnswered) {
       exchange.fail(EtcdError.CANCELLED);
     }
@@ -165,7 +234,7 @@ abstract class PortCall implements Incoming, Sink {
       boolean wasAnswered = isAnswered;
       isAnswered = true;
       endInput();
-      if (error.isPresent() && (isWithinMessage || unsentBytes > MAX_UNSENT_AT_ERROR)) {
+      if (error.isPresent() && (isWithinMessage || isInsidePiece() || unsentBytes > MAX_UNSENT_AT_ERROR)) {
         outlet.abort();
       } else if (!wasAnswered) {
         writeEnd(error);

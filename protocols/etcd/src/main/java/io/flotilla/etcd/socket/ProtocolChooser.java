@@ -35,7 +35,7 @@ final class ProtocolChooser extends ByteToMessageDecoder {
   protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
     if (in.readableBytes() >= HTTP2_START.length()) {
       boolean isHttp2 = in.toString(in.readerIndex(), HTTP2_START.length(), ISO_8859_1).equals(HTTP2_START);
-      Peer peer = new Peer(link, link.tlsSession().flatMap(CommonName::of));
+      Peer peer = new Peer(link, requests.newAccounts(), link.tlsSession().flatMap(CommonName::of));
       context.pipeline().addLast(isHttp2 ? Http2Streams.create(peer, requests) : new Http1Requests(peer, requests),
           new Ending(link));
       context.pipeline().remove(this);

@@ -7,9 +7,10 @@ import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.EtcdException;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.etcd.wire.Protobuf;
+import io.flotilla.port.budget.FairBudget;
+import io.flotilla.port.budget.User;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Finds out what a request is for, and counts the calls of all connections. Thread-safe. */
 final class Requests {
@@ -26,13 +27,16 @@ final class Requests {
 
   private final PortSettings settings;
   private final Gateway gateway;
-  private final RequestMemory memory;
-  private final AtomicInteger calls = new AtomicInteger();
+  private final FairBudget calls;
+  private final FairBudget memory;
+  private final FairBudget paused;
 
   Requests(PortSettings settings, Gateway gateway) {
     this.settings = settings;
     this.gateway = gateway;
-    memory = new RequestMemory(settings.maxBytesInFlight());
+    calls = new FairBudget(settings.maxCalls(), 1, System::nanoTime); // So strangers cannot keep a client from its login.
+    memory = new FairBudget(settings.maxBytesInFlight(), PortSettings.ALLOWANCE_BYTES, System::nanoTime);
+    paused = new FairBudget(settings.maxBytesInFlight(), 0, System::nanoTime);
   }
 
   PortSettings settings() {
@@ -43,12 +47,17 @@ final class Requests {
     return gateway;
   }
 
-  RequestMemory memory() {
+  Accounts newAccounts() {
+    return new Accounts(calls.newAccount(User.STRANGER), memory.newAccount(User.STRANGER), paused.newAccount(User.STRANGER),
+        gateway.newAccount(User.STRANGER));
+  }
+
+  FairBudget memory() {
     return memory;
   }
 
   int calls() {
-    return calls.get();
+    return (int) calls.heldBytes();
   }
 
   /** Only HTTP/2 can carry gRPC. */
@@ -64,11 +73,10 @@ final class Requests {
       Method method = (isGrpc ? Method.ofGrpcPath(path) : Method.ofJsonPath(path))
           .orElseThrow(() -> refusalOf(path, isGrpc).exception());
       var _ = recognise(head);
-      if (calls.get() >= settings.maxCalls()) {
+      PortCall call = isGrpc ? new GrpcCall(this, method, head, outlet) : new JsonCall(this, method, head, outlet);
+      if (!call.tryTakePlace()) {
         throw gateway.refuse(method, EtcdError.TOO_MANY_REQUESTS);
       }
-      PortCall call = isGrpc ? new GrpcCall(this, method, head, outlet) : new JsonCall(this, method, head, outlet);
-      calls.incrementAndGet();
       return call;
     } catch (EtcdException refused) {
       var _ = isGrpc ? GrpcCall.refuse(outlet, refused.error()) : JsonCall.refuse(outlet, refused.error());
@@ -84,7 +92,7 @@ final class Requests {
     Peer peer = head.peer();
     try {
       if (!peer.hasNamedCaller) {
-        gateway.requireName(head.metadata());
+        peer.accounts.logIn(gateway.userOf(head.metadata()));
         peer.hasNamedCaller = true;
         peer.link.keepPlace();
       }
@@ -92,10 +100,6 @@ final class Requests {
     } catch (EtcdException nameless) {
       return Optional.of(nameless.error());
     }
-  }
-
-  void onCallClosed() {
-    calls.decrementAndGet();
   }
 
   private static EtcdError refusalOf(String path, boolean isGrpc) {

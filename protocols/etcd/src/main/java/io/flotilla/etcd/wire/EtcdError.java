@@ -67,6 +67,11 @@ public record EtcdError(Code code, String message) {
     return cause instanceof EtcdException refused ? Optional.of(refused.error()) : Optional.empty();
   }
 
+  /** The Go client opens a stream again after "unavailable", but gives up its watchers after "resource exhausted". */
+  public EtcdError forCallOf(Method method) {
+    return equals(TOO_MANY_REQUESTS) && method.hasManyResponses() ? new EtcdError(Code.UNAVAILABLE, message) : this;
+  }
+
   public EtcdException exception() {
     return new EtcdException(this);
   }

@@ -29,8 +29,11 @@ public final class JsonOutput {
   }
 
   private final Deque<Open> open = new ArrayDeque<>();
-  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private ByteBuffer in = ByteBuffer.allocate(0);
   private long pieceOffset;
+  /** Of the field of bytes that has begun. */
+  private long unwrittenBytes;
 
   public JsonOutput(Class<?> type, long messageBytes) {
     enter(type, messageBytes);
@@ -43,19 +46,47 @@ public final class JsonOutput {
 
   /** Returns the JSON that the next piece adds. */
   public byte[] translate(byte[] piece) {
-    ByteBuffer in = ByteBuffer.wrap(piece);
-    leaveEnded(in);
-    while (in.hasRemaining()) {
-      Schema.Slot slot = open.getLast().schema.withNumber(ProtobufReader.readVarint(in) >>> Protobuf.TYPE_BITS)
-          .orElseThrow();
-      beginValue(open.getLast(), slot);
-      writeValue(slot, in);
-      leaveEnded(in);
+    begin(piece);
+    return next(Integer.MAX_VALUE);
+  }
+
+  /** Takes the next piece, whose JSON then comes in slices. The previous one must be used up. */
+  public void begin(byte[] piece) {
+    in = ByteBuffer.wrap(piece);
+    leaveEnded();
+  }
+
+  public boolean hasNext() {
+    return in.hasRemaining() || out.size() > 0;
+  }
+
+  /** Returns the next slice, of about this size. A large value is cut too. */
+  public byte[] next(int sliceBytes) {
+    while (in.hasRemaining() && out.size() < sliceBytes) {
+      if (unwrittenBytes == 0) {
+        Schema.Slot slot = open.getLast().schema.withNumber(ProtobufReader.readVarint(in) >>> Protobuf.TYPE_BITS)
+            .orElseThrow();
+        beginValue(open.getLast(), slot);
+        writeValue(slot);
+      } else {
+        writeBase64(sliceBytes);
+      }
+      leaveEnded();
     }
-    pieceOffset += piece.length;
+    if (!in.hasRemaining()) {
+      pieceOffset += in.limit();
+      in = ByteBuffer.allocate(0);
+    }
     byte[] json = out.toByteArray();
-    out.reset();
+    out = new ByteArrayOutputStream(); // Otherwise an idle stream would keep the capacity of its largest response.
     return json;
+  }
+
+  /** Returns the rest of the JSON, for a message whose length was not known. */
+  public byte[] finish() {
+    endField(open.removeLast());
+    write("}");
+    return next(0);
   }
 
   private void beginValue(Open message, Schema.Slot slot) {
@@ -68,7 +99,7 @@ public final class JsonOutput {
     message.latest = Optional.of(slot);
   }
 
-  private void writeValue(Schema.Slot slot, ByteBuffer in) {
+  private void writeValue(Schema.Slot slot) {
     long number = ProtobufReader.readVarint(in);
     switch (slot.kind()) {
       case NUMBER -> write("\"" + number + "\"");
@@ -77,11 +108,18 @@ public final class JsonOutput {
       case TEXT -> write(quoted(new String(ProtobufReader.readBytes(in, number), UTF_8)));
       case MESSAGE -> enter(slot.type(), pieceOffset + in.position() + number);
       case BYTES -> {
-        out.write('"');
-        out.writeBytes(Base64.getEncoder().encode(ProtobufReader.readBytes(in, number)));
-        out.write('"');
+        unwrittenBytes = number;
+        write(number == 0 ? "\"\"" : "\"");
       }
     }
+  }
+
+  /** Base64 turns three bytes into four, so only the end of a value may have another length. */
+  private void writeBase64(int sliceBytes) {
+    long count = Math.min(unwrittenBytes, Math.max(1, sliceBytes / 4) * 3L);
+    out.writeBytes(Base64.getEncoder().encode(ProtobufReader.readBytes(in, count)));
+    unwrittenBytes -= count;
+    write(unwrittenBytes == 0 ? "\"" : "");
   }
 
   private void enter(Class<?> type, long endOffset) {
@@ -89,7 +127,7 @@ public final class JsonOutput {
     write("{");
   }
 
-  private void leaveEnded(ByteBuffer in) {
+  private void leaveEnded() {
     while (!open.isEmpty() && open.getLast().endOffset == pieceOffset + in.position()) {
       endField(open.removeLast());
       write("}");

@@ -11,6 +11,7 @@ import io.flotilla.etcd.wire.KvMessages.ResponseOp;
 import io.flotilla.etcd.wire.KvMessages.TxnResponse;
 import io.flotilla.etcd.wire.WatchMessages.FilterType;
 import io.flotilla.etcd.wire.WatchMessages.WatchCreateRequest;
+import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -45,6 +46,24 @@ class CodecTest {
 
       assertThat(Protobuf.encode(Protobuf.decode(type, bytes, Integer.MAX_VALUE))).isEqualTo(bytes);
       assertThat(JsonInput.toProtobuf(type, json, 1)).as(new String(json, UTF_8)).containsExactly(bytes);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("types")
+  void slicesGiveTheSameJsonEvenWithoutTheLength(Class<? extends Record> type) {
+    for (int round = 0; round < ROUNDS; round++) {
+      byte[] bytes = Protobuf.encode(anyMessage(type, 0));
+      JsonOutput sliced = new JsonOutput(type, Long.MAX_VALUE);
+      ByteArrayOutputStream json = new ByteArrayOutputStream();
+
+      sliced.begin(bytes);
+      while (sliced.hasNext()) {
+        json.writeBytes(sliced.next(1 + round % 20));
+      }
+      json.writeBytes(sliced.finish());
+
+      assertThat(json.toByteArray()).isEqualTo(new JsonOutput(type, bytes.length).translate(bytes));
     }
   }
 

@@ -61,6 +61,10 @@ final class Connection {
     link.keepPlace();
   }
 
+  void disconnect() {
+    link.closeSoon();
+  }
+
   private void run() {
     try (RequestReader reader = new RequestReader(inbox, silenceNanos)) {
       serve(reader);

@@ -63,6 +63,17 @@ public final class Exchange {
     connection.keepPlace();
   }
 
+  /** Reports each wait for the client from now on. */
+  public void reportTo(ClientWaits listener) {
+    reader.reportTo(listener);
+    outbox.reportTo(listener);
+  }
+
+  /** Closes the connection, so that reads and writes fail. Any thread may call this. */
+  public void disconnect() {
+    connection.disconnect();
+  }
+
   /**
    * The first read sends {@code 100 Continue} if the client waits for it. Reads throw a {@link SocketTimeoutException} if the
    * client is silent, and another {@link IOException} if the body is cut off.

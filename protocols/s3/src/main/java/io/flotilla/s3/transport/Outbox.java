@@ -20,7 +20,9 @@ final class Outbox extends OutputStream implements DirectOutput {
 
   private final Channel channel;
   private final long silenceNanos;
+  private ClientWaits waits = ClientWaits.IGNORED;
   private ChannelFuture lastWrite;
+  private int lastWriteBytes;
   /** Null between buffers. */
   private ByteBuf filling;
   private long missingBytes;
@@ -33,6 +35,10 @@ final class Outbox extends OutputStream implements DirectOutput {
     this.channel = channel;
     this.silenceNanos = silenceNanos;
     lastWrite = channel.newSucceededFuture();
+  }
+
+  void reportTo(ClientWaits listener) {
+    waits = listener;
   }
 
   /** Begins a response. It replaces an incomplete one of which nothing was sent. */
@@ -97,7 +103,10 @@ final class Outbox extends OutputStream implements DirectOutput {
 
   private void send() throws IOException {
     hasSent = true;
+    waits.onWait();
     awaitSent();
+    waits.onMoved(lastWriteBytes);
+    lastWriteBytes = filling.readableBytes();
     lastWrite = channel.writeAndFlush(filling);
     lastWidth = width;
     filling = null;

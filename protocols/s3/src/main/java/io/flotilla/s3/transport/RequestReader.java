@@ -9,6 +9,7 @@ import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.SocketTimeoutException;
 import java.util.Optional;
 
@@ -19,6 +20,7 @@ final class RequestReader implements AutoCloseable {
   private static final int MAX_HEADERS = 500;
 
   private final Inbox inbox;
+  private ClientWaits waits = ClientWaits.IGNORED;
   private final long silenceNanos;
   private final RequestDecoder decoder =
       new RequestDecoder(new HttpDecoderConfig().setMaxInitialLineLength(MAX_LINE_BYTES).setMaxHeaderSize(MAX_HEADER_BYTES), MAX_HEADERS);
@@ -78,11 +80,18 @@ final class RequestReader implements AutoCloseable {
       }
       if (!decoder.advance()) {
         decoder.shrink();
-        decoder.add(inbox.take(deadlineNanos));
+        waits.onWait();
+        ByteBuf received = inbox.take(deadlineNanos);
+        waits.onMoved(received.readableBytes());
+        decoder.add(received);
       }
       next = decoder.poll();
     }
     return next.get();
+  }
+
+  void reportTo(ClientWaits listener) {
+    waits = listener;
   }
 
   private void dropContent() {

@@ -1,5 +1,6 @@
 package io.flotilla.zookeeper.gateway;
 
+import io.flotilla.port.budget.User;
 import io.flotilla.zookeeper.gateway.ClientSocket.SaslStep;
 import io.flotilla.zookeeper.tree.Caller;
 import io.flotilla.zookeeper.wire.Identity;
@@ -39,6 +40,10 @@ final class Credentials {
 
   Caller caller() {
     return caller;
+  }
+
+  User user() {
+    return settings.userOf(caller.identities());
   }
 
   /** A digest does not count, because any password is accepted. */

@@ -1,6 +1,8 @@
 package io.flotilla.zookeeper.gateway;
 
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.port.budget.User;
+import io.flotilla.zookeeper.wire.Identity;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -10,6 +12,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 public final class Gateway {
   private static final String ACTOR_NAME = "zookeeper-gateway";
 
+  private final GatewaySettings settings;
   private final ActorRef<GatewayActor.Command> actor;
   private final AtomicReference<Status> status = new AtomicReference<>(new Status(0, 0, 0));
 
@@ -21,11 +24,17 @@ public final class Gateway {
   public record Status(int connections, int watches, long feedLag) {}
 
   private Gateway(NodeContext node, GatewaySettings settings, InstantSource wallClock, GatewayEvents events) {
+    this.settings = settings;
     actor = node.spawn(GatewayActor.create(node, settings, wallClock, events, status::set), ACTOR_NAME);
   }
 
   public static Gateway start(NodeContext node, GatewaySettings settings, InstantSource wallClock, GatewayEvents events) {
     return new Gateway(node, settings, wallClock, events);
+  }
+
+  /** For whom a connection with these identities holds memory. */
+  public User userOf(List<Identity> identities) {
+    return settings.userOf(identities);
   }
 
   /** Begins a connection. The following calls for one socket must come in order. */

@@ -1,5 +1,7 @@
 package io.flotilla.zookeeper.gateway;
 
+import io.flotilla.port.budget.FairBudget;
+import io.flotilla.port.budget.User;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -17,10 +19,11 @@ final class GatewayContext {
   final Renewals renewals;
   final WriteBatcher writeBatcher;
   final LargeReads largeReads;
-  final AnswerMemory answerMemory;
   final EventMemory eventMemory;
 
   private final LongSupplier clock;
+  private final FairBudget answers;
+  private final Executor soon;
 
   GatewayContext(GatewaySettings settings, TreeCalls tree, LongSupplier clock, InstantSource wallClock, RandomGenerator random,
       GatewayEvents events, Executor soon) {
@@ -30,13 +33,18 @@ final class GatewayContext {
     this.wallClock = wallClock;
     this.random = random;
     this.events = events;
+    this.soon = soon;
     subscriptions = new Subscriptions(settings.maxWatches());
     feed = new Feed(tree, subscriptions);
     renewals = new Renewals(tree, clock);
     writeBatcher = new WriteBatcher(soon);
     largeReads = new LargeReads(tree, random, settings.maxHeldBytes());
-    answerMemory = new AnswerMemory(settings.maxHeldBytes(), soon);
+    answers = new FairBudget(settings.maxHeldBytes(), HeldAnswers.ALLOWANCE_BYTES, clock);
     eventMemory = new EventMemory(settings.maxHeldBytes());
+  }
+
+  HeldAnswers newHeldAnswers(User user) {
+    return new HeldAnswers(answers, user, soon);
   }
 
   long nanos() {

@@ -1,5 +1,6 @@
 package io.flotilla.zookeeper.gateway;
 
+import io.flotilla.port.budget.User;
 import io.flotilla.zookeeper.wire.Identity;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +22,16 @@ public record GatewaySettings(Duration minSessionTimeout, Duration maxSessionTim
   /** The largest answer in one message. The largest data of a request comes back with a {@code Stat}. */
   public int maxAnswerBytes() {
     return maxFrameBytes + ANSWER_EXTRA_BYTES;
+  }
+
+  /** Only SASL and a certificate prove a user, because a digest is accepted with any password. */
+  User userOf(List<Identity> identities) {
+    for (Identity identity : identities) {
+      if (identity.scheme().equals(Identity.SASL) || identity.scheme().equals(Identity.X509)) {
+        return new User.Named(identity.id());
+      }
+    }
+    return requiresAuthentication ? User.STRANGER : User.UNCHECKED;
   }
 
   int timeoutMillisFor(int requestedMillis) {

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  *
  * @param handler runs at most once. It may get the answers to only the first requests
  */
-record ReadCall(GatewayContext gateway, Run run, Duration limit, AnswerMemory.Share memory, Consumer<TreeOutcome> handler) {
+record ReadCall(GatewayContext gateway, Run run, Duration limit, HeldAnswers memory, Consumer<TreeOutcome> handler) {
   /** The frame of an event that {@code setWatches} finds to be missed, without its path. */
   private static final int MISSED_EVENT_BYTES = 64;
 

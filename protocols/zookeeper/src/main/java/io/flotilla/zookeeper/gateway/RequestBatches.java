@@ -44,7 +44,7 @@ final class RequestBatches {
   private final Outbox outbox;
   private final RequestQueue requests = new RequestQueue();
   private final ConnectionWatches watches;
-  private final AnswerMemory.Share memory;
+  private final HeldAnswers memory;
   /** Linked, so that an idle connection does not keep the capacity of its largest burst. */
   @SuppressWarnings("JdkObsolete")
   private final Deque<Notice> queued = new LinkedList<>();
@@ -65,7 +65,7 @@ final class RequestBatches {
     this.credentials = credentials;
     this.outbox = outbox;
     watches = new ConnectionWatches(gateway.subscriptions, this);
-    memory = gateway.answerMemory.newShare();
+    memory = gateway.newHeldAnswers(credentials.user());
     lastZxid = lastZxidSeen;
   }
 
@@ -148,6 +148,7 @@ final class RequestBatches {
   }
 
   private void answerAuthentication(Waiting request, Optional<byte[]> body, byte[] bodyOfFailure) {
+    memory.logIn(credentials.user());
     body.ifPresentOrElse(bytes -> answerLocally(request, ErrorCode.OK, bytes),
         () -> answerAndClose(request, ErrorCode.AUTH_FAILED, bodyOfFailure, CloseReason.NOT_AUTHENTICATED));
   }

@@ -6,7 +6,7 @@
  * and {@code Subscriptions} says which connections they concern. {@code Outbox} holds frames back until {@code Renewals} has proved
  * that the session is alive. {@code WriteBatcher} lets the writes of all connections leave together.
  *
- * <p>{@code ReadCall} gets the answers to reads, and {@code LargeReads} those that come in pieces. {@code AnswerMemory} and
+ * <p>{@code ReadCall} gets the answers to reads, and {@code LargeReads} those that come in pieces. {@code HeldAnswers} and
  * {@code EventMemory} limit what all connections together hold back.
  */
 package io.flotilla.zookeeper.gateway;

@@ -1,7 +1,9 @@
 package io.flotilla.zookeeper.socket;
 
+import io.flotilla.port.budget.Share;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 
@@ -9,7 +11,7 @@ import java.util.OptionalInt;
  * Cuts the bytes of one connection into frames, and decides when the connection must stop reading. A small frame never waits for
  * other connections. So they cannot keep a client from its pings and its usual requests.
  */
-final class Inbox implements RequestMemory.Waiter {
+final class Inbox {
   static final int SMALL_FRAME_BYTES = 2 * 1024;
   static final int MAX_UNANSWERED_FRAMES = 1_000;
 
@@ -18,6 +20,9 @@ final class Inbox implements RequestMemory.Waiter {
   /** The gateway's objects for one request. */
   private static final int AROUND_FRAME_BYTES = 256;
   private static final byte[] NOTHING = new byte[0];
+
+  /** What a connection gets whatever the others hold: the room of one small frame. */
+  static final int ALLOWANCE_BYTES = SMALL_FRAME_BYTES + AROUND_FRAME_BYTES;
 
   private enum State {
     LENGTH,
@@ -30,7 +35,8 @@ final class Inbox implements RequestMemory.Waiter {
     CLOSED
   }
 
-  private final RequestMemory room;
+  private final Share room;
+  private final ReadSizes readSizes;
   private final int maxFrameBytes;
   private final Runnable onRoom;
   private State state = State.LENGTH;
@@ -41,12 +47,13 @@ final class Inbox implements RequestMemory.Waiter {
   private byte[] body = NOTHING;
   private byte[] unparsed = NOTHING;
   private int unansweredFrames;
-  /** What this connection has taken of the node's room. */
-  private long takenBytes;
+  /** The room of the complete frames. */
+  private long unansweredBytes;
 
   /** {@code onRoom} must lead to a later call of {@link #resume}. */
-  Inbox(RequestMemory room, int maxFrameBytes, Runnable onRoom) {
+  Inbox(Share room, ReadSizes readSizes, int maxFrameBytes, Runnable onRoom) {
     this.room = room;
+    this.readSizes = readSizes;
     this.maxFrameBytes = maxFrameBytes;
     this.onRoom = onRoom;
   }
@@ -59,10 +66,10 @@ final class Inbox implements RequestMemory.Waiter {
     boolean hasAdvanced = true;
     while (hasAdvanced) {
       hasAdvanced = switch (state) {
-        case LENGTH                         -> readLength(bytes);
-        case HELD_BACK                      -> maybeBeginBody();
-        case BODY                           -> readBody(bytes, frames);
-        case AWAITING_ROOM, REFUSED, CLOSED -> false;
+        case LENGTH              -> readLength(bytes);
+        case HELD_BACK           -> maybeBeginBody();
+        case BODY, AWAITING_ROOM -> readBody(bytes, frames);
+        case REFUSED, CLOSED     -> false;
       };
     }
     keep(bytes);
@@ -88,36 +95,26 @@ final class Inbox implements RequestMemory.Waiter {
   }
 
   private boolean maybeBeginBody() {
-    if (unansweredFrames >= MAX_UNANSWERED_FRAMES || takenBytes >= MAX_UNANSWERED_BYTES) {
+    if (unansweredFrames >= MAX_UNANSWERED_FRAMES || unansweredBytes >= MAX_UNANSWERED_BYTES) {
       return false;
     }
-    if (room.hasRoom() || (unansweredFrames == 0 && !isLarge())) {
-      beginBody();
-      return true;
-    }
-    if (unansweredFrames == 0) {
-      state = State.AWAITING_ROOM;
-      room.await(this);
-    }
-    return false;
-  }
-
-  /** A large frame takes all its room at once. Otherwise half-received frames could fill the node, and none could end. */
-  private void beginBody() {
-    take(isLarge() ? length : 0);
-    body = new byte[length];
     filledBytes = 0;
     state = State.BODY;
+    return true;
   }
 
   private boolean readBody(ByteBuffer bytes, List<byte[]> frames) {
     int count = Math.min(length - filledBytes, bytes.remaining());
+    state = maybeGrowTo(filledBytes + count) ? State.BODY : State.AWAITING_ROOM;
+    if (state == State.AWAITING_ROOM) {
+      return false;
+    }
     bytes.get(body, filledBytes, count);
     filledBytes += count;
     if (filledBytes < length) {
       return false;
     }
-    take(AROUND_FRAME_BYTES + (isLarge() ? 0 : length));
+    unansweredBytes += AROUND_FRAME_BYTES + length;
     unansweredFrames++;
     frames.add(body);
     body = NOTHING;
@@ -127,34 +124,32 @@ final class Inbox implements RequestMemory.Waiter {
     return true;
   }
 
-  private void take(int bytes) {
-    takenBytes += bytes;
-    room.take(bytes);
+  /** The body doubles as its bytes arrive. So a length alone takes no room. */
+  private boolean maybeGrowTo(int arrivedBytes) {
+    int capacity = arrivedBytes <= body.length ? body.length : Math.min(length, Math.max(arrivedBytes, 2 * body.length));
+    long otherBytes = unansweredBytes + AROUND_FRAME_BYTES;
+    if (!room.growTo(otherBytes + capacity, otherBytes + length, onRoom)) {
+      return false;
+    }
+    if (capacity > body.length) {
+      body = Arrays.copyOf(body, capacity);
+    }
+    return true;
   }
 
   private void keep(ByteBuffer bytes) {
     int count = state == State.REFUSED || state == State.CLOSED ? 0 : bytes.remaining();
-    room.addUnparsed((long) count - unparsed.length);
+    readSizes.addUnparsed((long) count - unparsed.length);
     unparsed = count == 0 ? NOTHING : new byte[count];
     bytes.get(unparsed);
-  }
-
-  private boolean isLarge() {
-    return length > SMALL_FRAME_BYTES;
-  }
-
-  @Override
-  public void onRoom() {
-    beginBody();
-    onRoom.run();
   }
 
   void onAnswered(int frames, long bytes) {
     if (state != State.CLOSED) {
       long freedBytes = bytes + (long) frames * AROUND_FRAME_BYTES;
       unansweredFrames -= frames;
-      takenBytes -= freedBytes;
-      room.release(freedBytes);
+      unansweredBytes -= freedBytes;
+      room.shrink(freedBytes);
     }
   }
 
@@ -163,9 +158,7 @@ final class Inbox implements RequestMemory.Waiter {
     state = State.CLOSED;
     body = NOTHING;
     keep(ByteBuffer.wrap(NOTHING));
-    room.forget(this);
-    room.release(takenBytes);
-    takenBytes = 0;
+    room.close();
     unansweredFrames = 0;
   }
 
@@ -178,16 +171,12 @@ final class Inbox implements RequestMemory.Waiter {
     return state == State.REFUSED ? OptionalInt.of(length) : OptionalInt.empty();
   }
 
-  /** Whether it holds room for a frame that has not arrived completely. */
-  boolean isInsideLargeFrame() {
-    return state == State.BODY && isLarge();
+  /** Whether it waits for the rest of a frame. */
+  boolean isInsideFrame() {
+    return state == State.BODY;
   }
 
   int unansweredFrames() {
     return unansweredFrames;
-  }
-
-  boolean holdsRoom() {
-    return takenBytes > SMALL_FRAME_BYTES;
   }
 }

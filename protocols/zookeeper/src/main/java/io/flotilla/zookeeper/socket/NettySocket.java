@@ -2,6 +2,9 @@ package io.flotilla.zookeeper.socket;
 
 import io.flotilla.cluster.Background;
 import io.flotilla.port.Link;
+import io.flotilla.port.budget.Account;
+import io.flotilla.port.budget.Share;
+import io.flotilla.port.budget.User;
 import io.flotilla.zookeeper.gateway.ClientSocket;
 import io.flotilla.zookeeper.gateway.CloseReason;
 import io.flotilla.zookeeper.gateway.Gateway;
@@ -30,13 +33,14 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   private static final Duration HANDSHAKE_LIMIT = Duration.ofSeconds(10);
   /** How long a client has to read its last frames. */
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
-  private static final int MIN_BYTES_PER_SECOND = 64 * 1024;
 
   private final Link link;
   private final SocketChannel channel;
   private final OpenSockets sockets;
   private final Gateway gateway;
   private final FourLetterWords words;
+  private final Account account;
+  private final Share room;
   private final Inbox inbox;
   private final SaslExchange sasl;
   private final AtomicLong unsentBytes = new AtomicLong();
@@ -46,9 +50,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   private Optional<CloseReason> closeReason = Optional.empty();
   /** The channel is closed, but the gateway still applies its requests. So the connection keeps its place and its room. */
   private boolean isFinishing;
-  /** Both since the last {@link #closeIfStalled}. */
-  private long movedBytes;
-  private boolean hasWaitedForClient;
+  private boolean awaitsClient;
 
   NettySocket(Link link, PortSettings settings, OpenSockets sockets, Gateway gateway, FourLetterWords words) {
     super(ByteBuf.class);
@@ -58,7 +60,9 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     this.gateway = gateway;
     this.words = words;
     sasl = new SaslExchange(settings.saslUsers());
-    inbox = new Inbox(sockets.room(), settings.maxFrameBytes(), () -> onPortThread(this::resume));
+    account = sockets.room().newAccount(gateway.userOf(List.of()));
+    room = account.newShare(() -> onPortThread(this::onStalled));
+    inbox = new Inbox(room, sockets.readSizes(), settings.maxFrameBytes(), () -> onPortThread(this::resume));
   }
 
   @Override
@@ -72,7 +76,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
-    movedBytes += bytes.readableBytes();
+    onMoved(bytes.readableBytes());
     onFrames(inbox.add(bytes.nioBuffer()));
   }
 
@@ -87,6 +91,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
       return;
     }
     setPaused(inbox.isPaused());
+    updateAwaitsClient();
     if (!frames.isEmpty()) {
       if (identities.isEmpty()) {
         onHandshake();
@@ -112,6 +117,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   private void onHandshake() {
     link.cancelDeadline();
     identities = Peers.identitiesOf(link);
+    account.logIn(gateway.userOf(identities));
     gateway.accepted(this);
   }
 
@@ -129,7 +135,11 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
 
   @Override
   public SaslStep sasl(byte[] token) {
-    return sasl.next(token);
+    SaslStep step = sasl.next(token);
+    if (step instanceof SaslStep.Authenticated(_, var name)) {
+      account.logIn(new User.Named(name));
+    }
+    return step;
   }
 
   @Override
@@ -160,13 +170,15 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     ChannelFuture written = channel.writeAndFlush(buffer).addListener(_ -> onWritten(bytes));
     if (!written.isDone()) {
       sockets.onBlocked(this);
+      updateAwaitsClient();
     }
   }
 
   /** Also after a write that has failed. The channel then closes when it has read the rest of its input. */
   private void onWritten(int bytes) {
-    movedBytes += bytes;
+    onMoved(bytes);
     long left = unsentBytes.addAndGet(-bytes);
+    updateAwaitsClient();
     sockets.onWritten(this, bytes, left > 0 && channel.isActive());
     if (left <= BUSY_BYTES && left + bytes > BUSY_BYTES) {
       gateway.drained(this);
@@ -187,15 +199,27 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     return inbox.unansweredFrames();
   }
 
-  /** Closes the connection if it has held room for a second, and its client has hardly sent or read anything meanwhile. */
-  void closeIfStalled() {
-    boolean isNotRead = inbox.holdsRoom() && unsentBytes.get() > BUSY_BYTES;
-    boolean waitsForClient = isNotRead || inbox.isInsideLargeFrame();
-    if (!isFinishing && hasWaitedForClient && waitsForClient && movedBytes < MIN_BYTES_PER_SECOND) {
-      abort(isNotRead ? CloseReason.SLOW_READER : CloseReason.SLOW_WRITER);
+  /** The requests keep their room while the client sends no more of a frame, or does not read its answers. */
+  private void updateAwaitsClient() {
+    boolean awaits = !isFinishing && (inbox.isInsideFrame() || isNotRead());
+    if (awaits != awaitsClient) {
+      awaitsClient = awaits;
+      room.setAwaitsClient(awaits);
     }
-    hasWaitedForClient = waitsForClient;
-    movedBytes = 0;
+  }
+
+  private boolean isNotRead() {
+    return unsentBytes.get() > BUSY_BYTES;
+  }
+
+  private void onMoved(int bytes) {
+    if (awaitsClient) {
+      room.onMoved(bytes);
+    }
+  }
+
+  private void onStalled() {
+    abort(isNotRead() ? CloseReason.SLOW_READER : CloseReason.SLOW_WRITER);
   }
 
   @Override
@@ -244,6 +268,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   public void channelInactive(ChannelHandlerContext context) {
     if (closeReason.isEmpty() && !identities.isEmpty()) {
       isFinishing = true;
+      updateAwaitsClient();
       gateway.disconnected(this);
     } else {
       end(CloseReason.DISCONNECTED);

@@ -1,5 +1,6 @@
 package io.flotilla.zookeeper.socket;
 
+import io.flotilla.port.budget.FairBudget;
 import io.flotilla.zookeeper.gateway.CloseReason;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -21,7 +22,8 @@ final class OpenSockets {
   private final PooledByteBufAllocator buffers =
       new PooledByteBufAllocator(true, 1, 1, PooledByteBufAllocator.defaultPageSize(), PooledByteBufAllocator.defaultMaxOrder(),
           PooledByteBufAllocator.defaultSmallCacheSize(), PooledByteBufAllocator.defaultNormalCacheSize(), false);
-  private final RequestMemory room;
+  private final FairBudget room;
+  private final ReadSizes readSizes;
   private final Set<NettySocket> open = new HashSet<>();
   /** The connections with unsent bytes. The first one has waited longest for its client. */
   private final SequencedSet<NettySocket> sending = new LinkedHashSet<>();
@@ -32,15 +34,20 @@ final class OpenSockets {
 
   OpenSockets(PortSettings settings) {
     this.settings = settings;
-    room = new RequestMemory(settings.maxBytesInFlight());
+    room = new FairBudget(settings.maxBytesInFlight(), Inbox.ALLOWANCE_BYTES, System::nanoTime);
+    readSizes = new ReadSizes(settings.maxUnparsedBytes());
   }
 
   ByteBufAllocator buffers() {
     return buffers;
   }
 
-  RequestMemory room() {
+  FairBudget room() {
     return room;
+  }
+
+  ReadSizes readSizes() {
+    return readSizes;
   }
 
   /** False if the port has too many connections. */
@@ -78,13 +85,6 @@ final class OpenSockets {
     }
   }
 
-  /** Called once a second. A slow client may keep its room as long as no other needs it. */
-  void closeStalled() {
-    if (room.hasWaiters()) {
-      List.copyOf(open).forEach(NettySocket::closeIfStalled);
-    }
-  }
-
   void closeAll(CloseReason reason) {
     List.copyOf(open).forEach(socket -> socket.abort(reason));
   }
@@ -92,6 +92,7 @@ final class OpenSockets {
   PortStatus status() {
     long unansweredFrames = open.stream().mapToLong(NettySocket::unansweredFrames).sum();
     long bufferBytes = buffers.pinnedHeapMemory() + buffers.pinnedDirectMemory();
-    return new PortStatus(open.size(), unansweredFrames, room.usedBytes(), bufferBytes, receivedFrames, sentFrames, closed);
+    long requestBytes = room.heldBytes() + readSizes.unparsedBytes();
+    return new PortStatus(open.size(), unansweredFrames, requestBytes, bufferBytes, receivedFrames, sentFrames, closed);
   }
 }

@@ -13,6 +13,8 @@ public record PortSettings(String host, int port, int maxConnections, int maxFra
   /** Unsent frames are in direct memory, whose limit may be far below the heap. */
   public static final int MAX_UNSENT_BYTES = 96 << 20;
 
+  private static final int UNPARSED_SHARE = 4;
+
   /** For the frames that the clients of all connections have not read yet. */
   public long maxUnsentBytes() {
     return Math.min(2 * maxBytesInFlight, MAX_UNSENT_BYTES);
@@ -20,7 +22,7 @@ public record PortSettings(String host, int port, int maxConnections, int maxFra
 
   /** For what paused connections have read beyond their last frame, in large reads. */
   public long maxUnparsedBytes() {
-    return maxBytesInFlight / RequestMemory.UNPARSED_SHARE;
+    return maxBytesInFlight / UNPARSED_SHARE;
   }
 
   /** Whether a client can prove who it is. */

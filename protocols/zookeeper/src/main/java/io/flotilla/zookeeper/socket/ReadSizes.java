@@ -4,14 +4,31 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 
-/** How much one read takes from a socket. A connection that pauses keeps the rest of its last read, so a full node reads little. */
+/** How much one read takes from a socket. A connection that pauses keeps the rest of its last read, so reads get small while many have paused. */
 final class ReadSizes extends DefaultMaxMessagesRecvByteBufAllocator {
   private static final int LARGE_READ_BYTES = 32 * 1024;
 
-  private final RequestMemory room;
+  private final long maxUnparsedBytes;
+  private long unparsedBytes;
 
-  ReadSizes(RequestMemory room) {
-    this.room = room;
+  ReadSizes(long maxUnparsedBytes) {
+    this.maxUnparsedBytes = maxUnparsedBytes;
+  }
+
+  /**
+   * Counts what a paused connection has read beyond its last frame. The change may be negative. These bytes only slow the
+   * reads down. If they kept frames out, all connections could wait for each other.
+   */
+  void addUnparsed(long bytes) {
+    unparsedBytes += bytes;
+  }
+
+  long unparsedBytes() {
+    return unparsedBytes;
+  }
+
+  int nextReadBytes() {
+    return unparsedBytes < maxUnparsedBytes ? LARGE_READ_BYTES : Inbox.SMALL_FRAME_BYTES;
   }
 
   @Override
@@ -25,7 +42,7 @@ final class ReadSizes extends DefaultMaxMessagesRecvByteBufAllocator {
 
       @Override
       public int guess() {
-        return room.allowsLargeReads() ? LARGE_READ_BYTES : Inbox.SMALL_FRAME_BYTES;
+        return nextReadBytes();
       }
     };
   }

@@ -44,7 +44,7 @@ public final class ZooKeeperPort implements Service {
       public void configure(ServerBootstrap bootstrap) {
         bootstrap.childOption(ChannelOption.AUTO_CLOSE, false) // After a failed write, the client's last requests may still be unread.
             .childOption(ChannelOption.ALLOCATOR, sockets.buffers())
-            .childOption(ChannelOption.RECVBUF_ALLOCATOR, new ReadSizes(sockets.room()));
+            .childOption(ChannelOption.RECVBUF_ALLOCATOR, sockets.readSizes());
       }
 
       @Override
@@ -53,7 +53,7 @@ public final class ZooKeeperPort implements Service {
         return link.closed();
       }
     });
-    var _ = server.threads().scheduleWithFixedDelay(sockets::closeStalled, 1, 1, TimeUnit.SECONDS);
+    var _ = server.threads().scheduleWithFixedDelay(sockets.room()::endStalled, 1, 1, TimeUnit.SECONDS);
     LOG.info("Serving ZooKeeper's clients at {}:{}{}", settings.host(), settings.port(), settings.tls().isPresent() ? " with TLS" : "");
   }
 

@@ -2,6 +2,8 @@ package io.flotilla.zookeeper.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.port.budget.FairBudget;
+import io.flotilla.port.budget.User;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,11 +20,12 @@ class InboxTest {
   private static final int MAX_FRAME_BYTES = 20_000;
   private static final int ROOM_BYTES = 4 * MAX_FRAME_BYTES;
 
-  private final RequestMemory room = new RequestMemory(ROOM_BYTES);
+  private final FairBudget room = new FairBudget(ROOM_BYTES, Inbox.ALLOWANCE_BYTES, () -> 0);
+  private final ReadSizes readSizes = new ReadSizes(ROOM_BYTES / 4);
 
   /** A client that sends its frames in random pieces, and a gateway that answers them at random times. */
   private final class Client {
-    final Inbox inbox = new Inbox(room, MAX_FRAME_BYTES, () -> {});
+    final Inbox inbox = newInbox(room);
     final List<byte[]> sent = new ArrayList<>(List.of(new byte[45]));
     final List<byte[]> received = new ArrayList<>();
     final Deque<byte[]> unanswered = new ArrayDeque<>();
@@ -40,7 +43,7 @@ class InboxTest {
       if (!unanswered.isEmpty() && random.nextInt(3) == 0) {
         inbox.onAnswered(1, unanswered.removeFirst().length);
       }
-      int readable = inbox.isPaused() ? 0 : Math.min(wire.remaining(), room.allowsLargeReads() ? 8_000 : Inbox.SMALL_FRAME_BYTES);
+      int readable = inbox.isPaused() ? 0 : Math.min(wire.remaining(), Math.min(8_000, readSizes.nextReadBytes()));
       byte[] piece = new byte[random.nextInt(1 + (random.nextBoolean() ? readable : Math.min(readable, 3)))];
       wire.get(piece);
       List<byte[]> frames = inbox.add(ByteBuffer.wrap(piece));
@@ -63,13 +66,13 @@ class InboxTest {
       long mostBytes = 0;
       for (int step = 0; step < 1_000_000 && !clients.stream().allMatch(Client::isDone); step++) {
         clients.get(random.nextInt(clientCount)).step(random);
-        mostBytes = Math.max(mostBytes, room.usedBytes());
+        mostBytes = Math.max(mostBytes, usedBytes());
       }
       for (Client client : clients) {
         assertThat(wireOf(client.received).equals(wireOf(client.sent))).as("seed %d", seed).isTrue();
       }
       assertThat(mostBytes).as("seed %d", seed).isBetween((long) ROOM_BYTES, boundBytes);
-      assertThat(room.usedBytes()).as("seed %d", seed).isZero();
+      assertThat(usedBytes()).as("seed %d", seed).isZero();
     }
   }
 
@@ -85,17 +88,17 @@ class InboxTest {
 
   @Test
   void aConnectionWithoutAHandshakeTakesNoRoom() {
-    Inbox inbox = new Inbox(room, MAX_FRAME_BYTES, () -> {});
+    Inbox inbox = newInbox(room);
 
     inbox.add(lengthOf(MAX_FRAME_BYTES));
 
     assertThat(inbox.refusedLength()).hasValue(MAX_FRAME_BYTES);
-    assertThat(room.usedBytes()).isZero();
+    assertThat(usedBytes()).isZero();
   }
 
   @Test
   void aThousandFramesWithoutAnAnswerPauseTheConnection() {
-    Inbox inbox = afterHandshake(new RequestMemory(Long.MAX_VALUE));
+    Inbox inbox = afterHandshake(new FairBudget(Integer.MAX_VALUE, 0, () -> 0));
 
     assertThat(inbox.add(wireOf(IntStream.range(0, 1_005).mapToObj(_ -> new byte[8]).toList()))).hasSize(1_000);
     assertThat(inbox.isPaused()).isTrue();
@@ -107,9 +110,16 @@ class InboxTest {
   }
 
   @Test
+  void aLengthAloneKeepsNoFrameOut() {
+    Stream.generate(() -> afterHandshake(room)).limit(100).forEach(inbox -> inbox.add(lengthOf(MAX_FRAME_BYTES)));
+
+    assertThat(afterHandshake(room).add(wireOf(List.of(new byte[MAX_FRAME_BYTES])))).hasSize(1);
+  }
+
+  @Test
   void stalledLargeFramesKeepOutOnlyOtherLargeFrames() {
-    List<Inbox> stalled = Stream.generate(() -> afterHandshake(room)).limit(4).toList();
-    stalled.forEach(inbox -> inbox.add(lengthOf(MAX_FRAME_BYTES)));
+    List<Inbox> stalled = Stream.generate(() -> afterHandshake(room)).limit(3).toList();
+    stalled.forEach(inbox -> inbox.add(wireOf(List.of(new byte[MAX_FRAME_BYTES])).limit(MAX_FRAME_BYTES)));
     Inbox large = afterHandshake(room);
     Inbox small = afterHandshake(room);
 
@@ -119,11 +129,19 @@ class InboxTest {
     assertThat(large.resume()).hasSize(1);
 
     Stream.concat(stalled.stream(), Stream.of(large, small)).forEach(Inbox::close);
-    assertThat(room.usedBytes()).isZero();
+    assertThat(usedBytes()).isZero();
   }
 
-  private static Inbox afterHandshake(RequestMemory shared) {
-    Inbox inbox = new Inbox(shared, MAX_FRAME_BYTES, () -> {});
+  private long usedBytes() {
+    return room.heldBytes() + readSizes.unparsedBytes();
+  }
+
+  private Inbox newInbox(FairBudget shared) {
+    return new Inbox(shared.newAccount(User.UNCHECKED).newShare(), readSizes, MAX_FRAME_BYTES, () -> {});
+  }
+
+  private Inbox afterHandshake(FairBudget shared) {
+    Inbox inbox = newInbox(shared);
     assertThat(inbox.add(wireOf(List.of(new byte[45])))).hasSize(1);
     inbox.onAnswered(1, 45);
     return inbox;

@@ -9,6 +9,7 @@ import io.flotilla.etcd.gateway.Sink;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.etcd.wire.Protobuf;
+import io.flotilla.port.budget.User;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.io.ByteArrayOutputStream;
@@ -37,7 +38,7 @@ final class SimulatedCall<R> implements Sink {
     this.world = node.world();
     this.type = type;
     this.onResponse = onResponse;
-    exchange = gateway.open(method, metadata, this);
+    exchange = gateway.open(method, metadata, gateway.newAccount(User.UNCHECKED), this);
     if (node.isUp()) {
       node.onCrash(() -> end(Optional.of(EtcdError.STOPPED)));
     } else {

@@ -1,0 +1,17 @@
+package io.flotilla.etcd.socket;
+
+import io.flotilla.port.budget.Account;
+import io.flotilla.port.budget.User;
+import java.util.List;
+
+/**
+ * One connection in the budgets of the port. It counts for the first user that it has proved.
+ *
+ * @param calls counts calls, and not bytes
+ * @param paused for what a client may still send after the port has stopped reading its call
+ */
+record Accounts(Account calls, Account requests, Account paused, Account answers) {
+  void logIn(User user) {
+    List.of(calls, requests, paused, answers).forEach(account -> account.logIn(user));
+  }
+}
