@@ -4,6 +4,7 @@ import static io.flotilla.scenarios.fairness.Protocol.LARGE_BYTES;
 import static io.flotilla.scenarios.fairness.Protocol.SMALL_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.LocalCluster;
 import io.flotilla.scenarios.etcd.EtcdCluster;
@@ -63,15 +64,20 @@ class FairnessTest {
     }
     ordinary = Login.create(node, "ordinary");
     stalling = Login.create(node, "stalling");
-    String lease = node.expect(201, "POST", "/v1/leases", "{'key':'lease','ttl':'1h'}").path("lease").asText();
     Etcd etcd = new Etcd(new Http(CLIENT, etcdPort));
     Await.until("the node knows both users", () -> {
       etcd.write(stalling, SMALL_BYTES);
       return true;
     });
     etcd.grantLease(ordinary);
-    ports = Map.of("REST", new Rest(new Http(CLIENT, node.url("n1").getPort()), lease), "etcd", etcd,
+    Http rest = new Http(CLIENT, node.url("n1").getPort());
+    ports = Map.of("REST", new Rest(rest, Map.of(ordinary, leaseOf(ordinary, rest), stalling, leaseOf(stalling, rest))), "etcd", etcd,
         "ZooKeeper", new ZooKeeper(zooKeeperPort), "S3", new S3(new Http(CLIENT, cluster.endpoint("n1").getPort())));
+  }
+
+  private static String leaseOf(Login user, Http rest) throws Exception {
+    String granted = rest.call("POST", "/v1/leases", user.token(), "{\"key\":\"lease\",\"ttl\":\"1h\"}");
+    return new ObjectMapper().readTree(granted).path("lease").asText();
   }
 
   @ParameterizedTest

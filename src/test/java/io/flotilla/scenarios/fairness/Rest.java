@@ -3,9 +3,10 @@ package io.flotilla.scenarios.fairness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.Map;
 
 /** The REST API. */
-record Rest(Http http, String lease) implements Protocol {
+record Rest(Http http, Map<Login, String> leases) implements Protocol {
   @Override
   public void write(Login user, int bytes) throws Exception {
     http.call("PUT", "/v1/kv/" + bytes, user.token(), "x".repeat(bytes));
@@ -14,7 +15,7 @@ record Rest(Http http, String lease) implements Protocol {
   @Override
   public void readAndRenew(Login user) throws Exception {
     assertThat(http.call("GET", "/v1/kv/" + SMALL_BYTES, user.token(), "")).hasSize(SMALL_BYTES);
-    http.call("POST", "/v1/leases/%s/keepalive".formatted(lease), user.token(), "");
+    http.call("POST", "/v1/leases/%s/keepalive".formatted(leases.get(user)), user.token(), "");
   }
 
   @Override

@@ -5,7 +5,7 @@ import io.flotilla.port.budget.User;
 import java.util.List;
 
 /**
- * One connection in the budgets of the port. It counts for the first user that it has proved.
+ * One connection in the budgets of the port. It counts for the latest user that it has proved, because a proxy may serve several.
  *
  * @param calls counts calls, and not bytes
  * @param paused for what a client may still send after the port has stopped reading its call

@@ -1,6 +1,7 @@
 package io.flotilla.etcd.socket;
 
 import io.flotilla.port.Link;
+import io.flotilla.port.budget.User;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -8,7 +9,8 @@ import java.util.concurrent.RejectedExecutionException;
 final class Peer {
   final Link link;
   final Accounts accounts;
-  boolean hasNamedCaller;
+  /** Empty until a caller has proved a name. */
+  Optional<User> user = Optional.empty();
   final Optional<String> certificateName;
   private boolean isFlushDue;
 

@@ -91,14 +91,15 @@ final class Requests {
   Optional<EtcdError> recognise(Head head) {
     Peer peer = head.peer();
     try {
-      if (!peer.hasNamedCaller) {
-        peer.accounts.logIn(gateway.userOf(head.metadata()));
-        peer.hasNamedCaller = true;
+      Optional<User> user = Optional.of(gateway.userOf(head.metadata()));
+      if (!user.equals(peer.user)) {
+        peer.user = user;
+        peer.accounts.logIn(user.get());
         peer.link.keepPlace();
       }
       return Optional.empty();
     } catch (EtcdException nameless) {
-      return Optional.of(nameless.error());
+      return peer.user.isPresent() ? Optional.empty() : Optional.of(nameless.error());
     }
   }
 

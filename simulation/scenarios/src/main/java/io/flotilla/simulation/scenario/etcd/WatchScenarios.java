@@ -30,8 +30,8 @@ final class WatchScenarios {
   private WatchScenarios() {}
 
   /**
-   * Clients that read nothing fill the gateway's memory. Another one gets all its events meanwhile, and they get theirs
-   * later.
+   * Clients that stop at the same event share it. Clients that stop at different ones fill the gateway's memory. Another
+   * one gets all its events meanwhile, and they get theirs later.
    */
   static void slowWatchers(World world) {
     EtcdStory story = new EtcdStory(world);
@@ -40,8 +40,18 @@ final class WatchScenarios {
     all.forEach(client -> client.watch(KvClient.ALL, 0, false));
     all.forEach(WatchClient::expectAllEvents);
     all.stream().skip(1).forEach(client -> client.call().stall());
-    for (String key : List.of("a", "b", "c", "d")) {
-      story.expectSuccess(story.kv.put(story.leader(), key, 0, LARGE_BYTES));
+    story.expectSuccess(story.kv.put(story.leader(), "shared", 0, LARGE_BYTES));
+    all.getFirst().expectAllEvents();
+    story.advance(3_000);
+    require(all.stream().allMatch(client -> client.errors().isEmpty()), EtcdStory.PROGRESS,
+        "a stream has ended, although the memory has room for its one event");
+    all.forEach(client -> client.call().resume());
+    all.forEach(WatchClient::expectAllEvents);
+
+    for (int number = 1; number < all.size(); number++) {
+      all.get(number).call().stall();
+      story.expectSuccess(story.kv.put(story.leader(), "key" + number, 0, LARGE_BYTES));
+      all.getFirst().expectAllEvents();
     }
     story.put(story.leader(), "x", "y");
     all.getFirst().expectAllEvents();
