@@ -83,7 +83,7 @@ final class ZooKeeperFrontend implements ServiceFrontend {
   @Override
   public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
     List<Route> routes = new ArrayList<>();
-    routes.addAll(browseRoutes(node, http));
+    routes.addAll(browseRoutes(node));
     routes.addAll(new ImportRoutes(new TreeClient(node.groups(), node.time()), node.directory(), znodeLimits, containerDelay,
         http.bodies(), node.system().dispatchers().lookup(DispatcherSelector.blocking())).routes());
     TreeGauges gauges = new TreeGauges(metrics, node.groups());
@@ -91,7 +91,7 @@ final class ZooKeeperFrontend implements ServiceFrontend {
         .orElseGet(() -> new Started(List.of(ZooKeeperService.withoutGateway()), routes, gauges));
   }
 
-  private List<Route> browseRoutes(NodeContext node, HttpContext http) {
+  private List<Route> browseRoutes(NodeContext node) {
     PortDirectory ports = PortDirectory.start(node, settings.map(ZooKeeperSettings::port)
         .map(port -> AdvertisedAddresses.ofPort(port.host(), port.port(), node.self())));
     return new BrowseRoutes(new TreeClient(node.groups(), node.time()), node.directory(), ports::askAll).routes();
