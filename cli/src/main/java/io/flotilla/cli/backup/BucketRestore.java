@@ -117,7 +117,9 @@ final class BucketRestore implements Closeable {
     if (target.isPublic()) {
       err.println("s3://%s is public: it has the policy that it had at the time of the backup.".formatted(target.name()));
     } else if (saved.isPublic()) {
-      err.println("s3://%s is not public: the policy of s3://%s is left out.".formatted(target.name(), saved.name()));
+      // Version 1.1.0 stored the policy with its first request, and the cluster does not say which version began a load.
+      err.println("The policy of s3://%s is left out, so s3://%s is not public, unless version 1.1.0 began this restore."
+          .formatted(saved.name(), target.name()));
     }
     err.flush();
   }

@@ -165,6 +165,12 @@ public final class S3Storage implements BucketStorage {
   }
 
   @Override
+  public byte[] bytesOf(Version version) throws IOException {
+    StoreRequest request = StoreRequest.of("GET", root.resolve(version.name())).withQuery("versionId", version.id());
+    return runRefusable(() -> transport.send(request)).body();
+  }
+
+  @Override
   public void destroy(Version version) throws IOException {
     runRefusable(() -> {
       calls.versions().destroy(root.resolve(version.name()), version.id());

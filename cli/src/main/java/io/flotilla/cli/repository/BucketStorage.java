@@ -27,6 +27,9 @@ public interface BucketStorage extends Storage {
   /** The versions of all files below a folder. May be empty if the store keeps no old ones. */
   List<Version> versions(String folder) throws IOException;
 
+  /** The whole of a small version that is not a marker. */
+  byte[] bytesOf(Version version) throws IOException;
+
   /** A missing version is no error. */
   void destroy(Version version) throws IOException;
 

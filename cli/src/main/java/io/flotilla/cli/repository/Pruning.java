@@ -5,7 +5,6 @@ import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.terminal.Pause;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -25,12 +24,15 @@ import java.util.stream.Stream;
  * newest backup, which stays.
  *   <li>It begins again if a {@code create} is running, and deletes the marks of dead ones.
  *   <li>It reads all manifests, also those that are new since the first step, and spares their files.
- *   <li>It checks the {@link Survivors}, and syncs their files.
- *   <li>It deletes manifests before their files, so each backup that is listed is whole.
+ *   <li>It checks the {@link Survivors}, and syncs their files. It plans again if a newer backup needs a file of its plan.
+ *   <li>It deletes manifests before their files, so each backup that is listed is whole. It deletes indexes before packs.
+ * Otherwise a {@code create} could reuse those packs through a manifest that a {@code create} without a mark stores late.
  * </ol>
  */
 public record Pruning(Repository repository, Retention retention, PrintWriter err) {
-  private static final Duration LOOK_AGAIN = Duration.ofSeconds(2);
+  private static final Comparator<Storage.Item> ORDER_OF_DELETION =
+      Comparator.comparing((Storage.Item item) -> !isManifest(item.name()))
+          .thenComparing(item -> !Manifest.isOfBackup(item.name()));
 
   /**
    * What a prune does.
@@ -63,7 +65,7 @@ public record Pruning(Repository repository, Retention retention, PrintWriter er
               .formatted(RunMark.DEAD_AFTER.toMinutes()));
           err.flush();
         }
-        Pause.of(LOOK_AGAIN);
+        Pause.of(RunMark.LOOK_AGAIN);
       }
     }
   }
@@ -71,10 +73,7 @@ public record Pruning(Repository repository, Retention retention, PrintWriter er
   private Plan delete(List<Storage.Item> candidates, List<RunMark.Other> others) throws IOException {
     deleteMarks(others.stream().filter(RunMark.Other::creates));
     boolean isAlone = others.stream().noneMatch(RunMark.Other::isAlive);
-    Plan plan = planOf(candidates.stream().filter(item -> isAlone || !LocalFile.isNameOfDraft(item.name())).toList());
-    if (!plan.files.isEmpty()) {
-      repository.storage().sync(filesOf(plan.kept));
-    }
+    Plan plan = syncedPlanOf(candidates.stream().filter(item -> isAlone || !LocalFile.isNameOfDraft(item.name())).toList());
     try (ProgressDisplay progress = new ProgressDisplay(err, "deleting", ProgressDisplay.Unit.BYTES, plan.freedBytes())) {
       for (Storage.Item file : plan.files) {
         repository.storage().delete(file.name());
@@ -84,6 +83,28 @@ public record Pruning(Repository repository, Retention retention, PrintWriter er
     // Only now, because a prune that merely seems dead may still delete what was unnamed when it began.
     deleteMarks(others.stream().filter(other -> !other.isAlive()));
     return plan;
+  }
+
+  private Plan syncedPlanOf(List<Storage.Item> candidates) throws IOException {
+    while (true) {
+      Plan plan = planOf(candidates);
+      if (plan.files.isEmpty()) {
+        return plan;
+      }
+      repository.storage().sync(filesOf(plan.kept));
+      if (!harmsNewBackup(plan)) {
+        return plan;
+      }
+    }
+  }
+
+  /** The checks can take minutes. Meanwhile, a {@code create} that was taken for dead may have stored its manifest. */
+  private boolean harmsNewBackup(Plan plan) throws IOException {
+    Set<String> known = new HashSet<>(plan.removed);
+    plan.kept.forEach(backup -> known.add(backup.id()));
+    List<String> added = repository.ids().stream().filter(id -> !known.contains(id)).toList();
+    Set<String> needed = filesOf(new Survivors(repository, err).manifestsOf(added));
+    return plan.files.stream().map(Storage.Item::name).anyMatch(needed::contains);
   }
 
   private void deleteMarks(Stream<RunMark.Other> dead) throws IOException {
@@ -122,11 +143,11 @@ public record Pruning(Repository repository, Retention retention, PrintWriter er
     Set<String> needed = filesOf(kept);
     return new Plan(removed.stream().map(Manifest::id).toList(), kept, keptForParts,
         candidates.stream().filter(item -> !needed.contains(item.name()))
-            .sorted(Comparator.comparing(item -> !isManifest(item.name()))).toList());
+            .sorted(ORDER_OF_DELETION).toList());
   }
 
   /** The parts, by the id of the newest backup that has them. */
-  private static SortedMap<String, List<String>> newestOfEachPart(List<Manifest> oldestFirst) {
+  static SortedMap<String, List<String>> newestOfEachPart(List<Manifest> oldestFirst) {
     Map<String, String> newest = new TreeMap<>();
     oldestFirst.forEach(backup -> backup.parts().forEach(part -> newest.put(part, backup.id())));
     return new TreeMap<>(newest.keySet().stream().collect(Collectors.groupingBy(newest::get)));

@@ -146,9 +146,10 @@ public record Repository(Storage storage) implements Closeable {
   /**
    * Stores a backup whose packs are stored. If a prune has taken the command for dead, those may be gone. A prune that
    * does so after the second check sees the manifest. A prune between the two checks may have seen it too, and deleted all
-   * older backups. So the backup is withdrawn only if it lacks a file.
+   * older backups. So the backup is withdrawn only if it lacks a file once that prune has ended.
    */
-  public void commit(Manifest backup, LocalFile data, LocalFile index, RunMark mark) throws IOException {
+  public void commit(Manifest backup, LocalFile data, LocalFile index, RunMark mark)
+      throws IOException, InterruptedException {
     if (ids().contains(backup.id())) {
       throw new CommandFailedException("%s already has a backup %s; check the nodes' clocks"
           .formatted(storage, backup.id()));
@@ -161,6 +162,7 @@ public record Repository(Storage storage) implements Closeable {
     try {
       mark.requireHeld();
     } catch (CommandFailedException lost) {
+      mark.awaitPrunes();
       if (!hasAllFiles(backup)) {
         storage.delete(Manifest.nameOf(backup.id()));
       }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Heartbeat;
+import io.flotilla.terminal.Pause;
 import java.io.Closeable;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
 public final class RunMark implements Closeable {
   static final String FOLDER = "running/";
   static final Duration DEAD_AFTER = Duration.ofMinutes(5);
+  static final Duration LOOK_AGAIN = Duration.ofSeconds(2);
 
   private static final Duration BEAT = Duration.ofSeconds(30);
   private static final String CREATE = ".create";
@@ -36,6 +38,10 @@ public final class RunMark implements Closeable {
   record Other(List<Storage.Item> files, boolean isAlive) {
     boolean creates() {
       return files.stream().anyMatch(file -> file.name().endsWith(CREATE));
+    }
+
+    boolean prunes() {
+      return files.stream().anyMatch(file -> file.name().endsWith(PRUNE));
     }
   }
 
@@ -85,6 +91,13 @@ public final class RunMark implements Closeable {
   void requireHeld() throws IOException {
     if (storage.list(FOLDER).stream().noneMatch(item -> item.name().equals(name))) {
       throw new CommandFailedException("this command has paused for so long that a prune has taken it for dead; repeat it");
+    }
+  }
+
+  /** Only for a {@code create} that has lost its mark. Otherwise it and a prune would wait for each other. */
+  void awaitPrunes() throws IOException, InterruptedException {
+    while (others().stream().anyMatch(other -> other.isAlive() && other.prunes())) {
+      Pause.of(LOOK_AGAIN);
     }
   }
 

@@ -8,6 +8,7 @@ import io.flotilla.cli.repository.BucketStorage.Version;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,7 @@ public final class Sweep {
       sweepVersions();
     } catch (Refused refused) {
       retainedBytes = plan.freedBytes();
-      notes.add("Freed nothing, because the bucket keeps old versions, and they cannot be listed: " + refused.getMessage());
+      notes.add("Freed nothing, because the bucket keeps old versions, and they cannot be listed or read: " + refused.getMessage());
     }
     try {
       sweepUploads();
@@ -87,9 +88,9 @@ public final class Sweep {
   private void sweepVersions() throws IOException, InterruptedException {
     Map<String, List<Version>> deleted = deletedFiles();
     List<Version> stored = deleted.values().stream().flatMap(List::stream).filter(Sweep::hasBytes).toList();
+    Optional<String> missed = wantedAmong(stored);
     Set<String> storedNames = stored.stream().map(Version::name).collect(Collectors.toSet());
     freedBytes = plan.files().stream().filter(file -> !storedNames.contains(file.name())).mapToLong(Storage.Item::sizeBytes).sum();
-    Optional<String> missed = wantedAmong(storedNames);
     if (missed.isPresent()) {
       retainedBytes = bytesOf(stored);
       notes.add(("The rules keep backup %s, but it has been deleted. So the bucket's %s stay. To get the backup back, undelete "
@@ -138,15 +139,31 @@ public final class Sweep {
     return names;
   }
 
-  /** A backup that the rules keep, although its manifest is among these deleted files. */
-  private Optional<String> wantedAmong(Set<String> deleted) throws IOException {
-    List<String> ids = deleted.stream().filter(name -> name.endsWith(".json")).map(Manifest::idOf)
-        .filter(id -> !plan.removed().contains(id)).sorted().toList();
-    if (ids.isEmpty()) {
+  /** A backup that a prune would keep, by a rule or for a part, although its manifest is among these deleted versions. */
+  private Optional<String> wantedAmong(List<Version> deleted) throws IOException {
+    List<Version> manifests = deleted.stream().filter(version -> version.name().endsWith(".json"))
+        .filter(version -> !plan.removed().contains(Manifest.idOf(version.name()))).toList();
+    if (manifests.isEmpty()) {
       return Optional.empty();
     }
-    Set<String> wanted = retention.keptOf(Stream.concat(ids.stream(), repository.ids().stream()).distinct().sorted().toList());
-    return ids.stream().filter(wanted::contains).findFirst();
+    List<String> ids = manifests.stream().map(Version::name).map(Manifest::idOf).sorted().toList();
+    Set<String> byRules = retention.keptOf(Stream.concat(ids.stream(), repository.ids().stream()).distinct().sorted().toList());
+    Set<String> forParts = newestOfEachPart(manifests);
+    return ids.stream().filter(id -> byRules.contains(id) || forParts.contains(id)).findFirst();
+  }
+
+  /** The ids that would stay for their parts if these manifests were undeleted. */
+  private Set<String> newestOfEachPart(List<Version> manifests) throws IOException {
+    List<Manifest> backups = new ArrayList<>(plan.kept());
+    for (Version version : manifests) {
+      try {
+        backups.add(Manifest.parse(Manifest.idOf(version.name()), bucket.bytesOf(version)));
+      } catch (DamagedException _) {
+        // Undeleting this version would bring back no part.
+      }
+    }
+    backups.sort(Comparator.comparing(Manifest::id));
+    return Pruning.newestOfEachPart(backups).keySet();
   }
 
   private void destroyAll(Collection<List<Version>> files, List<Version> stored) throws IOException, InterruptedException {

@@ -166,6 +166,38 @@ class BucketRepositoryTest {
   }
 
   @Test
+  void theNewestBackupOfAPartCanStillBeUndeleted() throws Exception {
+    open(Habit.VERSIONS);
+    Manifest missed = backUp();
+    node.without = List.of(Parts.FILES);
+    backUp();
+    store.bucket.delete("shop/backups/" + missed.id() + ".json");
+    long before = store.bucket.storedBytes();
+
+    Sweep.Result result = prune(1);
+
+    assertThat(store.bucket.storedBytes()).isEqualTo(before);
+    assertThat(result.notes()).singleElement().asString().contains("The rules keep backup " + missed.id());
+    node.without = List.of();
+    backUp();
+    assertThat(prune(1).freedBytes()).as("once a newer backup has the files").isGreaterThan(missed.writtenBytes());
+  }
+
+  @Test
+  void lockedVersionsAreFreedLaterEvenIfAllBackupsLackAPart() throws Exception {
+    open(Habit.RETENTION);
+    node.without = List.of(Parts.FILES);
+    Manifest old = backUp();
+    backUp();
+    assertThat(prune(1).freedBytes()).isZero();
+    store.bucket.passDay();
+
+    prune(1);
+
+    assertThat(store.bucket.keysOfVersions()).noneMatch(key -> key.contains(old.id()));
+  }
+
+  @Test
   void theUploadsOfAKilledCreateAreAborted() throws Exception {
     open(Habit.R2);
     backUp();

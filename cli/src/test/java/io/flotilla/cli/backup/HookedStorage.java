@@ -7,12 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** A folder that calls a test before each change, and after it has stored a file. It only notes what it should sync. */
-record HookedStorage(FolderStorage real, Hook before, Hook afterStore, List<String> synced) implements Storage {
+/** A folder that calls a test before each change, and after it has stored a file. It only reports what it should sync. */
+record HookedStorage(FolderStorage real, Hook before, Hook afterStore, Hook onSync) implements Storage {
   /** Gets the name of the file. */
   interface Hook {
     void run(String name) throws IOException, InterruptedException;
@@ -23,7 +22,7 @@ record HookedStorage(FolderStorage real, Hook before, Hook afterStore, List<Stri
   }
 
   HookedStorage(FolderStorage real, Hook before, Hook afterStore) {
-    this(real, before, afterStore, new ArrayList<>());
+    this(real, before, afterStore, _ -> { });
   }
 
   @Override
@@ -56,8 +55,10 @@ record HookedStorage(FolderStorage real, Hook before, Hook afterStore, List<Stri
   }
 
   @Override
-  public void sync(Collection<String> names) {
-    synced.addAll(names);
+  public void sync(Collection<String> names) throws IOException {
+    for (String name : names) {
+      call(onSync, name);
+    }
   }
 
   @Override

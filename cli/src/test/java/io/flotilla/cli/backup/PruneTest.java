@@ -121,7 +121,7 @@ class PruneTest {
     String name = kind.equals("pack") ? newest.packs().firstKey() : "backups/" + newest.id() + "." + kind;
     Files.write(folder.resolve(name), new byte[0]);
 
-    assertRefusal(name, "delete backups/" + newest.id() + ".json");
+    assertRefusal(name, "delete all versions of backups/" + newest.id() + ".json");
     Files.delete(folder.resolve("backups/" + newest.id() + ".json"));
     assertThat(run("prune", "--keep-last=1")).as(cli.err()).isZero();
     assertThat(run("verify")).isZero();
@@ -159,7 +159,7 @@ class PruneTest {
   void aCreateSyncsThePacksThatItSharesAndAPruneAllThatStays() throws Exception {
     backUp();
     List<String> events = new ArrayList<>();
-    HookedStorage storage = new HookedStorage(new FolderStorage(folder), name -> events.add("change " + name), _ -> { }, events);
+    HookedStorage storage = new HookedStorage(new FolderStorage(folder), name -> events.add("change " + name), _ -> { }, events::add);
     Manifest newest = node.backUp(storage);
     String manifest = "backups/" + newest.id() + ".json";
     assertThat(events.subList(0, events.indexOf("change " + manifest))).containsAll(newest.packs().keySet());

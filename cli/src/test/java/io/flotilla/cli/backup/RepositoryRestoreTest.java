@@ -70,7 +70,7 @@ class RepositoryRestoreTest {
 
     assertThat(restore("--bucket=b", "--as=b-old", "--json")).as(cli.err()).isZero();
     assertThat(buckets).map(SavedRecord.SavedBucket::settings).containsOnly(List.of(VERSIONING));
-    assertThat(cli.err()).contains("s3://b-old is not public: the policy of s3://b is left out");
+    assertThat(cli.err()).contains("The policy of s3://b is left out, so s3://b-old is not public, unless version 1.1.0");
     assertThat(cli.out()).contains("\"publicBuckets\":[]");
   }
 

@@ -162,6 +162,57 @@ class RepositoryTest {
   }
 
   @Test
+  void aPruneSparesABackupWhoseManifestAppearsDuringItsChecks() throws Exception {
+    Path manifest = manifestOfSecondBackup();
+    byte[] late = Files.readAllBytes(manifest);
+    Files.delete(manifest);
+
+    prune(new HookedStorage(new FolderStorage(folder), _ -> { }, _ -> { }, _ -> Files.write(manifest, late)));
+
+    assertThat(manifest).exists();
+    assertIntact();
+  }
+
+  @Test
+  void aCreateThatHasLostItsMarkWaitsForThePruneBeforeItChecksItsFiles() throws Exception {
+    String first = node.backUp(storage).id();
+    List<Path> kept = packs();
+    node.write(0, 30);
+    String pruneMark = "running/00000000000000aa.prune";
+    AtomicInteger looks = new AtomicInteger();
+    Storage paused = new HookedStorage(new FolderStorage(folder), _ -> { }, name -> {
+      if (name.endsWith(".json")) {
+        deleteAll(filesIn("running"));
+        storage.write(pruneMark, new byte[1]);
+      } else if (name.endsWith(".alive") && Files.exists(folder.resolve(pruneMark)) && looks.incrementAndGet() == 2) {
+        deleteAll(packs().stream().filter(pack -> !kept.contains(pack)).toList());
+        storage.delete(pruneMark);
+      }
+    });
+
+    assertThatThrownBy(() -> node.backUp(paused)).hasMessageContaining("taken it for dead");
+    assertThat(new Repository(storage).ids()).containsExactly(first);
+    assertIntact();
+  }
+
+  @Test
+  void aBackupThatBeginsWhileAPruneDeletesPacksUsesNoneOfALateBackup() throws Exception {
+    Path manifest = manifestOfSecondBackup();
+    byte[] late = Files.readAllBytes(manifest);
+    Files.delete(manifest);
+
+    prune(with(name -> {
+      if (name.endsWith(".pack") && !Files.exists(manifest)) {
+        Files.write(manifest, late);
+        node.backUp(storage);
+      }
+    }));
+
+    Files.delete(manifest); // as its create does once the prune has ended
+    assertIntact();
+  }
+
+  @Test
   void aPruneWaitsForALiveCreate() throws Exception {
     node.backUp(storage);
     node.write(0, 30);
@@ -276,6 +327,13 @@ class RepositoryTest {
     });
   }
 
+  /** The two backups share no pack. */
+  private Path manifestOfSecondBackup() throws IOException, InterruptedException {
+    node.backUp(storage);
+    node.write(0, 30);
+    return folder.resolve("backups/" + node.backUp(storage).id() + ".json");
+  }
+
   private long copiedByBackup() throws IOException, InterruptedException {
     long before = node.sentPieces.get();
     node.backUp(storage);
@@ -321,6 +379,12 @@ class RepositoryTest {
     for (Path file : filesIn(name)) {
       Files.setLastModifiedTime(file,
           FileTime.from(Files.getLastModifiedTime(file).toInstant().minus(Duration.ofHours(1))));
+    }
+  }
+
+  private static void deleteAll(List<Path> files) throws IOException {
+    for (Path file : files) {
+      Files.delete(file);
     }
   }
 

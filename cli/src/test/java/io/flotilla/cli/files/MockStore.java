@@ -216,9 +216,19 @@ public final class MockStore implements AutoCloseable {
       case "POST" -> new Response(200, element("InitiateMultipartUploadResult", element("UploadId", bucket.beginUpload(request.key))));
       case "PUT" -> request.headers.containsKey("x-amz-copy-source") ? copy(request) : put(request.key, request.body);
       case "DELETE" -> request.query.containsKey("versionId") ? destroy(request) : delete(request.key);
-      default -> bucket.current(request.key).map(version -> get(request, version.bytes().orElseThrow()))
-          .orElse(error(404, "NoSuchKey", "No such key"));
+      default -> request.query.containsKey("versionId") ? getVersion(request) : getCurrent(request);
     };
+  }
+
+  private Response getCurrent(Request request) {
+    return bucket.current(request.key).map(version -> get(request, version.bytes().orElseThrow()))
+        .orElse(error(404, "NoSuchKey", "No such key"));
+  }
+
+  private Response getVersion(Request request) {
+    return bucket.versions.stream().filter(version -> version.id().equals(request.parameter("versionId"))).findFirst()
+        .flatMap(Version::bytes).map(bytes -> new Response(200, Map.of(), bytes))
+        .orElse(error(404, "NoSuchVersion", "No such version"));
   }
 
   private Response put(String key, byte[] bytes) {
