@@ -175,6 +175,24 @@ class EtcdLimitsTest {
     }
   }
 
+  /** The requests are large and the answers are not, so only the memory for requests runs out. */
+  @Test
+  void requestsWhoseAnswersAreNotReadLoseTheirMemory() {
+    String put = putOf("unread", LARGE_BYTES).replace("}", ",'prev_kv':true}");
+    List<GrpcClient> deaf = Stream.generate(() -> new GrpcClient(cluster.port("n1"))).limit(6).toList();
+    try {
+      for (GrpcClient client : deaf) {
+        long revision = grpc.call(Method.PUT, putOf("unread", 200_000)).at("/header/revision").asLong();
+        client.open(Method.PUT).send(put);
+        Await.until("the write is applied", () -> revision() > revision);
+      }
+
+      assertThat(grpc.call(Method.PUT, putOf("other", LARGE_BYTES)).has("header")).isTrue();
+    } finally {
+      deaf.forEach(GrpcClient::close);
+    }
+  }
+
   /** OpenStack's etcd3gw parses each chunk as one response. The revision is larger than a page, and so is the last value. */
   @Test
   void eachResponseOfAJsonStreamIsOneChunk() throws IOException {

@@ -9,6 +9,7 @@ import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.EtcdException;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.port.budget.Share;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -46,6 +47,8 @@ abstract class PortCall implements Incoming, Sink {
   private Optional<Share> arriving = Optional.empty();
   /** The memory of the bytes that arrive while the call does not read. */
   private Optional<Share> paused = Optional.empty();
+  /** The memory of the requests that the gateway has. It stays until the client has read their answers. */
+  private final List<Share> passed = new ArrayList<>();
   private boolean awaitsClient;
   private OptionalLong arrivingSinceNanos;
   private boolean takesInput = true;
@@ -161,6 +164,11 @@ abstract class PortCall implements Incoming, Sink {
   final CompletionStage<Void> pass(List<Record> messages, int sizeBytes) {
     Share share = arriving.orElseThrow();
     share.shrink(Math.max(0, share.bytes() - sizeBytes - OVERHEAD_BYTES));
+    passed.removeIf(earlier -> earlier.bytes() == 0);
+    passed.add(share);
+    if (unsentBytes > 0) {
+      share.setAwaitsClient(true);
+    }
     arriving = Optional.empty();
     arrivingSinceNanos = OptionalLong.empty();
     CompletionStage<Void> handled = completedFuture(null);
@@ -219,13 +227,23 @@ abstract class PortCall implements Incoming, Sink {
     boolean isRunning = peer.execute(() -> {
       isAnswered = piece.endsCall();
       isWithinMessage = !piece.isLast();
-      unsentBytes += sizeBytes;
+      addUnsent(sizeBytes);
       var _ = writePiece(piece).thenRun(() -> {
-        unsentBytes -= sizeBytes;
+        addUnsent(-sizeBytes);
         written.complete(null);
       });
     });
     return isRunning ? written : completedFuture(null);
+  }
+
+  private void addUnsent(long bytes) {
+    unsentBytes += bytes;
+    for (Share share : passed) {
+      share.setAwaitsClient(unsentBytes > 0);
+      if (bytes < 0) {
+        share.onMoved(-bytes);
+      }
+    }
   }
 
   @Override

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  *     message of any size can pass.
  * <li>One user gets two thirds of the limit. Strangers share an additional eighth, and nothing else.
  * <li>The last quarter of each of these limits is for small shares.
- * <li>If a share lacks room, shares whose clients have stalled are closed.
+ * <li>If a share lacks room, or the limit is exceeded, shares whose clients have stalled are closed.
  * </ol>
  *
  * <p>The unit is usually bytes, but a budget can also count things, such as calls.
@@ -68,7 +68,7 @@ public final class FairBudget {
     return locked(() -> heldBytes);
   }
 
-  /** Makes room for the shares that wait. If shares may wait, call this at least once a second. */
+  /** Ends stalled shares, as far as their room is needed. If shares may wait or overdraw, call this at least once a second. */
   public void endStalled() {
     runLocked(() -> {
       users.endStalled();

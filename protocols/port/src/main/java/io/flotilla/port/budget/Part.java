@@ -72,12 +72,18 @@ final class Part {
     }
   }
 
+  /** Shares that cannot wait overdraw instead. So an exceeded limit ends stalled shares too. */
   void endStalled() {
-    if (awaitingRoom.isEmpty()) {
+    if (awaitingRoom.isEmpty() && !all.isExceeded()) {
       return;
     }
-    admitWaiting();
     List<Share> stalled = stalled();
+    for (Share share : stalled) {
+      if (all.isExceeded()) {
+        share.endAsStalled();
+      }
+    }
+    admitWaiting();
     for (Share waiting : List.copyOf(awaitingRoom)) {
       if (awaitingRoom.contains(waiting)) {
         makeRoom(waiting.owner(), waiting.wantsLarge(), stalled);

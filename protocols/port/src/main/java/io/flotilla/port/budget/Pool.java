@@ -23,6 +23,10 @@ final class Pool {
     smallBytes += isLarge ? 0 : bytes;
   }
 
+  boolean isExceeded() {
+    return allBytes > limitBytes;
+  }
+
   boolean isEmpty() {
     return allBytes == 0;
   }

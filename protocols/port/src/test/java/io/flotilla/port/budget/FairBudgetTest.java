@@ -141,6 +141,17 @@ class FairBudgetTest {
   }
 
   @Test
+  void stalledSharesThatHaveOverdrawnEndAlthoughNoneWaits() {
+    List<Share> shares = Stream.of("first", "second", "third").map(name -> stalling(ALICE, name, SMALL)).toList();
+    shares.forEach(share -> share.overdraw(5 * MIB));
+    nanos += FairBudget.STALL.toNanos();
+
+    budget.endStalled();
+
+    assertThat(events).containsExactly("first ended");
+  }
+
+  @Test
   void aBlockedThreadEndsStalledSharesOrGivesUp() {
     stalling(ALICE, "stalled", LIMIT);
     assertThat(new BlockingShare(share(BOB), Duration.ZERO).growTo(MIB, MIB)).isFalse();
