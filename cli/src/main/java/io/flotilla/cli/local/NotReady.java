@@ -21,10 +21,8 @@ record NotReady(String reason, boolean needsRepair, boolean isRemoved) {
 
   static NotReady in(byte[] body) {
     JsonNode problem = Endpoints.Problem.read(body).orElse(MissingNode.getInstance());
-    List<String> reasons = problem.path("reasons").valueStream().map(JsonNode::asText).toList();
-    if (reasons.isEmpty()) {
-      return new NotReady(Endpoints.Problem.detail(body).orElse("not ready"), false, false);
-    }
+    List<String> listed = problem.path("reasons").valueStream().map(JsonNode::asText).toList();
+    List<String> reasons = listed.isEmpty() ? List.of(Endpoints.Problem.detail(body).orElse("not ready")) : listed;
     Optional<String> repair = reasons.stream().filter(asksForRepair(problem)).findFirst();
     String first = reasons.size() == 1 ? reasons.getFirst() : "%s (1 of %d reasons)".formatted(reasons.getFirst(), reasons.size());
     boolean isRemoved = problem.has("removed") ? problem.path("removed").asBoolean() : first.contains(OLD_REMOVED);
