@@ -114,7 +114,7 @@ final class JsonCall extends PortCall {
   public Meter newMeter() {
     JsonOutput json = new JsonOutput(method.response(), Long.MAX_VALUE);
     return new Meter() {
-      private long bytes = BEFORE_RESULT.length + AFTER_RESULT.length;
+      private long bytes = (long) BEFORE_RESULT.length + AFTER_RESULT.length;
 
       @Override
       public void add(byte[] piece) {
