@@ -79,7 +79,7 @@ record UploadCalls(S3Transport transport) {
     transport.delete(upload.request("DELETE"));
   }
 
-  /** For a user who has already waited. */
+  /** Aborts with a short time limit, so that an interrupted or failed command ends soon. */
   void abortBriefly(Upload upload) throws IOException, InterruptedException {
     try {
       transport.sendBriefly(upload.request("DELETE"));
