@@ -27,9 +27,9 @@ import java.util.OptionalLong;
 public record RaftGroupSettings(RaftSettings raft, long snapshotAfterEntries, long snapshotAfterBytes, int catchUpMessageBytes, long retainLogBytes,
     long logCacheBytes, long maxInFlightBytes, long maxStateBytes, OptionalLong recordsInMemoryBytes, long maxCommandBytes,
     int maxParkedQueries, int maxRestarts, Duration restartBackoffMin, Duration restartBackoffMax) {
-  /** The dispatcher of the actors of all groups. */
-  static final String DISPATCHER = "flotilla.raft.dispatcher";
-  /** The threads of state machines with records on disk. */
+  /** The dispatcher of the actors of all groups, and of the other actors on a request's path. */
+  public static final String DISPATCHER = "flotilla.raft.dispatcher";
+  /** The threads of state machines that may block: those with records on disk, and those of users. */
   static final String DISK_DISPATCHER = "flotilla.raft.disk-dispatcher";
 
   /** The key-value store has the default of this key. Without the store, no state machine can spill. */

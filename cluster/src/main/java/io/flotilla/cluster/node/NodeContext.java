@@ -12,6 +12,7 @@ import io.flotilla.codec.MalformedException;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftClock;
+import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.RaftPeer;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,8 @@ import org.apache.pekko.actor.typed.Props;
 
 /** What a node offers to its services. A service that takes time, randomness and messages only from here runs in the simulation. */
 public final class NodeContext {
+  static final Props ON_LOOPS = DispatcherSelector.fromConfig(RaftGroupSettings.DISPATCHER);
+
   private final Platform platform;
   private final Contact self;
   private final ClusterDirectory directory;
@@ -139,6 +142,11 @@ public final class NodeContext {
   /** The same for an actor that uses the disk or computes for long. */
   public <T> ActorRef<T> spawnBlocking(Behavior<T> behavior, String name) {
     return platform.spawn(behavior, name, DispatcherSelector.blocking());
+  }
+
+  /** The same for an actor that each request passes. It shares its threads with Raft, so its work must be brief. */
+  public <T> ActorRef<T> spawnOnLoops(Behavior<T> behavior, String name) {
+    return platform.spawn(behavior, name, ON_LOOPS);
   }
 
   /** Sends a message to the actor with this name on a node. The message may be lost. */
