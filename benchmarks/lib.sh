@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Functions for the scripts in this folder, which source this file.
 
 # The first of three consecutive ports. They differ from the default ports, so that the benchmarks do not disturb a cluster in use.
@@ -25,6 +26,13 @@ require() { # option, value, pattern, rule
 require_list() { # option, value, pattern of an item, rule
   require "$1" "$2" "($3)(,($3))*" "a list of $4"
   [ -z "$(tr , '\n' <<< "$2" | sort | uniq -d)" ] || refuse "$1 = $2: must not name an item twice"
+}
+
+require_programs() { # what needs them, programs
+  local program
+  for program in "${@:2}"; do
+    command -v "$program" > /dev/null || refuse "$1 needs $program, which must be on the PATH"
+  done
 }
 
 script_head() { sed -n '2,/^set /s/^# \{0,1\}//p' "$0"; }
@@ -65,7 +73,7 @@ stop_peers() { end_peers_by TERM; }
 
 end_peers_by() { # signal
   local pid
-  for pid in $PEER_PIDS; do kill "-$1" "$pid" && wait "$pid" || true; done 2> /dev/null
+  for pid in $PEER_PIDS; do { kill "-$1" "$pid" && wait "$pid"; } || true; done 2> /dev/null
   PEER_PIDS=""
 }
 
@@ -82,17 +90,37 @@ fetch_libraries() { # folder in benchmarks with a pom.xml, file for the class pa
 
 # Starts a cluster for the programs in store-peers, sets JAVA and CONTACT, and prints the head of their table.
 start_for_programs() { # further options of "up"
+  start_without_table "$@"
+  print_table_head
+}
+
+start_without_table() { # further options of "up"
   fetch_libraries store-peers "$WORK/classpath"
   flotilla up --detach --nodes 3 --data "$DATA" --http-port "$FLOTILLA_PORT" "$@" > /dev/null
   JAVA=("$(readlink "/proc/$(node_field "$DATA" n1 pid)/exe")" -Dflotilla.log.level=ERROR -cp "$ROOT/cli/target/launcher/lib/*:$(cat "$WORK/classpath")")
+  # shellcheck disable=SC2034 # The scripts use it.
   CONTACT=$(ask "$DATA" /v1/cluster | json_field address)
   describe_machine
+}
+
+print_table_head() {
   printf '\n| figure, median of %s | measured | beside | ratio |\n| --- | ---: | ---: | ---: |\n' "$NUMBER"
 }
 
 run_program() { # program in store-peers, its arguments
   "${JAVA[@]}" "@$ROOT/cli/jvm/bench.options" -Drounds="$NUMBER" "$ROOT/benchmarks/store-peers/$1.java" "${@:2}"
 }
+
+# Runs h2load, by default with one connection and one outstanding request. The next functions read its report.
+run_h2load() { quietly h2load -D "$@"; } # seconds, further arguments
+
+run_grpc() { # seconds, URL, method of etcd's service KV whose request is in WORK/METHOD.grpc, further options of h2load
+  run_h2load "$1" -d "$WORK/$3.grpc" -H 'content-type: application/grpc' -H 'te: trailers' "${@:4}" "$2/etcdserverpb.KV/$3"
+}
+
+h2load_count() { sed -nE "s/^requests:.* ([0-9]+) $1.*/\1/p" "$WORK/output"; } # succeeded or failed
+
+h2load_body_bytes() { sed -nE 's/^traffic:.*\(([0-9]+)\) data.*/\1/p' "$WORK/output"; }
 
 start_zookeeper() { # command that starts Java with ZooKeeper's libraries
   local i
@@ -165,10 +193,10 @@ node_ids() { # data folder
   grep -o '"id":"[^"]*"' "$1/nodes.json" | sed -E 's/.*:"(.*)"/\1/'
 }
 
-leader() { # data folder
+leader() { # data folder, group (g1)
   local id
   for id in $(node_ids "$1"); do
-    curl -sf --max-time 2 "$(node_field "$1" "$id" http)/v1/groups/g1" | grep -o '"leader":"[^"]*"' | sed -E 's/.*:"(.*)"/\1/' | grep . && return
+    curl -sf --max-time 2 "$(node_field "$1" "$id" http)/v1/groups/${2:-g1}" | grep -o '"leader":"[^"]*"' | sed -E 's/.*:"(.*)"/\1/' | grep . && return
   done
   return 1
 }
@@ -183,7 +211,7 @@ processor_ticks() { # data folder
 }
 
 # Kills the leader while one client writes, and restarts the node. Prints the client's results as JSON.
-kill_leader() { # data folder, duration of the writes in seconds
+kill_leader() { # data folder, duration of the writes in seconds, the cluster's launcher (this checkout's)
   local id writer
   flotilla bench failover --json --data "$1" --duration "${2}s" > "$WORK/gap" &
   writer=$!
@@ -193,7 +221,7 @@ kill_leader() { # data folder, duration of the writes in seconds
   wait "$writer" || say "writes did not succeed again after the kill of $id"
   cat "$WORK/gap"
   rm "$WORK/gap"
-  flotilla up --detach --data "$1" > /dev/null 2>&1
+  "${3:-$ROOT/flotilla}" up --detach --data "$1" > /dev/null 2>&1
 }
 
 # Prints a field of a JSON line from "bench --json".

@@ -1,0 +1,180 @@
+# shellcheck shell=bash
+# Measures two systems of three servers each with clients that need little CPU time: h2load and zookeeper-load.c.
+# A script sources this file after lib.sh, and defines these functions. A protocol is etcd, zookeeper or rest.
+#   pid_of SYSTEM NUMBER             the process of a server, whose number is 1, 2 or 3
+#   port_of SYSTEM NUMBER PROTOCOL   its port on 127.0.0.1
+#   await_leader SYSTEM PROTOCOL     the number of the server that leads the protocol's data
+
+# Without this, a failed check inside $(…) would not end the script.
+shopt -s inherit_errexit
+
+# The seconds of load that each system gets before the first round, and the seconds of one load in a round.
+WARM_UP=${WARM_UP:-90}
+ROUND_SECONDS=${ROUND_SECONDS:-3}
+VALUE_BYTES=256
+
+declare -A LOAD_TITLES=(
+  [etcd-read]="etcd: Range, 1 outstanding"
+  [etcd-reads]="etcd: Range, 64 outstanding"
+  [etcd-write]="etcd: Put, 1 outstanding"
+  [etcd-write-at-follower]="etcd: Put, 1 outstanding, at a follower"
+  [etcd-writes]="etcd: Put, 64 outstanding"
+  [rest-read]="REST: GET, 1 outstanding"
+  [zookeeper-write]="ZooKeeper: setData, 1 session"
+  [zookeeper-writes]="ZooKeeper: setData, 16 sessions with 4 outstanding each"
+  [zookeeper-reads]="ZooKeeper: sync and getData, 16 sessions with 4 outstanding each"
+)
+
+require_durations() { # names of WARM_UP and ROUND_SECONDS for the user
+  require "$1" "$WARM_UP" '0|[1-9][0-9]*' "a whole number of seconds"
+  require "$2" "$ROUND_SECONDS" '[1-9][0-9]*' "a positive whole number of seconds"
+  [ -r /proc/self/schedstat ] || refuse "/proc/self/schedstat is missing: the kernel must be Linux with CONFIG_SCHED_INFO"
+}
+
+url_of() { echo "http://127.0.0.1:$(port_of "$@")"; } # system, number, protocol
+
+# Prints the requests' value.
+load_value() { head -c "$VALUE_BYTES" /dev/zero; }
+
+# Writes the key "load" that the reads need, or builds the client.
+prepare_loads() { # system, protocol
+  case $2 in
+    etcd)
+      # A gRPC message follows a flag and its length in four bytes. Field 1 is the key, and field 2 is the value.
+      printf '\x00\x00\x00\x00\x06\x0a\x04load' > "$WORK/Range.grpc"
+      { printf '\x00\x00\x00\x01\x09\x0a\x04load\x12\x80\x02'; load_value; } > "$WORK/Put.grpc"
+      quietly curl -sSf -d "{\"key\":\"$(printf load | base64)\",\"value\":\"$(load_value | base64 -w 0)\"}" \
+        "$(url_of "$1" "$(await_leader "$1" etcd)" etcd)/v3/kv/put" ;;
+    rest) load_value | quietly curl -sSf -X PUT --data-binary @- "$(url_of "$1" "$(await_leader "$1" rest)" rest)/v1/kv/load" ;;
+    zookeeper) [ -x "$WORK/zookeeper-load" ] || quietly gcc -O2 -o "$WORK/zookeeper-load" "$ROOT/benchmarks/zookeeper-load.c" ;;
+  esac
+}
+
+# Prints the number of successful requests, and fails if h2load has seen another outcome.
+succeeded_requests() {
+  grep -q ' 0 failed, 0 errored, 0 timeout' "$WORK/output" || fail "requests have failed: $(cat "$WORK/output")"
+  h2load_count succeeded
+}
+
+# h2load does not read gRPC's status, which is in the trailers. So a read counts only if the answers are large enough for their values.
+read_load() { # seconds, run_h2load or run_grpc, its further arguments
+  local count
+  "$2" "$1" "${@:3}"
+  count=$(succeeded_requests)
+  [ "$(h2load_body_bytes)" -ge $((count * VALUE_BYTES)) ] || fail "some of $count reads returned no value: $(cat "$WORK/output")"
+  echo "$count $1"
+}
+
+etcd_revision() { curl -sSf -d '{"key":"AA=="}' "$1/v3/kv/range" | json_field revision; } # URL
+
+# For the same reason, each Put must have raised the revision.
+put_load() { # seconds, URL, outstanding requests
+  local before count rise
+  before=$(etcd_revision "$2")
+  run_grpc "$1" "$2" Put -m "$3"
+  count=$(succeeded_requests)
+  rise=$(($(etcd_revision "$2") - before))
+  [ "$rise" -ge "$count" ] || fail "$2 answered $count Puts, but its revision rose only by $rise"
+  echo "$count $1"
+}
+
+zookeeper_load() { # set or sync, sessions, outstanding operations of each, seconds, system, numbers of servers
+  local i ports=()
+  for i in "${@:6}"; do ports+=("$(port_of "$5" "$i" zookeeper)"); done
+  "$WORK/zookeeper-load" "${@:1:4}" "${ports[@]}"
+}
+
+# Prints the number of operations, and the seconds that they took.
+run_load() { # load, system, number of its leader, seconds
+  local url
+  url=$(url_of "$2" "$3" "${1%%-*}")
+  case $1 in
+    etcd-read) read_load "$4" run_grpc "$url" Range -m 1 ;;
+    etcd-reads) read_load "$4" run_grpc "$url" Range -m 64 ;;
+    etcd-write) put_load "$4" "$url" 1 ;;
+    etcd-write-at-follower) put_load "$4" "$(url_of "$2" $(($3 % 3 + 1)) etcd)" 1 ;;
+    etcd-writes) put_load "$4" "$url" 64 ;;
+    rest-read) read_load "$4" run_h2load --h1 "$url/v1/kv/load" ;;
+    zookeeper-write) zookeeper_load set 1 1 "$4" "$2" "$3" ;;
+    zookeeper-writes) zookeeper_load set 16 4 "$4" "$2" 1 2 3 ;;
+    zookeeper-reads) zookeeper_load sync 16 4 "$4" "$2" 1 2 3 ;;
+  esac
+}
+
+# Prints a line for each thread of the servers except the JIT compilers: its id, its CPU time in ns, and its context switches.
+thread_counters() { # system
+  local i tasks
+  for i in 1 2 3; do
+    tasks=/proc/$(pid_of "$1" "$i")/task
+    [ -d "$tasks" ] || fail "server $i of $1 has ended"
+    # A thread may end before grep reads its files.
+    { grep -s '' "$tasks"/*/comm "$tasks"/*/schedstat || true; } | awk -F '[/: ]' '
+      $6 == "comm" && /:C[12] Compiler/ { compiles[$5] = 1 }
+      $6 == "schedstat" && !compiles[$5] { print $5, $7, $9 }'
+  done
+}
+
+# Appends a line to the results: the rate, and the µs of CPU time and the context switches for each operation.
+measure_load() { # load, system
+  local leader result
+  leader=$(await_leader "$2" "${1%%-*}")
+  thread_counters "$2" > "$WORK/threads-before"
+  result=$(run_load "$1" "$2" "$leader" "$ROUND_SECONDS")
+  thread_counters "$2" > "$WORK/threads-after"
+  [ "${result% *}" -gt 0 ] || fail "$2 completed no operation of the load \"${LOAD_TITLES[$1]}\""
+  awk -v operations="${result% *}" -v seconds="${result#* }" '
+    NR == FNR { nanos_before[$1] = $2; switches_before[$1] = $3; next }
+    { nanos += $2 - nanos_before[$1]; switches += $3 - switches_before[$1] }
+    END { printf "%f %f %f\n", operations / seconds, nanos / 1000 / operations, switches / operations }
+  ' "$WORK/threads-before" "$WORK/threads-after" >> "$WORK/$1.$2.rounds"
+}
+
+# The loads take turns of a second, so that the JIT compilers see all of them.
+warm_up() { # system, other system, loads
+  local loads=("${@:3}") protocol system second load leader
+  for protocol in $(printf '%s\n' "${loads[@]%%-*}" | sort -u); do
+    for system in "$1" "$2"; do prepare_loads "$system" "$protocol"; done
+  done
+  say "warming up each system for $WARM_UP s"
+  for second in $(seq "$WARM_UP"); do
+    load=${loads[second % ${#loads[@]}]}
+    for system in "$1" "$2"; do
+      leader=$(await_leader "$system" "${load%%-*}")
+      run_load "$load" "$system" "$leader" 1 > /dev/null
+    done
+  done
+}
+
+# The order of the systems changes with each round, so that neither profits from its place.
+measure_loads() { # rounds, system, other system, loads
+  local systems=("$2" "$3") round load
+  for round in $(seq "$1"); do
+    say "round $round of $1"
+    for load in "${@:4}"; do
+      measure_load "$load" "${systems[round % 2]}"
+      measure_load "$load" "${systems[1 - round % 2]}"
+    done
+  done
+}
+
+# A ratio is the median of the ratios within each round.
+print_loads() { # rounds, system, other system, loads
+  local load figure medians
+  printf '\n| load, median of %s | a second: %s | %s | ratio | µs of CPU time for each: %s | %s | context switches for each: %s | %s |\n' \
+    "$1" "$2" "$3" "$2" "$3" "$2" "$3"
+  echo "| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |"
+  for load in "${@:4}"; do
+    medians=()
+    # shellcheck disable=SC2016 # These are awk's fields.
+    for figure in '$1' '$4' '$1 / $4' '$2' '$5' '$3' '$6'; do
+      medians+=("$(paste "$WORK/$load.$2.rounds" "$WORK/$load.$3.rounds" | awk "{ print $figure }" | median)")
+    done
+    LC_ALL=C printf '| %s | %.0f | %.0f | %.2f | %.0f | %.0f | %.1f | %.1f |\n' "${LOAD_TITLES[$load]}" "${medians[@]}"
+  done
+}
+
+compare_loads() { # rounds, system, other system, loads
+  warm_up "${@:2}"
+  measure_loads "$@"
+  print_loads "$@"
+}
