@@ -1,5 +1,6 @@
 package io.flotilla.etcd.gateway;
 
+import io.flotilla.etcd.gateway.GatewayMessage.ClientStalled;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.port.budget.Account;
 import io.flotilla.port.budget.Share;
@@ -7,25 +8,26 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /** What one call holds of the memory for answers. While it holds any, the call must make progress, or counts as stalled. */
 final class AnswerShare {
   private final Account account;
   private final Share share;
   private final SharedEvents sharedEvents;
-  private final Loop loop;
+  private final Self self;
   private final Runnable endCall;
   private final List<SharedEvents.Events> events = new ArrayList<>();
   /** With the events for which another call pays. */
   private long heldBytes;
   private boolean isClosed;
 
-  AnswerShare(Account account, SharedEvents sharedEvents, Loop loop, Runnable endCall) {
+  AnswerShare(Account account, SharedEvents sharedEvents, Self self, Runnable endCall) {
     this.account = account;
     this.sharedEvents = sharedEvents;
-    this.loop = loop;
+    this.self = self;
     this.endCall = endCall;
-    share = account.newShare(() -> loop.execute(this::onStalled));
+    share = account.newShare(() -> self.tell(new ClientStalled(this)));
   }
 
   long heldBytes() {
@@ -88,19 +90,19 @@ final class AnswerShare {
    * Reserves room for a page. It is a share of its own, because a stream may wait for several pages. It is as large as the
    * call will be, so that a large call cannot grow in the room for small ones.
    *
-   * @param onRoom runs in a later task
+   * @param hasRoom is completed by a later message
    */
-  Share reserve(long bytes, Runnable onRoom) {
+  Share reserve(long bytes, CompletableFuture<Void> hasRoom) {
     Share room = account.newShare();
     long allBytes = share.bytes() + bytes;
-    if (room.growTo(allBytes, allBytes, () -> loop.execute(onRoom))) {
-      loop.execute(onRoom);
+    if (room.growTo(allBytes, allBytes, () -> self.completeLater(hasRoom))) {
+      self.completeLater(hasRoom);
     }
     return room;
   }
 
   /** Shared events leave the memory only with their last holder, so the other stalled ones end too. */
-  private void onStalled() {
+  void onStalled() {
     Set<AnswerShare> stalled = new LinkedHashSet<>(List.of(this));
     events.forEach(held -> held.holders().stream().filter(other -> other.share.isStalled()).forEach(stalled::add));
     stalled.forEach(each -> each.endCall.run());

@@ -2,6 +2,7 @@ package io.flotilla.etcd.gateway;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.flotilla.etcd.gateway.GatewayMessage.ReleaseRoom;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.Method;
@@ -28,19 +29,19 @@ final class Call {
   final Metadata metadata;
   final long beganNanos;
   final Sink sink;
-  final Loop loop;
+  final Self self;
   final AnswerShare memory;
   private final SequencedSet<Consumer<Code>> endActions = new LinkedHashSet<>();
   private CompletionStage<Void> turn = completedFuture(null);
   private boolean isEnded;
 
-  Call(Method method, Metadata metadata, Sink sink, Account account, GatewayContext context) {
+  Call(Method method, Metadata metadata, Sink sink, Account account, Self self, SharedEvents sharedEvents) {
     this.method = method;
     this.metadata = metadata;
     this.sink = sink;
-    loop = context.loop;
-    memory = new AnswerShare(account, context.sharedEvents, loop, () -> fail(EtcdError.TIMED_OUT));
-    beganNanos = loop.nanos();
+    this.self = self;
+    memory = new AnswerShare(account, sharedEvents, self, () -> fail(EtcdError.TIMED_OUT));
+    beganNanos = self.nanos();
   }
 
   // Responses
@@ -77,11 +78,11 @@ final class Call {
     turn = done;
     var _ = earlier.thenCompose(_ -> step.get()).whenComplete((_, failure) -> {
       if (failure != null) {
-        fail(loop.errorOf(failure));
+        fail(self.errorOf(failure));
       }
       if (isEnded) {
         // The waiting steps now fail at once, and thousands would overflow the stack.
-        loop.execute(() -> done.complete(null));
+        self.completeLater(done);
       } else {
         done.complete(null);
       }
@@ -123,12 +124,12 @@ final class Call {
   /** Runs a read once the call has room for a page of this size. The read also runs if the call ends, and must then fail. */
   <T> CompletionStage<T> withRoom(long pageBytes, Supplier<CompletionStage<T>> read) {
     CompletableFuture<Void> due = new CompletableFuture<>();
-    Consumer<Code> giveUp = _ -> loop.execute(() -> due.complete(null));
+    Consumer<Code> giveUp = _ -> self.completeLater(due);
     onEnd(giveUp);
-    Share room = memory.reserve(pageBytes, () -> due.complete(null));
+    Share room = memory.reserve(pageBytes, due);
     return due.thenCompose(_ -> read.get()).whenComplete((_, _) -> {
       forget(giveUp);
-      loop.execute(room::close); // By then the caller has counted the page.
+      self.tell(new ReleaseRoom(room)); // By then the caller has counted the page.
     });
   }
 

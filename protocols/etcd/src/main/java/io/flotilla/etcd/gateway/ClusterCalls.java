@@ -75,7 +75,7 @@ final class ClusterCalls {
     ClusterView view = node.directory().latest();
     SortedSet<String> members = view.members().getOrDefault(EtcdGroup.ID, new TreeSet<>());
     Stream<String> asked = members.contains(node.self().id()) ? Stream.of(node.self().id()) : members.stream();
-    return context.loop.adopt(Asks.gather(asked.flatMap(member -> view.addressOf(member).stream()).map(address ->
+    return context.self.adopt(Asks.gather(asked.flatMap(member -> view.addressOf(member).stream()).map(address ->
             Asks.<RaftPeer.Command, ReplicaStatus>maybeAsk(node.system(), node.actors().replica(address, EtcdGroup.ID),
                 RaftPeer.GetStatus::new, STATUS_LIMIT))))
         .thenApply(answers ->

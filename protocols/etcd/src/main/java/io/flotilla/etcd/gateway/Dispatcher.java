@@ -2,24 +2,44 @@ package io.flotilla.etcd.gateway;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.flotilla.etcd.gateway.GatewayMessage.AdvanceWatchers;
+import io.flotilla.etcd.gateway.GatewayMessage.ClientStalled;
+import io.flotilla.etcd.gateway.GatewayMessage.FailCall;
+import io.flotilla.etcd.gateway.GatewayMessage.Failed;
+import io.flotilla.etcd.gateway.GatewayMessage.FlushWrites;
+import io.flotilla.etcd.gateway.GatewayMessage.ReleaseRoom;
+import io.flotilla.etcd.gateway.GatewayMessage.RequestReceived;
+import io.flotilla.etcd.gateway.GatewayMessage.RequestsEnded;
+import io.flotilla.etcd.gateway.GatewayMessage.Stop;
+import io.flotilla.etcd.gateway.GatewayMessage.Succeeded;
+import io.flotilla.etcd.gateway.GatewayMessage.Tick;
 import io.flotilla.etcd.wire.ClusterMessages.AlarmRequest;
+import io.flotilla.etcd.wire.ClusterMessages.AuthStatusRequest;
 import io.flotilla.etcd.wire.ClusterMessages.AuthenticateRequest;
+import io.flotilla.etcd.wire.ClusterMessages.DefragmentRequest;
 import io.flotilla.etcd.wire.ClusterMessages.MemberListRequest;
+import io.flotilla.etcd.wire.ClusterMessages.StatusRequest;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.KvMessages.CompactionRequest;
+import io.flotilla.etcd.wire.KvMessages.DeleteRangeRequest;
+import io.flotilla.etcd.wire.KvMessages.PutRequest;
 import io.flotilla.etcd.wire.KvMessages.RangeRequest;
 import io.flotilla.etcd.wire.KvMessages.TxnRequest;
 import io.flotilla.etcd.wire.LeaseMessages.LeaseGrantRequest;
-import io.flotilla.etcd.wire.LeaseMessages.LeaseReference;
+import io.flotilla.etcd.wire.LeaseMessages.LeaseKeepAliveRequest;
+import io.flotilla.etcd.wire.LeaseMessages.LeaseLeasesRequest;
+import io.flotilla.etcd.wire.LeaseMessages.LeaseRevokeRequest;
 import io.flotilla.etcd.wire.LeaseMessages.LeaseTimeToLiveRequest;
 import io.flotilla.etcd.wire.LockMessages.CampaignRequest;
 import io.flotilla.etcd.wire.LockMessages.LeaderRequest;
 import io.flotilla.etcd.wire.LockMessages.LockRequest;
+import io.flotilla.etcd.wire.LockMessages.ObserveRequest;
 import io.flotilla.etcd.wire.LockMessages.ProclaimRequest;
 import io.flotilla.etcd.wire.LockMessages.ResignRequest;
 import io.flotilla.etcd.wire.LockMessages.UnlockRequest;
 import io.flotilla.etcd.wire.Method;
+import io.flotilla.etcd.wire.Request;
 import io.flotilla.etcd.wire.WatchMessages.WatchRequest;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -31,8 +51,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Passes each request to its service, and looks after the calls that are open. */
+/** The gateway's actor. It passes each request to its service, and looks after the calls that are open. */
 final class Dispatcher {
   private static final Duration TICK = Duration.ofMillis(250);
 
@@ -46,29 +68,64 @@ final class Dispatcher {
   private final LeaderCheck leaderCheck;
   private final Retention retention;
   private final Set<Call> calls = new LinkedHashSet<>();
-  private final Map<Call, RequestStream> streams = new LinkedHashMap<>();
+  private final Map<Call, WatchStream> watches = new LinkedHashMap<>();
   private Optional<CompletableFuture<Void>> stopped = Optional.empty();
 
-  Dispatcher(GatewayContext context, GatewayEvents events) {
+  static Behavior<GatewayMessage> create(GatewayContext context, WatcherCount watchers, GatewayEvents events) {
+    return Behaviors.withTimers(timers -> {
+      timers.startTimerWithFixedDelay(new Tick(), TICK);
+      return new Dispatcher(context, watchers, events).running();
+    });
+  }
+
+  private Dispatcher(GatewayContext context, WatcherCount watchers, GatewayEvents events) {
     this.context = context;
+    this.watchers = watchers;
     this.events = events;
     Listings listings = new Listings(context);
     kv = new KvCalls(context, listings);
     leases = new LeaseCalls(context);
     locks = new LockCalls(context, listings, leases);
     cluster = new ClusterCalls(context);
-    watchers = new WatcherCount(context.settings.maxWatchers());
     leaderCheck = new LeaderCheck(context);
     retention = new Retention(context);
   }
 
-  void onRequest(Call call, Record request, CompletableFuture<Void> handled) {
+  /** A bug in one call must not end the other calls, so the actor keeps its state. */
+  private Behavior<GatewayMessage> running() {
+    return Behaviors.receiveMessage(message -> {
+      try {
+        onMessage(message);
+      } catch (RuntimeException bug) {
+        context.self.report(bug);
+      }
+      return Behaviors.same();
+    });
+  }
+
+  private void onMessage(GatewayMessage message) {
+    switch (message) {
+      case RequestReceived(var call, var request, var handled) -> onRequest(call, request, handled);
+      case RequestsEnded(var call)          -> onRequestsEnded(call);
+      case FailCall(var call, var error)    -> call.fail(error);
+      case Stop(var done)                   -> onStop(done);
+      case ClientStalled(var share)         -> share.onStalled();
+      case Tick _                           -> onTick();
+      case FlushWrites(var lanes)           -> lanes.flush();
+      case AdvanceWatchers(var stream)      -> stream.advance();
+      case ReleaseRoom(var room)            -> room.close();
+      case Succeeded<?> succeeded           -> succeeded.complete();
+      case Failed(var awaited, var failure) -> awaited.completeExceptionally(failure);
+    }
+  }
+
+  private void onRequest(Call call, Request request, CompletableFuture<Void> handled) {
     var _ = completedFuture(request).thenCompose(_ -> {
       begin(call);
       return dispatch(call, request);
     }).whenComplete((_, failure) -> {
       if (failure != null) {
-        call.fail(context.loop.errorOf(failure));
+        call.fail(context.self.errorOf(failure));
       }
       handled.complete(null);
     });
@@ -82,59 +139,60 @@ final class Dispatcher {
     }
   }
 
-  private CompletionStage<Void> dispatch(Call call, Record request) {
-    return switch (call.method) {
-      case RANGE              -> kv.range(call, (RangeRequest) request).thenCompose(call::finish);
-      case PUT, DELETE_RANGE  -> kv.write(call, request).thenCompose(call::finish);
-      case TXN                -> kv.txn(call, (TxnRequest) request).thenCompose(call::finish);
-      case COMPACT            -> kv.compact(call, (CompactionRequest) request).thenCompose(call::finish);
-      case WATCH              ->
-          streams.computeIfAbsent(call, _ -> new WatchStream(context, call, watchers)).onRequest(request);
-      case LEASE_GRANT        -> leases.grant(call, (LeaseGrantRequest) request).thenCompose(call::finish);
-      case LEASE_REVOKE       -> leases.revoke(call, (LeaseReference) request).thenCompose(call::finish);
-      case LEASE_KEEP_ALIVE   -> streams.computeIfAbsent(call, leases::keepAlive).onRequest(request);
-      case LEASE_TIME_TO_LIVE -> leases.timeToLive(call, (LeaseTimeToLiveRequest) request).thenCompose(call::finish);
-      case LEASE_LEASES       -> leases.list(call).thenCompose(call::finish);
-      case LOCK               -> locks.lock(call, (LockRequest) request).thenCompose(call::finish);
-      case UNLOCK             -> locks.unlock(call, (UnlockRequest) request).thenCompose(call::finish);
-      case CAMPAIGN           -> locks.campaign(call, (CampaignRequest) request).thenCompose(call::finish);
-      case PROCLAIM           -> locks.proclaim(call, (ProclaimRequest) request).thenCompose(call::finish);
-      case LEADER             -> locks.leader(call, (LeaderRequest) request).thenCompose(call::finish);
-      case OBSERVE            -> locks.observe(call, (LeaderRequest) request);
-      case RESIGN             -> locks.resign(call, (ResignRequest) request).thenCompose(call::finish);
-      case MEMBER_LIST        -> cluster.members((MemberListRequest) request).thenCompose(call::finish);
-      case STATUS             -> cluster.status(call).thenCompose(call::finish);
-      case ALARM              -> cluster.alarm(call, (AlarmRequest) request).thenCompose(call::finish);
-      case DEFRAGMENT         -> cluster.acknowledge(call).thenCompose(call::finish);
-      case AUTHENTICATE       -> cluster.authenticate((AuthenticateRequest) request).thenCompose(call::finish);
-      case AUTH_STATUS        -> cluster.authStatus().thenCompose(call::finish);
+  private CompletionStage<Void> dispatch(Call call, Request request) {
+    return switch (request) {
+      case RangeRequest range            -> kv.range(call, range).thenCompose(call::finish);
+      case PutRequest put                -> kv.write(call, put).thenCompose(call::finish);
+      case DeleteRangeRequest deletion   -> kv.write(call, deletion).thenCompose(call::finish);
+      case TxnRequest txn                -> kv.txn(call, txn).thenCompose(call::finish);
+      case CompactionRequest compaction  -> kv.compact(call, compaction).thenCompose(call::finish);
+      case WatchRequest watch            -> watchOf(call).onRequest(watch);
+      case LeaseGrantRequest grant       -> leases.grant(call, grant).thenCompose(call::finish);
+      case LeaseRevokeRequest revoke     -> leases.revoke(call, revoke).thenCompose(call::finish);
+      case LeaseKeepAliveRequest renewal -> leases.keepAlive(call, renewal);
+      case LeaseTimeToLiveRequest lease  -> leases.timeToLive(call, lease).thenCompose(call::finish);
+      case LeaseLeasesRequest _          -> leases.list(call).thenCompose(call::finish);
+      case LockRequest lock              -> locks.lock(call, lock).thenCompose(call::finish);
+      case UnlockRequest unlock          -> locks.unlock(call, unlock).thenCompose(call::finish);
+      case CampaignRequest campaign      -> locks.campaign(call, campaign).thenCompose(call::finish);
+      case ProclaimRequest proclaim      -> locks.proclaim(call, proclaim).thenCompose(call::finish);
+      case LeaderRequest leader          -> locks.leader(call, leader).thenCompose(call::finish);
+      case ObserveRequest observe        -> locks.observe(call, observe);
+      case ResignRequest resign          -> locks.resign(call, resign).thenCompose(call::finish);
+      case MemberListRequest members     -> cluster.members(members).thenCompose(call::finish);
+      case StatusRequest _               -> cluster.status(call).thenCompose(call::finish);
+      case AlarmRequest alarm            -> cluster.alarm(call, alarm).thenCompose(call::finish);
+      case DefragmentRequest _           -> cluster.acknowledge(call).thenCompose(call::finish);
+      case AuthenticateRequest login     -> cluster.authenticate(login).thenCompose(call::finish);
+      case AuthStatusRequest _           -> cluster.authStatus().thenCompose(call::finish);
     };
   }
 
+  private WatchStream watchOf(Call call) {
+    return watches.computeIfAbsent(call, _ -> new WatchStream(context, call, watchers));
+  }
+
   /** As in etcd, a watch stays open even if it has had no request. An empty one makes deadlines and stops apply to it. */
-  void onEndOfRequests(Call call) {
-    if (streams.containsKey(call)) {
-      streams.get(call).onEndOfRequests();
-    } else if (call.method == Method.WATCH) {
+  private void onRequestsEnded(Call call) {
+    if (call.method != Method.WATCH) {
+      var _ = call.inTurn(() -> completedFuture(null)).thenRun(call::succeed);
+    } else if (!watches.containsKey(call)) {
       onRequest(call, new WatchRequest(Optional.empty(), Optional.empty(), Optional.empty()), new CompletableFuture<>());
-    } else {
-      call.succeed();
     }
   }
 
   private void onEnded(Call call, Code code) {
     calls.remove(call);
-    streams.remove(call);
-    events.ended(call.method, code, context.loop.nanos() - call.beganNanos);
+    watches.remove(call);
+    events.ended(call.method, code, context.self.nanos() - call.beganNanos);
     maybeEndStop();
   }
 
-  void onTick() {
-    context.loop.ignoreErrors(context.loop.after(TICK).thenRun(this::onTick));
-    long nowNanos = context.loop.nanos();
+  private void onTick() {
+    long nowNanos = context.self.nanos();
     failAll(call -> isLate(call, nowNanos), EtcdError.DEADLINE_EXCEEDED);
     context.answers.endStalled();
-    List.copyOf(streams.values()).forEach(stream -> stream.onTick(nowNanos));
+    List.copyOf(watches.values()).forEach(stream -> stream.onTick(nowNanos));
     if (calls.stream().anyMatch(Dispatcher::needsLeader)) {
       leaderCheck.maybeBegin(nowNanos, () -> failAll(Dispatcher::needsLeader, EtcdError.NO_LEADER));
     }
@@ -154,12 +212,7 @@ final class Dispatcher {
     calls.stream().filter(isMeant).toList().forEach(call -> call.fail(error));
   }
 
-  /** Any thread may call this. */
-  int watchers() {
-    return watchers.count();
-  }
-
-  void stop(CompletableFuture<Void> done) {
+  private void onStop(CompletableFuture<Void> done) {
     context.beginStop();
     stopped = Optional.of(done);
     failAll(call -> call.method.mayWait(), EtcdError.STOPPED);

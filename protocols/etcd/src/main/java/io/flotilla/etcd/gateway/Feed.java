@@ -38,7 +38,7 @@ final class Feed {
   }
 
   private final Pages pages;
-  private final Loop loop;
+  private final Self self;
   private final Set<Listener> all = new LinkedHashSet<>();
   private final Map<ByteBuffer, Set<Listener>> byKey = new HashMap<>();
   private final Set<Listener> ofRanges = new LinkedHashSet<>();
@@ -46,9 +46,9 @@ final class Feed {
   private Position position = Position.startOf(1);
   private boolean isReading;
 
-  Feed(Pages pages, Loop loop) {
+  Feed(Pages pages, Self self) {
     this.pages = pages;
-    this.loop = loop;
+    this.self = self;
   }
 
   /** The listeners have been told of all changes up to this revision. */
@@ -97,8 +97,8 @@ final class Feed {
     if (isReading) {
       ReadChanges query = new ReadChanges(KeySpan.ALL, position, Long.MAX_VALUE, Wanted.KEYS);
       var _ = pages.ask(query, GroupRequest.Kind.LONG_UNCONFIRMED_QUERY).thenAccept(this::onPage).exceptionallyCompose(failure -> {
-        EtcdError _ = loop.errorOf(failure);
-        return loop.after(ClientTime.RETRY_PAUSE);
+        EtcdError _ = self.errorOf(failure);
+        return self.after(ClientTime.RETRY_PAUSE);
       }).thenRun(this::read);
     }
   }

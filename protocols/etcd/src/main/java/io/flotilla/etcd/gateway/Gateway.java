@@ -2,13 +2,21 @@ package io.flotilla.etcd.gateway;
 
 import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.etcd.gateway.GatewayMessage.FailCall;
+import io.flotilla.etcd.gateway.GatewayMessage.RequestReceived;
+import io.flotilla.etcd.gateway.GatewayMessage.RequestsEnded;
+import io.flotilla.etcd.gateway.GatewayMessage.Stop;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.EtcdException;
 import io.flotilla.etcd.wire.Method;
+import io.flotilla.etcd.wire.Request;
 import io.flotilla.port.budget.Account;
+import io.flotilla.port.budget.FairBudget;
 import io.flotilla.port.budget.User;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** A node's gateway to the group of etcd's keys. A port opens an {@link Exchange} for each call. Thread-safe. */
 public final class Gateway {
@@ -24,15 +32,15 @@ public final class Gateway {
     }
 
     /** Passes on a request of the method's type. The result completes once the request needs no more memory. */
-    public CompletionStage<Void> receive(Record request) {
+    public CompletionStage<Void> receive(Request request) {
       CompletableFuture<Void> handled = new CompletableFuture<>();
-      context.loop.execute(() -> dispatcher.onRequest(call, request, handled));
+      self.tell(new RequestReceived(call, request, handled));
       return handled;
     }
 
     /** The client of a stream sends no more requests. */
     public void endRequests() {
-      context.loop.execute(() -> dispatcher.onEndOfRequests(call));
+      self.tell(new RequestsEnded(call));
     }
 
     /**
@@ -40,30 +48,41 @@ public final class Gateway {
      * ended.
      */
     public void fail(EtcdError error) {
-      context.loop.execute(() -> call.fail(error));
+      self.tell(new FailCall(call, error));
     }
   }
 
-  private final GatewayContext context;
-  private final Dispatcher dispatcher;
   private final Access access;
   private final GatewayEvents events;
+  private final EtcdGroup group;
+  private final FairBudget answers;
+  private final WatcherCount watchers;
+  private final SharedEvents sharedEvents = new SharedEvents();
+  private final Self self;
 
   public Gateway(NodeContext node, GatewaySettings settings, Access access, GatewayEvents events) {
     this.access = access;
     this.events = events;
-    context = new GatewayContext(node, settings, access, events);
-    dispatcher = new Dispatcher(context, events);
-    context.loop.execute(dispatcher::onTick);
+    group = new EtcdGroup(node.groups(), settings.requestTimeout());
+    answers = new FairBudget(settings.maxAnswerBytes(), settings.answerAllowanceBytes(), node.time()::nanos);
+    watchers = new WatcherCount(settings.maxWatchers());
+    self = new Self(node.spawnOnLoops(behavior(node, settings), "etcd-gateway"), node.time(), events);
+  }
+
+  private Behavior<GatewayMessage> behavior(NodeContext node, GatewaySettings settings) {
+    return Behaviors.setup(actor -> {
+      Self own = new Self(actor.getSelf(), node.time(), events);
+      return Dispatcher.create(new GatewayContext(node, settings, access, group, answers, own), watchers, events);
+    });
   }
 
   /** Each connection needs one, for the answers that its client has not taken yet. */
   public Account newAccount(User user) {
-    return context.answers.newAccount(user);
+    return answers.newAccount(user);
   }
 
   public Exchange open(Method method, Metadata metadata, Account account, Sink sink) {
-    return new Exchange(new Call(method, metadata, sink, account, context));
+    return new Exchange(new Call(method, metadata, sink, account, self, sharedEvents));
   }
 
   /** Counts a call that the port does not open, and returns the exception for it. */
@@ -80,12 +99,12 @@ public final class Gateway {
 
   /** Whether the group's leader answers, and serves clients. */
   public CompletionStage<Boolean> isHealthy() {
-    return context.pages.state(GroupRequest.Kind.QUERY)
+    return group.state(GroupRequest.Kind.QUERY)
         .handle((state, failure) -> failure == null && !state.latestImport().isLoading());
   }
 
   public Status status() {
-    return new Status(dispatcher.watchers(), context.answers.heldBytes());
+    return new Status(watchers.count(), answers.heldBytes());
   }
 
   /**
@@ -94,7 +113,7 @@ public final class Gateway {
    */
   public CompletionStage<Void> stop() {
     CompletableFuture<Void> stopped = new CompletableFuture<>();
-    context.loop.execute(() -> dispatcher.stop(stopped));
+    self.tell(new Stop(stopped));
     return stopped;
   }
 }

@@ -28,9 +28,8 @@ final class GatewayContext {
   final NodeContext node;
   final GatewaySettings settings;
   final Access access;
-  final Loop loop;
+  final Self self;
   final FairBudget answers;
-  final SharedEvents sharedEvents = new SharedEvents();
   final Pages pages;
   final Feed feed;
   final RandomGenerator random;
@@ -42,18 +41,18 @@ final class GatewayContext {
   private long reportedRevision;
   private boolean isStopping;
 
-  GatewayContext(NodeContext node, GatewaySettings settings, Access access, GatewayEvents events) {
+  GatewayContext(NodeContext node, GatewaySettings settings, Access access, EtcdGroup group, FairBudget answers,
+      Self self) {
     this.node = node;
     this.settings = settings;
     this.access = access;
-    EtcdGroup group = new EtcdGroup(node.groups(), settings.requestTimeout());
-    loop = new Loop(node, events);
-    answers = new FairBudget(settings.maxAnswerBytes(), settings.answerAllowanceBytes(), loop::nanos);
-    pages = new Pages(group, loop);
-    feed = new Feed(pages, loop);
+    this.answers = answers;
+    this.self = self;
+    pages = new Pages(group, self);
+    feed = new Feed(pages, self);
     random = node.newRandom();
-    adding = new WriteLanes(group, loop, random, true);
-    reclaiming = new WriteLanes(group, loop, random, false);
+    adding = new WriteLanes(group, self, random, true);
+    reclaiming = new WriteLanes(group, self, random, false);
     memberId = memberIdOf(node.self().id());
   }
 
@@ -90,7 +89,7 @@ final class GatewayContext {
 
   /** For the gateway's own writes, whose errors concern no client. */
   void writeInBackground(Write write) {
-    loop.ignoreErrors(lanesOf(write).submit(write, () -> true));
+    self.ignoreErrors(lanesOf(write).submit(write, () -> true));
   }
 
   private WriteLanes lanesOf(Write write) {

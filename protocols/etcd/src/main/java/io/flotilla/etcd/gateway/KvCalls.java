@@ -10,6 +10,7 @@ import io.flotilla.etcd.store.Outcome;
 import io.flotilla.etcd.store.Transaction;
 import io.flotilla.etcd.store.Write;
 import io.flotilla.etcd.wire.KvMessages.CompactionRequest;
+import io.flotilla.etcd.wire.KvMessages.KeyRequest;
 import io.flotilla.etcd.wire.KvMessages.RangeRequest;
 import io.flotilla.etcd.wire.KvMessages.TxnRequest;
 import java.time.Duration;
@@ -33,21 +34,22 @@ final class KvCalls {
         .thenApply(listing -> listing.asRange(context.header(listing.revision())));
   }
 
-  CompletionStage<Body> write(Call call, Record request) {
+  /** A put or a deletion. */
+  CompletionStage<Body> write(Call call, KeyRequest request) {
     return context.execute(call, Transaction.of(checked(call, request)))
         .thenCompose(executed -> new TxnAnswer(listings, call, executed).ofOnly(request, context::header));
   }
 
   CompletionStage<Body> txn(Call call, TxnRequest request) {
-    return context.execute(call, (Transaction) checked(call, request))
+    Transaction transaction = Transactions.transactionOf(request, context.settings.maxOperations());
+    WrittenKeys.check(transaction);
+    Transactions.requireRights(request, context.rightsOf(call));
+    return context.execute(call, transaction)
         .thenCompose(executed -> new TxnAnswer(listings, call, executed).of(request, context.header(executed.revision())));
   }
 
-  private Operation checked(Call call, Record request) {
+  private Operation checked(Call call, KeyRequest request) {
     Operation operation = Transactions.operationOf(request, context.settings.maxOperations());
-    if (operation instanceof Transaction transaction) {
-      WrittenKeys.check(transaction);
-    }
     Transactions.requireRights(request, context.rightsOf(call));
     return operation;
   }
@@ -64,6 +66,6 @@ final class KvCalls {
     call.requireOpen();
     return context.pages.state(GroupRequest.Kind.QUERY).thenCompose(state -> state.sweptBelow() >= revision
         ? completedFuture(context.done(state.revision()))
-        : context.loop.after(SWEEP_POLL).thenCompose(_ -> awaitSweep(call, revision)));
+        : context.self.after(SWEEP_POLL).thenCompose(_ -> awaitSweep(call, revision)));
   }
 }

@@ -17,7 +17,7 @@ final class LeaderCheck {
 
   LeaderCheck(GatewayContext context) {
     this.context = context;
-    beganNanos = context.loop.nanos();
+    beganNanos = context.self.nanos();
   }
 
   void maybeBegin(long nowNanos, Runnable onLoss) {
@@ -26,9 +26,9 @@ final class LeaderCheck {
     }
     isAsking = true;
     beganNanos = nowNanos;
-    context.loop.ignoreErrors(context.pages.state(GroupRequest.Kind.QUERY).whenComplete((_, failure) -> {
+    context.self.ignoreErrors(context.pages.state(GroupRequest.Kind.QUERY).whenComplete((_, failure) -> {
       isAsking = false;
-      if (failure != null && context.loop.errorOf(failure).equals(EtcdError.NO_LEADER)) {
+      if (failure != null && context.self.errorOf(failure).equals(EtcdError.NO_LEADER)) {
         onLoss.run();
       }
     }));

@@ -12,9 +12,11 @@ import io.flotilla.etcd.store.Outcome;
 import io.flotilla.etcd.store.Write;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.LeaseMessages.LeaseGrantRequest;
+import io.flotilla.etcd.wire.LeaseMessages.LeaseKeepAliveRequest;
 import io.flotilla.etcd.wire.LeaseMessages.LeaseLeasesResponse;
 import io.flotilla.etcd.wire.LeaseMessages.LeaseReference;
 import io.flotilla.etcd.wire.LeaseMessages.LeaseResponse;
+import io.flotilla.etcd.wire.LeaseMessages.LeaseRevokeRequest;
 import io.flotilla.etcd.wire.LeaseMessages.LeaseTimeToLiveRequest;
 import io.flotilla.etcd.wire.LeaseMessages.LeaseTimeToLiveResponse;
 import io.flotilla.etcd.wire.ResponseHeader;
@@ -48,7 +50,7 @@ final class LeaseCalls {
         .thenApply(outcome -> new LeaseResponse(context.header(((Outcome.Accepted) outcome).revision()), id, ttl));
   }
 
-  CompletionStage<Body> revoke(Call call, LeaseReference request) {
+  CompletionStage<Body> revoke(Call call, LeaseRevokeRequest request) {
     Access.Rights rights = context.rightsOf(call);
     rights.requireAnyWrite();
     return context.write(call, new Write.Revoke(request.id(), rights.writable()))
@@ -56,24 +58,14 @@ final class LeaseCalls {
   }
 
   /** The renewals of a stream travel together, and are answered in their order. An unknown lease gets the TTL 0. */
-  RequestStream keepAlive(Call call) {
-    return new RequestStream() {
-      @Override
-      public CompletionStage<Void> onRequest(Record request) {
-        context.rightsOf(call).requireAnyWrite();
-        long id = ((LeaseReference) request).id();
-        CompletionStage<LeaseResponse> renewed = context.write(call, new Write.Renew(id)).thenApply(outcome ->
-            outcome instanceof Outcome.LeaseFound found
-                ? new LeaseResponse(context.header(found.revision()), id, found.ttlSeconds())
-                : new LeaseResponse(context.header(((Outcome.LeaseMissing) outcome).revision()), id, 0));
-        return call.inTurn(() -> renewed.thenCompose(response -> call.write(Body.of(response))));
-      }
-
-      @Override
-      public void onEndOfRequests() {
-        var _ = call.inTurn(() -> completedFuture(null)).thenRun(call::succeed);
-      }
-    };
+  CompletionStage<Void> keepAlive(Call call, LeaseKeepAliveRequest request) {
+    context.rightsOf(call).requireAnyWrite();
+    long id = request.id();
+    CompletionStage<LeaseResponse> renewed = context.write(call, new Write.Renew(id)).thenApply(outcome ->
+        outcome instanceof Outcome.LeaseFound found
+            ? new LeaseResponse(context.header(found.revision()), id, found.ttlSeconds())
+            : new LeaseResponse(context.header(((Outcome.LeaseMissing) outcome).revision()), id, 0));
+    return call.inTurn(() -> renewed.thenCompose(response -> call.write(Body.of(response))));
   }
 
   CompletionStage<Body> timeToLive(Call call, LeaseTimeToLiveRequest request) {

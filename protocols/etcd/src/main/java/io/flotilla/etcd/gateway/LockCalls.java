@@ -15,6 +15,7 @@ import io.flotilla.etcd.wire.LockMessages.LeaderKey;
 import io.flotilla.etcd.wire.LockMessages.LeaderRequest;
 import io.flotilla.etcd.wire.LockMessages.LockRequest;
 import io.flotilla.etcd.wire.LockMessages.LockResponse;
+import io.flotilla.etcd.wire.LockMessages.ObserveRequest;
 import io.flotilla.etcd.wire.LockMessages.ProclaimRequest;
 import io.flotilla.etcd.wire.LockMessages.ResignRequest;
 import io.flotilla.etcd.wire.LockMessages.UnlockRequest;
@@ -87,7 +88,7 @@ final class LockCalls {
     return new Observation(context, listings, call, request.name()).leader();
   }
 
-  CompletionStage<Void> observe(Call call, LeaderRequest request) {
+  CompletionStage<Void> observe(Call call, ObserveRequest request) {
     return new Observation(context, listings, call, request.name()).follow();
   }
 }

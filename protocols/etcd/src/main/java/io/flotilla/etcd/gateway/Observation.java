@@ -53,7 +53,7 @@ final class Observation {
       if (failure == null) {
         repeat();
       } else {
-        call.fail(context.loop.errorOf(failure));
+        call.fail(context.self.errorOf(failure));
       }
     });
   }

@@ -31,13 +31,13 @@ final class Pages {
   private static final Kind AT_POSITION = Kind.LEASE_QUERY;
 
   private final EtcdGroup group;
-  private final Loop loop;
+  private final Self self;
   /** Watchers with the same question share its query. */
   private final Map<ByteBuffer, CompletionStage<EtcdReply>> shared = new HashMap<>();
 
-  Pages(EtcdGroup group, Loop loop) {
+  Pages(EtcdGroup group, Self self) {
     this.group = group;
-    this.loop = loop;
+    this.self = self;
   }
 
   /** A linearizable query with a small reply. */
@@ -46,11 +46,11 @@ final class Pages {
   }
 
   CompletionStage<EtcdReply> ask(EtcdQuery query, Kind kind) {
-    return loop.adopt(group.ask(query, kind));
+    return self.adopt(group.ask(query, kind));
   }
 
   CompletionStage<State> state(Kind kind) {
-    return loop.adopt(group.state(kind));
+    return self.adopt(group.state(kind));
   }
 
   /** With {@code maybeStale}, any replica answers, even without a majority. */

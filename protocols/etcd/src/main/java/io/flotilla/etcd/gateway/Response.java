@@ -93,7 +93,7 @@ final class Response {
     boolean isEnd = endsCall && offset + bytes.length == sizeBytes;
     CompletionStage<Void> written = call.sink.write(new Sink.Piece(bytes, offset, sizeBytes, wireBytes, isEnd));
     offset += bytes.length;
-    return isEnd && bytes.length <= Call.SMALL_BYTES ? completedFuture(null) : call.loop.adopt(written).thenRun(() -> {
+    return isEnd && bytes.length <= Call.SMALL_BYTES ? completedFuture(null) : call.self.adopt(written).thenRun(() -> {
       call.memory.onSent(bytes.length);
       held.release().run();
     });

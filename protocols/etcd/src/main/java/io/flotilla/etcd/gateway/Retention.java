@@ -26,11 +26,11 @@ final class Retention {
       return;
     }
     isAsking = true;
-    context.loop.ignoreErrors(context.pages.state(GroupRequest.Kind.QUERY).whenComplete((_, _) -> isAsking = false).thenAccept(state -> {
+    context.self.ignoreErrors(context.pages.state(GroupRequest.Kind.QUERY).whenComplete((_, _) -> isAsking = false).thenAccept(state -> {
       noted.filter(last -> last.revision() > state.floor())
           .ifPresent(last ->
               context.writeInBackground(new Write.Compact(last.revision(), context.settings.sweepDelay().toMillis())));
-      noted = Optional.of(new Noted(state.revision(), context.loop.nanos()));
+      noted = Optional.of(new Noted(state.revision(), context.self.nanos()));
     }));
   }
 }

@@ -8,6 +8,7 @@ import io.flotilla.etcd.store.Transaction;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.KvMessages.Compare;
 import io.flotilla.etcd.wire.KvMessages.DeleteRangeRequest;
+import io.flotilla.etcd.wire.KvMessages.KeyRequest;
 import io.flotilla.etcd.wire.KvMessages.PutRequest;
 import io.flotilla.etcd.wire.KvMessages.RangeRequest;
 import io.flotilla.etcd.wire.KvMessages.RequestOp;
@@ -23,13 +24,12 @@ final class Transactions {
 
   private Transactions() {}
 
-  /** {@code request} is a range, a put, a deletion or a transaction. */
-  static Operation operationOf(Record request, int maxOperations) {
+  static Operation operationOf(KeyRequest request, int maxOperations) {
     return switch (request) {
       case RangeRequest range -> readOf(range);
       case PutRequest put -> putOf(put, true);
       case DeleteRangeRequest deletion -> new Operation.Delete(spanOf(deletion.key(), deletion.rangeEnd()));
-      default -> transactionOf((TxnRequest) request, maxOperations);
+      case TxnRequest txn -> transactionOf(txn, maxOperations);
     };
   }
 
@@ -58,7 +58,7 @@ final class Transactions {
   }
 
   /** A nested transaction may use what the longest list of its parent has left of the limit. */
-  private static Transaction transactionOf(TxnRequest txn, int maxOperations) {
+  static Transaction transactionOf(TxnRequest txn, int maxOperations) {
     int longest = Math.max(txn.compare().size(), Math.max(txn.success().size(), txn.failure().size()));
     EtcdError.TOO_MANY_OPERATIONS.unless(longest <= maxOperations);
     return new Transaction(txn.compare().stream().map(Transactions::conditionOf).toList(),
@@ -96,13 +96,12 @@ final class Transactions {
   }
 
   /** Requires the permissions for both branches, before any of them runs. */
-  static void requireRights(Record request, Access.Rights rights) {
+  static void requireRights(KeyRequest request, Access.Rights rights) {
     switch (request) {
       case RangeRequest range -> rights.requireRead(KeySpan.of(range.key(), range.rangeEnd()));
       case PutRequest put -> rights.requireWrite(KeySpan.only(put.key()));
       case DeleteRangeRequest deletion -> rights.requireWrite(KeySpan.of(deletion.key(), deletion.rangeEnd()));
-      default -> {
-        TxnRequest txn = (TxnRequest) request;
+      case TxnRequest txn -> {
         txn.compare().forEach(compare -> rights.requireRead(KeySpan.of(compare.key(), compare.rangeEnd())));
         txn.success().forEach(operation -> requireRights(operation.request(), rights));
         txn.failure().forEach(operation -> requireRights(operation.request(), rights));

@@ -10,6 +10,7 @@ import io.flotilla.etcd.store.Position;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.KvMessages.DeleteRangeRequest;
 import io.flotilla.etcd.wire.KvMessages.DeleteRangeResponse;
+import io.flotilla.etcd.wire.KvMessages.KeyRequest;
 import io.flotilla.etcd.wire.KvMessages.PutRequest;
 import io.flotilla.etcd.wire.KvMessages.PutResponse;
 import io.flotilla.etcd.wire.KvMessages.RangeRequest;
@@ -51,7 +52,7 @@ final class TxnAnswer {
   }
 
   /** For a put or a deletion that was sent by itself. */
-  CompletionStage<Body> ofOnly(Record request, LongFunction<Optional<ResponseHeader>> header) {
+  CompletionStage<Body> ofOnly(KeyRequest request, LongFunction<Optional<ResponseHeader>> header) {
     return neverAsRefusal(operation(request, header));
   }
 
@@ -67,43 +68,49 @@ final class TxnAnswer {
     boolean hasHeld = branches.next();
     CompletionStage<Body> answer = completedFuture(Body.of(new TxnResponse(header, hasHeld, List.of())));
     for (RequestOp operation : hasHeld ? request.success() : request.failure()) {
-      Record inner = operation.request();
+      KeyRequest inner = operation.request();
       answer = answer.thenCompose(earlier -> operation(inner, TxnAnswer::innerHeader)
           .thenApply(body -> earlier.plus(body.inField(fieldOf(inner)).inField(TxnResponse.RESPONSES))));
     }
     return answer;
   }
 
-  private static int fieldOf(Record request) {
+  private static int fieldOf(KeyRequest request) {
     return switch (request) {
       case RangeRequest _ -> ResponseOp.RANGE;
       case PutRequest _ -> ResponseOp.PUT;
       case DeleteRangeRequest _ -> ResponseOp.DELETE_RANGE;
-      default -> ResponseOp.TXN;
+      case TxnRequest _ -> ResponseOp.TXN;
     };
   }
 
-  private CompletionStage<Body> operation(Record request, LongFunction<Optional<ResponseHeader>> headerOf) {
-    if (request instanceof TxnRequest nested) {
-      return transaction(nested, headerOf.apply(0));
-    }
+  private CompletionStage<Body> operation(KeyRequest request, LongFunction<Optional<ResponseHeader>> headerOf) {
     Position before = position;
-    int changed = changes.next();
-    position = position.plus(changed);
-    Optional<ResponseHeader> header = headerOf.apply(position.number() > 0 ? position.revision() : position.revision() - 1);
     return switch (request) {
-      case PutRequest put -> previous(put.prevKv(), KeySpan.only(put.key()), before, PutResponse.PREV_KV)
-          .thenApply(Body.of(new PutResponse(header, Optional.empty()))::plus);
-      case DeleteRangeRequest deletion ->
-          previous(deletion.prevKv() && changed > 0, KeySpan.of(deletion.key(), deletion.rangeEnd()), before,
-              DeleteRangeResponse.PREV_KVS)
-              .thenApply(Body.of(new DeleteRangeResponse(header, changed, List.of()))::plus);
-      default -> {
-        RangeRequest range = (RangeRequest) request;
+      case TxnRequest nested -> transaction(nested, headerOf.apply(0));
+      case PutRequest put -> {
+        Body head = Body.of(new PutResponse(headerOf.apply(passOperation()), Optional.empty()));
+        yield previous(put.prevKv(), KeySpan.only(put.key()), before, PutResponse.PREV_KV).thenApply(head::plus);
+      }
+      case DeleteRangeRequest deletion -> {
+        Optional<ResponseHeader> header = headerOf.apply(passOperation());
+        long deleted = position.number() - before.number();
+        KeySpan keys = KeySpan.of(deletion.key(), deletion.rangeEnd());
+        yield previous(deletion.prevKv() && deleted > 0, keys, before, DeleteRangeResponse.PREV_KVS)
+            .thenApply(Body.of(new DeleteRangeResponse(header, deleted, List.of()))::plus);
+      }
+      case RangeRequest range -> {
+        Optional<ResponseHeader> header = headerOf.apply(passOperation());
         Position at = range.revision() > 0 ? Position.after(range.revision()) : before;
         yield listings.range(call, range, new AtPosition(at)).thenApply(listing -> listing.asRange(header));
       }
     };
+  }
+
+  /** Moves the position past the next operation's changes. Returns the revision for that operation's header. */
+  private long passOperation() {
+    position = position.plus(changes.next());
+    return position.number() > 0 ? position.revision() : position.revision() - 1;
   }
 
   private CompletionStage<Body> previous(boolean isWanted, KeySpan keys, Position at, int field) {

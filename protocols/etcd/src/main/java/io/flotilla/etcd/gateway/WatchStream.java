@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupRequest;
+import io.flotilla.etcd.gateway.GatewayMessage.AdvanceWatchers;
 import io.flotilla.etcd.store.EtcdReply.State;
 import io.flotilla.etcd.store.EtcdReply.Swept;
 import io.flotilla.etcd.store.KeySpan;
@@ -33,7 +34,7 @@ import java.util.stream.Collectors;
  * The watchers of one call. Its requests are answered in their order, because the Go client matches the responses by
  * position.
  */
-final class WatchStream implements RequestStream {
+final class WatchStream {
   private static final int MAX_DELIVERIES = 32;
   private static final Duration IDLE_INTERVAL = Duration.ofSeconds(5);
   private static final long NO_TARGET = -1;
@@ -71,7 +72,7 @@ final class WatchStream implements RequestStream {
     this.feed = context.feed;
     this.call = call;
     this.count = count;
-    idleNanos = context.loop.nanos();
+    idleNanos = context.self.nanos();
     call.onEnd(_ -> {
       List.copyOf(watchers.values()).forEach(this::remove);
       feed.forget(advance);
@@ -80,9 +81,8 @@ final class WatchStream implements RequestStream {
 
   // Requests
 
-  @Override
-  public CompletionStage<Void> onRequest(Record message) {
-    WatchRequest request = (WatchRequest) message;
+  /** The result completes when the request has been answered. */
+  CompletionStage<Void> onRequest(WatchRequest request) {
     if (request.createRequest().isPresent()) {
       // A watch "from now" must have every write that is acknowledged after it, and none from before its request.
       CompletionStage<State> state = context.pages.state(GroupRequest.Kind.QUERY);
@@ -181,7 +181,7 @@ final class WatchStream implements RequestStream {
     feed.afterNextPage(advance);
   }
 
-  private void advance() {
+  void advance() {
     maybeAnswerProgressRequest();
     long horizon = progressTarget == NO_TARGET ? feed.revision() : progressTarget;
     behind.stream().filter(watcher -> !watcher.isDelivering && watcher.nextRevision <= horizon)
@@ -199,8 +199,8 @@ final class WatchStream implements RequestStream {
     watcher.isDelivering = true;
     deliveries++;
     var _ = new Delivery(context, call, watcher).run(lastRevision).exceptionallyCompose(failure -> {
-      EtcdError _ = context.loop.errorOf(failure);
-      return context.loop.after(ClientTime.RETRY_PAUSE).thenApply(_ -> Optional.empty());
+      EtcdError _ = context.self.errorOf(failure);
+      return context.self.after(ClientTime.RETRY_PAUSE).thenApply(_ -> Optional.empty());
     }).thenAccept(swept -> onDelivered(watcher, swept));
   }
 
@@ -223,7 +223,7 @@ final class WatchStream implements RequestStream {
     } catch (EtcdException refused) {
       remove(watcher);
       send(WatchResponse.ofEnd(context.header(feed.revision()), watcher.id, reasonOf(refused.error())));
-      context.loop.execute(advance);
+      context.self.tell(new AdvanceWatchers(this));
       return false;
     }
   }
@@ -262,8 +262,7 @@ final class WatchStream implements RequestStream {
   }
 
   /** A client that does not read gets no idle progress, so it cannot pile up. */
-  @Override
-  public void onTick(long nowNanos) {
+  void onTick(long nowNanos) {
     if (nowNanos - idleNanos < IDLE_INTERVAL.toNanos()) {
       return;
     }

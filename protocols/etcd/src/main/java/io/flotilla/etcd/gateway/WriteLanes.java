@@ -1,5 +1,6 @@
 package io.flotilla.etcd.gateway;
 
+import io.flotilla.etcd.gateway.GatewayMessage.FlushWrites;
 import io.flotilla.etcd.store.Bounds;
 import io.flotilla.etcd.store.EtcdCommand;
 import io.flotilla.etcd.store.EtcdReply.Outcomes;
@@ -31,22 +32,22 @@ final class WriteLanes {
   private record Lane(long session, long sequence) {}
 
   private final EtcdGroup group;
-  private final Loop loop;
+  private final Self self;
   private final boolean addsData;
   private final Deque<Lane> idle = new ArrayDeque<>();
   /** Needs no limit: each entry belongs to a request, whose memory the port has counted. */
   private final Deque<Waiting> waiting = new ArrayDeque<>();
   private boolean isFlushDue;
 
-  WriteLanes(EtcdGroup group, Loop loop, RandomGenerator random, boolean addsData) {
+  WriteLanes(EtcdGroup group, Self self, RandomGenerator random, boolean addsData) {
     this.group = group;
-    this.loop = loop;
+    this.self = self;
     this.addsData = addsData;
     random.longs(LANES).forEach(session -> idle.add(new Lane(session, 1)));
   }
 
   CompletionStage<Outcome> submit(Write write, BooleanSupplier isWanted) {
-    Waiting entry = new Waiting(write, isWanted, loop.nanos() + group.limit().toNanos(), new CompletableFuture<>());
+    Waiting entry = new Waiting(write, isWanted, self.nanos() + group.limit().toNanos(), new CompletableFuture<>());
     waiting.add(entry);
     flushSoon();
     return entry.outcome().thenApply(EtcdGroup::unlessRefused);
@@ -56,11 +57,11 @@ final class WriteLanes {
   private void flushSoon() {
     if (!isFlushDue && !waiting.isEmpty() && !idle.isEmpty()) {
       isFlushDue = true;
-      loop.execute(this::flush);
+      self.tell(new FlushWrites(this));
     }
   }
 
-  private void flush() {
+  void flush() {
     isFlushDue = false;
     while (!idle.isEmpty() && !waiting.isEmpty()) {
       List<Waiting> batch = takeBatch();
@@ -80,7 +81,7 @@ final class WriteLanes {
         break;
       }
       Waiting next = waiting.removeFirst();
-      if (next.isWanted().getAsBoolean() && loop.nanos() - next.deadlineNanos() < 0) {
+      if (next.isWanted().getAsBoolean() && self.nanos() - next.deadlineNanos() < 0) {
         batch.add(next);
       } else {
         next.outcome().completeExceptionally(EtcdError.TIMED_OUT.exception());
@@ -92,11 +93,11 @@ final class WriteLanes {
   private void send(Lane lane, List<Waiting> batch) {
     EtcdCommand command = new EtcdCommand.Batch(lane.session(), lane.sequence(), Bounds.USUAL,
         batch.stream().map(Waiting::write).toList());
-    var _ = loop.adopt(group.send(command, addsData)).whenComplete((reply, failure) -> {
+    var _ = self.adopt(group.send(command, addsData)).whenComplete((reply, failure) -> {
       boolean isOverloaded = failure != null
           && EtcdError.in(failure).filter(EtcdError.TOO_MANY_REQUESTS::equals).isPresent();
-      if (isOverloaded && loop.nanos() - batch.getFirst().deadlineNanos() < 0) {
-        loop.ignoreErrors(loop.after(OVERLOAD_PAUSE).thenRun(() -> send(lane, batch)));
+      if (isOverloaded && self.nanos() - batch.getFirst().deadlineNanos() < 0) {
+        self.ignoreErrors(self.after(OVERLOAD_PAUSE).thenRun(() -> send(lane, batch)));
         return;
       }
       idle.push(new Lane(lane.session(), lane.sequence() + 1));

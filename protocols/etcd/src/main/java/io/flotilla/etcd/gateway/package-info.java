@@ -1,6 +1,7 @@
 /**
- * A node's gateway to the group of etcd's keys. Start at {@link io.flotilla.etcd.gateway.Gateway}, whose
- * {@code Dispatcher} passes each request to the class of its service, such as {@code KvCalls}.
+ * A node's gateway to the group of etcd's keys. Start at {@link io.flotilla.etcd.gateway.Gateway}, which turns
+ * what a port does into a {@code GatewayMessage}. The actor {@code Dispatcher} receives these, and passes each request
+ * to the class of its service, such as {@code KvCalls}.
  *
  * <p>A write goes through {@code WriteLanes}. A read goes through {@code Pages}, and {@code Listings} joins the pages
  * of a range into a {@code Body}, which a {@code Call} sends at the client's pace. {@code AnswerShare} bounds what
@@ -10,6 +11,7 @@
  * have changed. Their {@code WatchStream} then makes a {@code Delivery} for each of them.
  *
  * <p>Rules: all state belongs to one actor, and each future that the classes here pass around completes in that actor.
- * A call that fails throws an {@code EtcdException}. The package knows no sockets, so the simulation runs it unchanged.
+ * {@code Self} brings the results of other threads there. A call that fails throws an {@code EtcdException}.
+ * The package knows no sockets, so the simulation runs it unchanged.
  */
 package io.flotilla.etcd.gateway;

@@ -8,6 +8,7 @@ import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.EtcdException;
 import io.flotilla.etcd.wire.Method;
+import io.flotilla.etcd.wire.Request;
 import io.flotilla.port.budget.Share;
 import java.util.ArrayList;
 import java.util.List;
@@ -161,7 +162,7 @@ abstract class PortCall implements Incoming, Sink {
   }
 
   /** Gives the gateway what has arrived. Its memory is released when the gateway has answered. */
-  final CompletionStage<Void> pass(List<Record> messages, int sizeBytes) {
+  final CompletionStage<Void> pass(List<Request> messages, int sizeBytes) {
     Share share = arriving.orElseThrow();
     share.shrink(Math.max(0, share.bytes() - sizeBytes - OVERHEAD_BYTES));
     passed.removeIf(earlier -> earlier.bytes() == 0);
@@ -172,7 +173,7 @@ abstract class PortCall implements Incoming, Sink {
     arriving = Optional.empty();
     arrivingSinceNanos = OptionalLong.empty();
     CompletionStage<Void> handled = completedFuture(null);
-    for (Record message : messages) {
+    for (Request message : messages) {
       CompletionStage<Void> next = exchange.receive(message);
       handled = handled.thenCompose(_ -> next);
     }

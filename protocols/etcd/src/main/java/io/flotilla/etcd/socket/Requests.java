@@ -7,6 +7,7 @@ import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.EtcdException;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.etcd.wire.Protobuf;
+import io.flotilla.etcd.wire.Request;
 import io.flotilla.port.budget.FairBudget;
 import io.flotilla.port.budget.User;
 import java.time.Duration;
@@ -133,7 +134,7 @@ final class Requests {
     EtcdError.TOO_LARGE.unless(messageBytes <= settings.maxRequestBytes());
   }
 
-  Record decode(Method method, byte[] message) {
+  Request decode(Method method, byte[] message) {
     checkSize(message.length);
     return Protobuf.decode(method.request(), message, settings.maxElements());
   }

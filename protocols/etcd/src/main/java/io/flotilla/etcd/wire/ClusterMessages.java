@@ -12,14 +12,18 @@ public final class ClusterMessages {
 
   public enum AlarmAction { GET, ACTIVATE, DEACTIVATE, UNKNOWN }
 
-  public record MemberListRequest(@Field(1) boolean linearizable) {}
+  public record MemberListRequest(@Field(1) boolean linearizable) implements Request {}
 
   public record Member(@Field(value = 1, name = "ID") long id, @Field(2) String name,
       @Field(value = 4, name = "clientURLs") List<String> clientUrls) {}
 
   public record MemberListResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) List<Member> members) {}
 
-  public record AlarmRequest(@Field(1) AlarmAction action) {}
+  public record AlarmRequest(@Field(1) AlarmAction action) implements Request {}
+
+  public record DefragmentRequest() implements Request {}
+
+  public record StatusRequest() implements Request {}
 
   public record StatusResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) String version,
       @Field(value = 3, name = "dbSize") long dbSize, @Field(4) long leader,
@@ -28,9 +32,11 @@ public final class ClusterMessages {
       @Field(value = 9, name = "dbSizeInUse") long dbSizeInUse,
       @Field(value = 12, name = "dbSizeQuota") long dbSizeQuota) {}
 
-  public record AuthenticateRequest(@Field(1) String name, @Field(2) String password) {}
+  public record AuthenticateRequest(@Field(1) String name, @Field(2) String password) implements Request {}
 
   public record AuthenticateResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) String token) {}
+
+  public record AuthStatusRequest() implements Request {}
 
   public record AuthStatusResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) boolean enabled) {}
 }

@@ -1,4 +1,4 @@
 package io.flotilla.etcd.wire;
 
-/** A request whose fields do not matter. */
+/** A message whose fields do not matter. */
 public record Empty() {}

@@ -16,11 +16,14 @@ public final class KvMessages {
 
   public enum CompareTarget { VERSION, CREATE, MOD, VALUE, LEASE, UNKNOWN }
 
+  /** A request that may also be an operation of a transaction. */
+  public sealed interface KeyRequest extends Request {}
+
   public record RangeRequest(@Field(1) byte[] key, @Field(2) byte[] rangeEnd, @Field(3) long limit, @Field(4) long revision,
       @Field(5) SortOrder sortOrder, @Field(6) SortTarget sortTarget,
       @Field(7) boolean serializable, @Field(8) boolean keysOnly, @Field(9) boolean countOnly,
       @Field(10) long minModRevision, @Field(11) long maxModRevision,
-      @Field(12) long minCreateRevision, @Field(13) long maxCreateRevision) {}
+      @Field(12) long minCreateRevision, @Field(13) long maxCreateRevision) implements KeyRequest {}
 
   public record RangeResponse(@Field(1) Optional<ResponseHeader> header, @Field(KVS) List<KeyValue> kvs,
       @Field(3) boolean more, @Field(4) long count) {
@@ -28,13 +31,14 @@ public final class KvMessages {
   }
 
   public record PutRequest(@Field(1) byte[] key, @Field(2) byte[] value, @Field(3) long lease, @Field(4) boolean prevKv,
-      @Field(5) boolean ignoreValue, @Field(6) boolean ignoreLease) {}
+      @Field(5) boolean ignoreValue, @Field(6) boolean ignoreLease) implements KeyRequest {}
 
   public record PutResponse(@Field(1) Optional<ResponseHeader> header, @Field(PREV_KV) Optional<KeyValue> prevKv) {
     public static final int PREV_KV = 2;
   }
 
-  public record DeleteRangeRequest(@Field(1) byte[] key, @Field(2) byte[] rangeEnd, @Field(3) boolean prevKv) {}
+  public record DeleteRangeRequest(@Field(1) byte[] key, @Field(2) byte[] rangeEnd, @Field(3) boolean prevKv)
+      implements KeyRequest {}
 
   public record DeleteRangeResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) long deleted,
       @Field(PREV_KVS) List<KeyValue> prevKvs) {
@@ -49,19 +53,19 @@ public final class KvMessages {
   /** Exactly one of the fields must be present. */
   public record RequestOp(@Field(1) Optional<RangeRequest> requestRange, @Field(2) Optional<PutRequest> requestPut,
       @Field(3) Optional<DeleteRangeRequest> requestDeleteRange, @Field(4) Optional<TxnRequest> requestTxn) {
-    public static RequestOp of(Record request) {
+    public static RequestOp of(KeyRequest request) {
       return new RequestOp(only(RangeRequest.class, request), only(PutRequest.class, request),
           only(DeleteRangeRequest.class, request), only(TxnRequest.class, request));
     }
 
-    private static <T> Optional<T> only(Class<T> type, Record request) {
+    private static <T> Optional<T> only(Class<T> type, KeyRequest request) {
       return type.isInstance(request) ? Optional.of(type.cast(request)) : Optional.empty();
     }
 
     /** The one request. Like etcd, it reports a missing one as a missing key. */
-    public Record request() {
-      List<Record> present =
-          Stream.of(requestRange, requestPut, requestDeleteRange, requestTxn).<Record>flatMap(Optional::stream).toList();
+    public KeyRequest request() {
+      List<KeyRequest> present =
+          Stream.of(requestRange, requestPut, requestDeleteRange, requestTxn).<KeyRequest>flatMap(Optional::stream).toList();
       EtcdError.KEY_NOT_FOUND.unless(!present.isEmpty());
       if (present.size() > 1) {
         throw EtcdError.invalid("an operation of a transaction must have only one request").exception();
@@ -81,12 +85,12 @@ public final class KvMessages {
   }
 
   public record TxnRequest(@Field(1) List<Compare> compare, @Field(2) List<RequestOp> success,
-      @Field(3) List<RequestOp> failure) {}
+      @Field(3) List<RequestOp> failure) implements KeyRequest {}
 
   public record TxnResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) boolean succeeded,
       @Field(RESPONSES) List<ResponseOp> responses) {
     public static final int RESPONSES = 3;
   }
 
-  public record CompactionRequest(@Field(1) long revision, @Field(2) boolean physical) {}
+  public record CompactionRequest(@Field(1) long revision, @Field(2) boolean physical) implements Request {}
 }

@@ -7,20 +7,27 @@ import java.util.Optional;
 public final class LeaseMessages {
   private LeaseMessages() {}
 
-  /** The request to revoke or renew a lease, and an entry in the list of leases. */
+  /** An entry in the list of leases. */
   public record LeaseReference(@Field(value = 1, name = "ID") long id) {}
 
-  public record LeaseGrantRequest(@Field(value = 1, name = "TTL") long ttl, @Field(value = 2, name = "ID") long id) {}
+  public record LeaseGrantRequest(@Field(value = 1, name = "TTL") long ttl, @Field(value = 2, name = "ID") long id)
+      implements Request {}
+
+  public record LeaseRevokeRequest(@Field(value = 1, name = "ID") long id) implements Request {}
+
+  public record LeaseKeepAliveRequest(@Field(value = 1, name = "ID") long id) implements Request {}
 
   /** The response to a grant and to a renewal. */
   public record LeaseResponse(@Field(1) Optional<ResponseHeader> header, @Field(value = 2, name = "ID") long id,
       @Field(value = 3, name = "TTL") long ttl) {}
 
-  public record LeaseTimeToLiveRequest(@Field(value = 1, name = "ID") long id, @Field(2) boolean keys) {}
+  public record LeaseTimeToLiveRequest(@Field(value = 1, name = "ID") long id, @Field(2) boolean keys) implements Request {}
 
   public record LeaseTimeToLiveResponse(@Field(1) Optional<ResponseHeader> header, @Field(value = 2, name = "ID") long id,
       @Field(value = 3, name = "TTL") long ttl, @Field(value = 4, name = "grantedTTL") long grantedTtl,
       @Field(5) List<byte[]> keys) {}
+
+  public record LeaseLeasesRequest() implements Request {}
 
   public record LeaseLeasesResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) List<LeaseReference> leases) {}
 }

@@ -1,11 +1,14 @@
 package io.flotilla.etcd.wire;
 
 import io.flotilla.etcd.wire.ClusterMessages.AlarmRequest;
+import io.flotilla.etcd.wire.ClusterMessages.AuthStatusRequest;
 import io.flotilla.etcd.wire.ClusterMessages.AuthStatusResponse;
 import io.flotilla.etcd.wire.ClusterMessages.AuthenticateRequest;
 import io.flotilla.etcd.wire.ClusterMessages.AuthenticateResponse;
+import io.flotilla.etcd.wire.ClusterMessages.DefragmentRequest;
 import io.flotilla.etcd.wire.ClusterMessages.MemberListRequest;
 import io.flotilla.etcd.wire.ClusterMessages.MemberListResponse;
+import io.flotilla.etcd.wire.ClusterMessages.StatusRequest;
 import io.flotilla.etcd.wire.ClusterMessages.StatusResponse;
 import io.flotilla.etcd.wire.KvMessages.CompactionRequest;
 import io.flotilla.etcd.wire.KvMessages.DeleteRangeRequest;
@@ -17,9 +20,11 @@ import io.flotilla.etcd.wire.KvMessages.RangeResponse;
 import io.flotilla.etcd.wire.KvMessages.TxnRequest;
 import io.flotilla.etcd.wire.KvMessages.TxnResponse;
 import io.flotilla.etcd.wire.LeaseMessages.LeaseGrantRequest;
+import io.flotilla.etcd.wire.LeaseMessages.LeaseKeepAliveRequest;
+import io.flotilla.etcd.wire.LeaseMessages.LeaseLeasesRequest;
 import io.flotilla.etcd.wire.LeaseMessages.LeaseLeasesResponse;
-import io.flotilla.etcd.wire.LeaseMessages.LeaseReference;
 import io.flotilla.etcd.wire.LeaseMessages.LeaseResponse;
+import io.flotilla.etcd.wire.LeaseMessages.LeaseRevokeRequest;
 import io.flotilla.etcd.wire.LeaseMessages.LeaseTimeToLiveRequest;
 import io.flotilla.etcd.wire.LeaseMessages.LeaseTimeToLiveResponse;
 import io.flotilla.etcd.wire.LockMessages.CampaignRequest;
@@ -28,6 +33,7 @@ import io.flotilla.etcd.wire.LockMessages.LeaderRequest;
 import io.flotilla.etcd.wire.LockMessages.LeaderResponse;
 import io.flotilla.etcd.wire.LockMessages.LockRequest;
 import io.flotilla.etcd.wire.LockMessages.LockResponse;
+import io.flotilla.etcd.wire.LockMessages.ObserveRequest;
 import io.flotilla.etcd.wire.LockMessages.ProclaimRequest;
 import io.flotilla.etcd.wire.LockMessages.ResignRequest;
 import io.flotilla.etcd.wire.LockMessages.UnlockRequest;
@@ -50,35 +56,36 @@ public enum Method {
   COMPACT("etcdserverpb.KV/Compact", "kv/compaction", CompactionRequest.class, Done.class),
   WATCH("etcdserverpb.Watch/Watch", "watch", WatchRequest.class, WatchResponse.class),
   LEASE_GRANT("etcdserverpb.Lease/LeaseGrant", "lease/grant", LeaseGrantRequest.class, LeaseResponse.class),
-  LEASE_REVOKE("etcdserverpb.Lease/LeaseRevoke", "lease/revoke", LeaseReference.class, Done.class),
-  LEASE_KEEP_ALIVE("etcdserverpb.Lease/LeaseKeepAlive", "lease/keepalive", LeaseReference.class, LeaseResponse.class),
+  LEASE_REVOKE("etcdserverpb.Lease/LeaseRevoke", "lease/revoke", LeaseRevokeRequest.class, Done.class),
+  LEASE_KEEP_ALIVE("etcdserverpb.Lease/LeaseKeepAlive", "lease/keepalive", LeaseKeepAliveRequest.class,
+      LeaseResponse.class),
   LEASE_TIME_TO_LIVE("etcdserverpb.Lease/LeaseTimeToLive", "lease/timetolive", LeaseTimeToLiveRequest.class,
       LeaseTimeToLiveResponse.class),
-  LEASE_LEASES("etcdserverpb.Lease/LeaseLeases", "lease/leases", Empty.class, LeaseLeasesResponse.class),
+  LEASE_LEASES("etcdserverpb.Lease/LeaseLeases", "lease/leases", LeaseLeasesRequest.class, LeaseLeasesResponse.class),
   LOCK("v3lockpb.Lock/Lock", "lock/lock", LockRequest.class, LockResponse.class),
   UNLOCK("v3lockpb.Lock/Unlock", "lock/unlock", UnlockRequest.class, Done.class),
   CAMPAIGN("v3electionpb.Election/Campaign", "election/campaign", CampaignRequest.class, CampaignResponse.class),
   PROCLAIM("v3electionpb.Election/Proclaim", "election/proclaim", ProclaimRequest.class, Done.class),
   LEADER("v3electionpb.Election/Leader", "election/leader", LeaderRequest.class, LeaderResponse.class),
-  OBSERVE("v3electionpb.Election/Observe", "election/observe", LeaderRequest.class, LeaderResponse.class),
+  OBSERVE("v3electionpb.Election/Observe", "election/observe", ObserveRequest.class, LeaderResponse.class),
   RESIGN("v3electionpb.Election/Resign", "election/resign", ResignRequest.class, Done.class),
   MEMBER_LIST("etcdserverpb.Cluster/MemberList", "cluster/member/list", MemberListRequest.class, MemberListResponse.class),
-  STATUS("etcdserverpb.Maintenance/Status", "maintenance/status", Empty.class, StatusResponse.class),
+  STATUS("etcdserverpb.Maintenance/Status", "maintenance/status", StatusRequest.class, StatusResponse.class),
   ALARM("etcdserverpb.Maintenance/Alarm", "maintenance/alarm", AlarmRequest.class, Done.class),
-  DEFRAGMENT("etcdserverpb.Maintenance/Defragment", "maintenance/defragment", Empty.class, Done.class),
+  DEFRAGMENT("etcdserverpb.Maintenance/Defragment", "maintenance/defragment", DefragmentRequest.class, Done.class),
   AUTHENTICATE("etcdserverpb.Auth/Authenticate", "auth/authenticate", AuthenticateRequest.class,
       AuthenticateResponse.class),
-  AUTH_STATUS("etcdserverpb.Auth/AuthStatus", "auth/status", Empty.class, AuthStatusResponse.class);
+  AUTH_STATUS("etcdserverpb.Auth/AuthStatus", "auth/status", AuthStatusRequest.class, AuthStatusResponse.class);
 
   private static final Map<String, Method> BY_GRPC_PATH = byPath(Method::grpcPath);
   private static final Map<String, Method> BY_JSON_PATH = byPath(Method::jsonPath);
 
   private final String grpcPath;
   private final String jsonPath;
-  private final Class<? extends Record> request;
+  private final Class<? extends Request> request;
   private final Class<? extends Record> response;
 
-  Method(String grpcName, String jsonName, Class<? extends Record> request, Class<? extends Record> response) {
+  Method(String grpcName, String jsonName, Class<? extends Request> request, Class<? extends Record> response) {
     this.grpcPath = "/" + grpcName;
     this.jsonPath = "/v3/" + jsonName;
     this.request = request;
@@ -117,7 +124,7 @@ public enum Method {
     return jsonPath;
   }
 
-  public Class<? extends Record> request() {
+  public Class<? extends Request> request() {
     return request;
   }
 

@@ -16,7 +16,7 @@ public final class WatchMessages {
 
   /** One of the fields is present. */
   public record WatchRequest(@Field(1) Optional<WatchCreateRequest> createRequest,
-      @Field(2) Optional<WatchCancelRequest> cancelRequest, @Field(3) Optional<Empty> progressRequest) {}
+      @Field(2) Optional<WatchCancelRequest> cancelRequest, @Field(3) Optional<Empty> progressRequest) implements Request {}
 
   public record WatchCreateRequest(@Field(1) byte[] key, @Field(2) byte[] rangeEnd, @Field(3) long startRevision,
       @Field(4) boolean progressNotify, @Field(5) List<FilterType> filters, @Field(6) boolean prevKv,

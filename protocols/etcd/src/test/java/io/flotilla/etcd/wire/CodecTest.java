@@ -33,7 +33,8 @@ class CodecTest {
   private final RandomGenerator random = new SplittableRandom(1);
 
   static Stream<Class<? extends Record>> types() {
-    return Stream.of(Method.values()).flatMap(method -> Stream.of(method.request(), method.response())).distinct();
+    return Stream.of(Method.values())
+        .flatMap(method -> Stream.of(method.request().asSubclass(Record.class), method.response())).distinct();
   }
 
   @ParameterizedTest

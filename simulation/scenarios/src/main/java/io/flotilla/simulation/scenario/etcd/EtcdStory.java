@@ -18,6 +18,7 @@ import io.flotilla.etcd.store.PageLimits;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.Method;
+import io.flotilla.etcd.wire.Request;
 import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.law.LawBroken;
 import io.flotilla.simulation.world.Node;
@@ -148,7 +149,7 @@ final class EtcdStory {
     return new SimulatedCall<>(node, gateway(node), method, metadata, type, onResponse);
   }
 
-  <R> CompletableFuture<Answer<R>> call(Node node, Method method, Record request, Class<R> type) {
+  <R> CompletableFuture<Answer<R>> call(Node node, Method method, Request request, Class<R> type) {
     List<R> responses = new ArrayList<>();
     SimulatedCall<R> call = open(node, method, Metadata.NONE, type, responses::add);
     call.send(request);

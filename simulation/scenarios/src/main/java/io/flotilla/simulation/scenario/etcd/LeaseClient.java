@@ -4,8 +4,9 @@ import io.flotilla.etcd.gateway.Metadata;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.wire.Done;
 import io.flotilla.etcd.wire.LeaseMessages.LeaseGrantRequest;
-import io.flotilla.etcd.wire.LeaseMessages.LeaseReference;
+import io.flotilla.etcd.wire.LeaseMessages.LeaseKeepAliveRequest;
 import io.flotilla.etcd.wire.LeaseMessages.LeaseResponse;
+import io.flotilla.etcd.wire.LeaseMessages.LeaseRevokeRequest;
 import io.flotilla.etcd.wire.LockMessages.LockRequest;
 import io.flotilla.etcd.wire.LockMessages.LockResponse;
 import io.flotilla.etcd.wire.Method;
@@ -40,13 +41,13 @@ record LeaseClient(EtcdStory story) {
       story.model.onPromised(id, sentNanos, renewed.ttl());
       ttl.complete(Optional.of(renewed.ttl()));
     });
-    call.send(new LeaseReference(id));
+    call.send(new LeaseKeepAliveRequest(id));
     var _ = call.ended().thenRun(() -> ttl.complete(Optional.empty()));
     return ttl.whenComplete((_, _) -> call.cancel());
   }
 
   CompletableFuture<Answer<Done>> revoke(Node node, long id) {
-    return story.call(node, Method.LEASE_REVOKE, new LeaseReference(id), Done.class);
+    return story.call(node, Method.LEASE_REVOKE, new LeaseRevokeRequest(id), Done.class);
   }
 
   SimulatedCall<LockResponse> lock(Node node, long lease) {

@@ -6,9 +6,9 @@ import io.flotilla.etcd.gateway.EtcdGroup;
 import io.flotilla.etcd.gateway.Metadata;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.wire.EtcdError;
-import io.flotilla.etcd.wire.LockMessages.LeaderRequest;
 import io.flotilla.etcd.wire.LockMessages.LeaderResponse;
 import io.flotilla.etcd.wire.LockMessages.LockResponse;
+import io.flotilla.etcd.wire.LockMessages.ObserveRequest;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
@@ -94,7 +94,7 @@ final class LeaseScenarios {
     List<String> leaders = new ArrayList<>();
     story.open(node, Method.OBSERVE, Metadata.NONE, LeaderResponse.class,
         response -> leaders.add(Kv.text(response.kv().orElseThrow().key())))
-        .send(new LeaderRequest(Kv.bytes("vote")));
+        .send(new ObserveRequest(Kv.bytes("vote")));
     for (String leader : List.of("vote/1", "vote/2")) {
       story.expect(() -> leaders.contains(leader), "the observer does not get " + leader);
       story.put(node, "a", "b", "a");

@@ -9,6 +9,7 @@ import io.flotilla.etcd.gateway.Sink;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.etcd.wire.Protobuf;
+import io.flotilla.etcd.wire.Request;
 import io.flotilla.port.budget.User;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
@@ -46,7 +47,7 @@ final class SimulatedCall<R> implements Sink {
     }
   }
 
-  void send(Record request) {
+  void send(Request request) {
     var _ = exchange.receive(request);
   }
 

@@ -1,50 +1,46 @@
 package io.flotilla.etcd.gateway;
 
 import io.flotilla.cluster.client.ClientTime;
-import io.flotilla.cluster.node.NodeContext;
+import io.flotilla.etcd.gateway.GatewayMessage.Failed;
+import io.flotilla.etcd.gateway.GatewayMessage.Succeeded;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.EtcdException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The gateway's actor, which runs one task after another, with its clock. Any thread may add a task. */
-final class Loop implements Executor {
+/** The gateway's actor as its parts see it: its address, its clock, and its log of bugs. Thread-safe. */
+final class Self {
   private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
 
+  private final ActorRef<GatewayMessage> actor;
   private final ClientTime time;
   private final GatewayEvents events;
-  private final ActorRef<Runnable> actor;
 
-  Loop(NodeContext node, GatewayEvents events) {
-    this.time = node.time();
+  Self(ActorRef<GatewayMessage> actor, ClientTime time, GatewayEvents events) {
+    this.actor = actor;
+    this.time = time;
     this.events = events;
-    actor = node.spawn(Behaviors.receiveMessage(task -> {
-      run(task);
-      return Behaviors.same();
-    }), "etcd-gateway");
   }
 
-  @Override
-  public void execute(Runnable task) {
-    actor.tell(task);
+  void tell(GatewayMessage message) {
+    actor.tell(message);
   }
 
-  private void run(Runnable task) {
-    try {
-      task.run();
-    } catch (RuntimeException bug) {
-      report(bug);
-    }
-  }
-
-  /** The same result, but it completes in the actor. */
+  /** The same result, but it completes in the actor. Unlike {@code pipeToSelf}, any thread may call this. */
   <T> CompletionStage<T> adopt(CompletionStage<T> stage) {
-    return stage.whenCompleteAsync((_, _) -> { }, this);
+    CompletableFuture<T> awaited = new CompletableFuture<>();
+    var _ = stage.whenComplete((result, failure) ->
+        tell(failure == null ? new Succeeded<>(awaited, result) : new Failed(awaited, failure)));
+    return awaited;
+  }
+
+  /** Completes the future in the actor, after the messages that are already in its mailbox. */
+  void completeLater(CompletableFuture<Void> awaited) {
+    tell(new Succeeded<>(awaited, null));
   }
 
   CompletionStage<Void> after(Duration delay) {
@@ -68,7 +64,7 @@ final class Loop implements Executor {
     var _ = work.handle((_, failure) -> failure == null ? null : errorOf(failure));
   }
 
-  private void report(Throwable bug) {
+  void report(Throwable bug) {
     LOG.error("A request of an etcd client has failed", bug);
     events.failed(bug);
   }
