@@ -124,6 +124,29 @@ class EtcdLimitsTest {
   }
 
   @Test
+  void aLargeBodyOfJsonIsStoredOrRefusedLikeASmallOne() {
+    String value = "v".repeat(200_000);
+
+    assertThat(json.put("long", value)).isTrue();
+    assertThat(json.post("/v3/kv/put", putOf("long", 300_000) + "]").body()).contains("malformed JSON");
+    assertThat(json.get("long")).contains(value);
+  }
+
+  @Test
+  void aSortedRangeOfSeveralPiecesArrivesWholeAndInOrder() {
+    List<String> keys = Stream.of("c", "a", "e", "b", "d", "f").map("sorted/"::concat).toList();
+    keys.forEach(key -> grpc.call(Method.PUT, putOf(key, 150_000)));
+    String range = "{'key':'%s','range_end':'%s','sort_target':'MOD','sort_order':'DESCEND','limit':5}"
+        .formatted(base64("sorted/"), base64("sorted0"));
+
+    JsonNode answer = json.call(Method.RANGE, range);
+
+    assertThat(answer.findValuesAsText("key")).isEqualTo(keys.reversed().stream().limit(5).map(Messages::base64).toList());
+    assertThat(answer.path("more").asBoolean()).isTrue();
+    assertThat(answer.equals(grpc.call(Method.RANGE, range))).isTrue();
+  }
+
+  @Test
   void aWatcherBeyondTheLimitIsRefusedAndItsStreamGoesOn() {
     GrpcClient.OpenCall stream = grpc.open(Method.WATCH);
     IntStream.rangeClosed(0, MAX_WATCHERS).forEach(_ -> stream.send("{'create_request':{'key':'dw=='}}"));

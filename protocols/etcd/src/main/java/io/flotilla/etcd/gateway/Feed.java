@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Follows the group's log for all watchers of a gateway, while there are any. It reads only the keys of the changes,
@@ -39,6 +40,7 @@ final class Feed {
 
   private final Pages pages;
   private final Self self;
+  private final Pacer pacer;
   private final Set<Listener> all = new LinkedHashSet<>();
   private final Map<ByteBuffer, Set<Listener>> byKey = new HashMap<>();
   private final Set<Listener> ofRanges = new LinkedHashSet<>();
@@ -46,9 +48,10 @@ final class Feed {
   private Position position = Position.startOf(1);
   private boolean isReading;
 
-  Feed(Pages pages, Self self) {
+  Feed(Pages pages, Self self, Pacer pacer) {
     this.pages = pages;
     this.self = self;
+    this.pacer = pacer;
   }
 
   /** The listeners have been told of all changes up to this revision. */
@@ -96,22 +99,22 @@ final class Feed {
     isReading = !all.isEmpty();
     if (isReading) {
       ReadChanges query = new ReadChanges(KeySpan.ALL, position, Long.MAX_VALUE, Wanted.KEYS);
-      var _ = pages.ask(query, GroupRequest.Kind.LONG_UNCONFIRMED_QUERY).thenAccept(this::onPage).exceptionallyCompose(failure -> {
+      var _ = pages.ask(query, GroupRequest.Kind.LONG_UNCONFIRMED_QUERY).thenCompose(this::onPage).exceptionallyCompose(failure -> {
         EtcdError _ = self.errorOf(failure);
         return self.after(ClientTime.RETRY_PAUSE);
       }).thenRun(this::read);
     }
   }
 
-  private void onPage(EtcdReply reply) {
+  private CompletionStage<Void> onPage(EtcdReply reply) {
     long firstRevision = position.revision();
     position = reply instanceof Changes page ? page.next() : Position.startOf(((Swept) reply).floor());
     // If the changes are gone, any key may have been among them.
     Set<Listener> woken = reply instanceof Changes page ? concernedBy(page.changes()) : new LinkedHashSet<>(all);
     woken.forEach(listener -> listener.onChanged(firstRevision, begunRevision()));
-    Set<Runnable> due = afterNextPage;
+    List<Runnable> due = List.copyOf(afterNextPage);
     afterNextPage = new LinkedHashSet<>();
-    due.forEach(Runnable::run);
+    return pacer.forEach(due, 0, Runnable::run);
   }
 
   private Set<Listener> concernedBy(List<Change> changes) {

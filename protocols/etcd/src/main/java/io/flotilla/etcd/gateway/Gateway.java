@@ -15,7 +15,10 @@ import io.flotilla.port.budget.FairBudget;
 import io.flotilla.port.budget.User;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** A node's gateway to the group of etcd's keys. A port opens an {@link Exchange} for each call. Thread-safe. */
@@ -59,10 +62,12 @@ public final class Gateway {
   private final WatcherCount watchers;
   private final SharedEvents sharedEvents = new SharedEvents();
   private final Self self;
+  private final ActorSystem<?> system;
 
   public Gateway(NodeContext node, GatewaySettings settings, Access access, GatewayEvents events) {
     this.access = access;
     this.events = events;
+    system = node.system();
     group = new EtcdGroup(node.groups(), settings.requestTimeout());
     answers = new FairBudget(settings.maxAnswerBytes(), settings.answerAllowanceBytes(), node.time()::nanos);
     watchers = new WatcherCount(settings.maxWatchers());
@@ -74,6 +79,11 @@ public final class Gateway {
       Self own = new Self(actor.getSelf(), node.time(), events);
       return Dispatcher.create(new GatewayContext(node, settings, access, group, answers, own), watchers, events);
     });
+  }
+
+  /** For work of the port that would hold its thread. */
+  public Executor slowWork() {
+    return system.dispatchers().lookup(DispatcherSelector.blocking());
   }
 
   /** Each connection needs one, for the answers that its client has not taken yet. */

@@ -30,6 +30,7 @@ final class GatewayContext {
   final Access access;
   final Self self;
   final FairBudget answers;
+  final Pacer pacer;
   final Pages pages;
   final Feed feed;
   final RandomGenerator random;
@@ -48,8 +49,9 @@ final class GatewayContext {
     this.access = access;
     this.answers = answers;
     this.self = self;
-    pages = new Pages(group, self);
-    feed = new Feed(pages, self);
+    pacer = new Pacer(self::pause);
+    pages = new Pages(group, self, pacer);
+    feed = new Feed(pages, self, pacer);
     random = node.newRandom();
     adding = new WriteLanes(group, self, random, true);
     reclaiming = new WriteLanes(group, self, random, false);

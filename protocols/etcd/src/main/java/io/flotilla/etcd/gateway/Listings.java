@@ -12,6 +12,7 @@ import io.flotilla.etcd.wire.KvMessages.RangeRequest;
 import io.flotilla.etcd.wire.KvMessages.RangeResponse;
 import io.flotilla.etcd.wire.KvMessages.SortOrder;
 import io.flotilla.etcd.wire.KvMessages.SortTarget;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -37,14 +38,20 @@ final class Listings {
           request.serializable()).list();
     }
     Scan all = scan.withValues(scan.withValues() || request.sortTarget() == SortTarget.VALUE);
-    return new SortedRange(context, call, orderOf(request), limit, request.serializable()).collect(all).thenApply(sorted -> {
-      List<Entry> entries = request.keysOnly()
-          ? sorted.entries().stream().map(Entry::withoutValue).toList()
-          : sorted.entries();
-      Body keys = Body.of(KeyValues.encode(RangeResponse.KVS, entries));
-      call.hold(keys.readyBytes());
-      return new Listing(sorted.revision(), sorted.keys(), sorted.matching() > entries.size(), keys);
-    });
+    return new SortedRange(context, call, orderOf(request), limit, request.serializable()).collect(all)
+        .thenCompose(sorted -> encode(call, sorted, request.keysOnly()));
+  }
+
+  private CompletionStage<Listing> encode(Call call, Scanned sorted, boolean keysOnly) {
+    List<Body> pieces = new ArrayList<>();
+    call.hold(SortedRange.sizeOf(sorted.entries()));
+    return context.pacer.inPieces(sorted.entries(), Entry::heldBytes, piece -> {
+      call.requireOpen();
+      List<Entry> entries = keysOnly ? piece.stream().map(Entry::withoutValue).toList() : piece;
+      pieces.add(Body.of(KeyValues.encode(RangeResponse.KVS, entries)));
+      call.hold(pieces.getLast().readyBytes() - SortedRange.sizeOf(piece));
+    }).thenApply(_ -> new Listing(sorted.revision(), sorted.keys(), sorted.matching() > sorted.entries().size(),
+        pieces.stream().reduce(Body.EMPTY, Body::plus)));
   }
 
   /** All keys of the span with their values, as the values of this field. */
@@ -58,7 +65,7 @@ final class Listings {
     return new SortedRange(context, call, order, limit, false).collect(scan);
   }
 
-  /** A target without an order means ascending. Equal entries stay in the order of their keys. */
+  /** A target without an order means ascending. */
   private static Comparator<Entry> orderOf(RangeRequest request) {
     Comparator<Entry> ascending = switch (request.sortTarget()) {
       case KEY, UNKNOWN -> Comparator.comparing(Entry::key, Arrays::compareUnsigned);

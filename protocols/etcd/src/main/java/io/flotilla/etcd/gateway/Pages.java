@@ -17,8 +17,11 @@ import io.flotilla.etcd.store.EtcdReply.State;
 import io.flotilla.etcd.store.EtcdReply.Swept;
 import io.flotilla.etcd.store.KeySpan;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -32,12 +35,14 @@ final class Pages {
 
   private final EtcdGroup group;
   private final Self self;
+  private final Pacer pacer;
   /** Watchers with the same question share its query. */
-  private final Map<ByteBuffer, CompletionStage<EtcdReply>> shared = new HashMap<>();
+  private final Map<ByteBuffer, List<CompletableFuture<EtcdReply>>> shared = new HashMap<>();
 
-  Pages(EtcdGroup group, Self self) {
+  Pages(EtcdGroup group, Self self, Pacer pacer) {
     this.group = group;
     this.self = self;
+    this.pacer = pacer;
   }
 
   /** A linearizable query with a small reply. */
@@ -80,10 +85,24 @@ final class Pages {
 
   /** The reply is {@link Changes} or {@link Swept}. */
   CompletionStage<EtcdReply> changes(Call call, ReadChanges query) {
-    return withinMemory(call, () -> {
-      ByteBuffer question = ByteBuffer.wrap(EtcdQuery.CODEC.encode(query));
-      return shared.computeIfAbsent(question, _ -> ask(query, AT_POSITION).whenComplete((_, _) -> shared.remove(question)));
-    });
+    return withinMemory(call, () -> askTogether(query));
+  }
+
+  /** Each watcher encodes and sends the page, so many watchers get it one after another. */
+  private CompletionStage<EtcdReply> askTogether(ReadChanges query) {
+    ByteBuffer question = ByteBuffer.wrap(EtcdQuery.CODEC.encode(query));
+    if (!shared.containsKey(question)) {
+      var _ = ask(query, AT_POSITION).whenComplete((reply, failure) -> handOut(shared.remove(question), reply, failure));
+    }
+    CompletableFuture<EtcdReply> page = new CompletableFuture<>();
+    shared.computeIfAbsent(question, _ -> new ArrayList<>()).add(page);
+    return page;
+  }
+
+  private void handOut(List<CompletableFuture<EtcdReply>> waiting, EtcdReply reply, Throwable failure) {
+    self.ignoreErrors(failure == null
+        ? pacer.forEach(waiting, sizeOf(reply), page -> page.complete(reply))
+        : pacer.forEach(waiting, 0, page -> page.completeExceptionally(failure)));
   }
 
   /**

@@ -14,6 +14,9 @@ final class Response {
   private static final EtcdError TOO_LARGE =
       EtcdError.ofFlotilla(Code.RESOURCE_EXHAUSTED, "the answer would be larger than 2 GiB; ask for pages with a limit");
 
+  /** A larger answer stays in its parts. Otherwise copying it, or translating it to JSON, would hold the thread. */
+  private static final long MAX_JOINED_BYTES = 2 * Pacer.PIECE_BYTES;
+
   /** Bytes that count until {@code release} runs. */
   private record Held(byte[] bytes, Runnable release) {}
 
@@ -31,7 +34,8 @@ final class Response {
     this.sizeBytes = body.sizeBytes();
     this.wireBytes = wireBytes;
     this.endsCall = endsCall;
-    for (Body.Part part : body.joinedParts(endsCall ? Long.MAX_VALUE : Call.SMALL_BYTES)) {
+    boolean joinsAll = endsCall && body.readyBytes() <= MAX_JOINED_BYTES;
+    for (Body.Part part : body.joinedParts(joinsAll ? Long.MAX_VALUE : Call.SMALL_BYTES)) {
       switch (part) {
         case Body.Ready(byte[] bytes) -> {
           Held held = hold(bytes);

@@ -47,6 +47,13 @@ final class Self {
     return adopt(time.after(delay));
   }
 
+  /** Lets the thread read its sockets. A message to the actor would only let other tasks run. */
+  CompletionStage<Void> pause() {
+    CompletableFuture<Void> passed = new CompletableFuture<>();
+    time.inAMillisecond().execute(() -> completeLater(passed));
+    return passed;
+  }
+
   long nanos() {
     return time.nanos();
   }

@@ -8,10 +8,12 @@ import io.flotilla.etcd.store.EtcdReply.Scanned;
 import io.flotilla.etcd.store.Position;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -21,10 +23,10 @@ import java.util.concurrent.CompletionStage;
 final class SortedRange {
   private final GatewayContext context;
   private final Call call;
-  private final Comparator<Entry> order;
   private final long limit;
   private final boolean maybeStale;
-  private final List<Entry> entries = new ArrayList<>();
+  /** Sorted as they arrive, because one sort of a large range would hold the thread. */
+  private final NavigableSet<Entry> entries;
   private long heldBytes;
   private long keys;
   private long matching;
@@ -32,17 +34,17 @@ final class SortedRange {
   SortedRange(GatewayContext context, Call call, Comparator<Entry> order, long limit, boolean maybeStale) {
     this.context = context;
     this.call = call;
-    this.order = order;
     this.limit = limit;
     this.maybeStale = maybeStale;
+    entries = new TreeSet<>(order.thenComparing(Entry::key, Arrays::compareUnsigned));
   }
 
-  /** Returns the whole range as one page. */
+  /** Returns the whole range as one page. Equal entries stay in the order of their keys. */
   CompletionStage<Scanned> collect(Scan scan) {
     return context.pages.scan(call, scan, maybeStale).thenCompose(first -> {
       long revision = first.revision();
       Position at = first.at();
-      return add(scan, first).thenApply(_ -> new Scanned(revision, at, entries, keys, matching, Optional.empty()));
+      return add(scan, first).thenApply(_ -> new Scanned(revision, at, List.copyOf(entries), keys, matching, Optional.empty()));
     }).whenComplete((_, _) -> call.release(heldBytes));
   }
 
@@ -51,11 +53,8 @@ final class SortedRange {
     matching += page.matching();
     entries.addAll(page.entries());
     long addedBytes = sizeOf(page.entries());
-    if (entries.size() > limit || page.next().isEmpty()) {
-      entries.sort(order);
-      List<Entry> surplus = entries.subList((int) Math.min(limit, entries.size()), entries.size());
-      addedBytes -= sizeOf(surplus);
-      surplus.clear();
+    while (entries.size() > limit) {
+      addedBytes -= entries.removeLast().heldBytes();
     }
     heldBytes += addedBytes;
     call.hold(addedBytes);
@@ -70,7 +69,7 @@ final class SortedRange {
         .thenCompose(next -> add(scan, next));
   }
 
-  private static long sizeOf(List<Entry> some) {
+  static long sizeOf(List<Entry> some) {
     return some.stream().mapToLong(Entry::heldBytes).sum();
   }
 }

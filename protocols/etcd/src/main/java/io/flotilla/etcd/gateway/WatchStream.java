@@ -268,13 +268,16 @@ final class WatchStream {
     }
     idleNanos = nowNanos;
     boolean isReading = call.heldBytes() == 0;
-    for (Watcher watcher : List.copyOf(watchers.values())) {
-      boolean isIdle = !watcher.hasHadEvents && !watcher.isBehind() && watcher.promisedRevision <= feed.revision();
-      watcher.hasHadEvents = false;
-      if (!watcher.isEnded && isStillPermitted(watcher) && watcher.request.progressNotify() && isIdle && isReading) {
-        watcher.promisedRevision = feed.revision();
-        sendProgress(watcher.id, feed.revision());
-      }
+    context.self.ignoreErrors(
+        context.pacer.forEach(List.copyOf(watchers.values()), 0, watcher -> checkIdle(watcher, isReading)));
+  }
+
+  private void checkIdle(Watcher watcher, boolean isReading) {
+    boolean isIdle = !watcher.hasHadEvents && !watcher.isBehind() && watcher.promisedRevision <= feed.revision();
+    watcher.hasHadEvents = false;
+    if (!watcher.isEnded && isStillPermitted(watcher) && watcher.request.progressNotify() && isIdle && isReading) {
+      watcher.promisedRevision = feed.revision();
+      sendProgress(watcher.id, feed.revision());
     }
   }
 

@@ -7,6 +7,9 @@ import io.flotilla.port.Link;
 import io.flotilla.port.ServerTls;
 import io.flotilla.port.TcpServer;
 import io.flotilla.tls.TlsFiles;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.ImmediateEventExecutor;
@@ -29,6 +32,9 @@ public final class EtcdPort implements Service {
   private static final int BACKLOG = 4096;
   private static final int MAX_THREADS = 4;
   private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
+  private static final int MIN_READ_BYTES = 2 * 1024;
+  /** What a connection reads in one turn of its thread. Netty's 1 MiB could hold over 20,000 calls of HTTP/2. */
+  private static final int TURN_BYTES = 16 * 1024;
   /** The Go client refuses a server that does not choose h2. */
   private static final List<String> PROTOCOLS = List.of("h2", "http/1.1");
 
@@ -51,6 +57,12 @@ public final class EtcdPort implements Service {
       @Override
       public boolean isOpen() {
         return admitsClients.getAsBoolean();
+      }
+
+      @Override
+      public void configure(ServerBootstrap bootstrap) {
+        bootstrap.childOption(ChannelOption.RECVBUF_ALLOCATOR,
+            new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, TURN_BYTES).maxMessagesPerRead(1));
       }
 
       @Override

@@ -109,7 +109,7 @@ final class GrpcCall extends PortCall {
     byte[] message = new byte[length];
     unread.skipBytes(PREFIX_BYTES).readBytes(message);
     hasRequest = true;
-    CompletionStage<Void> handled = pass(List.of(requests.decode(method, message)), length);
+    CompletionStage<Void> handled = pass(List.of(requests.decode(method, message)), endArrival(length));
     if (method.hasManyRequests()) {
       unanswered++;
       var _ = handled.thenRun(() -> execute(() -> {

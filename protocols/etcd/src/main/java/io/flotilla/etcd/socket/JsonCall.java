@@ -1,12 +1,15 @@
 package io.flotilla.etcd.socket;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.JsonInput;
 import io.flotilla.etcd.wire.JsonOutput;
 import io.flotilla.etcd.wire.Method;
+import io.flotilla.etcd.wire.Request;
+import io.flotilla.port.budget.Share;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -15,18 +18,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One call of the JSON gateway. Its whole body is read first. The responses of a stream are lines of
  * {@code {"result":…}}.
  */
 final class JsonCall extends PortCall {
+  private static final Logger LOG = LoggerFactory.getLogger(EtcdPort.class);
   private static final String CONTENT_TYPE = "application/json";
   private static final int MAX_STREAM_REQUESTS = 256;
   /** Base64 makes a request a third longer, and the names of its fields add to that. */
   private static final int BODY_FACTOR = 2;
   /** A stream whose client does not read holds only so much JSON. Its events are shared with other streams. */
   private static final int SLICE_BYTES = 16 * 1024;
+  /** A larger body is parsed on another thread, because Raft's heartbeats share the connection's thread. */
+  private static final int MAX_QUICK_BYTES = 64 * 1024;
   private static final byte[] NOTHING = {};
   private static final byte[] BEFORE_RESULT = "{\"result\":".getBytes(UTF_8);
   private static final byte[] AFTER_RESULT = "}\n".getBytes(UTF_8);
@@ -93,16 +101,46 @@ final class JsonCall extends PortCall {
     }
   }
 
-  /** An empty body stands for a request without fields. */
   private void passBody() {
     isPassed = true;
     byte[] json = ByteBufUtil.getBytes(body);
     body = Unpooled.EMPTY_BUFFER;
+    if (json.length <= MAX_QUICK_BYTES) {
+      passAll(parse(json), endArrival(json.length));
+    } else {
+      parseElsewhere(json, endArrival(json.length));
+    }
+  }
+
+  /** The body counts until it has been parsed, even if its client leaves. */
+  private void parseElsewhere(byte[] json, Share share) {
+    var _ = supplyAsync(() -> parse(json), requests.gateway().slowWork()).whenCompleteAsync((messages, failure) -> {
+      if (failure == null) {
+        passAll(messages, share);
+      } else {
+        share.close();
+        refuse(errorOf(failure));
+      }
+    }, this::execute);
+  }
+
+  private static EtcdError errorOf(Throwable failure) {
+    return EtcdError.in(failure).orElseGet(() -> {
+      LOG.error("The body of an etcd client's request could not be parsed", failure);
+      return EtcdError.BUG;
+    });
+  }
+
+  /** An empty body stands for a request without fields. Thread-safe. */
+  private List<Request> parse(byte[] json) {
     List<byte[]> messages = JsonInput.toProtobuf(method.request(), json,
         method.hasManyRequests() ? MAX_STREAM_REQUESTS : 1);
     boolean isEmpty = messages.isEmpty() && !method.hasManyRequests();
-    var _ = pass((isEmpty ? List.of(NOTHING) : messages).stream().map(bytes -> requests.decode(method, bytes)).toList(),
-        json.length);
+    return (isEmpty ? List.of(NOTHING) : messages).stream().map(bytes -> requests.decode(method, bytes)).toList();
+  }
+
+  private void passAll(List<Request> messages, Share share) {
+    var _ = pass(messages, share);
     if (method.hasManyRequests()) {
       exchange.endRequests();
     }

@@ -161,8 +161,8 @@ abstract class PortCall implements Incoming, Sink {
     execute(() -> refuse(STALLED));
   }
 
-  /** Gives the gateway what has arrived. Its memory is released when the gateway has answered. */
-  final CompletionStage<Void> pass(List<Request> messages, int sizeBytes) {
+  /** The request has arrived completely. Returns its memory, which the caller must pass on or close. */
+  final Share endArrival(int sizeBytes) {
     Share share = arriving.orElseThrow();
     share.shrink(Math.max(0, share.bytes() - sizeBytes - OVERHEAD_BYTES));
     passed.removeIf(earlier -> earlier.bytes() == 0);
@@ -172,6 +172,11 @@ abstract class PortCall implements Incoming, Sink {
     }
     arriving = Optional.empty();
     arrivingSinceNanos = OptionalLong.empty();
+    return share;
+  }
+
+  /** Gives the gateway what has arrived. Its memory is released when the gateway has answered. */
+  final CompletionStage<Void> pass(List<Request> messages, Share share) {
     CompletionStage<Void> handled = completedFuture(null);
     for (Request message : messages) {
       CompletionStage<Void> next = exchange.receive(message);

@@ -6,6 +6,7 @@
  * messages to the gateway, and writes the responses to its {@code Outlet}.
  *
  * <p>Rule: a connection and its calls belong to one thread of Netty. Only the methods of {@code Sink} are called from
- * elsewhere.
+ * elsewhere. Raft shares that thread, so a connection reads little in one turn, and a large body of JSON is parsed on
+ * another thread.
  */
 package io.flotilla.etcd.socket;
