@@ -94,7 +94,7 @@ final class TxnAnswer {
       }
       case DeleteRangeRequest deletion -> {
         Optional<ResponseHeader> header = headerOf.apply(passOperation());
-        long deleted = position.number() - before.number();
+        int deleted = position.number() - before.number();
         KeySpan keys = KeySpan.of(deletion.key(), deletion.rangeEnd());
         yield previous(deletion.prevKv() && deleted > 0, keys, before, DeleteRangeResponse.PREV_KVS)
             .thenApply(Body.of(new DeleteRangeResponse(header, deleted, List.of()))::plus);
