@@ -140,6 +140,20 @@ paths:
               schema: {$ref: '#/components/schemas/History'}
         default: {$ref: '#/components/responses/Problem'}
 
+  /v1/cluster/links:
+    get:
+      operationId: getLinks
+      tags: [cluster]
+      summary: Show which nodes talk over a link
+      security: [token: []]
+      responses:
+        '200':
+          description: The pairs of reachable nodes of which the first has recently sent to the second.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LinkSurvey'}
+        default: {$ref: '#/components/responses/Problem'}
+
   /v1/groups:
     get:
       operationId: listGroups
@@ -749,6 +763,19 @@ components:
       properties:
         id: {type: string}
         repaired: {type: boolean}
+    LinkSurvey:
+      type: object
+      required: [pairs]
+      properties:
+        pairs:
+          type: array
+          items:
+            type: object
+            required: [from, to, way]
+            properties:
+              from: {type: string}
+              to: {type: string}
+              way: {type: string, enum: [link, remoting], description: How the messages of requests travel. Remoting is slower.}
     History:
       type: object
       required: [nodes, events, complete]

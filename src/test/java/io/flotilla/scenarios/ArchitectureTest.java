@@ -62,7 +62,7 @@ class ArchitectureTest {
       .whereLayer("zookeeper").mayOnlyBeAccessedByLayers("cli", "convert", "node", "http-api", "backup", "simulation")
       .whereLayer("etcd").mayOnlyBeAccessedByLayers("cli", "convert", "node", "http-api", "backup", "simulation")
       .whereLayer("s3").mayOnlyBeAccessedByLayers("cli", "node", "http-api")
-      .whereLayer("port").mayOnlyBeAccessedByLayers("http-api", "s3", "zookeeper", "etcd", "simulation")
+      .whereLayer("port").mayOnlyBeAccessedByLayers("node", "http-api", "s3", "zookeeper", "etcd", "simulation")
       .whereLayer("file-store").mayOnlyBeAccessedByLayers("cli", "node", "http-api", "s3", "simulation", "mapreduce")
       .whereLayer("kv-service").mayOnlyBeAccessedByLayers("cli", "convert", "http-api", "backup", "benchmarks", "simulation", "mapreduce",
           "embedded", "node")

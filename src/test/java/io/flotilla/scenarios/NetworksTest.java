@@ -80,7 +80,8 @@ class NetworksTest {
     try (NodeProcess n1 = new NodeProcess(folder, "n1", port);
         NodeProcess n2 = new NodeProcess(folder, "n2", port + 2);
         SlowLink link = new SlowLink(port + 3, port + 4, Long.MAX_VALUE)) {
-      String config = NodeProcess.listed("initial-nodes", List.of(n1, n2)) + "flotilla.remoting.silence-timeout = 5 s\n";
+      String config = NodeProcess.listed("initial-nodes", List.of(n1, n2)) + "flotilla.remoting.silence-timeout = 5 s\n"
+          + "flotilla.links.enabled = off\n";
       n1.start("n1", config);
       n2.start("n2", config + "pekko.remote.artery.bind.port = " + (port + 4));
       n1.expect("PUT", "/v1/kv/key", "before");

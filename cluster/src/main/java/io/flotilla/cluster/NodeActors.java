@@ -22,6 +22,19 @@ public interface NodeActors {
   /** An actor that runs on every node, by its name. */
   <T> ActorRef<T> service(String address, String name);
 
+  /**
+   * Sends a message to a replica by the fastest way, which is the link to its node if there is one. The message may be
+   * lost, or overtake another one.
+   */
+  default void sendToReplica(String address, String groupId, RaftPeer.Command message) {
+    replica(address, groupId).tell(message);
+  }
+
+  /** The same for an actor that runs on every node. The message's class must be registered with Kryo. */
+  default void sendToService(String address, String name, Object message) {
+    service(address, name).tell(message);
+  }
+
   /** The same actors, but references to an address that is not allowed at the moment lead to {@code nowhere}. */
   default NodeActors restrictedTo(Predicate<String> isAllowed, ActorRef<Object> nowhere) {
     NodeActors all = this;
@@ -39,6 +52,20 @@ public interface NodeActors {
       @Override
       public <T> ActorRef<T> service(String address, String name) {
         return isAllowed.test(address) ? all.service(address, name) : nowhere.narrow();
+      }
+
+      @Override
+      public void sendToReplica(String address, String groupId, RaftPeer.Command message) {
+        if (isAllowed.test(address)) {
+          all.sendToReplica(address, groupId, message);
+        }
+      }
+
+      @Override
+      public void sendToService(String address, String name, Object message) {
+        if (isAllowed.test(address)) {
+          all.sendToService(address, name, message);
+        }
       }
     };
   }

@@ -15,6 +15,7 @@ import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.cluster.client.GroupClient;
 import io.flotilla.cluster.client.GroupReply;
 import io.flotilla.cluster.history.History;
+import io.flotilla.cluster.links.LinkSurvey;
 import io.flotilla.cluster.planner.PlannerClient;
 import io.flotilla.cluster.recovery.RecoveryReply;
 import io.flotilla.cluster.register.RegisterPart;
@@ -31,6 +32,7 @@ import io.flotilla.http.backup.RestoreRoutes;
 import io.flotilla.http.cluster.ClusterRoutes;
 import io.flotilla.http.cluster.ConsoleRoutes;
 import io.flotilla.http.cluster.HistoryRoutes;
+import io.flotilla.http.cluster.LinkRoutes;
 import io.flotilla.http.cluster.OperationsRoutes;
 import io.flotilla.http.cluster.PlacementRoutes;
 import io.flotilla.http.cluster.RecoveryRoutes;
@@ -63,6 +65,7 @@ import io.flotilla.kv.table.Tables;
 import io.flotilla.metrics.GaugeRefresh;
 import io.flotilla.metrics.LoadMeter;
 import io.flotilla.metrics.ProcessMetrics;
+import io.flotilla.port.loop.EventLoops;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.zookeeper.gateway.TreeClient;
@@ -94,6 +97,7 @@ import org.apache.pekko.actor.typed.Props;
 
 /** The REST API on a free port, with a fake store, a fake cluster and fake jobs. */
 final class TestServer implements AutoCloseable {
+  private static final EventLoops LOOPS = new EventLoops("test-loop", 1);
   static final String LOCAL_TOKEN = "flotilla_local_test";
 
   private static final String TEST_CONFIG = """
@@ -131,11 +135,11 @@ final class TestServer implements AutoCloseable {
     HttpServer.Setup setup = setup(testKit.system(), store, cluster, jobs, tree, Tables.of(groupClient), registers,
         budgetNanos::get);
     routes = setup.routes();
-    binding = HttpServer.start(testKit.system(), setup).toCompletableFuture().join();
+    binding = HttpServer.start(testKit.system(), LOOPS, setup).toCompletableFuture().join();
   }
 
   static HttpServer.Binding start(ActorSystem<?> system, KvClient store, FakeCluster cluster, FakeJobs jobs) {
-    return HttpServer.start(system, setup(system, store, cluster, jobs, new LocalTree(), Tables.of(store), new FakeRegisters(),
+    return HttpServer.start(system, LOOPS, setup(system, store, cluster, jobs, new LocalTree(), Tables.of(store), new FakeRegisters(),
         System::nanoTime)).toCompletableFuture().join();
   }
 
@@ -181,6 +185,8 @@ final class TestServer implements AutoCloseable {
         new BucketRoutes(Optional.empty()).routes(),
         new ContentRoutes(Optional.empty()).routes(),
         new UploadRoutes(Optional.empty(), http).routes(),
+        LinkRoutes.routes(() -> CompletableFuture.completedFuture(
+            new LinkSurvey(List.of(new LinkSurvey.Pair("n1", "n2", LinkSurvey.LINK))))),
         HistoryRoutes.routes(() -> CompletableFuture.completedFuture(new History(List.of(), List.of(), true))),
         new AccessRoutes(access, new S3KeyClient(meta, access), settings, http.bodies()).routes(),
         logins.routes(),

@@ -19,6 +19,7 @@ import io.flotilla.http.etcd.EtcdRoutes;
 import io.flotilla.metrics.EtcdGauges;
 import io.flotilla.metrics.EtcdMetrics;
 import io.flotilla.os.ProcessLimits;
+import io.flotilla.port.loop.EventLoops;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.settings.SettingsReader;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -76,7 +77,7 @@ final class EtcdFrontend implements ServiceFrontend {
       MeterRegistry registry) {
     EtcdMetrics metrics = new EtcdMetrics(registry);
     Gateway gateway = new Gateway(node, settings.gateway(), access, metrics);
-    EtcdPort port = new EtcdPort(settings.port(), gateway, node.admission()::isOpen);
+    EtcdPort port = new EtcdPort(settings.port(), EventLoops.of(node.system()), gateway, node.admission()::isOpen);
     metrics.show(port, gateway);
     String url = settings.advertisedUrl().map(URI::toString).orElseGet(() -> urlOf(settings.port(), node));
     return List.of(EtcdService.withGateway(node, gateway, url, PageLimits.USUAL), port);

@@ -18,7 +18,6 @@ import io.flotilla.files.process.ChunkFolder;
 import io.flotilla.files.process.ProcessThreads;
 import io.flotilla.files.process.SocketNetwork;
 import io.flotilla.http.HttpContext;
-import io.flotilla.http.HttpSettings;
 import io.flotilla.http.Route;
 import io.flotilla.http.access.S3Access;
 import io.flotilla.http.files.BucketRoutes;
@@ -68,7 +67,7 @@ final class FileFrontend implements ServiceFrontend {
     settings = FileSettings.from(config);
     s3 = FileSettings.isOn(config) ? Optional.of(S3Settings.from(config)) : Optional.empty();
     s3.ifPresent(on -> portOf(on).refuseIfOpen(config, "flotilla.http.host")); // This holds even if HTTP is off.
-    chunkPort = new Port("chunks (%s)".formatted(CHUNKS), CHUNKS, chunkBindHost(reader),
+    chunkPort = new Port("chunks (%s)".formatted(CHUNKS), CHUNKS, RemotingConfig.bindHost(reader),
         reader.integer(CHUNKS + ".port", 0, SettingsReader.MAX_PORT), Optional.of(NodeSettings.REMOTING_TLS));
     chunkTls = TlsSettings.ofRemoting(config);
     maxChunkConnections = maxChunkConnections(config, ProcessLimits.ofProcess());
@@ -77,11 +76,6 @@ final class FileFrontend implements ServiceFrontend {
 
   static int maxChunkConnections(Config config, ProcessLimits limits) {
     return Math.clamp(ConnectionMemory.countedHeapBytes(config, limits) / HEAP_BYTES_PER_CONNECTION, 1, limits.files().forChunks());
-  }
-
-  /** Only Pekko understands a value such as {@code <getHostAddress>}. */
-  private static String chunkBindHost(SettingsReader reader) {
-    return HttpSettings.remotingBindHost(reader).filter(host -> !host.startsWith("<")).orElse(reader.text("flotilla.remoting.host"));
   }
 
   private static Port portOf(S3Settings s3) {

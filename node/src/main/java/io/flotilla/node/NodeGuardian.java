@@ -9,6 +9,7 @@ import io.flotilla.http.server.HttpServer;
 import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
+import io.flotilla.port.loop.EventLoops;
 import io.flotilla.raft.actor.RaftPaths;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.raft.actor.ReplicaSupervisor;
@@ -16,7 +17,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.BootstrapSetup;
+import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.Signal;
@@ -88,11 +92,18 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
   }
 
   /**
-   * A node.
+   * Starts the actor system of a node.
    *
+   * @param loops the caller closes them after the system has ended
    * @param end completed with the reason when the node stops because it cannot go on
    */
-  static Behavior<Command> create(NodeSettings settings, FolderLevel folder, CompletableFuture<NodeRun.Failure> end) {
+  static ActorSystem<Command> start(NodeSettings settings, FolderLevel folder, EventLoops loops,
+      CompletableFuture<NodeRun.Failure> end) {
+    ActorSystemSetup setup = ActorSystemSetup.create(BootstrapSetup.create(settings.config()), loops);
+    return ActorSystem.create(create(settings, folder, end), NodeSettings.SYSTEM, setup);
+  }
+
+  private static Behavior<Command> create(NodeSettings settings, FolderLevel folder, CompletableFuture<NodeRun.Failure> end) {
     return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
       context.setLoggerName(NodeGuardian.class); // otherwise the library uses one of its own classes, whose log lines are hidden
       try {

@@ -14,6 +14,7 @@ import io.flotilla.kv.client.KvSettings;
 import io.flotilla.net.Hosts;
 import io.flotilla.net.RemotingLimits;
 import io.flotilla.net.TcpTap;
+import io.flotilla.node.link.LinkSettings;
 import io.flotilla.persistence.rocksdb.PersistenceSettings;
 import io.flotilla.raft.PeerId;
 import io.flotilla.raft.actor.RaftGroupSettings;
@@ -62,6 +63,9 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
   private static final String BOOTSTRAP = "flotilla.cluster.bootstrap";
   private static final String HTTP_PORT = "flotilla.http.port";
   private static final String REMOTING_HOST = "flotilla.remoting.host";
+  private static final String LOOPS = "flotilla.loops.count";
+  private static final int MAX_LOOPS = 64;
+  private static final int MAX_AUTOMATIC_LOOPS = 16;
   private static final String ZONE = "flotilla.node.zone";
 
   /**
@@ -120,6 +124,7 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
         ConfigFactory.parseMap(ClusterMembers.settingsOf(self.id())).withFallback(config));
     settings.refuseOpenDoors(reader);
     var _ = settings.awaitsRestore();
+    var _ = settings.loopCount();
     AdvertisedAddresses.checkRemoting(config);
     return settings;
   }
@@ -139,6 +144,18 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
     return SettingsReader.of(config).isOn(AWAIT_RESTORE);
   }
 
+  /** The other cores are left for the journal, the garbage collector and the kernel. */
+  int loopCount() {
+    SettingsReader reader = SettingsReader.of(config);
+    return reader.isAuto(LOOPS) ? Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, MAX_AUTOMATIC_LOOPS)
+        : reader.integer(LOOPS, 1, MAX_LOOPS);
+  }
+
+  /** Empty if links are off. */
+  Optional<LinkSettings> links() {
+    return LinkSettings.from(config, RemotingConfig.bindHost(SettingsReader.of(config)));
+  }
+
   NodeCore.Settings core() {
     return new NodeCore.Settings(self, servedUrl(), zone, contacts, founding, raft, kv.routing(), placement,
         BuildInfo.version());
@@ -152,9 +169,11 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
         JobFrontend.read(config, files::objects, isWitness), new ZooKeeperFrontend(config), new EtcdFrontend(config));
   }
 
-  /** The ports of the services. */
+  /** The ports of the services, and that of the links if the node listens on {@code flotilla.links.port}. */
   public List<Port> servicePorts() {
-    return services.stream().flatMap(service -> service.ports().stream()).toList();
+    Stream<Port> ofLinks = links().filter(on -> on.port() != 0 && on.port() == on.bindPort()).stream()
+        .map(on -> new Port("links", LinkSettings.BLOCK, on.bindHost(), on.port(), Optional.of(REMOTING_TLS)));
+    return Stream.concat(services.stream().flatMap(service -> service.ports().stream()), ofLinks).toList();
   }
 
   /** All ports except that of remoting, which Pekko opens. */

@@ -1,12 +1,15 @@
 package io.flotilla.node;
 
 import io.flotilla.cluster.Asks;
+import io.flotilla.cluster.Contact;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.cluster.admin.Samples;
 import io.flotilla.cluster.history.Chronicler;
 import io.flotilla.cluster.history.History;
 import io.flotilla.cluster.host.GroupManager;
 import io.flotilla.cluster.host.HostCommand;
+import io.flotilla.cluster.links.LinkProtocol;
+import io.flotilla.cluster.links.LinkSurvey;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeCore;
 import io.flotilla.http.BuildInfo;
@@ -16,6 +19,7 @@ import io.flotilla.http.access.Credentials;
 import io.flotilla.http.cluster.ClusterRoutes;
 import io.flotilla.http.cluster.ConsoleRoutes;
 import io.flotilla.http.cluster.HistoryRoutes;
+import io.flotilla.http.cluster.LinkRoutes;
 import io.flotilla.http.cluster.OperationsRoutes;
 import io.flotilla.http.cluster.PlacementRoutes;
 import io.flotilla.http.cluster.RecoveryRoutes;
@@ -23,16 +27,25 @@ import io.flotilla.http.cluster.UpgradeRoutes;
 import io.flotilla.http.openapi.OpenApiRoutes;
 import io.flotilla.http.server.HttpServer;
 import io.flotilla.metrics.GaugeRefresh;
+import io.flotilla.metrics.LinkGauge;
 import io.flotilla.metrics.LoadMeter;
 import io.flotilla.metrics.PlacementGauges;
 import io.flotilla.metrics.ProcessMetrics;
 import io.flotilla.metrics.ReachabilityGauge;
+import io.flotilla.node.link.LinkSettings;
+import io.flotilla.node.link.NodeLinks;
 import io.flotilla.persistence.FolderLevel;
+import io.flotilla.port.loop.EventLoops;
+import io.flotilla.port.loop.LoopWatch;
+import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
@@ -55,10 +68,13 @@ final class NodeWiring {
   /** Starts everything except the REST API. */
   NodeWiring(ActorContext<?> guardian, NodeSettings settings, FolderLevel folder, ActorRef<HostCommand> host) {
     system = guardian.getSystem();
-    core = new NodeCore(new ProcessPlatform(guardian, settings.folder(), folder, host, settings.raft()), settings.core());
+    watchLoops();
+    Optional<NodeLinks> links = settings.links().map(on -> openLinks(settings.self(), on));
+    core = new NodeCore(new ProcessPlatform(guardian, settings.folder(), folder, host, settings.raft(), links), settings.core());
     // Before the services start, so that the earlier ones are stopped if a later one cannot start.
     onStop(CoordinatedShutdown.PhaseServiceStop(), "stop-services", core::stop);
     NodeContext node = core.context();
+    links.ifPresent(on -> announce(on, node));
     http = HttpContext.of(system, settings.http(), new LoadMeter(settings.folder()), System::nanoTime);
 
     add(BackupFrontend.start(core, settings.awaitsRestore(), http, metrics));
@@ -77,6 +93,25 @@ final class NodeWiring {
     onStop(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "hand-over-leaderships",
         () -> Handover.run(system, node.actors(), running.admin(), node.self()));
     SilentStop.register(system);
+  }
+
+  private void watchLoops() {
+    Timer lag = Timer.builder("flotilla.loop.lag")
+        .description("Samples of the time for which an actor has waited for its event loop").register(metrics);
+    LoopWatch.start(system, nanos -> lag.record(nanos, TimeUnit.NANOSECONDS));
+  }
+
+  private NodeLinks openLinks(Contact self, LinkSettings settings) {
+    try {
+      return new NodeLinks(system, self.address(), settings);
+    } catch (IOException unusable) {
+      throw new IllegalStateException(ListeningPorts.refusal("links", settings.bindHost(), settings.bindPort(), unusable.getMessage()));
+    }
+  }
+
+  private void announce(NodeLinks links, NodeContext node) {
+    node.spawn(links.answering(), LinkProtocol.NAME);
+    node.directory().follow(new LinkGauge(metrics, links::isLinked)::show);
   }
 
   private void add(ServiceFrontend.Started started) {
@@ -105,7 +140,7 @@ final class NodeWiring {
 
   /** Throws an {@link IllegalArgumentException} if two routes overlap. */
   CompletionStage<HttpServer.Binding> serveHttp() {
-    return HttpServer.start(system, new HttpServer.Setup(http, routes, credentials, core::identity,
+    return HttpServer.start(system, EventLoops.of(system), new HttpServer.Setup(http, routes, credentials, core::identity,
         core.context().admission(), metrics));
   }
 
@@ -118,6 +153,7 @@ final class NodeWiring {
     Stream<List<Route>> own = Stream.of(
         new ClusterRoutes(running.admin(), core::identity, http.bodies()).routes(),
         new PlacementRoutes(running.placement(), running.admin(), samples, http.bodies()).routes(),
+        LinkRoutes.routes(() -> LinkSurvey.gather(system, core.context().directory().latest(), core.reachability())),
         HistoryRoutes.routes(() -> History.gather(core.context())),
         new UpgradeRoutes(running.upgrades()).routes(),
         new RecoveryRoutes(running.recovery()::recover, http.bodies()).routes(),

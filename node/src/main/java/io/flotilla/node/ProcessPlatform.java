@@ -10,7 +10,14 @@ import io.flotilla.cluster.membership.ClusterMembers;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.Platform;
 import io.flotilla.cluster.node.ReplicaParts;
+import io.flotilla.cluster.registry.GroupKinds;
+import io.flotilla.cluster.registry.Registry;
+import io.flotilla.etcd.gateway.EtcdGroup;
+import io.flotilla.files.node.NamespaceClient;
 import io.flotilla.net.LinkWatch;
+import io.flotilla.node.link.LinkedActors;
+import io.flotilla.node.link.LinkedNetwork;
+import io.flotilla.node.link.NodeLinks;
 import io.flotilla.persistence.DurableRecord;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.kryo.KryoSerializer;
@@ -19,9 +26,11 @@ import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.raft.RaftAlgorithm;
 import io.flotilla.raft.actor.ArteryNetwork;
 import io.flotilla.raft.actor.FileSnapshotSpool;
+import io.flotilla.raft.actor.Network;
 import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.ReplicaSpec;
+import io.flotilla.zookeeper.gateway.TreeClient;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
@@ -37,8 +46,12 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
-/** The platform of a real node: RocksDB, Pekko's remoting and failure detector, and the system's clock. */
+/** The platform of a real node: RocksDB, links, Pekko's remoting and failure detector, and the system's clock. */
 final class ProcessPlatform implements Platform {
+  /** The kinds of groups whose state machines are known never to block an event loop. */
+  private static final Set<String> OWN_KINDS = Set.of(Registry.META, GroupKinds.KV, NamespaceClient.KIND,
+      GroupKinds.of(TreeClient.GROUP), GroupKinds.of(EtcdGroup.ID));
+
   private final ActorContext<?> guardian;
   private final ActorSystem<?> system;
   private final Path dataFolder;
@@ -47,9 +60,12 @@ final class ProcessPlatform implements Platform {
   private final RocksPersistence persistence;
   private final RecordSpace records;
   private final ClientTime time;
+  private final Optional<NodeLinks> links;
 
   /** Throws if the database cannot be opened. */
-  ProcessPlatform(ActorContext<?> guardian, Path dataFolder, FolderLevel level, ActorRef<HostCommand> host, RaftGroupSettings raft) {
+  ProcessPlatform(ActorContext<?> guardian, Path dataFolder, FolderLevel level, ActorRef<HostCommand> host, RaftGroupSettings raft,
+      Optional<NodeLinks> links) {
+    this.links = links;
     this.guardian = guardian;
     this.system = guardian.getSystem();
     this.dataFolder = dataFolder;
@@ -77,7 +93,8 @@ final class ProcessPlatform implements Platform {
 
   @Override
   public NodeActors actors() {
-    return NodeActors.remote(system, NodeSettings.SYSTEM);
+    NodeActors remoting = NodeActors.remote(system, NodeSettings.SYSTEM);
+    return links.isPresent() ? new LinkedActors(links.get(), remoting) : remoting;
   }
 
   @Override
@@ -119,11 +136,16 @@ final class ProcessPlatform implements Platform {
 
   @Override
   public ReplicaSpec specify(ReplicaParts replica) {
-    ArteryNetwork network = new ArteryNetwork(system, replica.groupId(),
-        peer -> replica.addresses().apply(peer.node()).map(address -> "pekko://%s@%s".formatted(NodeSettings.SYSTEM, address)));
-    return new ReplicaSpec(replica.groupId(), replica.self(), replica.bootstrap(), replica.settings(), replica.machines(), network,
-        persistence.journalArchive(), persistence.snapshotArchive(),
+    boolean machineMayBlock = !OWN_KINDS.contains(GroupKinds.of(replica.groupId()));
+    return new ReplicaSpec(replica.groupId(), replica.self(), replica.bootstrap(), replica.settings(), replica.machines(),
+        machineMayBlock, networkOf(replica), persistence.journalArchive(), persistence.snapshotArchive(),
         new FileSnapshotSpool(dataFolder.resolve("spool").resolve(replica.groupId())), Optional.of(records.databases()),
         persistence::hasRoom, replica.budget(), Optional.of(replica.pulses()), time.clock(), new SplittableRandom(), RaftAlgorithm.CORE);
+  }
+
+  private Network networkOf(ReplicaParts replica) {
+    ArteryNetwork remoting = new ArteryNetwork(system, replica.groupId(),
+        peer -> replica.addresses().apply(peer.node()).map(address -> "pekko://%s@%s".formatted(NodeSettings.SYSTEM, address)));
+    return links.isPresent() ? new LinkedNetwork(links.get(), remoting, replica.groupId(), replica.addresses()) : remoting;
   }
 }

@@ -2,6 +2,7 @@ package io.flotilla.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.http.HttpSettings;
 import io.flotilla.net.Hosts;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.tls.RemotingTls;
@@ -13,6 +14,11 @@ final class RemotingConfig {
   private static final String ARTERY = "pekko.remote.artery.";
 
   private RemotingConfig() {}
+
+  /** The address on which the other ports for nodes listen. Only Pekko understands a value such as {@code <getHostAddress>}. */
+  static String bindHost(SettingsReader reader) {
+    return HttpSettings.remotingBindHost(reader).filter(host -> !host.startsWith("<")).orElse(reader.text("flotilla.remoting.host"));
+  }
 
   static Config of(Config config) {
     Config remoting = config.getConfig("flotilla.remoting");

@@ -3,6 +3,7 @@ package io.flotilla.node;
 import io.flotilla.cluster.admin.ClusterAdmin;
 import io.flotilla.node.NodeRun.Failure;
 import io.flotilla.persistence.FolderLevel;
+import io.flotilla.port.loop.EventLoops;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,11 +29,13 @@ public final class RunningNode {
     end = CompletableFuture.anyOf(failure, stopping, stopped)
         .thenCompose(_ -> stopped.copy().completeOnTimeout(null, STOP_LIMIT.toSeconds(), TimeUnit.SECONDS))
         .thenApply(_ -> Optional.ofNullable(failure.getNow(null)));
-    system = createSystem(settings, folder);
+    EventLoops loops = new EventLoops("flotilla-loop", settings.loopCount());
+    Runnable closeLoops = () -> loops.close().thenRun(() -> stopped.complete(null));
+    system = createSystem(settings, folder, loops);
     system.ifPresentOrElse(actors -> {
       actors.tell(new NodeGuardian.WhenStarted(wiring));
-      actors.getWhenTerminated().whenComplete((_, _) -> stopped.complete(null));
-    }, () -> stopped.complete(null));
+      actors.getWhenTerminated().whenComplete((_, _) -> closeLoops.run());
+    }, closeLoops);
   }
 
   /** Begins the start. If it fails, the node ends. The folder must stay open until {@link #stopped}. */
@@ -40,9 +43,9 @@ public final class RunningNode {
     return new RunningNode(settings, folder);
   }
 
-  private Optional<ActorSystem<NodeGuardian.Command>> createSystem(NodeSettings settings, FolderLevel folder) {
+  private Optional<ActorSystem<NodeGuardian.Command>> createSystem(NodeSettings settings, FolderLevel folder, EventLoops loops) {
     try {
-      return Optional.of(ActorSystem.create(NodeGuardian.create(settings, folder, failure), NodeSettings.SYSTEM, settings.config()));
+      return Optional.of(NodeGuardian.start(settings, folder, loops, failure));
     } catch (RuntimeException | LinkageError cannotStart) { // for example, the port for remoting is in use
       failure.complete(new Failure(
           new IllegalStateException("cannot start the actor system at " + settings.self().address(), cannotStart), false));
@@ -82,7 +85,7 @@ public final class RunningNode {
     return end;
   }
 
-  /** Completes once the actor system has stopped. That may be later than {@link #ended}, or never. */
+  /** Completes once the actor system and the event loops have stopped. That may be later than {@link #ended}, or never. */
   public CompletionStage<?> stopped() {
     return stopped.minimalCompletionStage();
   }

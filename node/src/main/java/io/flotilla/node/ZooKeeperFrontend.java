@@ -12,6 +12,7 @@ import io.flotilla.metrics.GaugeRefresh;
 import io.flotilla.metrics.TreeGauges;
 import io.flotilla.metrics.ZooKeeperMetrics;
 import io.flotilla.os.ProcessLimits;
+import io.flotilla.port.loop.EventLoops;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.s3.S3Settings;
 import io.flotilla.settings.SettingsReader;
@@ -110,7 +111,7 @@ final class ZooKeeperFrontend implements ServiceFrontend {
     Gateway gateway = service.gateway().orElseThrow();
     ServerStates states = new ServerStates(node, gateway, latencies);
     var server = new FourLetterWords.Server(node.self().id(), BuildInfo.version(), BuildInfo.time());
-    ZooKeeperPort port = new ZooKeeperPort(settings.port(), gateway,
+    ZooKeeperPort port = new ZooKeeperPort(settings.port(), EventLoops.of(node.system()), gateway,
         new FourLetterWords(settings.port(), settings.gateway(), server, states::ask), node.admission()::isOpen);
     GaugeRefresh portGauges = metrics.show(port, gateway);
     return new Started(List.of(service, port), routes,

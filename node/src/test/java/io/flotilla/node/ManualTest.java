@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.flotilla.http.ApiContract;
 import io.flotilla.http.Route;
 import io.flotilla.persistence.DataDirectory;
+import io.flotilla.port.loop.EventLoops;
 import io.flotilla.testing.Authority;
 import io.flotilla.tls.TlsSettings;
 import java.io.IOException;
@@ -64,8 +65,8 @@ class ManualTest {
     NodeSettings settings = settings();
     url = settings.httpUrl();
     try (DataDirectory data = DataDirectory.open(settings.folder(), "n1")) {
-      ActorSystem<NodeGuardian.Command> node =
-          ActorSystem.create(NodeGuardian.create(settings, data, new CompletableFuture<>()), NodeSettings.SYSTEM, settings.config());
+      EventLoops loops = new EventLoops("flotilla-loop", 1);
+      ActorSystem<NodeGuardian.Command> node = NodeGuardian.start(settings, data, loops, new CompletableFuture<>());
       try {
         TestProbe<List<Route>> routes = testKit.createTestProbe();
         node.tell(new NodeGuardian.GetRoutes(routes.ref()));
@@ -77,7 +78,7 @@ class ManualTest {
         findQueriedMetrics();
       } finally {
         node.terminate();
-        node.getWhenTerminated().toCompletableFuture().join();
+        node.getWhenTerminated().thenCompose(_ -> loops.close()).toCompletableFuture().join();
       }
     }
   }

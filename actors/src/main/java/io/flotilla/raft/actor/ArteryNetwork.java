@@ -57,7 +57,8 @@ public final class ArteryNetwork implements Network {
     return resolver.resolveActorRef(inBulk ? RaftPaths.bulk(address, groupId) : RaftPaths.replica(address, groupId));
   }
 
-  private boolean isLarge(RaftMessage message) {
+  /** Whether {@link #send} uses the large-message lane for this message. */
+  public boolean isLarge(RaftMessage message) {
     return switch (message) {
       case RaftMessage.InstallSnapshot _ -> true;
       case RaftMessage.AppendEntries append -> LogEntry.sizeOf(append.entries()) > maxOrdinaryBytes;

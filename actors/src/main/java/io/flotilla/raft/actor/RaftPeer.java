@@ -134,7 +134,7 @@ public final class RaftPeer {
     this.replica = replica;
     this.settings = replica.settings();
     this.machine = context.spawn(StateMachineActor.create(replica, context.getSelf()), "state-machine",
-        DispatcherSelector.fromConfig(RaftGroupSettings.DISPATCHER));
+        DispatcherSelector.fromConfig(replica.machineMayBlock() ? RaftGroupSettings.DISK_DISPATCHER : RaftGroupSettings.DISPATCHER));
     this.log =
         Adapter.toTyped(Adapter.actorOf(context, RaftLog.props(replica, context.getSelf()), "log"));
     context.watch(machine);

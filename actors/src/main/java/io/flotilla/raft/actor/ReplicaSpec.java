@@ -18,6 +18,7 @@ import java.util.random.RandomGenerator;
  * @param bootstrap the group's first membership, which must be the same on each of its first replicas. {@link Membership#NONE} for a replica
  *     that joins later. Used only while the replica's journal is empty
  * @param stateMachines creates an empty state machine for each start of the replica
+ * @param machineMayBlock whether the state machine is a user's code, which must not share a thread with heartbeats
  * @param journalArchive reads the events that this replica wrote
  * @param snapshotArchive reads the snapshots that this replica saved
  * @param spool collects a leader's snapshot. Not shared with other replicas
@@ -29,14 +30,14 @@ import java.util.random.RandomGenerator;
  * @param algorithm {@link RaftAlgorithm#CORE}, or a simulation's replacement
  */
 public record ReplicaSpec(String groupId, PeerId self, Membership bootstrap, RaftGroupSettings settings,
-    Supplier<StateMachine> stateMachines, Network network, JournalArchive journalArchive, SnapshotArchive snapshotArchive, SnapshotSpool spool,
-    Optional<RecordDatabases> databases, BooleanSupplier hasRoom, NodeBudget budget, Optional<Pulses> pulses, RaftClock clock,
-    RandomGenerator random, RaftAlgorithm algorithm) {
+    Supplier<StateMachine> stateMachines, boolean machineMayBlock, Network network, JournalArchive journalArchive,
+    SnapshotArchive snapshotArchive, SnapshotSpool spool, Optional<RecordDatabases> databases, BooleanSupplier hasRoom,
+    NodeBudget budget, Optional<Pulses> pulses, RaftClock clock, RandomGenerator random, RaftAlgorithm algorithm) {
 
   /** A replica that runs {@link RaftAlgorithm#CORE}, with a memory budget of its own and a disk that always has room. */
   public ReplicaSpec(String groupId, PeerId self, Membership bootstrap, RaftGroupSettings settings, Supplier<StateMachine> stateMachines,
       Network network, JournalArchive journalArchive, SnapshotArchive snapshotArchive, SnapshotSpool spool, RaftClock clock, RandomGenerator random) {
-    this(groupId, self, bootstrap, settings, stateMachines, network, journalArchive, snapshotArchive, spool, Optional.empty(), () -> true,
+    this(groupId, self, bootstrap, settings, stateMachines, false, network, journalArchive, snapshotArchive, spool, Optional.empty(), () -> true,
         new NodeBudget(settings), Optional.empty(), clock, random, RaftAlgorithm.CORE);
   }
 

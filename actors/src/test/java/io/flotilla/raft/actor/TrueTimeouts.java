@@ -30,7 +30,7 @@ final class TrueTimeouts implements RaftAlgorithm {
   ReplicaSpec applyTo(ReplicaSpec replica) {
     roles.remove(replica.self());
     return new ReplicaSpec(replica.groupId(), replica.self(), replica.bootstrap(), replica.settings(),
-        replica.stateMachines(), replica.network(), replica.journalArchive(), replica.snapshotArchive(), replica.spool(), replica.databases(),
+        replica.stateMachines(), replica.machineMayBlock(), replica.network(), replica.journalArchive(), replica.snapshotArchive(), replica.spool(), replica.databases(),
         replica.hasRoom(), replica.budget(), replica.pulses(), replica.clock(), replica.random(), this);
   }
 

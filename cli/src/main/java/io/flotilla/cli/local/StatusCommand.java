@@ -38,7 +38,8 @@ import picocli.CommandLine.Spec;
 public final class StatusCommand implements Callable<Integer> {
   private static final Endpoints.Request CLUSTER = Endpoints.Request.get("/v1/cluster");
   private static final Endpoints.Request BACKUP = Endpoints.Request.get("/v1/backup/state");
-  private static final Duration BACKUP_LIMIT = Duration.ofSeconds(2);
+  private static final Endpoints.Request LINKS = Endpoints.Request.get("/v1/cluster/links");
+  private static final Duration DETAIL_LIMIT = Duration.ofSeconds(2);
 
   /** Only a node that {@code up} has started has a known pid and a known URL for S3. */
   private record Row(String id, boolean isRunning, Optional<Long> pid, String url, Optional<String> s3) {}
@@ -97,15 +98,23 @@ public final class StatusCommand implements Callable<Integer> {
     }
   }
 
-  /** The field {@code backup} is missing if the cluster cannot say, as below level 3. */
+  /** The fields {@code backup} and {@code links} are missing if the node cannot say, as with an older version. */
   private static JsonNode describe(Endpoints nodes) throws IOException {
     ObjectNode cluster = (ObjectNode) Endpoints.ok(nodes.send(CLUSTER));
     boolean hasMeta = cluster.path("groups").valueStream()
         .anyMatch(group -> group.path("id").asText().equals("meta") && group.hasNonNull("leader"));
+    if (hasMeta) {
+      maybeAsk(nodes, BACKUP).ifPresent(backup -> cluster.set("backup", backup));
+    }
+    maybeAsk(nodes, LINKS).ifPresent(survey -> cluster.set("links", survey.path("pairs")));
+    return cluster;
+  }
+
+  private static Optional<JsonNode> maybeAsk(Endpoints nodes, Endpoints.Request request) {
     try {
-      return hasMeta ? cluster.set("backup", Endpoints.ok(nodes.withTimeout(BACKUP_LIMIT).send(BACKUP))) : cluster;
+      return Optional.of(Endpoints.ok(nodes.withTimeout(DETAIL_LIMIT).send(request)));
     } catch (IOException | CommandFailedException _) {
-      return cluster;
+      return Optional.empty();
     }
   }
 
@@ -137,6 +146,7 @@ public final class StatusCommand implements Callable<Integer> {
     out.println();
     groups.ifPresentOrElse(found -> Tables.groups(found).print(out), () -> out.println("No node answers, so the groups are unknown."));
     groups.filter(found -> !found.path("groups").isEmpty()).ifPresent(found -> out.printf("%n%s%n", tolerance(found.path("nodes"))));
+    groups.map(found -> found.get("links")).flatMap(LinkStatus::describe).ifPresent(out::println);
     groups.map(found -> found.get("backup")).map(BackupStatus::describe).ifPresent(out::println);
   }
 
@@ -159,6 +169,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
     all.set("groups", groups.map(found -> found.path("groups")).orElseGet(JSON::createArrayNode));
     groups.map(found -> found.get("backup")).ifPresent(backup -> all.set("backup", backup));
+    groups.map(found -> found.get("links")).ifPresent(links -> all.set("links", links));
     return all;
   }
 }

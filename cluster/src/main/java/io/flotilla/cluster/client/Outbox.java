@@ -45,7 +45,7 @@ final class Outbox {
 
   void flush() {
     if (!batch.isEmpty()) {
-      actors.replica(address, groupId).tell(new Requests(batch, replyTo));
+      actors.sendToReplica(address, groupId, new Requests(batch, replyTo));
       batch = new ArrayList<>();
       batchBytes = 0;
     }

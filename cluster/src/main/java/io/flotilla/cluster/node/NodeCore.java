@@ -48,7 +48,6 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Props;
 
 /**
  * The actors that every node has, whatever its services: router, pulses, group manager, reporter, planner and upgrader.
@@ -97,7 +96,8 @@ public final class NodeCore {
     followViews();
     reachability = platform.watchNodes(node, gate);
     budget = new NodeBudget(settings.raft());
-    pulses = new Pulses(settings.self().id(), (to, message) -> node.send(to, Pulses.NAME, message));
+    pulses = new Pulses(settings.self().id(), (to, message) ->
+        directory.latest().addressOf(to).ifPresent(address -> actors.sendToService(address, Pulses.NAME, message)));
   }
 
   private NodeActors actorsAt(Predicate<String> addresses) {
@@ -107,8 +107,8 @@ public final class NodeCore {
   private GroupClient startRouter(ClusterDirectory directory, NodeActors actors) {
     RoutingSettings routing =
         settings.routing().limitedBy(platform.time().system().settings().config(), settings.raft().maxCommandBytes());
-    ActorRef<GroupRouter.Command> router =
-        platform.spawn(GroupRouter.create(routing, Optional.of(settings.self().id()), actors), "group-router", Props.empty());
+    ActorRef<GroupRouter.Command> router = platform.spawn(
+        GroupRouter.create(routing, Optional.of(settings.self().id()), actors), "group-router", NodeContext.ON_LOOPS);
     directory.follow(view -> router.tell(new GroupRouter.UseView(view)));
     return GroupClient.of(router);
   }
@@ -146,7 +146,7 @@ public final class NodeCore {
    */
   public Running start(Consumer<Optional<Overview>> onPlan) {
     storedReplicas().forEach(replica -> requireCode(replica.groupId()));
-    node.spawn(pulses.exchange(settings.raft()), Pulses.NAME);
+    node.spawnOnLoops(pulses.exchange(settings.raft()), Pulses.NAME);
     GroupManager.Settings own = managerSettings();
     ActorRef<GroupManager.Command> manager = startManager(own);
     startPlanning(onPlan);

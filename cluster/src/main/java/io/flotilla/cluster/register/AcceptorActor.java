@@ -2,6 +2,7 @@ package io.flotilla.cluster.register;
 
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.persistence.StreamedSnapshot;
+import io.flotilla.raft.actor.RaftGroupSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,8 +63,9 @@ final class AcceptorActor extends AbstractPersistentActor {
   /** The persistent actor stops when the journal fails. Its parent then starts another one, which reads the disk again. */
   static Behavior<AcceptorProtocol.Ask> create(NodeContext node, RegisterLimits limits, RegisterEvents events) {
     return Behaviors.supervise(Behaviors.<AcceptorProtocol.Ask>setup(context -> {
-      ActorRef<AcceptorProtocol.Ask> persistent = Adapter.toTyped(
-          Adapter.actorOf(context, Props.create(AcceptorActor.class, () -> new AcceptorActor(node, limits, events))));
+      Props props = Props.create(AcceptorActor.class, () -> new AcceptorActor(node, limits, events));
+      ActorRef<AcceptorProtocol.Ask> persistent =
+          Adapter.toTyped(Adapter.actorOf(context, props.withDispatcher(RaftGroupSettings.DISPATCHER)));
       context.watch(persistent);
       return Behaviors.receiveMessage(ask -> {
         persistent.tell(ask);

@@ -101,7 +101,9 @@ final class Acceptors {
   }
 
   void tellAll(AcceptorProtocol.Ask ask) {
-    ask.epoch().nodes().forEach(node -> on(node).ifPresent(acceptor -> acceptor.tell(ask)));
+    for (String node : ask.epoch().nodes()) {
+      directory.latest().addressOf(node).ifPresent(address -> actors.sendToService(address, AcceptorProtocol.NAME, ask));
+    }
   }
 
   /** Empty if the node does not answer within a second. */

@@ -26,9 +26,9 @@ public final class RegisterService implements Service {
     acceptors = new Acceptors(node.time(), node.directory(), node.actors(), node.groups(),
         () -> node.folderLevel() >= EpochMachine.LEVEL);
     client = new ProposerClient(acceptors,
-        node.spawn(ProposerActor.create(acceptors, node.newRandom(), events), "register-proposer"), requestLimit);
+        node.spawnOnLoops(ProposerActor.create(acceptors, node.newRandom(), events), "register-proposer"), requestLimit);
     if (!node.isWitness()) {
-      node.spawn(AcceptorActor.create(node, limits, events), AcceptorProtocol.NAME);
+      node.spawnOnLoops(AcceptorActor.create(node, limits, events), AcceptorProtocol.NAME);
       node.spawn(Sweeper.create(node, onStuck -> new Sweep(acceptors, client, limits, onStuck), events), "register-sweeper");
     }
   }

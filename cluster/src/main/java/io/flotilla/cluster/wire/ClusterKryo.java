@@ -7,6 +7,7 @@ import io.flotilla.cluster.admin.Samples;
 import io.flotilla.cluster.client.ViewProtocol;
 import io.flotilla.cluster.history.Chronicler;
 import io.flotilla.cluster.host.GroupManager;
+import io.flotilla.cluster.links.LinkProtocol;
 import io.flotilla.cluster.planner.Overview;
 import io.flotilla.cluster.planner.Planner;
 import io.flotilla.cluster.planner.Reporter;
@@ -21,6 +22,6 @@ public final class ClusterKryo extends RecordModule {
         Reporter.GetReport.class, Reporter.Report.class, Planner.GetOverview.class, Overview.class, Samples.GetSamples.class, Samples.OfNode.class,
         Upgrader.GetVersion.class, Upgrader.RaiseFolder.class, NodeVersion.class, GroupDeletion.Prepare.class,
         GroupDeletion.Prepared.class, ViewProtocol.GetViewChange.class, ViewChange.class, Chronicler.GetEvents.class,
-        Chronicler.OfNode.class);
+        Chronicler.OfNode.class, LinkProtocol.GetLinks.class, LinkProtocol.Links.class);
   }
 }

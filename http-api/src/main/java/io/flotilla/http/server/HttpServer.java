@@ -11,6 +11,7 @@ import io.flotilla.http.access.Credentials;
 import io.flotilla.net.ConnectionLimit;
 import io.flotilla.port.ServerTls;
 import io.flotilla.port.TcpServer;
+import io.flotilla.port.loop.EventLoops;
 import io.flotilla.tls.TlsFiles;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -26,7 +27,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The REST API of one node. */
 public final class HttpServer {
-  private static final int THREADS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 8);
   private static final long STOP_SECONDS = 10;
 
   /**
@@ -64,7 +64,7 @@ public final class HttpServer {
    * @return fails if the address cannot be bound
    * @throws IllegalArgumentException if two routes overlap
    */
-  public static CompletionStage<Binding> start(ActorSystem<?> system, Setup setup) {
+  public static CompletionStage<Binding> start(ActorSystem<?> system, EventLoops loops, Setup setup) {
     HttpSettings settings = setup.http().settings();
     Watchers watchers = setup.http().watchers();
     Connections connections = new Connections(settings.maxConnections(), watchers);
@@ -72,13 +72,12 @@ public final class HttpServer {
     ConnectionLimit limit = new ConnectionLimit(ConnectionBudget.MAX_CONNECTIONS,
         () -> settings.maxConnections() + settings.spareConnections() + watchers.count(), System::nanoTime);
     Optional<ServerTls> tls = settings.tls().map(files -> new ServerTls(new TlsFiles(files), !files.authorities().isEmpty()));
-    TcpServer.Setup port = new TcpServer.Setup("flotilla-http-port", THREADS, new InetSocketAddress(settings.host(), settings.port()),
+    TcpServer.Setup port = new TcpServer.Setup(loops.all(), new InetSocketAddress(settings.host(), settings.port()),
         settings.protocol().backlog(), tls, Optional.of(limit));
     try {
       var shared = new RestConnection.Shared(settings, api, connections, new DiscardPace(), setup.http().budget());
-      TcpServer server = new TcpServer(port, new RestProtocol(shared, THREADS));
-      // The system waits for this. So a node that starts again in the same JVM finds the port free.
-      system.classicSystem().registerOnTermination(() -> server.close().toCompletableFuture().join());
+      TcpServer server = new TcpServer(port, new RestProtocol(shared, loops.count()));
+      system.classicSystem().registerOnTermination((Runnable) server::close);
       return CompletableFuture.completedFuture(new Bound(server, server.address(), connections));
     } catch (IOException unusable) {
       return CompletableFuture.failedFuture(unusable);

@@ -8,6 +8,7 @@ import com.esotericsoftware.kryo.util.Pool;
 import com.typesafe.config.Config;
 import java.nio.BufferOverflowException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -15,7 +16,6 @@ import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.serialization.ByteBufferSerializer;
 import org.apache.pekko.serialization.JSerializer;
-import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
 
 /**
@@ -56,8 +56,17 @@ public final class KryoSerializer extends JSerializer implements ByteBufferSeria
 
   /** From now on, all messages of this serializer between {@code system} and other actor systems pass the gate. */
   public static void install(ClassicActorSystemProvider system, MessageGate gate) {
-    Serialization serialization = SerializationExtension.get(system);
-    ((KryoSerializer) serialization.serializerByIdentity().apply(IDENTIFIER)).gate = gate;
+    of(system).gate = gate;
+  }
+
+  /** The serializer of an actor system. */
+  public static KryoSerializer of(ClassicActorSystemProvider system) {
+    return (KryoSerializer) SerializationExtension.get(system).serializerByIdentity().apply(IDENTIFIER);
+  }
+
+  /** The stamp of the messages that leave the actor system at the moment. */
+  public OptionalLong stamp() {
+    return gate.stamp();
   }
 
   @Override
@@ -72,9 +81,24 @@ public final class KryoSerializer extends JSerializer implements ByteBufferSeria
 
   @Override
   public byte[] toBinary(Object object) {
+    return toBytes(object, OptionalLong.empty());
+  }
+
+  /** The bytes of a message with its stamp, for a transport other than remoting. */
+  public byte[] toMessage(Object message) {
+    return toBytes(message, gate.stamp());
+  }
+
+  /** Reads what {@link #toMessage} wrote. Throws a {@link MessageRefusal} if the gate refuses the message. */
+  public Object fromMessage(ByteBuffer bytes) {
+    return fromBinary(bytes.order(ByteOrder.LITTLE_ENDIAN), "");
+  }
+
+  private byte[] toBytes(Object object, OptionalLong stamp) {
     Instance instance = pool.obtain();
     try {
       instance.kryo.writeClassAndObject(instance.heap, object);
+      stamp.ifPresent(instance.heap::writeLong);
       return instance.heap.toBytes();
     } finally {
       release(instance.heap);

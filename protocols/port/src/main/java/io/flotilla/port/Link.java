@@ -2,10 +2,8 @@ package io.flotilla.port;
 
 import io.flotilla.net.ConnectionLimit;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.ReferenceCountUtil;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,7 +12,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 
 /** One accepted connection. It hides what differs with TLS. Thread-safe, except for the deadline, which belongs to the channel's thread. */
@@ -26,11 +23,10 @@ public final class Link {
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private Optional<Future<?>> deadline = Optional.empty();
 
-  Link(SocketChannel channel, Optional<ServerTls> tls, Optional<ConnectionLimit> limit) {
+  Link(SocketChannel channel, Optional<SslHandler> tls, Optional<ConnectionLimit> limit) {
     this.channel = channel;
     this.peer = channel.remoteAddress();
-    this.tls = tls.map(ServerTls::newHandler);
-    this.tls.ifPresent(handler -> channel.pipeline().addLast(new AfterTlsEnd(handler.engine()), handler));
+    this.tls = tls;
     var _ = channel.closeFuture().addListener(_ -> {
       cancelDeadline();
       closed.complete(null);
@@ -98,24 +94,6 @@ public final class Link {
       channel.eventLoop().execute(this::closeNow);
     } catch (RejectedExecutionException _) {
       // The port has stopped, and has closed this socket.
-    }
-  }
-
-  /** Drops the bytes that follow the client's last message of TLS. The engine would not take them, so they would pile up in front of it. */
-  private static final class AfterTlsEnd extends ChannelInboundHandlerAdapter {
-    private final SSLEngine engine;
-
-    AfterTlsEnd(SSLEngine engine) {
-      this.engine = engine;
-    }
-
-    @Override
-    public void channelRead(ChannelHandlerContext context, Object bytes) {
-      if (engine.isInboundDone()) {
-        ReferenceCountUtil.release(bytes);
-      } else {
-        context.fireChannelRead(bytes);
-      }
     }
   }
 }

@@ -1,7 +1,6 @@
 package io.flotilla.port;
 
 import io.flotilla.tls.TlsFiles;
-import io.netty.handler.ssl.SslHandler;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -17,16 +16,13 @@ public record ServerTls(TlsFiles files, boolean asksForCertificate, List<String>
     this(files, asksForCertificate, List.of());
   }
 
-  /** It has no time limit of its own, because a protocol limits the handshake together with the first request. */
-  SslHandler newHandler() {
+  SSLEngine newEngine() {
     SSLEngine engine = files.context().createSSLEngine();
     engine.setUseClientMode(false);
     engine.setWantClientAuth(asksForCertificate);
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setApplicationProtocols(protocols.toArray(String[]::new));
     engine.setSSLParameters(parameters);
-    SslHandler handler = new SslHandler(engine);
-    handler.setHandshakeTimeoutMillis(0);
-    return handler;
+    return engine;
   }
 }

@@ -1,26 +1,29 @@
 package io.flotilla.port;
 
 import io.flotilla.net.ConnectionLimit;
+import io.flotilla.port.loop.PortThreads;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
-import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -28,7 +31,6 @@ import jdk.net.ExtendedSocketOptions;
 
 /** Listens on a port, and passes each connection to a protocol. Thread-safe. */
 public final class TcpServer {
-  private static final int CLOSE_SECONDS = 5;
   /** Between two such turns, a thread serves all its connections. With Netty's 16, a burst of clients would wait for many of those rounds. */
   private static final int ACCEPTS_IN_A_ROW = 256;
   /**
@@ -41,11 +43,10 @@ public final class TcpServer {
   /**
    * What differs between ports.
    *
-   * @param name of the port's threads
    * @param backlog connections that the kernel queues until they are accepted
    * @param limit empty if the protocol counts the connections itself
    */
-  public record Setup(String name, int threads, InetSocketAddress address, int backlog, Optional<ServerTls> tls,
+  public record Setup(PortThreads threads, InetSocketAddress address, int backlog, Optional<ServerTls> tls,
       Optional<ConnectionLimit> limit) {}
 
   /** What a port does with its connections. */
@@ -66,14 +67,18 @@ public final class TcpServer {
     CompletionStage<?> serve(Link link);
   }
 
-  private final EventLoopGroup threads;
+  private final Setup setup;
+  private final Protocol protocol;
   private final Channel listener;
+  private final Set<Link> open = ConcurrentHashMap.newKeySet();
+  private volatile boolean isClosed;
 
   /** Throws an {@link IOException} if the port cannot be used. */
   @SuppressWarnings("deprecation") // An application that embeds a node may have Netty 4.1, which lacks the newer names.
   public TcpServer(Setup setup, Protocol protocol) throws IOException {
-    threads = new NioEventLoopGroup(setup.threads(), new DefaultThreadFactory(setup.name(), true));
-    ServerBootstrap bootstrap = new ServerBootstrap().group(threads).channel(NioServerSocketChannel.class)
+    this.setup = setup;
+    this.protocol = protocol;
+    ServerBootstrap bootstrap = new ServerBootstrap().group(setup.threads().loops()).channel(NioServerSocketChannel.class)
         .option(ChannelOption.SO_BACKLOG, setup.backlog())
         .option(ChannelOption.SO_REUSEADDR, true)
         .option(ChannelOption.RCVBUF_ALLOCATOR, new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(ACCEPTS_IN_A_ROW))
@@ -82,22 +87,31 @@ public final class TcpServer {
         .childHandler(new ChannelInitializer<SocketChannel>() {
           @Override
           protected void initChannel(SocketChannel channel) {
-            if (!protocol.isOpen()) {
-              var _ = channel.close();
-              return;
-            }
-            Link link = new Link(channel, setup.tls(), setup.limit());
-            var _ = protocol.serve(link).thenRun(link::releasePlace);
+            onAccepted(channel);
           }
         });
     KEEP_ALIVE.forEach((option, value) -> bootstrap.childOption(NioChannelOption.of(option), value));
     protocol.configure(bootstrap);
     ChannelFuture bound = bootstrap.bind(setup.address()).awaitUninterruptibly();
     if (!bound.isSuccess()) {
-      var _ = close();
       throw new IOException(setup.address().isUnresolved() ? "the host is unknown" : bound.cause().getMessage(), bound.cause());
     }
     listener = bound.channel();
+  }
+
+  private void onAccepted(SocketChannel channel) {
+    if (!protocol.isOpen()) {
+      var _ = channel.close();
+      return;
+    }
+    Optional<SslHandler> tls = setup.tls().map(on -> TlsLayer.addTo(channel, on.newEngine(), setup.threads().handshakes()));
+    Link link = new Link(channel, tls, setup.limit());
+    open.add(link);
+    var _ = link.closed().thenRun(() -> open.remove(link));
+    var _ = protocol.serve(link).thenRun(link::releasePlace);
+    if (isClosed) {
+      link.closeSoon();
+    }
   }
 
   /** With the real port, also if the setup has 0. */
@@ -105,23 +119,38 @@ public final class TcpServer {
     return (InetSocketAddress) listener.localAddress();
   }
 
-  /** Runs tasks on the threads of the connections. It rejects them once the server is closed. */
+  /** Runs tasks on the threads of the connections. It rejects them once the loops are closed. */
   public ScheduledExecutorService threads() {
-    return threads;
+    return setup.threads().loops();
   }
 
   /** Accepts no more connections, lets the protocol finish its work for a limited time, and then closes all that are left. */
   public CompletionStage<Void> stop(Supplier<CompletionStage<?>> finish, Duration limit) {
-    if (listener.isOpen()) {
-      var _ = listener.close();
-    }
+    var _ = closeListener();
     return finish.get().toCompletableFuture().copy().completeOnTimeout(null, limit.toNanos(), TimeUnit.NANOSECONDS).thenCompose(_ -> close());
   }
 
-  /** Closes the port and all connections at once. The result completes when the threads have ended. */
+  /** Closes the port and all connections at once. The threads keep running, because other ports may use them. */
   public CompletionStage<Void> close() {
-    CompletableFuture<Void> closed = new CompletableFuture<>();
-    var _ = threads.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).addListener(_ -> closed.complete(null));
-    return closed;
+    isClosed = true;
+    CompletableFuture<Void> unbound = closeListener();
+    List<Link> links = List.copyOf(open);
+    links.forEach(Link::closeSoon);
+    return unbound.thenCompose(_ ->
+        CompletableFuture.allOf(links.stream().map(link -> link.closed().toCompletableFuture()).toArray(CompletableFuture<?>[]::new)));
+  }
+
+  /** The kernel keeps the port until the thread next looks at its sockets, which it does before its scheduled tasks. */
+  private CompletableFuture<Void> closeListener() {
+    CompletableFuture<Void> unbound = new CompletableFuture<>();
+    try {
+      listener.eventLoop().execute(() -> {
+        var _ = listener.close();
+        var _ = listener.eventLoop().schedule(() -> {}, 0, TimeUnit.NANOSECONDS).addListener(_ -> unbound.complete(null));
+      });
+    } catch (RejectedExecutionException _) {
+      unbound.complete(null); // The loops have ended, and have closed all their sockets.
+    }
+    return unbound;
   }
 }

@@ -2,6 +2,7 @@ package io.flotilla.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.flotilla.port.loop.EventLoops;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.SocketChannelConfig;
 import io.netty.channel.socket.nio.NioChannelOption;
@@ -19,7 +20,8 @@ class TcpServerTest {
   void theKernelFindsAVanishedClientInThirtySeconds() throws IOException {
     CompletableFuture<SocketChannelConfig> accepted = new CompletableFuture<>();
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    TcpServer server = new TcpServer(new TcpServer.Setup("test", 1, address, 1, Optional.empty(), Optional.empty()), link -> {
+    EventLoops loops = new EventLoops("test", 1);
+    TcpServer server = new TcpServer(new TcpServer.Setup(loops.all(), address, 1, Optional.empty(), Optional.empty()), link -> {
       accepted.complete(link.channel().config());
       return link.closed();
     });
@@ -33,7 +35,7 @@ class TcpServerTest {
       assertThat(socket.getOption(ChannelOption.SO_KEEPALIVE)).isTrue();
       assertThat(idleSeconds + probes * intervalSeconds).isEqualTo(30);
     } finally {
-      server.close().toCompletableFuture().join();
+      loops.close().toCompletableFuture().join();
     }
   }
 }

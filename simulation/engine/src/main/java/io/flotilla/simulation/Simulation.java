@@ -180,7 +180,7 @@ public final class Simulation implements AutoCloseable {
     int incarnation = node.incarnation();
     RaftGroupSettings own = world.recordLimits().applyTo(settings, node);
     ReplicaSpec replica = new ReplicaSpec(GROUP, peer, first, own, () -> new WatchedMachine(machines.get(), peer, watch, own),
-        message -> {
+        false, message -> {
           if (node.incarnation() == incarnation) {
             world.network().send(node, nodes.get(message.to()), SERVICE, message);
           }

@@ -6,6 +6,7 @@ import io.flotilla.net.ConnectionLimit;
 import io.flotilla.port.Link;
 import io.flotilla.port.ServerTls;
 import io.flotilla.port.TcpServer;
+import io.flotilla.port.loop.EventLoops;
 import io.flotilla.tls.TlsFiles;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -30,7 +31,6 @@ public final class EtcdPort implements Service {
   private static final Logger LOG = LoggerFactory.getLogger(EtcdPort.class);
   /** When a node fails, all its clients connect to the others at once. */
   private static final int BACKLOG = 4096;
-  private static final int MAX_THREADS = 4;
   private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
   private static final int MIN_READ_BYTES = 2 * 1024;
   /** What a connection reads in one turn of its thread. Netty's 1 MiB could hold over 20,000 calls of HTTP/2. */
@@ -50,10 +50,10 @@ public final class EtcdPort implements Service {
   private final TcpServer server;
 
   /** Throws an {@link IllegalArgumentException} if the port or a file of TLS cannot be used. */
-  public EtcdPort(PortSettings settings, Gateway gateway, BooleanSupplier admitsClients) {
+  public EtcdPort(PortSettings settings, EventLoops loops, Gateway gateway, BooleanSupplier admitsClients) {
     this.gateway = gateway;
     requests = new Requests(settings, gateway);
-    server = listen(settings, new TcpServer.Protocol() {
+    server = listen(settings, loops, new TcpServer.Protocol() {
       @Override
       public boolean isOpen() {
         return admitsClients.getAsBoolean();
@@ -77,16 +77,14 @@ public final class EtcdPort implements Service {
         settings.tls().isPresent() ? " with TLS" : "");
   }
 
-  private static TcpServer listen(PortSettings settings, TcpServer.Protocol protocol) {
+  private static TcpServer listen(PortSettings settings, EventLoops loops, TcpServer.Protocol protocol) {
     Optional<ServerTls> tls =
         settings.tls().map(files -> new ServerTls(new TlsFiles(files), !files.authorities().isEmpty(), PROTOCOLS));
     ConnectionLimit limit = new ConnectionLimit("flotilla.etcd.max-connections", settings::maxConnections,
         System::nanoTime);
     InetSocketAddress address = new InetSocketAddress(settings.host(), settings.port());
-    int threads = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, MAX_THREADS);
     try {
-      return new TcpServer(new TcpServer.Setup("flotilla-etcd-port", threads, address, BACKLOG, tls,
-          Optional.of(limit)), protocol);
+      return new TcpServer(new TcpServer.Setup(loops.all(), address, BACKLOG, tls, Optional.of(limit)), protocol);
     } catch (IOException unusable) {
       throw new IllegalArgumentException("port %d of %s, for etcd's clients, cannot be used: %s"
           .formatted(settings.port(), settings.host(), unusable.getMessage()), unusable);

@@ -4,6 +4,7 @@ import io.flotilla.net.ConnectionLimit;
 import io.flotilla.port.Link;
 import io.flotilla.port.ServerTls;
 import io.flotilla.port.TcpServer;
+import io.flotilla.port.loop.EventLoops;
 import io.flotilla.tls.TlsFiles;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -35,14 +36,16 @@ public final class BlockingServer {
   }
 
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+  /** Not those of the node, because large bodies would delay its heartbeats. */
+  private final EventLoops loops = new EventLoops("flotilla-s3-port", THREADS);
   private final TcpServer server;
 
   /** Throws an {@link IOException} if the port cannot be used. */
   public BlockingServer(InetSocketAddress address, Optional<TlsFiles> tls, ConnectionLimit limit, Duration silenceTimeout,
       Handler handler, BooleanSupplier admitsClients) throws IOException {
-    TcpServer.Setup setup = new TcpServer.Setup("flotilla-s3-port", THREADS, address, BACKLOG,
+    TcpServer.Setup setup = new TcpServer.Setup(loops.all(), address, BACKLOG,
         tls.map(files -> new ServerTls(files, false)), Optional.of(limit));
-    server = new TcpServer(setup, new TcpServer.Protocol() {
+    server = listen(setup, new TcpServer.Protocol() {
       @Override
       public boolean isOpen() {
         return admitsClients.getAsBoolean();
@@ -62,6 +65,15 @@ public final class BlockingServer {
     });
   }
 
+  private TcpServer listen(TcpServer.Setup setup, TcpServer.Protocol protocol) throws IOException {
+    try {
+      return new TcpServer(setup, protocol);
+    } catch (IOException unusable) {
+      var _ = loops.close();
+      throw unusable;
+    }
+  }
+
   private static void setBuffers(ServerBootstrap bootstrap) {
     bootstrap
         .childOption(ChannelOption.ALLOCATOR, new PooledByteBufAllocator(true, THREADS, THREADS,
@@ -76,6 +88,7 @@ public final class BlockingServer {
 
   /** Closes idle connections at once, and gives running requests a few seconds to finish. */
   public CompletionStage<?> stop() {
-    return server.stop(() -> CompletableFuture.allOf(connections.stream().map(Connection::stop).toArray(CompletableFuture<?>[]::new)), STOP_LIMIT);
+    return server.stop(() -> CompletableFuture.allOf(connections.stream().map(Connection::stop).toArray(CompletableFuture<?>[]::new)), STOP_LIMIT)
+        .thenCompose(_ -> loops.close());
   }
 }

@@ -4,6 +4,7 @@ import io.flotilla.cluster.node.Service;
 import io.flotilla.port.Link;
 import io.flotilla.port.ServerTls;
 import io.flotilla.port.TcpServer;
+import io.flotilla.port.loop.EventLoops;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.zookeeper.gateway.CloseReason;
 import io.flotilla.zookeeper.gateway.Gateway;
@@ -21,7 +22,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listens for ZooKeeper's clients, on one thread. It is a service only so that it is stopped with the node. Thread-safe. */
+/** Listens for ZooKeeper's clients, on one event loop. It is a service only so that it is stopped with the node. Thread-safe. */
 public final class ZooKeeperPort implements Service {
   private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperPort.class);
   /** When a node fails, all its clients connect to the others at once. */
@@ -32,9 +33,10 @@ public final class ZooKeeperPort implements Service {
   private final TcpServer server;
 
   /** Throws an {@link IllegalArgumentException} if the port or a file of TLS cannot be used. */
-  public ZooKeeperPort(PortSettings settings, Gateway gateway, FourLetterWords words, BooleanSupplier admitsClients) {
+  public ZooKeeperPort(PortSettings settings, EventLoops loops, Gateway gateway, FourLetterWords words,
+      BooleanSupplier admitsClients) {
     sockets = new OpenSockets(settings);
-    server = listen(settings, new TcpServer.Protocol() {
+    server = listen(settings, loops, new TcpServer.Protocol() {
       @Override
       public boolean isOpen() {
         return admitsClients.getAsBoolean();
@@ -58,11 +60,11 @@ public final class ZooKeeperPort implements Service {
   }
 
   /** {@link OpenSockets} limits the connections, because the metrics state why each one was closed. */
-  private static TcpServer listen(PortSettings settings, TcpServer.Protocol protocol) {
+  private static TcpServer listen(PortSettings settings, EventLoops loops, TcpServer.Protocol protocol) {
     Optional<ServerTls> tls = settings.tls().map(files -> new ServerTls(new TlsFiles(files), settings.acceptsCertificates()));
     InetSocketAddress address = new InetSocketAddress(settings.host(), settings.port());
     try {
-      return new TcpServer(new TcpServer.Setup("flotilla-zookeeper-port", 1, address, BACKLOG, tls, Optional.empty()), protocol);
+      return new TcpServer(new TcpServer.Setup(loops.one(), address, BACKLOG, tls, Optional.empty()), protocol);
     } catch (IOException unusable) {
       throw new IllegalArgumentException("port %d of %s, for ZooKeeper's clients, cannot be used: %s"
           .formatted(settings.port(), settings.host(), unusable.getMessage()), unusable);

@@ -175,7 +175,7 @@ final class SimulatedPlatform implements Platform {
     SimulatedStorage.get(world.kernel().system()).keep(persistenceId, machine);
     Disk disk = machine.disk();
     return new ReplicaSpec(replica.groupId(), self, replica.bootstrap(), replica.settings(),
-        () -> new WatchedMachine(replica.machines().get(), self, watch, replica.settings()), networkOf(replica), disk::read, disk::find,
+        () -> new WatchedMachine(replica.machines().get(), self, watch, replica.settings()), false, networkOf(replica), disk::read, disk::find,
         new MemorySnapshotSpool(), Optional.of(disk.records().databasesOf(persistenceId)), disk::hasRoom, replica.budget(),
         Optional.of(replica.pulses()), machine.clock(),
         world.newRandom(), watch.around(RaftAlgorithm.CORE, self, disk.durable(persistenceId)));
