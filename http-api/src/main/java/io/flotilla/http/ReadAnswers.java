@@ -2,6 +2,9 @@ package io.flotilla.http;
 
 import io.flotilla.port.budget.Share;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
@@ -26,7 +29,16 @@ public final class ReadAnswers {
     return response.get();
   }
 
-  /** The same for a response that is already built. */
+  /** Builds a response on another thread. The page's bytes count while it waits for that thread, or are refused as by {@link #within}. */
+  public CompletionStage<Response> later(long pageBytes, Supplier<Response> response, Executor thread) {
+    CallMemory.throwUnless(share.tryGrow(pageBytes), pageBytes);
+    return CompletableFuture.supplyAsync(() -> {
+      share.shrink(pageBytes);
+      return response.get();
+    }, thread);
+  }
+
+  /** Like {@link #within}, for a response that is already built. */
   public Response counted(Response response) {
     return within(response.bytes().length, () -> response);
   }

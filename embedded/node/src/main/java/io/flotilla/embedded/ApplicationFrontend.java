@@ -49,10 +49,11 @@ final class ApplicationFrontend implements ServiceFrontend {
   @Override
   public Started start(NodeContext node, HttpContext http, MeterRegistry metrics) {
     KvSettings settings = KvSettings.from(node.system().settings().config());
-    GroupClient groups = node.groupsForClients();
+    Callbacks callbacks = new Callbacks(node);
+    GroupClient groups = callbacks.offLoops(node.groupsForClients());
     KvClient store = new Store(KvClients.inNode(groups, node.directory(), settings, node.time(), node.newRandom()),
         () -> new AdmittedRegisters(node.admission(),
-            ProposerClient.start(node.time(), node.directory(), node.actors(), node.groups(), settings.requestTimeout())));
+            ProposerClient.start(node.time(), node.directory(), node.actors(), callbacks.offLoops(node.groups()), settings.requestTimeout())));
     CoordinationClient client = new CoordinationClient(store, groups, node.directory(), node.time(), node.newRandom(),
         (hub, name) -> node.system().systemActorOf(hub, name, Props.empty()));
     long maxStateBytes = RaftGroupSettings.from(node.system().settings().config()).maxStateBytes();

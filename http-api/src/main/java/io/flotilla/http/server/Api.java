@@ -36,7 +36,8 @@ final class Api {
   private final Origins origins;
   private final Credentials credentials;
   private final AuditLog audit = new AuditLog();
-  private final Problem tooManyConnections;
+  /** Building it loads the JSON library while the node starts. The first request would hold a loop for that. */
+  private final Response tooManyConnections;
   private final HttpMetrics metrics;
   private final LoadMeter load;
   private final Supplier<ClusterIdentity> identity;
@@ -46,8 +47,8 @@ final class Api {
     this.routes = new RouteTable(setup.routes());
     this.origins = new Origins(setup.http().settings());
     this.credentials = setup.credentials();
-    this.tooManyConnections =
-        Problem.unavailable("overloaded: the limit of %d connections is reached".formatted(setup.http().settings().maxConnections()), 1);
+    this.tooManyConnections = Answers.problem(
+        Problem.unavailable("overloaded: the limit of %d connections is reached".formatted(setup.http().settings().maxConnections()), 1));
     this.metrics = metrics;
     this.load = setup.http().load();
     this.identity = setup.identity();
@@ -78,8 +79,8 @@ final class Api {
     String method = method(request);
     Optional<Call> call = routes.find(target.segments(), method).map(found -> found.routes().get(method))
         .map(route -> new Call(route, target, request, Caller.STRANGER));
-    Response refusal = Answers.problem(tooManyConnections);
-    return CompletableFuture.completedFuture(uncached(method, call.map(known -> known.route().epilogue().apply(known, refusal)).orElse(refusal)));
+    Response refusal = call.map(known -> known.route().epilogue().apply(known, tooManyConnections)).orElse(tooManyConnections);
+    return CompletableFuture.completedFuture(uncached(method, refusal));
   }
 
   private static Problem noRoute(Optional<Resource> resource, String method) {

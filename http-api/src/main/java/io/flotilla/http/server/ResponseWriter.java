@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +42,7 @@ final class ResponseWriter {
   private static volatile FormattedDate latestDate = new FormattedDate(0, "");
 
   private final Link link;
+  private final Executor thread;
   private final Content content;
   private final Share memory;
   private final Framing framing;
@@ -56,8 +58,9 @@ final class ResponseWriter {
   private boolean hasEnded;
 
   /** {@code onEnd} runs once: when the socket has taken the last byte, or the connection is closed. */
-  ResponseWriter(Link link, Response response, Share memory, Framing framing, String serverHeader, Runnable onEnd) {
+  ResponseWriter(Link link, Executor thread, Response response, Share memory, Framing framing, String serverHeader, Runnable onEnd) {
     this.link = link;
+    this.thread = thread;
     this.content = response.content();
     this.memory = memory;
     this.framing = framing;
@@ -139,7 +142,7 @@ final class ResponseWriter {
       queuePiece(next.join());
     } else {
       awaitsPiece = true;
-      var _ = next.whenCompleteAsync(this::onPiece, link.channel().eventLoop());
+      var _ = next.whenCompleteAsync(this::onPiece, thread);
     }
   }
 

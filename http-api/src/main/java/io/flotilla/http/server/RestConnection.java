@@ -9,11 +9,11 @@ import io.flotilla.http.RefusedException;
 import io.flotilla.http.Request;
 import io.flotilla.http.Response;
 import io.flotilla.port.Link;
+import io.flotilla.port.PacedTasks;
 import io.flotilla.port.budget.FairBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.EventLoop;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -34,7 +35,11 @@ import org.slf4j.LoggerFactory;
  */
 final class RestConnection extends ChannelInboundHandlerAdapter implements IncomingBody.Source {
   /** What all connections of a server use. */
-  record Shared(HttpSettings settings, Api api, Connections connections, DiscardPace pace, FairBudget budget) {}
+  record Shared(HttpSettings settings, Api api, Connections connections, DiscardPace pace, FairBudget budget, PacedTasks tasks) {
+    Shared(HttpSettings settings, Api api, Connections connections, DiscardPace pace, FairBudget budget) {
+      this(settings, api, connections, pace, budget, new PacedTasks());
+    }
+  }
 
   private static final Logger LOG = LoggerFactory.getLogger(RestConnection.class);
   /** For the handshake and the head of the first request. The idle timeout would begin again with each byte. */
@@ -43,11 +48,14 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
   private static final Duration LINGER = Duration.ofSeconds(2);
   /** Meanwhile the socket is read, to see its end. This limit keeps a flood of refused requests from taking the thread. */
   private static final long MAX_LINGER_BYTES = 1 << 20;
+  /** One read may have hundreds of requests that are answered at once. The loop's other work must not wait for them all. */
+  private static final int REQUESTS_PER_TURN = 8;
 
   private final Link link;
   private final Shared shared;
   private final Connections connections;
   private final RequestParser parser;
+  private final Executor thread;
   /** Of the request in progress. */
   private Optional<IncomingBody> body = Optional.empty();
   private Optional<ResponseWriter> writer = Optional.empty();
@@ -57,6 +65,7 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
   private boolean isWithinLimit;
   private boolean hasInputEnded;
   private boolean isAdvancing;
+  private boolean awaitsTurn;
   private boolean isLingering;
   private long droppedBytes;
 
@@ -64,6 +73,7 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
     this.link = link;
     this.shared = shared;
     this.connections = shared.connections;
+    this.thread = shared.tasks.on(link.channel().eventLoop());
     HttpSettings settings = shared.settings;
     this.parser = new RequestParser(settings.protocol(), Math.max(settings.maxValueBytes(), settings.maxBatchBytes()));
   }
@@ -144,18 +154,36 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
     isAdvancing = true;
     try {
       body.ifPresent(IncomingBody::feed);
-      boolean hasBegun = true;
-      while (hasBegun && !isBusy && link.channel().isOpen()) {
-        hasBegun = maybeBegin();
-      }
+      beginSome();
     } finally {
       isAdvancing = false;
     }
     updateReading();
   }
 
+  private void beginSome() {
+    for (int count = 0; !isBusy && !awaitsTurn && link.channel().isOpen(); count++) {
+      if (count == REQUESTS_PER_TURN) {
+        awaitsTurn = true;
+        PacedTasks.inNextTurn(link.channel().eventLoop(), () -> thread.execute(this::onTurn));
+      } else if (!maybeBegin()) {
+        return;
+      }
+    }
+  }
+
+  private void onTurn() {
+    awaitsTurn = false;
+    try {
+      advance();
+    } catch (RuntimeException bug) {
+      link.channel().pipeline().fireExceptionCaught(bug);
+    }
+  }
+
   private void updateReading() {
-    boolean hasRoom = !isBusy || !parser.hasPendingBytes() || body.filter(IncomingBody::isWanted).isPresent();
+    boolean takesBytes = !isBusy || !parser.hasPendingBytes() || body.filter(IncomingBody::isWanted).isPresent();
+    boolean hasRoom = takesBytes && !awaitsTurn;
     link.channel().config().setAutoRead(isLingering ? droppedBytes < MAX_LINGER_BYTES : hasRoom);
   }
 
@@ -212,10 +240,9 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
 
   /** Called by the thread that completes the response. */
   private void deliver(IncomingRequest request, Response response) {
-    EventLoop thread = link.channel().eventLoop();
     Runnable task = () -> request.body().discardThen(shared.pace, () -> respond(request, response));
     try {
-      if (thread.inEventLoop() && isAdvancing) {
+      if (link.channel().eventLoop().inEventLoop() && isAdvancing) {
         task.run();
       } else {
         thread.execute(task);
@@ -240,7 +267,7 @@ final class RestConnection extends ChannelInboundHandlerAdapter implements Incom
       connections.streamOpened();
     }
     body = Optional.empty();
-    ResponseWriter next = new ResponseWriter(link, response, memory.ofResponse(), framing,
+    ResponseWriter next = new ResponseWriter(link, thread, response, memory.ofResponse(), framing,
         shared.settings.protocol().serverHeader(), () -> onWritten(isLong, framing.keepsAlive()));
     writer = Optional.of(next);
     next.advance();

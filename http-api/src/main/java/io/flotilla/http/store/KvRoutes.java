@@ -27,12 +27,14 @@ final class KvRoutes {
   private final ClusterDirectory directory;
   private final HttpSettings settings;
   private final Bodies bodies;
+  private final PageAnswers pages;
 
   KvRoutes(CoordinationClient client, ClusterDirectory directory, HttpContext http) {
     this.client = client;
     this.directory = directory;
     this.settings = http.settings();
     this.bodies = http.bodies();
+    this.pages = new PageAnswers(http.system().executionContext());
   }
 
   List<Route> routes() {
@@ -117,16 +119,19 @@ final class KvRoutes {
         throw Problem.badRequest("query parameter checkable: must not be combined with delimiter or values=none").refused();
       }
       CheckableScan page = new CheckableScan(scan, directory.latest().shards());
-      return client.execute(page.request()).thenApply(reply -> reply instanceof KvReply.Scanned scanned
+      return pages.ofKeys(call, client.execute(page.request()), reply -> reply instanceof KvReply.Scanned scanned
           ? call.reads().within(StoreAnswers.bytes(scanned), () -> page.answer(scanned)) : StoreAnswers.of(reply));
     }
-    return delimiter.isEmpty() && values.equals("all") ? client.execute(scan).thenApply(reply -> StoreAnswers.ofRead(reply, call.reads()))
-        : client.execute(new KvRequest.ListKeys(scan, delimiter, values.equals("all"))).thenApply(StoreAnswers::of).thenApply(call.reads()::counted);
+    if (delimiter.isEmpty() && values.equals("all")) {
+      return pages.ofKeys(call, client.execute(scan), reply -> StoreAnswers.ofRead(reply, call.reads()));
+    }
+    KvRequest.ListKeys listing = new KvRequest.ListKeys(scan, delimiter, values.equals("all"));
+    return pages.ofKeys(call, client.execute(listing), reply -> call.reads().counted(StoreAnswers.of(reply)));
   }
 
   private CompletionStage<Response> reverseScan(Call call, KvRequest.ReverseScan scan) {
-    return client.execute(scan)
-        .thenApply(reply -> scan.withValues() ? StoreAnswers.ofRead(reply, call.reads()) : call.reads().counted(StoreAnswers.of(reply)));
+    return pages.ofKeys(call, client.execute(scan),
+        reply -> scan.withValues() ? StoreAnswers.ofRead(reply, call.reads()) : call.reads().counted(StoreAnswers.of(reply)));
   }
 
   private static boolean isSet(QueryParameters query, String flag) {

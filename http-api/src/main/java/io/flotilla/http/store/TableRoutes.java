@@ -41,11 +41,13 @@ public final class TableRoutes {
   private final Tables tables;
   private final Catalog catalog;
   private final HttpContext http;
+  private final PageAnswers pages;
 
   public TableRoutes(Tables tables, HttpContext http) {
     this.tables = tables;
     this.catalog = Catalog.of(tables);
     this.http = http;
+    this.pages = new PageAnswers(http.system().executionContext());
   }
 
   public List<Route> routes() {
@@ -147,17 +149,16 @@ public final class TableRoutes {
     Table table = tables.table(nameOf(call));
     QueryParameters query = call.query("prefix", "start", "end", "limit", "cursor", "consistency", "columns", "versions",
         "from", "to", "where", "equals");
-    return table.scan(TableParser.filtered(TableParser.rows(query), query)).thenApply(TableAnswers::ofRows)
-        .thenApply(call.reads()::counted);
+    return pages.ofRows(call, table.scan(TableParser.filtered(TableParser.rows(query), query)),
+        page -> call.reads().counted(TableAnswers.ofRows(page)));
   }
 
   private CompletionStage<Response> read(Call call) {
     Table table = tables.table(nameOf(call));
     String row = rowOf(call);
     QueryParameters query = call.query("cursor", "consistency", "columns", "versions", "from", "to", "where", "equals");
-    return table.scan(TableParser.filtered(RowScan.row(row), query))
-        .thenApply(page -> TableAnswers.ofRow(row, page, TableParser.cursor(query).isEmpty()))
-        .thenApply(call.reads()::counted);
+    return pages.ofRows(call, table.scan(TableParser.filtered(RowScan.row(row), query)),
+        page -> call.reads().counted(TableAnswers.ofRow(row, page, TableParser.cursor(query).isEmpty())));
   }
 
   private CompletionStage<Response> mutate(Call call) {

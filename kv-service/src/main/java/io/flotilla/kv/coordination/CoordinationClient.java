@@ -44,6 +44,8 @@ public final class CoordinationClient implements KvClient {
   /** A waiting lease reads its place after this time, in case another process has removed it from the queue. */
   private static final Duration WAIT_LIMIT = Duration.ofSeconds(15);
   private static final byte[] NO_VALUE = new byte[0];
+  /** Begins the names of a node's event loops and of their spare threads. */
+  private static final String LOOP_THREADS = "flotilla-loop";
 
   private final KvClient store;
   private final Watches watches;
@@ -137,7 +139,8 @@ public final class CoordinationClient implements KvClient {
    * @throws IllegalStateException if it is called in a callback of this client, where it would block the replies that it waits for
    */
   public <T> Outcome<T> transact(Function<Transaction, T> function) {
-    if (Thread.currentThread().getName().startsWith(time.system().name() + "-pekko.actor.default-dispatcher")) {
+    String thread = Thread.currentThread().getName();
+    if (thread.startsWith(LOOP_THREADS) || thread.startsWith(time.system().name() + "-pekko.actor.default-dispatcher")) {
       throw new IllegalStateException("transact blocks, so it must not run in a callback of the client; call it from a virtual thread");
     }
     return transactions.run(function);

@@ -22,12 +22,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One connection of the port. The methods of {@link ClientSocket} run on the gateway's thread, all others on the port's. */
+/** One connection of the port. The methods of {@link ClientSocket} run in the gateway's actor, all others on the port's thread. */
 final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements ClientSocket {
   private static final Logger LOG = LoggerFactory.getLogger(NettySocket.class);
   private static final Duration HANDSHAKE_LIMIT = Duration.ofSeconds(10);
@@ -36,6 +37,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
 
   private final Link link;
   private final SocketChannel channel;
+  private final Executor portThread;
   private final OpenSockets sockets;
   private final Gateway gateway;
   private final FourLetterWords words;
@@ -56,6 +58,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     super(ByteBuf.class);
     this.link = link;
     this.channel = link.channel();
+    this.portThread = sockets.tasks().on(channel.eventLoop());
     this.sockets = sockets;
     this.gateway = gateway;
     this.words = words;
@@ -299,9 +302,10 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     link.setDeadline(limit, () -> abort(CloseReason.SILENT));
   }
 
+  /** Also on that very thread, the task runs later. So a write never runs inside the gateway's actor. */
   private void onPortThread(Runnable task) {
     try {
-      channel.eventLoop().execute(task);
+      portThread.execute(task);
     } catch (RejectedExecutionException _) {
       // The port has stopped, and has closed this socket.
     }

@@ -1,5 +1,6 @@
 package io.flotilla.zookeeper.socket;
 
+import io.flotilla.port.PacedTasks;
 import io.flotilla.port.budget.FairBudget;
 import io.flotilla.zookeeper.gateway.CloseReason;
 import io.netty.buffer.ByteBufAllocator;
@@ -22,6 +23,7 @@ final class OpenSockets {
   private final PooledByteBufAllocator buffers =
       new PooledByteBufAllocator(true, 1, 1, PooledByteBufAllocator.defaultPageSize(), PooledByteBufAllocator.defaultMaxOrder(),
           PooledByteBufAllocator.defaultSmallCacheSize(), PooledByteBufAllocator.defaultNormalCacheSize(), false);
+  private final PacedTasks tasks = new PacedTasks();
   private final FairBudget room;
   private final ReadSizes readSizes;
   private final Set<NettySocket> open = new HashSet<>();
@@ -40,6 +42,10 @@ final class OpenSockets {
 
   ByteBufAllocator buffers() {
     return buffers;
+  }
+
+  PacedTasks tasks() {
+    return tasks;
   }
 
   FairBudget room() {

@@ -24,12 +24,19 @@ public record ServerStates(NodeContext node, Gateway gateway, AnswerLatencies la
   private static final Duration TREE_LIMIT = Duration.ofSeconds(2);
   private static final Duration REPLICA_LIMIT = Duration.ofMillis(500);
 
-  /** Empty if the tree does not answer. The query is linearizable, so a node that is cut off does not seem to serve. */
+  /**
+   * Empty if the tree does not answer. The query is linearizable, so a node that is cut off does not seem to serve. A state does not
+   * arrive on an event loop, because {@code mntr} then counts the open files.
+   */
   public CompletionStage<Optional<ServerState>> ask() {
     return new TreeClient(node.groups(), node.time()).ask(new TreeQuery.Summarize(), TREE_LIMIT).thenCompose(outcome ->
         outcome instanceof TreeOutcome.Replied(TreeReply.Summary tree)
-            ? followers().thenApply(found -> Optional.of(new ServerState(tree, found, gateway.status().watches(), latencies.summary())))
+            ? followers().thenApplyAsync(found -> Optional.of(stateOf(tree, found)), node.system().executionContext())
             : CompletableFuture.completedFuture(Optional.empty()));
+  }
+
+  private ServerState stateOf(TreeReply.Summary tree, Optional<ServerState.Followers> followers) {
+    return new ServerState(tree, followers, gateway.status().watches(), latencies.summary());
   }
 
   private CompletionStage<Optional<ServerState.Followers>> followers() {
