@@ -20,6 +20,7 @@ import io.flotilla.raft.actor.StateMachineActor.WaitEnded;
 import io.flotilla.raft.actor.StateMachineActor.WaitingProposal;
 import io.flotilla.raft.actor.StateMachineActor.WaitingQuery;
 import io.flotilla.raft.actor.StateMachineActor.Work;
+import io.flotilla.raft.machine.SlowWork;
 import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.raft.machine.UnknownEntryException;
@@ -69,6 +70,27 @@ final class MachineRunner {
   /** Whether the state machine reads from the disk. Does not block. */
   boolean mayBlock() {
     return spilling.isPresent() && spilling.get().usage().isOnDisk();
+  }
+
+  /** Whether the work would hold an event loop for too long. */
+  boolean isSlow(Work work) {
+    if (!(machine instanceof SlowWork judge)) {
+      return false;
+    }
+    if (work instanceof Apply apply) {
+      for (LogEntry entry : apply.entries()) {
+        if (entry instanceof LogEntry.Command command && judge.isSlowCommand(command.payload())) {
+          return true;
+        }
+      }
+    } else if (work instanceof Query query) {
+      for (WaitingQuery waiting : query.queries()) {
+        if (judge.isSlowQuery(waiting.read().query())) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   void run(Work work) {

@@ -5,6 +5,7 @@ import io.flotilla.raft.LogEntry;
 import io.flotilla.raft.actor.RaftClientProtocol.Replies;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import io.flotilla.raft.machine.CommandCheck;
+import io.flotilla.raft.machine.SlowWork;
 import io.flotilla.raft.machine.Spilling;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.raft.machine.UnknownEntryException;
@@ -28,7 +29,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /**
  * Owns a replica's {@link StateMachine}. It applies committed entries, answers queries, and replies directly to the clients. A reply through the
  * peer would cost another hop. {@link MachineRunner} does this work, and this actor chooses the thread. Work that may block runs on another
- * one, and further work waits until it is done. That is each {@link Restore}, and all work of a machine with records on disk.
+ * one, and further work waits until it is done. That is each {@link Restore}, {@link SlowWork}, and all work of a machine with
+ * records on disk.
  *
  * <p>If the state machine throws an exception at a command, the command has no effect, and its client gets an error. So no client can stop a
  * group. Only an {@link UnknownEntryException} or a failed read from the disk stops the replica.
@@ -127,6 +129,8 @@ final class StateMachineActor {
       startTask(List.of(waiting.removeFirst()), DispatcherSelector.blocking());
     } else if (runner.mayBlock()) {
       startTask(takeWaiting(), DispatcherSelector.fromConfig(RaftGroupSettings.DISK_DISPATCHER));
+    } else if (runner.isSlow(waiting.getFirst())) {
+      startTask(List.of(waiting.removeFirst()), DispatcherSelector.fromConfig(RaftGroupSettings.DISK_DISPATCHER));
     } else {
       doHere(waiting.removeFirst());
     }

@@ -18,7 +18,7 @@ import java.util.Optional;
  * with {@link LevelProtocol#TAG} and the level. The inner machine's commands, queries and snapshots must never begin
  * with that tag.
  */
-public final class LeveledStateMachine implements StateMachine {
+public final class LeveledStateMachine implements StateMachine, SlowWork {
   private final StateMachine machine;
   private int level = Level.FIRST;
 
@@ -75,6 +75,16 @@ public final class LeveledStateMachine implements StateMachine {
   @Override
   public Optional<byte[]> query(byte[] query) {
     return LevelProtocol.isTagged(query) ? Optional.of(LevelProtocol.reply(level)) : machine.query(query);
+  }
+
+  @Override
+  public boolean isSlowCommand(byte[] command) {
+    return machine instanceof SlowWork inner && inner.isSlowCommand(command);
+  }
+
+  @Override
+  public boolean isSlowQuery(byte[] query) {
+    return machine instanceof SlowWork inner && inner.isSlowQuery(query);
   }
 
   @Override

@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /** Tells the planner what operators want, and shows what it does, from any node. Thread-safe. */
 public final class PlacementAdmin {
   private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
+  private static final int MAX_GROUPS_ON_LOOP = 32;
 
   private final RegistryChanges changes;
   private final PlannerClient planner;
@@ -63,9 +65,14 @@ public final class PlacementAdmin {
   public CompletionStage<AdminReply> drain(String node, Duration wait) {
     long untilNanos = time.nanos() + wait.toNanos();
     return RegistryChanges.with(planner.overview(), overview -> meter.orElse(NO_CHUNKS).measureRoom(overview.survey().registry())
-        .thenCompose(chunks -> obstacleToDrain(overview.survey(), chunks, node)
+        .thenComposeAsync(chunks -> obstacleToDrain(overview.survey(), chunks, node)
             .map(obstacle -> new AdminReply.Conflict("%s cannot be drained: %s".formatted(node, obstacle)).now())
-            .orElseGet(() -> startDrain(node, wait, untilNanos))));
+            .orElseGet(() -> startDrain(node, wait, untilNanos)), threadForPlan(overview.survey())));
+  }
+
+  /** The chunks arrive on an event loop, and a plan for hundreds of groups would hold it. */
+  private Executor threadForPlan(Survey survey) {
+    return survey.groups().size() > MAX_GROUPS_ON_LOOP ? time.system().executionContext() : Runnable::run;
   }
 
   private static Optional<String> obstacleToDrain(Survey survey, ChunkSurvey chunks, String node) {

@@ -25,7 +25,7 @@ public final class Gateway {
 
   private Gateway(NodeContext node, GatewaySettings settings, InstantSource wallClock, GatewayEvents events) {
     this.settings = settings;
-    actor = node.spawn(GatewayActor.create(node, settings, wallClock, events, status::set), ACTOR_NAME);
+    actor = node.spawnOnLoops(GatewayActor.create(node, settings, wallClock, events, status::set), ACTOR_NAME);
   }
 
   public static Gateway start(NodeContext node, GatewaySettings settings, InstantSource wallClock, GatewayEvents events) {

@@ -5,6 +5,7 @@ import io.flotilla.codec.MalformedException;
 import io.flotilla.persistence.SnapshotContent;
 import io.flotilla.raft.machine.CodecCheck;
 import io.flotilla.raft.machine.CommandCheck;
+import io.flotilla.raft.machine.SlowWork;
 import io.flotilla.raft.machine.StateMachine;
 import io.flotilla.raft.machine.UnknownEntryException;
 import java.io.IOException;
@@ -12,7 +13,7 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /** The state machine of the tree's group. */
-public final class TreeStateMachine implements StateMachine {
+public final class TreeStateMachine implements StateMachine, SlowWork {
   /** How much of the latest changes a replica remembers. */
   public static final long HISTORY_BYTES = 16 << 20;
 
@@ -125,6 +126,16 @@ public final class TreeStateMachine implements StateMachine {
   private TreeReply summary() {
     return new TreeReply.Summary(tree.zxid(), tree.znodes.count(), tree.znodes.ephemeralCount(), tree.sessions.count(),
         tree.counters().expiredSessions(), sizeBytes());
+  }
+
+  @Override
+  public boolean isSlowCommand(byte[] command) {
+    return SlowRequests.isSlowCommand(tree, command);
+  }
+
+  @Override
+  public boolean isSlowQuery(byte[] query) {
+    return SlowRequests.isSlowQuery(tree, query);
   }
 
   @Override

@@ -200,6 +200,30 @@ class TreeStateMachineTest {
     assertThat(piece(read, 2, 0)).isInstanceOf(TreeReply.Piece.class);
   }
 
+  @Test
+  void onlyTheRequestsThatGrowWithALargeTreeAreSlow() {
+    byte[] root = Bodies.of(new GetDataRequest("/", false));
+    List<TreeQuery> growing = List.of(new TreeQuery.ReadPiece(runOf(Opcode.GET_CHILDREN, root), 1, 0, 1 << 20),
+        new TreeQuery.Read(runOf(Opcode.GET_ALL_CHILDREN_NUMBER, root)), new TreeQuery.Read(runOf(Opcode.GET_EPHEMERALS, root)));
+    List<TreeCommand> ending = List.of(new TreeCommand.Sweep(), new TreeCommand.Close(new Attachment(Long.MAX_VALUE, Long.MAX_VALUE)));
+    assertThat(growing).map(TreeQuery.CODEC::encode).noneMatch(tree.machine::isSlowQuery);
+    assertThat(ending).map(TreeCommand.CODEC::encode).noneMatch(tree.machine::isSlowCommand);
+
+    IntStream.range(0, 5_000).forEach(i -> tree.write(session, createZnode("/" + i + "x".repeat(1_000), EPHEMERAL)));
+
+    assertThat(growing).map(TreeQuery.CODEC::encode).allMatch(tree.machine::isSlowQuery);
+    assertThat(ending).map(TreeCommand.CODEC::encode).allMatch(tree.machine::isSlowCommand);
+    byte[] malformed = {-1};
+    assertThat(List.of(malformed, TreeQuery.CODEC.encode(new TreeQuery.Read(runOf(Opcode.GET_DATA, root)))))
+        .noneMatch(tree.machine::isSlowQuery);
+    assertThat(List.of(malformed, TreeCommand.CODEC.encode(tree.nextWrite(session, setData("/", 1)))))
+        .noneMatch(tree.machine::isSlowCommand);
+  }
+
+  private Run runOf(Opcode opcode, byte[] body) {
+    return new Run(session, tree.caller, tree.maxAnswerBytes, List.of(operation(opcode, body)));
+  }
+
   private TreeReply piece(Run.Operation read, long token, int offset) {
     Run run = new Run(session, tree.caller, tree.maxAnswerBytes, List.of(read));
     return tree.ask(new TreeQuery.ReadPiece(run, token, offset, 1 << 20)).orElseThrow();

@@ -1,0 +1,49 @@
+package io.flotilla.zookeeper.tree;
+
+import io.flotilla.codec.MalformedException;
+import io.flotilla.zookeeper.wire.Opcode;
+
+/** Recognises the commands and queries whose time grows with the tree. All others visit about a megabyte at most. */
+final class SlowRequests {
+  private static final int MANY_EPHEMERALS = 5_000;
+  private static final long LARGE_TREE_BYTES = 4 << 20;
+  /** A command that ends sessions is shorter. So most writes are not decoded twice. */
+  private static final int MAX_ENDING_BYTES = 32;
+
+  private SlowRequests() {}
+
+  /** The end of a session deletes all of its ephemeral znodes at once. */
+  static boolean isSlowCommand(Tree tree, byte[] bytes) {
+    if (tree.znodes.ephemeralCount() < MANY_EPHEMERALS || bytes.length > MAX_ENDING_BYTES) {
+      return false;
+    }
+    try {
+      TreeCommand command = TreeCommand.CODEC.decode(bytes);
+      return command instanceof TreeCommand.Close || command instanceof TreeCommand.Sweep;
+    } catch (MalformedException _) {
+      return false;
+    }
+  }
+
+  static boolean isSlowQuery(Tree tree, byte[] bytes) {
+    if (tree.znodes.sizeBytes() < LARGE_TREE_BYTES) {
+      return false;
+    }
+    try {
+      TreeQuery query = TreeQuery.CODEC.decode(bytes);
+      return query instanceof TreeQuery.ReadPiece || (query instanceof TreeQuery.Read(var run) && visitsAll(run));
+    } catch (MalformedException _) {
+      return false;
+    }
+  }
+
+  /** These requests do not stop when their answer is full. */
+  private static boolean visitsAll(Run run) {
+    for (Run.Operation operation : run.operations()) {
+      if (operation.opcode() == Opcode.GET_ALL_CHILDREN_NUMBER.number() || operation.opcode() == Opcode.GET_EPHEMERALS.number()) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
