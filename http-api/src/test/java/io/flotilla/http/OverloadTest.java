@@ -157,6 +157,30 @@ class OverloadTest {
     }
   }
 
+  @Test
+  void aLargePageIsSentWholeAndLeavesNoMemoryReserved() {
+    try (TestServer server = new TestServer("")) {
+      List<KvReply.Item> items = IntStream.range(0, 10_000).mapToObj(i -> new KvReply.Item(Key.of("k" + i), new byte[10], 1, 1)).toList();
+      server.store.answerWith(new KvReply.Scanned(items, Optional.empty(), 1));
+
+      assertThat(server.get("/v1/kv").body()).contains("\"k0\"", "\"k9999\"");
+      awaitBytesInFlight(server, 0);
+    }
+  }
+
+  @Test
+  void requestsThatArriveTogetherAreAnsweredInOrderOverManyTurns() {
+    String pair = "GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\nGET /none HTTP/1.1\r\nHost: localhost\r\n\r\n";
+    try (TestServer server = new TestServer(""); RawConnection connection = server.connect()) {
+      connection.send(pair.repeat(300)).endOutput();
+
+      for (int count = 0; count < 300; count++) {
+        assertThat(List.of(connection.receive().status(), connection.receive().status())).containsExactly(200, 404);
+      }
+      assertThat(connection.isClosedByServer()).isTrue();
+    }
+  }
+
   private static void awaitBytesInFlight(TestServer server, int bytes) {
     server.awaitAssert(() -> assertThat(server.get("/metrics").body())
         .containsPattern("flotilla_http_request_bytes_in_flight %s\\n".formatted(Pattern.quote(Double.toString(bytes)))));

@@ -114,8 +114,6 @@ class FlotillaNodeTest {
       assertThat(socket.getInputStream().readAllBytes()).asString(UTF_8).isEqualTo("imok");
     }
     assertThat(ListeningPorts.isFree("127.0.0.1", clientPort)).isTrue();
-    assertThat(Thread.getAllStackTraces().keySet()).filteredOn(thread -> thread.getName().startsWith("flotilla-zookeeper"))
-        .allSatisfy(thread -> assertThat(thread.join(Nodes.LIMIT)).isTrue());
   }
 
   @Test

@@ -46,9 +46,13 @@ final class Nodes {
   }
 
   static HttpResponse<String> send(FlotillaNode node, String method, String path) throws Exception {
+    return send(node, method, path, "");
+  }
+
+  static HttpResponse<String> send(FlotillaNode node, String method, String path, String json) throws Exception {
     try (HttpClient http = HttpClient.newHttpClient()) {
-      return http.send(HttpRequest.newBuilder(URI.create(node.httpUrl().orElseThrow() + path))
-          .method(method, HttpRequest.BodyPublishers.noBody()).build(), HttpResponse.BodyHandlers.ofString());
+      return http.send(HttpRequest.newBuilder(URI.create(node.httpUrl().orElseThrow() + path)).header("Content-Type", "application/json")
+          .method(method, HttpRequest.BodyPublishers.ofString(json)).build(), HttpResponse.BodyHandlers.ofString());
     }
   }
 
