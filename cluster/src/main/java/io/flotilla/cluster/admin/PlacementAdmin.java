@@ -72,7 +72,7 @@ public final class PlacementAdmin {
 
   /** The chunks arrive on an event loop, and a plan for hundreds of groups would hold it. */
   private Executor threadForPlan(Survey survey) {
-    return survey.groups().size() > MAX_GROUPS_ON_LOOP ? time.system().executionContext() : Runnable::run;
+    return survey.registry().groups().size() > MAX_GROUPS_ON_LOOP ? time.system().executionContext() : Runnable::run;
   }
 
   private static Optional<String> obstacleToDrain(Survey survey, ChunkSurvey chunks, String node) {
