@@ -33,10 +33,11 @@ class PacedTasksTest {
   void otherWorkOfTheLoopWaitsForOnlyOneTurnOfABurstWhichKeepsItsOrder() {
     List<Integer> burst = IntStream.range(0, 10_000).boxed().toList();
     List<Integer> done = new ArrayList<>();
-    CompletableFuture<Integer> doneBeforeOther = CompletableFuture.supplyAsync(() -> {
+    CompletableFuture<Integer> doneBeforeOther = new CompletableFuture<>();
+    loop.execute(() -> {
       burst.forEach(number -> paced.execute(() -> done.add(number)));
-      return CompletableFuture.supplyAsync(done::size, loop);
-    }, loop).join();
+      loop.execute(() -> doneBeforeOther.complete(done.size()));
+    });
 
     assertThat(doneBeforeOther.join()).isEqualTo(PacedTasks.TASKS_PER_TURN);
     awaitEarlierTasks();
