@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An application's code blocks on three nodes. Their event loops must go on sending heartbeats. */
+/** An application's code blocks on three nodes. Each node has one event loop, which must go on sending heartbeats. */
 @Tag("slow")
 @Tag("clients")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -50,7 +50,7 @@ class BlockingCodeTest {
     List<String> founders = IDS.stream().map(id -> id + "=127.0.0.1:" + ports.get(id)).toList();
     for (String id : IDS) {
       Config config = Nodes.config(folder.resolve(id), ports.get(id), """
-          node.id = %s, cluster.initial-nodes = "%s", http { enabled = on, port = %d }
+          node.id = %s, cluster.initial-nodes = "%s", http { enabled = on, port = %d }, loops.count = 1
           raft { election-timeout-min = %d ms, election-timeout-max = %d ms }
           """.formatted(id, String.join(",", founders), Nodes.freePort(), ELECTION_TIMEOUT_MIN.toMillis(), ELECTION_TIMEOUT_MAX.toMillis()));
       nodes.add(FlotillaNode.builder(config).machine("counter", Counter::new).machine("sleeper", Sleeper::new).start());

@@ -61,9 +61,12 @@ class GuestTest {
   void fiftyStartsAndStopsLeaveNoThreadPortOrFile() throws Exception {
     int httpPort = Nodes.freePort();
     Config plain = Nodes.config(folder, port, "");
-    Config full = Nodes.config(folder, port, "mapreduce.enabled = on, http { enabled = on, port = %d }".formatted(httpPort));
+    Config full = Nodes.config(folder, port, "mapreduce.enabled = on, http { enabled = on, port = %d }, zookeeper.port = %d"
+        .formatted(httpPort, Nodes.freePort()));
     Set<Thread> threads = Thread.getAllStackTraces().keySet();
-    Nodes.withCounter(full).close(); // The JDK keeps a few files open from their first use on.
+    try (FlotillaNode _ = Nodes.withCounter(full)) { // The JDK keeps a few files open from their first use on.
+      assertThat(threadsBeyond(threads)).anyMatch(name -> name.startsWith("flotilla-loop"));
+    }
     List<String> files = openFiles();
     for (int start = 1; start <= 50; start++) {
       try (FlotillaNode node = Nodes.withCounter(start % 5 == 0 ? full : plain)) {
@@ -77,13 +80,17 @@ class GuestTest {
         assertThatIllegalStateException().isThrownBy(FlotillaNode.builder(full)::start);
       }
     }
-    Nodes.await(() -> Thread.getAllStackTraces().keySet().stream().filter(thread -> !threads.contains(thread) && !isOfJdk(thread))
-        .map(Thread::getName).toList(), List.of());
+    Nodes.await(() -> threadsBeyond(threads), List.of());
     Nodes.await(() -> {
       List<String> added = openFiles();
       files.forEach(added::remove);
       return added;
     }, List.of());
+  }
+
+  private static List<String> threadsBeyond(Set<Thread> earlier) {
+    return Thread.getAllStackTraces().keySet().stream().filter(thread -> !earlier.contains(thread) && !isOfJdk(thread))
+        .map(Thread::getName).toList();
   }
 
   /** The JVM's shared pools, which also carry virtual threads. */
