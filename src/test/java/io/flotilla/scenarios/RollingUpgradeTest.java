@@ -94,6 +94,7 @@ class RollingUpgradeTest {
     startNewProgram(n1);
     replaceOldProgram(n2);
 
+    Cli.until(result -> result.out().contains("The nodes talk over links."), folder, "status", "--endpoint", n1.url());
     Await.until("the last step is offered", () -> upgrade().out().contains("Next: run: flotilla upgrade finish"));
     Await.until("finish succeeds", () -> upgrade("finish").out().contains("The cluster is at level %d.".formatted(Level.HIGHEST)));
     assertThat(n1.json("GET", "/v1/cluster/upgrade", "").findValuesAsText("level")).containsOnly(Integer.toString(Level.HIGHEST));

@@ -44,7 +44,7 @@ public final class CoordinationClient implements KvClient {
   /** A waiting lease reads its place after this time, in case another process has removed it from the queue. */
   private static final Duration WAIT_LIMIT = Duration.ofSeconds(15);
   private static final byte[] NO_VALUE = new byte[0];
-  /** Begins the names of a node's event loops and of their spare threads. */
+  /** Begins the names of a node's event loops. */
   private static final String LOOP_THREADS = "flotilla-loop";
 
   private final KvClient store;

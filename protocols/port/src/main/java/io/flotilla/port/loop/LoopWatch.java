@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -32,18 +33,20 @@ public final class LoopWatch {
   private final Executor spare;
   private final LongConsumer onLag;
   private final Duration logPause;
+  private final Consumer<String> log;
   private long loggedNanos = System.nanoTime();
 
-  LoopWatch(EventLoops loops, Executor spare, LongConsumer onLag, Duration logPause) {
+  LoopWatch(EventLoops loops, Executor spare, LongConsumer onLag, Duration logPause, Consumer<String> log) {
     this.loops = loops.loops();
     this.spare = spare;
     this.onLag = onLag;
     this.logPause = logPause;
+    this.log = log;
   }
 
   /** Watches the system's loops until it ends. {@code onLag} gets each sample of a loop's lag, in nanoseconds. */
   public static void start(ActorSystem<?> system, LongConsumer onLag) {
-    LoopWatch watch = new LoopWatch(EventLoops.of(system), system.executionContext(), onLag, LOG_PAUSE);
+    LoopWatch watch = new LoopWatch(EventLoops.of(system), system.executionContext(), onLag, LOG_PAUSE, LOG::info);
     system.scheduler().scheduleWithFixedDelay(INTERVAL, INTERVAL, watch::look, ExecutionContext.fromExecutor(Runnable::run));
   }
 
@@ -62,8 +65,8 @@ public final class LoopWatch {
   private void maybeLog(Loop loop, long lagNanos) {
     if (lagNanos >= LOG_AFTER_NANOS && System.nanoTime() - loggedNanos >= logPause.toNanos()) {
       loggedNanos = System.nanoTime();
-      spare.execute(() -> LOG.info("An event loop has been busy for {} ms, so its actors use other threads. It is at {}",
-          TimeUnit.NANOSECONDS.toMillis(lagNanos), describe(loop.stack())));
+      spare.execute(() -> log.accept("An event loop has been busy for %d ms, so its actors use other threads. It is at %s"
+          .formatted(TimeUnit.NANOSECONDS.toMillis(lagNanos), describe(loop.stack()))));
     }
   }
 

@@ -1,0 +1,233 @@
+package io.flotilla.node.link;
+
+import static io.flotilla.node.link.LinkedSystem.CLUSTER;
+import static io.flotilla.node.link.LinkedSystem.EAR;
+import static io.flotilla.node.link.LinkedSystem.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.flotilla.persistence.kryo.KryoSerializer;
+import io.flotilla.raft.actor.RaftClientProtocol.Replies;
+import io.flotilla.raft.actor.RaftClientProtocol.Reply;
+import io.flotilla.raft.actor.RaftClientProtocol.Request;
+import io.flotilla.raft.actor.RaftClientProtocol.Requests;
+import io.flotilla.testing.Authority;
+import io.flotilla.tls.TlsFiles;
+import io.flotilla.tls.TlsSettings;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorRefResolver;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** Real actor systems on loopback. Where the other node must misbehave, a socket plays it. */
+@Timeout(60)
+class NodeLinksTest {
+  /** No system listens on this port, so this address gets a link only if a socket claims it. */
+  private static final String PLAYED = "127.0.0.1:1";
+  /** With this, a link is not left because the machine is busy. */
+  private static final String PATIENT = "flotilla.raft.election-timeout-min = 10 m\n";
+
+  private final List<AutoCloseable> open = new ArrayList<>();
+  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  private final Logger readerLog = (Logger) LoggerFactory.getLogger(LinkReader.class);
+
+  @BeforeEach
+  void listenToLog() {
+    log.start();
+    readerLog.setLevel(Level.WARN);
+    readerLog.setAdditive(false);
+    readerLog.addAppender(log);
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    readerLog.detachAppender(log);
+    for (AutoCloseable each : open.reversed()) {
+      each.close();
+    }
+  }
+
+  @Test
+  void messagesArriveOnceAndInOrderInBothDirections() throws InterruptedException {
+    LinkedSystem a = start(PATIENT);
+    LinkedSystem b = start(PATIENT);
+    assertThat(a.links.isLinked(b.address)).isEmpty();
+
+    for (int i = 0; i < 2_000; i++) {
+      a.sendByLink(b.address, replies(i, i % 100 == 0 ? 1 << 20 : 10));
+    }
+    for (int i = 0; i < 2_000; i++) {
+      assertThat(idOf(b.received.take())).isEqualTo(i);
+    }
+
+    assertThat(b.links.maybeSend(a.address, EAR, replies(7, 0))).as("the same connection serves the way back").isTrue();
+    assertThat(idOf(a.received.take())).isEqualTo(7);
+    assertThat(a.links.isLinked(b.address)).contains(true);
+    assertThat(a.links.maybeSend(b.address, EAR, replies(0, 2 << 20))).as("larger than a frame of remoting").isFalse();
+  }
+
+  @Test
+  void aRequestGetsALocalReplyAddressThatOutlastsTheLink() throws InterruptedException {
+    LinkedSystem a = start(PATIENT);
+    LinkedSystem b = start(PATIENT);
+    ActorRef<Replies> ear = ActorRefResolver.get(a.system).resolveActorRef(a.system.address() + EAR);
+    a.sendByLink(b.address, new Requests(List.of(new Request.AskWhetherLeader(1)), ear));
+    ActorRef<Replies> replyTo = ((Requests) b.received.take()).replyTo();
+    assertThat(replyTo.path().address().hasLocalScope()).isTrue();
+
+    replyTo.tell(replies(1, 0));
+    assertThat(idOf(a.received.take())).isEqualTo(1);
+    assertThat(b.links.isLinked(a.address)).contains(true);
+
+    a.loops.close().toCompletableFuture().join();
+    await(() -> !b.links.isLinked(a.address).orElse(false));
+    replyTo.tell(replies(2, 0));
+    assertThat(idOf(a.received.take())).isEqualTo(2);
+  }
+
+  @Test
+  void aLinkThatIsClosedForItsSilenceIsOpenedAgain() throws InterruptedException {
+    LinkedSystem a = start(PATIENT + "flotilla.remoting.silence-timeout = 2 s");
+    LinkedSystem b = start(PATIENT);
+    a.sendByLink(b.address, replies(1, 0));
+    assertThat(idOf(b.received.take())).isEqualTo(1);
+
+    await(() -> !a.links.maybeSend(b.address, "/user/nothing", replies(0, 0)));
+
+    a.sendByLink(b.address, replies(2, 0));
+    assertThat(idOf(b.received.take())).isEqualTo(2);
+  }
+
+  @Test
+  void aLinkThatStopsAnsweringIsLeftUntilItAnswersAgain() throws IOException {
+    LinkedSystem node = start("");
+    Socket other = connect(node, new Frame.Hello(CLUSTER, PLAYED, node.address));
+    await(() -> write(other, new Frame.Pong()) && node.links.maybeSend(PLAYED, EAR, replies(1, 0)));
+
+    await(() -> !node.links.maybeSend(PLAYED, EAR, replies(1, 0)) && node.links.isLinked(PLAYED).equals(Optional.of(false)));
+
+    await(() -> write(other, new Frame.Pong()) && node.links.maybeSend(PLAYED, EAR, replies(1, 0)));
+  }
+
+  @Test
+  void aNodeThatDoesNotReadFillsOnlyABoundedQueue() throws IOException {
+    LinkedSystem node = start(PATIENT);
+    connect(node, new Frame.Hello(CLUSTER, PLAYED, node.address));
+    node.sendByLink(PLAYED, replies(0, 0));
+
+    long takenMiB = IntStream.range(0, 200).filter(_ -> node.links.maybeSend(PLAYED, EAR, replies(0, 1 << 20))).count();
+
+    assertThat(takenMiB).as("the queue, one write and the kernel's buffers").isBetween(3L, 40L);
+  }
+
+  @Test
+  void anythingUnexpectedClosesTheLinkWithOneLineInTheLog() throws IOException {
+    LinkedSystem node = start(PATIENT);
+    Frame hello = new Frame.Hello(CLUSTER, PLAYED, node.address);
+    byte[] unstamped = KryoSerializer.of(node.system).toBinary(replies(1, 0));
+
+    assertRefused(connect(node, new Frame.Hello(5, PLAYED, node.address)), "belongs to cluster 0000000000000005");
+    assertRefused(connect(node, new Frame.Hello(CLUSTER, PLAYED, "other\u001b:1")), "to other\\u001b:1, but this node is");
+    assertRefused(connect(node, new Frame.Ping()), "the first frame must be a hello");
+    assertRefused(connect(node, hello, hello), "only the first frame may be a hello");
+    assertRefused(connect(node, hello, new Frame.Message(EAR, ByteBuffer.wrap(unstamped))), "another stamp");
+    assertRefused(connect(node, hello, new Frame.Message("0" + EAR, ByteBuffer.wrap(unstamped))), "must be a path");
+    assertRefused(connect(node, hello, new Frame.Message(EAR, ByteBuffer.wrap(new byte[] {-1, 127}))), "unregistered class");
+    Socket browser = connect(node);
+    browser.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".repeat(100).getBytes(StandardCharsets.US_ASCII));
+    assertRefused(browser, "must be 1 to 1024");
+    assertThat(node.received).isEmpty();
+  }
+
+  @Test
+  void withTlsOnlyNodesGetALink(@TempDir Path folder) throws IOException, InterruptedException {
+    Authority authority = Authority.create(folder);
+    LinkedSystem a = start(PATIENT + tls(authority.issue("a", "flotilla-node")));
+    LinkedSystem b = start(PATIENT + tls(authority.issue("b", "flotilla-node")));
+    a.sendByLink(b.address, replies(1, 1 << 20));
+    assertThat(idOf(b.received.take())).isEqualTo(1);
+
+    Frame hello = new Frame.Hello(CLUSTER, PLAYED, b.address);
+    assertRefused(connect(b, hello), "does not use TLS");
+    try (Socket client = new TlsFiles(authority.issue("alice", "client")).context().getSocketFactory()
+        .createSocket("localhost", b.linkPort())) {
+      boolean _ = write(client, hello);
+      assertRefused(client, "is not a node");
+    }
+    assertThat(b.links.maybeSend(PLAYED, EAR, replies(1, 0))).isFalse();
+  }
+
+  private static String tls(TlsSettings files) {
+    return "flotilla.remoting.tls { certificate = \"%s\", key = \"%s\", ca = \"%s\" }"
+        .formatted(files.certificate(), files.key(), files.authorities());
+  }
+
+  private void assertRefused(Socket socket, String reason) {
+    try {
+      socket.getInputStream().readAllBytes();
+    } catch (IOException _) {
+      // A reset or an alert of TLS ends it too.
+    }
+    await(() -> !lines().isEmpty());
+    assertThat(lines()).singleElement().asString().contains("Closed the link", reason);
+    log.list.clear();
+  }
+
+  private List<String> lines() {
+    synchronized (log) {
+      return log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+    }
+  }
+
+  private LinkedSystem start(String settings) {
+    LinkedSystem node = new LinkedSystem(settings);
+    open.add(node);
+    return node;
+  }
+
+  private Socket connect(LinkedSystem node, Frame... frames) throws IOException {
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.linkPort());
+    open.add(socket);
+    assertThat(write(socket, frames)).isTrue();
+    return socket;
+  }
+
+  private static boolean write(Socket socket, Frame... frames) {
+    ByteBuf bytes = Unpooled.buffer();
+    List.of(frames).forEach(frame -> Frames.write(frame, bytes));
+    try {
+      socket.getOutputStream().write(ByteBufUtil.getBytes(bytes));
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  private static Replies replies(long id, int bytes) {
+    return new Replies(List.of(new Reply.Answered(id, new byte[bytes])));
+  }
+
+  private static long idOf(Object message) {
+    return ((Replies) message).replies().getFirst().requestId();
+  }
+}
