@@ -14,6 +14,7 @@ spec:
     - { name: https, port: 8080 }
     - { name: remoting, port: 7355 }
     - { name: shuffle, port: 7356 }
+    - { name: links, port: 7357 }
 ---
 # For clients of the REST API. It has only the nodes that pass the readinessProbe.
 apiVersion: v1
@@ -108,6 +109,7 @@ spec:
             - { name: https, containerPort: 8080 }
             - { name: remoting, containerPort: 7355 }
             - { name: shuffle, containerPort: 7356 }
+            - { name: links, containerPort: 7357 }
           # No limit for the processor, because a throttled leader misses its heartbeats.
           resources:
             requests: { cpu: "1", memory: 2Gi }

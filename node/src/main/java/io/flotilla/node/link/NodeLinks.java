@@ -124,7 +124,7 @@ public final class NodeLinks {
 
   private void connect(String address, int port) {
     InetSocketAddress target = new InetSocketAddress(address.substring(0, address.lastIndexOf(':')), port);
-    Bootstrap bootstrap = new Bootstrap().group(loops.all().loops()).channel(NioSocketChannel.class).disableResolver()
+    Bootstrap bootstrap = new Bootstrap().group(loops.all().loops()).channel(NioSocketChannel.class)
         .option(ChannelOption.TCP_NODELAY, true)
         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) ATTEMPT_LIMIT.toMillis())
         .handler(new ChannelInitializer<SocketChannel>() {
