@@ -10,6 +10,7 @@ import io.flotilla.persistence.CorruptedDataException;
 import io.flotilla.persistence.FolderLevel;
 import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.port.loop.EventLoops;
+import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.RaftPaths;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.raft.actor.ReplicaSupervisor;
@@ -23,6 +24,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Signal;
 import org.apache.pekko.actor.typed.javadsl.AbstractMatchingBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -156,7 +158,8 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
 
   private void startReplica(ReplicaSpec replica) {
     group(replica.groupId()).ifPresentOrElse(group -> group.tell(new ReplicaSupervisor.Start(replica)), () ->
-        context.watch(context.spawn(ReplicaSupervisor.create(replica, replicaFailed), RaftPaths.groupName(replica.groupId()))));
+        context.watch(context.spawn(ReplicaSupervisor.create(replica, replicaFailed), RaftPaths.groupName(replica.groupId()),
+            DispatcherSelector.fromConfig(RaftGroupSettings.DISPATCHER))));
   }
 
   /** The group's actor. It may no longer run a replica. */
