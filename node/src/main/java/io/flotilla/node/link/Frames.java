@@ -17,9 +17,9 @@ final class Frames {
 
   private Frames() {}
 
-  static void write(Frame frame, ByteBuf out) {
+  static void write(Frame frame, int silenceMillis, ByteBuf out) {
     int start = out.writerIndex();
-    out.writeInt(0);
+    out.writeInt(0).writeInt(silenceMillis);
     switch (frame) {
       case Frame.Hello(long clusterId, String from, String to) -> {
         out.writeByte(HELLO).writeLong(clusterId);
@@ -45,7 +45,7 @@ final class Frames {
    *
    * @throws CorruptedFrameException the bytes are not a frame of at most {@code maxBytes}
    */
-  static Optional<Frame> read(ByteBuf in, int maxBytes) {
+  static Optional<Frame.Received> read(ByteBuf in, int maxBytes) {
     if (in.readableBytes() < Integer.BYTES) {
       return Optional.empty();
     }
@@ -57,15 +57,19 @@ final class Frames {
       return Optional.empty();
     }
     ByteBuf body = in.skipBytes(Integer.BYTES).readSlice(length);
+    int silenceMillis = take(body, Integer.BYTES).readInt();
+    if (silenceMillis < 0) {
+      throw new CorruptedFrameException("a frame has a silence of %d ms: must not be negative".formatted(silenceMillis));
+    }
     Frame frame = readBody(body);
     if (body.isReadable()) {
       throw new CorruptedFrameException("%d bytes follow the last field of a frame".formatted(body.readableBytes()));
     }
-    return Optional.of(frame);
+    return Optional.of(new Frame.Received(frame, silenceMillis));
   }
 
   private static Frame readBody(ByteBuf body) {
-    byte kind = body.readByte();
+    byte kind = take(body, 1).readByte();
     return switch (kind) {
       case HELLO -> new Frame.Hello(take(body, Long.BYTES).readLong(), readText(body), readText(body));
       case MESSAGE -> new Frame.Message(readText(body), body.readSlice(body.readableBytes()).nioBuffer());

@@ -79,11 +79,17 @@ final class LinkReader extends ByteToMessageDecoder {
       in.skipBytes(in.readableBytes());
       return;
     }
-    link.onHeard();
+    int maxBytes = Frame.MAX_HEADER_BYTES + (other.isEmpty() ? 0 : shared.settings.maxMessageBytes());
+    Optional<Frame.Received> received = Frames.read(in, maxBytes);
+    if (received.isEmpty()) {
+      other.ifPresent(_ -> link.onPartOfFrame());
+      return;
+    }
+    link.onFrame(received.get().silenceMillis());
     if (other.isEmpty()) {
-      Frames.read(in, Frame.MAX_HEADER_BYTES).ifPresent(first -> onFirstFrame(context, first));
+      onFirstFrame(context, received.get().frame());
     } else {
-      Frames.read(in, shared.settings.maxMessageBytes() + Frame.MAX_HEADER_BYTES).ifPresentOrElse(this::onFrame, link::onPartOfFrame);
+      onFrame(received.get().frame());
     }
   }
 

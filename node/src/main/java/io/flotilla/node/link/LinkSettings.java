@@ -39,12 +39,12 @@ public record LinkSettings(String bindHost, int bindPort, int port, int maxConne
         reader.duration("flotilla.raft.election-timeout-min"), remoting.silenceTimeout()));
   }
 
-  /** After this silence, a sender asks for a sign of life. It is longer than the time between pulses, so they are enough. */
+  /** After this time without a confirmed delivery, a sender pings. It is longer than the time between pulses, so they are enough. */
   long pingAfterNanos() {
     return electionTimeout.toNanos() * 3 / 10;
   }
 
-  /** After this silence, a sender uses remoting. So a follower gets a heartbeat or a pulse before its election timeout. */
+  /** After this time, it uses remoting. So a follower gets a heartbeat or a pulse before its election timeout. */
   long leaveAfterNanos() {
     return electionTimeout.toNanos() * 4 / 10;
   }

@@ -8,11 +8,13 @@ import java.util.Deque;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * The sending side of a connection to another node. It takes messages only while bytes have arrived recently. So if a
- * firewall or a busy thread stops the link, few messages are lost before the sender uses remoting. Thread-safe.
+ * The sending side of a connection to another node. It takes messages only while that node is known to have read
+ * from it recently. So if a firewall or a busy thread stops the link, even in only one direction, few messages are lost
+ * before the sender uses remoting. Thread-safe.
  */
 final class NodeLink {
   /** The objects of a waiting frame, and its header. */
@@ -28,7 +30,9 @@ final class NodeLink {
   private boolean isFlushDue;
   private long heardNanos = System.nanoTime();
   private long sentNanos = heardNanos;
-  /** Empty if bytes have arrived since the last ping. */
+  /** When the other node last received bytes, as far as its frames have said. */
+  private long deliveredNanos = heardNanos;
+  /** Empty if the other node has received bytes since the last ping. */
   private OptionalLong pingedNanos = OptionalLong.empty();
 
   NodeLink(Channel channel, LinkSettings settings, BooleanSupplier isLoopHeld) {
@@ -44,35 +48,43 @@ final class NodeLink {
   /** Whether a message may be sent now. After a silence, this also asks the other node for a sign of life. */
   synchronized boolean maySend() {
     long nowNanos = System.nanoTime();
-    long silentNanos = nowNanos - heardNanos;
-    if (silentNanos > settings.pingAfterNanos() && pingedNanos.isEmpty() && maybeSend(new Frame.Ping())) {
+    long unconfirmedNanos = nowNanos - deliveredNanos;
+    if (unconfirmedNanos > settings.pingAfterNanos() && pingedNanos.isEmpty() && maybeAdd(new Frame.Ping())) {
       pingedNanos = OptionalLong.of(nowNanos);
     }
-    return silentNanos <= settings.leaveAfterNanos() && !isLoopHeld.getAsBoolean();
+    return unconfirmedNanos <= settings.leaveAfterNanos() && !isLoopHeld.getAsBoolean();
   }
 
   /** Unlike {@link #maySend}, this is also true for a link that is silent because it had nothing to carry. */
   synchronized boolean works() {
-    long owedNanos = System.nanoTime() - pingedNanos.orElse(heardNanos);
-    boolean isIdle = pingedNanos.isEmpty() && waiting.isEmpty();
-    return isOpen() && (isIdle || owedNanos < settings.electionTimeout().toNanos());
+    long owedNanos = pingedNanos.isPresent() ? System.nanoTime() - pingedNanos.getAsLong() : 0;
+    return isOpen() && owedNanos < settings.electionTimeout().toNanos();
   }
 
-  synchronized void onHeard() {
+  /** A frame has arrived, whose sender had received nothing for this time. */
+  synchronized void onFrame(int silenceMillis) {
     heardNanos = System.nanoTime();
-    pingedNanos = OptionalLong.empty();
+    deliveredNanos = heardNanos - TimeUnit.MILLISECONDS.toNanos(silenceMillis);
+    if (pingedNanos.isPresent() && deliveredNanos - pingedNanos.getAsLong() >= 0) {
+      pingedNanos = OptionalLong.empty();
+    }
   }
 
   /** On a slow network, a ping may wait behind a long frame. Without this pong, the sender would leave a working link. */
   synchronized void onPartOfFrame() {
-    if (System.nanoTime() - sentNanos > settings.pingAfterNanos() / 2) {
+    heardNanos = System.nanoTime();
+    if (heardNanos - sentNanos > settings.pingAfterNanos() / 2) {
       boolean _ = maybeSend(new Frame.Pong());
     }
   }
 
   /** Queues the frame, unless the queue is full. All frames are written together, after the loop's waiting tasks. */
   synchronized boolean maybeSend(Frame frame) {
-    if (waitingBytes + sizeOf(frame) > settings.maxQueuedBytes() || !maybeScheduleFlush()) {
+    return waitingBytes + sizeOf(frame) <= settings.maxQueuedBytes() && maybeAdd(frame);
+  }
+
+  private boolean maybeAdd(Frame frame) {
+    if (!maybeScheduleFlush()) {
       return false;
     }
     waiting.add(frame);
@@ -105,11 +117,16 @@ final class NodeLink {
         bytes += sizeOf(frame);
       }
       ByteBuf out = channel.alloc().ioBuffer(bytes);
+      int silenceMillis = silenceMillis();
       for (Frame frame : frames) {
-        Frames.write(frame, out);
+        Frames.write(frame, silenceMillis, out);
       }
       var _ = channel.writeAndFlush(out, channel.voidPromise());
     }
+  }
+
+  private synchronized int silenceMillis() {
+    return Math.clamp(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - heardNanos), 0, Integer.MAX_VALUE);
   }
 
   private synchronized List<Frame> takeFrames() {

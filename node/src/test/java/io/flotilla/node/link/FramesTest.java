@@ -56,20 +56,22 @@ class FramesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"00000000, length 0", "ffffffff, length -1", "000007d1, length 2001", "0000000109, unknown kind 9",
-      "000000020300, 1 bytes follow", "0000000402000541, ends inside a field", "000000020100, ends inside a field"})
+  @CsvSource({"00000000, length 0", "ffffffff, length -1", "000007d1, length 2001", "000000050000000009, unknown kind 9",
+      "00000006000000000300, 1 bytes follow", "000000080000000002000541, ends inside a field",
+      "0000000400000000, ends inside a field", "00000005ffffffff03, must not be negative"})
   void eachFaultIsNamed(String hex, String reason) {
     assertThatThrownBy(() -> Frames.read(Unpooled.wrappedBuffer(HexFormat.of().parseHex(hex)), MAX_BYTES))
         .isInstanceOf(CorruptedFrameException.class).hasMessageContaining(reason);
   }
 
   private static List<Frame> readAll(ByteBuf bytes) {
-    return Stream.generate(() -> Frames.read(bytes, MAX_BYTES)).takeWhile(Optional::isPresent).map(Optional::get).toList();
+    return Stream.generate(() -> Frames.read(bytes, MAX_BYTES)).takeWhile(Optional::isPresent).map(Optional::get)
+        .map(Frame.Received::frame).toList();
   }
 
   private static ByteBuf bytesOf(List<Frame> frames) {
     ByteBuf bytes = Unpooled.buffer();
-    frames.forEach(frame -> Frames.write(frame, bytes));
+    frames.forEach(frame -> Frames.write(frame, frames.size(), bytes));
     return bytes;
   }
 

@@ -26,6 +26,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -130,6 +131,19 @@ class NodeLinksTest {
   }
 
   @Test
+  void aLinkIsLeftIfTheOtherNodeSendsButReceivesNothing() throws IOException {
+    LinkedSystem node = start(PATIENT);
+    Socket other = connect(node, new Frame.Hello(CLUSTER, PLAYED, node.address));
+    node.sendByLink(PLAYED, replies(1, 0));
+
+    assertThat(write(other, (int) Duration.ofMinutes(5).toMillis(), new Frame.Ping())).isTrue();
+
+    await(() -> !node.links.maybeSend(PLAYED, EAR, replies(1, 0)));
+    assertThat(write(other, new Frame.Pong())).isTrue();
+    node.sendByLink(PLAYED, replies(1, 0));
+  }
+
+  @Test
   void aNodeThatDoesNotReadFillsOnlyABoundedQueue() throws IOException {
     LinkedSystem node = start(PATIENT);
     connect(node, new Frame.Hello(CLUSTER, PLAYED, node.address));
@@ -213,8 +227,12 @@ class NodeLinksTest {
   }
 
   private static boolean write(Socket socket, Frame... frames) {
+    return write(socket, 0, frames);
+  }
+
+  private static boolean write(Socket socket, int silenceMillis, Frame... frames) {
     ByteBuf bytes = Unpooled.buffer();
-    List.of(frames).forEach(frame -> Frames.write(frame, bytes));
+    List.of(frames).forEach(frame -> Frames.write(frame, silenceMillis, bytes));
     try {
       socket.getOutputStream().write(ByteBufUtil.getBytes(bytes));
       return true;
