@@ -171,15 +171,19 @@ public record NodeSettings(Contact self, String zone, String httpUrl, Path folde
 
   /** The ports of the services, and that of the links if the node listens on {@code flotilla.links.port}. */
   public List<Port> servicePorts() {
-    Stream<Port> ofLinks = links().filter(on -> on.port() != 0 && on.port() == on.bindPort()).stream()
-        .map(on -> new Port("links", LinkSettings.BLOCK, on.bindHost(), on.port(), Optional.of(REMOTING_TLS)));
+    Stream<Port> ofLinks = links().filter(on -> on.port() != 0 && on.port() == on.bindPort()).map(NodeSettings::portOf).stream();
     return Stream.concat(services.stream().flatMap(service -> service.ports().stream()), ofLinks).toList();
+  }
+
+  private static Port portOf(LinkSettings links) {
+    return new Port("links", LinkSettings.BLOCK, links.bindHost(), links.bindPort(), Optional.of(REMOTING_TLS));
   }
 
   /** All ports except that of remoting, which Pekko opens. */
   List<Port> ports() {
     Port rest = new Port("HTTP", "flotilla.http", http.host(), http.port(), Optional.of("flotilla.http.tls"));
-    return Stream.concat(servicePorts().stream(), servedUrl().map(_ -> rest).stream()).toList();
+    Stream<Port> behindNat = links().filter(on -> on.port() != on.bindPort()).map(NodeSettings::portOf).stream();
+    return Stream.of(servicePorts().stream(), behindNat, servedUrl().map(_ -> rest).stream()).flatMap(ports -> ports).toList();
   }
 
   private void refuseOpenDoors(SettingsReader reader) {

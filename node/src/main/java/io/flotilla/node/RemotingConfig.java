@@ -6,6 +6,8 @@ import io.flotilla.http.HttpSettings;
 import io.flotilla.net.Hosts;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.tls.RemotingTls;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -15,9 +17,18 @@ final class RemotingConfig {
 
   private RemotingConfig() {}
 
-  /** The address on which the other ports for nodes listen. Only Pekko understands a value such as {@code <getHostAddress>}. */
+  /** The address on which remoting listens, and so the other ports for nodes. It resolves the two placeholders of Pekko. */
   static String bindHost(SettingsReader reader) {
-    return HttpSettings.remotingBindHost(reader).filter(host -> !host.startsWith("<")).orElse(reader.text("flotilla.remoting.host"));
+    String host = HttpSettings.remotingBindHost(reader).orElse(reader.text("flotilla.remoting.host"));
+    try {
+      return switch (host) {
+        case "<getHostAddress>" -> InetAddress.getLocalHost().getHostAddress();
+        case "<getHostName>" -> InetAddress.getLocalHost().getHostName();
+        default -> host;
+      };
+    } catch (UnknownHostException unknown) {
+      throw new IllegalArgumentException("flotilla.remoting.bind-host = %s: %s".formatted(host, unknown.getMessage()), unknown);
+    }
   }
 
   static Config of(Config config) {

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -29,13 +30,14 @@ public final class RunningNode {
     end = CompletableFuture.anyOf(failure, stopping, stopped)
         .thenCompose(_ -> stopped.copy().completeOnTimeout(null, STOP_LIMIT.toSeconds(), TimeUnit.SECONDS))
         .thenApply(_ -> Optional.ofNullable(failure.getNow(null)));
-    EventLoops loops = new EventLoops("flotilla-loop", settings.loopCount());
-    Runnable closeLoops = () -> loops.close().thenRun(() -> stopped.complete(null));
-    system = createSystem(settings, folder, loops);
-    system.ifPresentOrElse(actors -> {
-      actors.tell(new NodeGuardian.WhenStarted(wiring));
-      actors.getWhenTerminated().whenComplete((_, _) -> closeLoops.run());
-    }, closeLoops);
+    Optional<EventLoops> loops = create("the event loops", () -> new EventLoops("flotilla-loop", settings.loopCount()));
+    system = loops.flatMap(open ->
+        create("the actor system at " + settings.self().address(), () -> NodeGuardian.start(settings, folder, open, failure)));
+    system.ifPresent(actors -> actors.tell(new NodeGuardian.WhenStarted(wiring)));
+    CompletionStage<?> terminated = system.isPresent() ? system.get().getWhenTerminated() : CompletableFuture.completedFuture(null);
+    terminated.handle((_, _) -> loops)
+        .thenCompose(open -> open.isPresent() ? open.get().close() : CompletableFuture.completedFuture(null))
+        .thenRun(() -> stopped.complete(null));
   }
 
   /** Begins the start. If it fails, the node ends. The folder must stay open until {@link #stopped}. */
@@ -43,12 +45,11 @@ public final class RunningNode {
     return new RunningNode(settings, folder);
   }
 
-  private Optional<ActorSystem<NodeGuardian.Command>> createSystem(NodeSettings settings, FolderLevel folder, EventLoops loops) {
+  private <T> Optional<T> create(String part, Supplier<T> creation) {
     try {
-      return Optional.of(NodeGuardian.start(settings, folder, loops, failure));
-    } catch (RuntimeException | LinkageError cannotStart) { // for example, the port for remoting is in use
-      failure.complete(new Failure(
-          new IllegalStateException("cannot start the actor system at " + settings.self().address(), cannotStart), false));
+      return Optional.of(creation.get());
+    } catch (RuntimeException | LinkageError cannotStart) { // for example, the port for remoting is in use, or Netty is missing
+      failure.complete(new Failure(new IllegalStateException("cannot start " + part, cannotStart), false));
       return Optional.empty();
     }
   }

@@ -2,10 +2,13 @@ package io.flotilla.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.flotilla.mapreduce.job.MapReduceSettings;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +29,18 @@ class AddressesTest {
     assertThat(settings.self().address()).isEqualTo("10.0.0.1:1");
     assertThat(artery.getString("canonical.hostname") + ":" + artery.getInt("canonical.port")).isEqualTo("10.0.0.1:1");
     assertThat(artery.getString("bind.hostname") + ":" + artery.getInt("bind.port")).isEqualTo("0.0.0.0:2");
+  }
+
+  @Test
+  void linksListenWhereRemotingDoesAndTheirPortIsChecked() throws UnknownHostException {
+    NodeSettings settings =
+        read("insecure = on, remoting { host = 10.0.0.1, bind-host = \"<getHostAddress>\" }, links { port = 1, bind-port = 2 }");
+
+    assertThat(settings.ports()).filteredOn(port -> port.purpose().equals("links")).extracting(Port::host, Port::number)
+        .containsExactly(tuple(InetAddress.getLocalHost().getHostAddress(), 2));
+    assertThat(read("links { enabled = off, port = 1 }").links()).isEmpty();
+    assertThatThrownBy(() -> read("links.port = 70000")).hasMessageStartingWith("flotilla.links.port = 70000");
+    assertThatThrownBy(() -> read("loops.count = 0")).hasMessageStartingWith("flotilla.loops.count = 0");
   }
 
   @ParameterizedTest
