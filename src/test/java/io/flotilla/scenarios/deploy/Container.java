@@ -26,7 +26,7 @@ final class Container implements AutoCloseable {
    *
    * @param volume in place of {@code /var/lib/flotilla}, and the working folder
    * @param secret in place of {@code /etc/flotilla}
-   * @param firstPort this port and the next two replace those that the image exposes
+   * @param firstPort this port and the next three replace those that the image exposes
    */
   record Place(Installation installation, Path volume, Path secret, String address, int firstPort) {
     Place withAddress(String other) {

@@ -67,7 +67,7 @@ class DeploymentTest {
         "FLOTILLA_CLUSTER_INITIAL_NODES", "n1=127.0.0.1:7355", "FLOTILLA_LOG_FORMAT", "json", "FLOTILLA_PASWORD", "swordfish");
     List<String> healthCheck = Compose.read().texts("/n1/healthcheck/test").stream().skip(1).toList();
     Container.Place place =
-        new Container.Place(installation, installation.newWorkingFolder(), folder, "127.0.0.1", LocalCluster.freePorts(3));
+        new Container.Place(installation, installation.newWorkingFolder(), folder, "127.0.0.1", LocalCluster.freePorts(4));
 
     try (Container node = new Container(place, variables, "-XX:MaxRAM=1400m", image.wordsOf("CMD"))) {
       Await.until("the health check of Compose passes", () -> node.exec(healthCheck).status() == 0);

@@ -55,7 +55,7 @@ final class Pods implements AutoCloseable {
 
   /** Starts the pods at 127.0.0.11 and the next addresses. Their names do not resolve yet. */
   List<Container> startAll() throws IOException, InterruptedException {
-    int port = LocalCluster.freePorts(3);
+    int port = LocalCluster.freePorts(4);
     for (int number = 0; number < manifests.podNames().size(); number++) {
       pods.add(start(number,
           new Container.Place(installation, installation.newWorkingFolder(), secret.folder(),
