@@ -83,7 +83,7 @@ class KvClientTest {
       RocksPersistence persistence = RocksPersistence.get(context.getSystem());
       RaftGroupSettings settings = RaftGroupSettings.from(config);
       ReplicaSpec replica = new ReplicaSpec("g1", N1, Membership.ofVoters(List.of(N1)), settings,
-          () -> new KvStateMachine("g1", 0), _ -> {}, persistence.journalArchive(), persistence.snapshotArchive(),
+          () -> new KvStateMachine("g1", 0), false, _ -> {}, persistence.journalArchive(), persistence.snapshotArchive(),
           new FileSnapshotSpool(folder.resolve("spool")), Optional.empty(), () -> true, new NodeBudget(settings), Optional.empty(), RaftClock.system(),
           new SplittableRandom(1), KvClientTest::recordedStep);
       context.spawn(ReplicaSupervisor.create(replica, context.getSystem().ignoreRef()), RaftPaths.groupName("g1"));
