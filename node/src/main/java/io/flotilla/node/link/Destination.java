@@ -14,6 +14,7 @@ final class Destination {
   private OptionalLong sentNanos = OptionalLong.empty();
   private long nextAttemptNanos = System.nanoTime();
   private long pauseNanos = MIN_PAUSE_NANOS;
+  private boolean isAttempting;
   private boolean hasFailed;
 
   /** The link for a message, unless it is closed. */
@@ -25,15 +26,23 @@ final class Destination {
     return link;
   }
 
-  /** Whether the caller should try to open a link now. */
-  synchronized boolean maybeBeginAttempt() {
-    long nowNanos = System.nanoTime();
-    if (nowNanos - nextAttemptNanos < 0) {
+  /**
+   * Whether the caller should try to open a link now. A slow attempt gets no rival. Otherwise both could succeed, and
+   * messages on the second link would overtake those on the first.
+   */
+  synchronized boolean maybeBeginAttempt(long nowNanos) {
+    if (isAttempting || nowNanos - nextAttemptNanos < 0) {
       return false;
     }
+    isAttempting = true;
     nextAttemptNanos = nowNanos + pauseNanos;
     pauseNanos = Math.min(2 * pauseNanos, MAX_PAUSE_NANOS);
     return true;
+  }
+
+  /** The other node did not name a port, or the attempt's connection has closed. */
+  synchronized void onAttemptEnded() {
+    isAttempting = false;
   }
 
   /** Returns whether this is the first failure since there was a link. */

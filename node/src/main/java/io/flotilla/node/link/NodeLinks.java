@@ -6,6 +6,7 @@ import io.flotilla.persistence.kryo.KryoSerializer;
 import io.flotilla.port.TcpServer;
 import io.flotilla.port.loop.EventLoops;
 import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.SocketChannel;
@@ -19,7 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -115,14 +118,17 @@ public final class NodeLinks {
 
   /** Connects on a thread that may wait for DNS. */
   private void maybeConnect(String address, Destination destination) {
-    if (serializer.stamp().isPresent() && destination.maybeBeginAttempt()) {
-      var _ = LinkProtocol.ask(system, address, ATTEMPT_LIMIT).thenAcceptAsync(
-          answer -> answer.ifPresent(links -> connect(address, links.port())),
-          system.dispatchers().lookup(DispatcherSelector.blocking()));
+    if (serializer.stamp().isPresent() && destination.maybeBeginAttempt(System.nanoTime())) {
+      Executor mayBlock = system.dispatchers().lookup(DispatcherSelector.blocking());
+      var _ = LinkProtocol.ask(system, address, ATTEMPT_LIMIT)
+          .thenComposeAsync(answer -> answer.map(links -> connect(address, links.port()))
+              .orElseGet(() -> CompletableFuture.completedFuture(null)), mayBlock)
+          .whenComplete((_, _) -> destination.onAttemptEnded());
     }
   }
 
-  private void connect(String address, int port) {
+  /** The result completes when the connection has failed or closed. */
+  private CompletableFuture<Void> connect(String address, int port) {
     InetSocketAddress target = new InetSocketAddress(address.substring(0, address.lastIndexOf(':')), port);
     Bootstrap bootstrap = new Bootstrap().group(loops.all().loops()).channel(NioSocketChannel.class)
         .option(ChannelOption.TCP_NODELAY, true)
@@ -133,12 +139,20 @@ public final class NodeLinks {
             serve(channel, target, Optional.of(address), () -> {});
           }
         });
-    var _ = bootstrap.connect(target).addListener(connected -> {
-      if (!connected.isSuccess() && destinationAt(address).onAttemptFailed()) {
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    ChannelFuture connecting = bootstrap.connect(target);
+    var _ = connecting.addListener(_ -> {
+      if (connecting.isSuccess()) {
+        var _ = connecting.channel().closeFuture().addListener(_ -> ended.complete(null));
+        return;
+      }
+      ended.complete(null);
+      if (destinationAt(address).onAttemptFailed()) {
         LOG.info("Cannot open a link to port {} of the node at {}, so messages use remoting: {}", port, address,
-            connected.cause().toString());
+            connecting.cause().toString());
       }
     });
+    return ended;
   }
 
   /** {@code called} is the other node's address if this node opens the connection. */
