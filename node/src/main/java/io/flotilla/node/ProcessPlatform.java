@@ -27,7 +27,6 @@ import io.flotilla.raft.RaftAlgorithm;
 import io.flotilla.raft.actor.ArteryNetwork;
 import io.flotilla.raft.actor.FileSnapshotSpool;
 import io.flotilla.raft.actor.Network;
-import io.flotilla.raft.actor.RaftClock;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.raft.actor.ReplicaSpec;
 import io.flotilla.zookeeper.gateway.TreeClient;
@@ -73,7 +72,7 @@ final class ProcessPlatform implements Platform {
     this.host = host;
     this.persistence = RocksPersistence.get(system);
     this.records = RecordSpace.of(persistence, raft.maxTreeBytes());
-    this.time = new ClientTime(system, RaftClock.system());
+    this.time = new ClientTime(system, new ProcessClock(raft.raft().electionTimeoutMin(), system.getWhenTerminated()));
   }
 
   @Override

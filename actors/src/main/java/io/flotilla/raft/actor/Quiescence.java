@@ -9,14 +9,19 @@ import io.flotilla.raft.Role;
 import io.flotilla.raft.Step;
 import io.flotilla.raft.Timer;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Lets an idle group rest. Its leader sends no heartbeats, and {@link Pulses} between the nodes take their place. This only holds back timers and
  * drops pre-votes, which Raft tolerates at any time. So the core knows nothing of it, and a mistake here cannot lose data (decision 0067).
+ *
+ * <p>In the same way, a replica waits longer for the others after its own process has paused. They are probably overloaded too, and
+ * an election would only add to the load (decision 0117).
  *
  * <p>Each {@link RaftPeer} has one instance. The methods for pulses may be called from another thread.
  */
@@ -66,8 +71,26 @@ final class Quiescence {
     return isResting ? Optional.of(Step.to(state)) : Optional.empty();
   }
 
-  /** What is left of the shortest election timeout since the leader's last pulse. Empty if it has passed. */
+  /** How long this replica still relies on its leader. Empty if the core must decide that. */
   private Optional<Duration> timeToElection(RaftState state, long nowNanos) {
+    return replica.clock().hasPausedRecently() ? timeLeftAfterPause(state, nowNanos) : timeLeftSincePulse(state, nowNanos);
+  }
+
+  private Optional<Duration> timeLeftAfterPause(RaftState state, long nowNanos) {
+    if (!(state.role() instanceof Role.Follower follower) || follower.leaderId().isEmpty()) {
+      return Optional.empty();
+    }
+    return Stream.concat(follower.heardLeaderNanos().stream(), Stream.ofNullable(agreedNanos.get(follower.leaderId().get().node())))
+        .map(heardNanos -> timeoutAfterPause().minusNanos(nowNanos - heardNanos))
+        .max(Comparator.naturalOrder()).filter(Duration::isPositive);
+  }
+
+  private Duration timeoutAfterPause() {
+    return settings.electionTimeoutMax().multipliedBy(2);
+  }
+
+  /** What is left of the shortest election timeout since the leader's last pulse. Empty if it has passed. */
+  private Optional<Duration> timeLeftSincePulse(RaftState state, long nowNanos) {
     return state.leaderId().map(leader -> agreedNanos.get(leader.node()))
         .map(agreed -> settings.electionTimeoutMin().minusNanos(nowNanos - agreed)).filter(Duration::isPositive);
   }
@@ -78,7 +101,8 @@ final class Quiescence {
   }
 
   private boolean hasQuorum(RaftState state, long nowNanos) {
-    long oldest = nowNanos - settings.electionTimeoutMax().toNanos();
+    Duration timeout = replica.clock().hasPausedRecently() ? timeoutAfterPause() : settings.electionTimeoutMax();
+    long oldest = nowNanos - timeout.toNanos();
     return state.role() instanceof Role.Leader leader && state.hasQuorum(member -> member.equals(state.self())
         || Math.max(leader.followers().get(member).lastHeardNanos(), agreedNanos.getOrDefault(member.node(), Long.MIN_VALUE)) >= oldest);
   }
