@@ -63,6 +63,7 @@ final class Destination {
       isLinkPreferred = isPreferred;
     }
     pauseNanos = MIN_PAUSE_NANOS;
+    isAttempting = false;
     hasFailed = false;
   }
 

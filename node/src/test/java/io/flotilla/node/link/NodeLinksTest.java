@@ -46,7 +46,7 @@ class NodeLinksTest {
   /** No system listens on this port, so this address gets a link only if a socket claims it. */
   private static final String PLAYED = "127.0.0.1:1";
   /** With this, a link is not left because the machine is busy. */
-  private static final String PATIENT = "flotilla.raft.election-timeout-min = 10 m\n";
+  private static final String PATIENT = "flotilla.raft.election-timeout-min = 10 m\nflotilla.remoting.silence-timeout = 10 m\n";
 
   private final List<AutoCloseable> open = new ArrayList<>();
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
@@ -107,16 +107,22 @@ class NodeLinksTest {
   }
 
   @Test
-  void aLinkThatIsClosedForItsSilenceIsOpenedAgain() throws InterruptedException {
+  void aLinkThatIsClosedForItsSilenceIsOpenedAgain() {
     LinkedSystem a = start(PATIENT + "flotilla.remoting.silence-timeout = 2 s");
     LinkedSystem b = start(PATIENT);
-    a.sendByLink(b.address, replies(1, 0));
-    assertThat(idOf(b.received.take())).isEqualTo(1);
+    sendUntilItArrives(a, b, 1);
 
     await(() -> !a.links.maybeSend(b.address, "/user/nothing", replies(0, 0)));
 
-    a.sendByLink(b.address, replies(2, 0));
-    assertThat(idOf(b.received.take())).isEqualTo(2);
+    sendUntilItArrives(a, b, 2);
+  }
+
+  /** A link may close while it still has the message. */
+  private static void sendUntilItArrives(LinkedSystem from, LinkedSystem to, long id) {
+    await(() -> {
+      from.sendByLink(to.address, replies(id, 0));
+      return to.received.stream().anyMatch(message -> idOf(message) == id);
+    });
   }
 
   @Test
