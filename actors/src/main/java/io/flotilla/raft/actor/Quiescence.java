@@ -8,6 +8,7 @@ import io.flotilla.raft.RaftState;
 import io.flotilla.raft.Role;
 import io.flotilla.raft.Step;
 import io.flotilla.raft.Timer;
+import io.flotilla.raft.machine.StateMachine;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
@@ -31,6 +32,8 @@ final class Quiescence {
 
   /** A leader rests after this many heartbeats without other work. They tell the followers what is committed. */
   private static final int IDLE_HEARTBEATS = 3;
+  /** Well below the second by which one heartbeat may advance the group's time. */
+  private static final Duration HEARTBEAT_WITH_ALARM = Duration.ofMillis(500);
 
   private final ReplicaSpec replica;
   private final ActorRef<RaftPeer.Command> peer;
@@ -40,6 +43,7 @@ final class Quiescence {
   private volatile Optional<RaftState> latest = Optional.empty();
   private volatile boolean isResting;
   private int idleHeartbeats;
+  private boolean hasAlarm;
 
   Quiescence(ReplicaSpec replica, ActorRef<RaftPeer.Command> peer) {
     this.replica = replica;
@@ -68,6 +72,9 @@ final class Quiescence {
   private Optional<Step> maybeBegin(RaftState state) {
     isResting = ++idleHeartbeats > IDLE_HEARTBEATS && state.role() instanceof Role.Leader leader && state.commitIndex() == state.log().lastIndex()
         && leader.reads().inRound().isEmpty() && leader.change().isEmpty() && leader.transfer().isEmpty();
+    if (isResting && hasAlarm) {
+      return Optional.of(Step.to(state, new Effect.SetTimer(Timer.HEARTBEAT, restWithAlarm(), restWithAlarm())));
+    }
     return isResting ? Optional.of(Step.to(state)) : Optional.empty();
   }
 
@@ -97,7 +104,8 @@ final class Quiescence {
 
   /** Uses only the first third of the usual range. Otherwise the slowest of a dead node's many groups would always need the longest timeout. */
   private Effect electionTimer(Duration left) {
-    return new Effect.SetTimer(Timer.ELECTION, left, left.plus(settings.electionTimeoutMax().minus(settings.electionTimeoutMin()).dividedBy(3)));
+    long rangeNanos = settings.electionTimeoutMax().minus(settings.electionTimeoutMin()).toNanos();
+    return new Effect.SetTimer(Timer.ELECTION, left, left.plusNanos(rangeNanos / 3));
   }
 
   private boolean hasQuorum(RaftState state, long nowNanos) {
@@ -113,6 +121,21 @@ final class Quiescence {
     boolean isRoutine = input instanceof Input.TimerFired || input instanceof Input.Received(RaftMessage.AppendAccepted _)
         || (input instanceof Input.Read read && read.mode() == Input.ReadMode.READ_INDEX); // It sends its own round.
     return isRoutine && next.role() instanceof Role.Leader ? Optional.empty() : end();
+  }
+
+  /** Heartbeats advance the group's time. So a group with an alarm sends one now and then, and does not rest shortly before the alarm. */
+  void beforeHeartbeat(RaftState state, Optional<StateMachine.Alarm> alarm) {
+    hasAlarm = alarm.isPresent();
+    boolean isAlarmNear = hasAlarm && alarm.get().timeMillis() - state.time().millis() < 2 * HEARTBEAT_WITH_ALARM.toMillis();
+    if (isAlarmNear || (hasAlarm && !restWithAlarm().isPositive())) {
+      idleHeartbeats = 0;
+    } else if (isResting) {
+      idleHeartbeats = IDLE_HEARTBEATS - 1;
+    }
+  }
+
+  private Duration restWithAlarm() {
+    return HEARTBEAT_WITH_ALARM.minus(settings.heartbeatInterval());
   }
 
   /** Returns the timer for the next heartbeat if the replica was resting. */

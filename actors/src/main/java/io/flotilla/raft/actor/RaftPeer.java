@@ -224,8 +224,12 @@ public final class RaftPeer {
 
   private RaftState step(RaftState state, Input input) {
     long nowNanos = replica.clock().nanos();
-    RaftState next = carryOut(quiescence.maybeIntercept(state, input, nowNanos).orElseGet(() -> replica.algorithm().step(state, input, nowNanos)));
-    quiescence.onStep(input, next).ifPresent(heartbeat -> carryOut(next, heartbeat));
+    Optional<Step> intercepted = quiescence.maybeIntercept(state, input, nowNanos);
+    RaftState next = carryOut(intercepted.isPresent() ? intercepted.get() : replica.algorithm().step(state, input, nowNanos));
+    Optional<Effect> heartbeat = quiescence.onStep(input, next);
+    if (heartbeat.isPresent()) {
+      carryOut(next, heartbeat.get());
+    }
     return next;
   }
 
@@ -362,8 +366,14 @@ public final class RaftPeer {
     for (Request request : requests.requests()) {
       switch (request) {
         case Request.AskWhetherLeader ask -> atOnce.add(replyTo, leadership(state, ask));
-        case Request.Propose propose -> admission.maybeRefuse(state, propose, stateSizeBytes, proposals.inFlightBytes())
-            .ifPresentOrElse(refusal -> atOnce.add(replyTo, refusal), () -> proposed.add(proposals.submit(propose, replyTo)));
+        case Request.Propose propose -> {
+          Optional<Reply> refusal = admission.maybeRefuse(state, propose, stateSizeBytes, proposals.inFlightBytes());
+          if (refusal.isPresent()) {
+            atOnce.add(replyTo, refusal.get());
+          } else {
+            proposed.add(proposals.submit(propose, replyTo));
+          }
+        }
         case Request.Read read -> {
           if (roomForReads-- > 0) {
             accepted.computeIfAbsent(read.mode(), _ -> new ArrayList<>()).add(read);
@@ -450,8 +460,8 @@ public final class RaftPeer {
    * machine has yet to apply one. Otherwise slow steps of a long task would pile up in front of the clients' requests.
    */
   private Behavior<Command> onTimerFired(RaftState state, Timer timer) {
-    if (alarm.isPresent()) { // The time of a resting group stands still.
-      quiescence.end().ifPresent(heartbeat -> carryOut(state, heartbeat));
+    if (timer == Timer.HEARTBEAT) {
+      quiescence.beforeHeartbeat(state, alarm);
     }
     RaftState next = step(state, new Input.TimerFired(timer));
     boolean isApplyingAlarm = next.lastApplied() < alarmIndex && alarmIndex <= next.commitIndex();

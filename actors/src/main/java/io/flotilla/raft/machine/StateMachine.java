@@ -54,7 +54,7 @@ public interface StateMachine {
   /** A command that the leader proposes once the group's time has passed {@code timeMillis}. It may be applied more than once. */
   record Alarm(long timeMillis, byte[] command) {}
 
-  /** The next alarm, if something in the state expires. This call must be quick. A group with an alarm does not rest, so its time runs. */
+  /** The next alarm, if something in the state expires. This call must be quick. While there is one, the group's time runs. */
   default Optional<Alarm> alarm() {
     return Optional.empty();
   }
