@@ -56,7 +56,8 @@ public final class AccessClient {
   }
 
   private CompletionStage<Optional<AccessList>> readNewerThan(long number) {
-    return send(GroupRequest.Kind.LONG_QUERY, ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+    GroupRequest.Kind kind = number < 0 ? GroupRequest.Kind.LONG_QUERY : GroupRequest.Kind.BACKGROUND_QUERY;
+    return send(kind, ByteBuffer.allocate(Long.BYTES).putLong(number).array());
   }
 
   /** Applies a change to the list that was read. If another change came first, applies it to the newer list. */

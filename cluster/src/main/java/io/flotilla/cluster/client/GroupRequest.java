@@ -11,6 +11,8 @@ import java.time.Duration;
  * @param waitsForRoom whether to retry until the time limit if the group is overloaded. Otherwise the request fails at once
  */
 public record GroupRequest(String groupId, Kind kind, byte[] payload, Duration limit, boolean waitsForRoom) {
+  private static final long MAX_BACKGROUND_WAIT_MILLIS = 1000;
+
   /** The kind of a request. */
   public enum Kind {
     COMMAND,
@@ -25,7 +27,9 @@ public record GroupRequest(String groupId, Kind kind, byte[] payload, Duration l
     /** Like {@link #QUERY} without a round of messages, but only if clocks drift less than configured. */
     LEASE_QUERY,
     /** A query that any replica may answer from its current state, which may be outdated. */
-    STALE_QUERY
+    STALE_QUERY,
+    /** A long query that may take a second to notice a dead leader. So it is repeated less often. */
+    BACKGROUND_QUERY
   }
 
   boolean isCommand() {
@@ -39,7 +43,15 @@ public record GroupRequest(String groupId, Kind kind, byte[] payload, Duration l
 
   /** Whether a read window bounds how many are in progress. Long queries would block it for others. */
   boolean needsWindow() {
-    return !isCommand() && kind != Kind.LONG_QUERY && kind != Kind.LONG_UNCONFIRMED_QUERY;
+    return !isCommand() && kind != Kind.LONG_QUERY && kind != Kind.LONG_UNCONFIRMED_QUERY && kind != Kind.BACKGROUND_QUERY;
+  }
+
+  /** How long one attempt may wait at a replica, if that of an ordinary long query may wait for {@code usualMillis}. */
+  long waitMillis(long usualMillis) {
+    if (kind != Kind.BACKGROUND_QUERY) {
+      return usualMillis;
+    }
+    return Math.max(usualMillis, Math.min(limit.toMillis() / 4, MAX_BACKGROUND_WAIT_MILLIS));
   }
 
   /**
@@ -52,7 +64,7 @@ public record GroupRequest(String groupId, Kind kind, byte[] payload, Duration l
       case COMMAND -> new Request.Propose(requestId, payload, false);
       case RECLAIMING_COMMAND -> new Request.Propose(requestId, payload, true);
       case QUERY -> new Request.Read(requestId, payload);
-      case LONG_QUERY -> new Request.Read(requestId, Request.ReadMode.LINEARIZABLE, payload, waitMillis);
+      case LONG_QUERY, BACKGROUND_QUERY -> new Request.Read(requestId, Request.ReadMode.LINEARIZABLE, payload, waitMillis);
       case LONG_UNCONFIRMED_QUERY ->
           new Request.Read(requestId, isFirstAttempt ? Request.ReadMode.STALE : Request.ReadMode.LINEARIZABLE, payload, waitMillis);
       case LEASE_QUERY -> new Request.Read(requestId, Request.ReadMode.LEASE, payload, 0);

@@ -9,6 +9,7 @@ import io.flotilla.raft.actor.RaftClientProtocol.Reply;
 import io.flotilla.raft.actor.RaftClientProtocol.Request;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -37,6 +39,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  *
  * <p>The router sends requests in batches. After the first request of a batch, it sends itself a message to flush. This message is processed after
  * everything that was already in the mailbox.
+ *
+ * <p>A node always has long queries in progress. So while no timeout is near, the router skips its ticks, and counts them afterwards.
  */
 public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Command> {
   public sealed interface Command {}
@@ -56,18 +60,22 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
 
   private enum Tick implements Command { INSTANCE }
 
-  private record Attempt(PendingRequest pending, String target, long sentTick) {}
+  /** From {@code owedTick} on, the silence of the target counts. */
+  private record Attempt(PendingRequest pending, String target, long owedTick) {}
 
   private record Question(GroupState group, String target, long sentTick) {}
 
   /** The router measures all timeouts in ticks. */
   private static final Duration TICK = Duration.ofMillis(25);
+  private static final long TICK_NANOS = TICK.toNanos();
+  private static final int MAX_SKIPPED_TICKS = 200;
   private static final int MAX_DOUBLINGS = 4;
 
   private final TimerScheduler<Command> timers;
   private final RoutingSettings settings;
   private final Optional<String> self;
   private final NodeActors actors;
+  private final LongSupplier clock;
   private final ActorRef<Replies> replyTo;
   private final long attemptTicks;
   private final long silenceTicks;
@@ -81,17 +89,22 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private ClusterView view = ClusterView.EMPTY;
   private long nextId;
   private long tick;
+  /** When the current tick was due. */
+  private long tickNanos;
   private boolean ticking;
+  private boolean isSkippingTicks;
+  private boolean hasTakenRequest;
   private boolean flushing;
   private boolean closed;
 
   private GroupRouter(ActorContext<Command> context, TimerScheduler<Command> timers, RoutingSettings settings, Optional<String> self,
-      NodeActors actors) {
+      NodeActors actors, LongSupplier clock) {
     super(context);
     this.timers = timers;
     this.settings = settings;
     this.self = self;
     this.actors = actors;
+    this.clock = clock;
     this.replyTo = context.messageAdapter(Replies.class, FromReplica::new);
     this.attemptTicks = ticks(settings.attemptTimeout());
     this.silenceTicks = ticks(settings.silenceTimeout());
@@ -104,11 +117,19 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
    * @param self this node; empty in an external client
    */
   public static Behavior<Command> create(RoutingSettings settings, Optional<String> self, NodeActors actors) {
-    return Behaviors.setup(context -> Behaviors.withTimers(timers -> new GroupRouter(context, timers, settings, self, actors)));
+    return create(settings, self, actors, System::nanoTime);
+  }
+
+  /** The same with the clock of the system's scheduler, in nanoseconds. */
+  public static Behavior<Command> create(RoutingSettings settings, Optional<String> self, NodeActors actors, LongSupplier clock) {
+    return Behaviors.setup(context -> Behaviors.withTimers(timers -> new GroupRouter(context, timers, settings, self, actors, clock)));
   }
 
   @Override
   public Behavior<Command> onMessage(Command command) {
+    if (isSkippingTicks) {
+      resumeTicks(command instanceof Tick);
+    }
     switch (command) {
       case Send(var request, var promise) -> onSend(request, promise);
       case FromReplica(var replies) -> replies.replies().forEach(this::onReply);
@@ -147,6 +168,7 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     PendingRequest taken = new PendingRequest(request, group, tick + ticks(request.limit()), promise);
     requests.add(taken);
     group.onTaken(taken);
+    hasTakenRequest = true;
     startTicking();
     if (!request.needsWindow() || group.windowOf(taken).enter(taken)) {
       dispatch(taken);
@@ -165,21 +187,26 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private void dispatch(PendingRequest pending) {
     GroupState group = pending.group;
     busy.add(group);
-    pending.delivery.target(group.belief(), group.outboxes().keySet(), self).ifPresentOrElse(target -> send(pending, target), () -> {
+    Optional<String> target = pending.delivery.target(group.belief(), group.outboxes().keySet(), self);
+    if (target.isPresent()) {
+      send(pending, target.get());
+    } else {
       pending.delivery = pending.delivery.onNoTarget();
       group.waiting().add(pending);
-    });
+    }
     flushSoon();
   }
 
   private void send(PendingRequest pending, String target) {
     long id = nextId++;
     GroupRequest request = pending.request;
-    attempts.put(id, new Attempt(pending, target, tick));
+    long waitMillis = request.waitMillis(longQueryMillis);
+    long owedTick = tick + (waitMillis - longQueryMillis) / TICK.toMillis();
+    attempts.put(id, new Attempt(pending, target, owedTick));
     // A large request may only be slow, and a copy would queue up behind it. So each of its attempts gets twice the time of the one before.
     int doublings = Outbox.isLarge(request.payload().length) ? Math.min(pending.delivery.attempts() + 1, MAX_DOUBLINGS) : 0;
-    pending.delivery = pending.delivery.onSent(id, tick + ((request.isStale() ? silenceTicks : attemptTicks) << doublings));
-    pending.group.outboxes().get(target).add(request.toReplica(id, longQueryMillis, pending.delivery.attempts() == 1), request.payload().length);
+    pending.delivery = pending.delivery.onSent(id, owedTick + ((request.isStale() ? silenceTicks : attemptTicks) << doublings));
+    pending.group.outboxes().get(target).add(request.toReplica(id, waitMillis, pending.delivery.attempts() == 1), request.payload().length);
   }
 
   private void flushSoon() {
@@ -201,8 +228,15 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   }
 
   private void flushAll() {
-    busy.forEach(group -> group.outboxes().values().forEach(Outbox::flush));
-    busy.removeIf(group -> !group.needsLeader());
+    for (Iterator<GroupState> each = busy.iterator(); each.hasNext();) {
+      GroupState group = each.next();
+      for (Outbox outbox : group.outboxes().values()) {
+        outbox.flush();
+      }
+      if (!group.needsLeader()) {
+        each.remove();
+      }
+    }
   }
 
   private void ask(GroupState group, String replica) {
@@ -249,7 +283,9 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private void complete(PendingRequest pending, GroupReply reply) {
     requests.remove(pending);
     pending.group.onSettled(pending);
-    pending.delivery.open().forEach(attempts::remove);
+    for (Long id : pending.delivery.open()) {
+      attempts.remove(id);
+    }
     pending.promise.complete(reply);
     if (pending.request.needsWindow()) {
       pending.group.windowOf(pending).leave(pending).forEach(this::dispatch);
@@ -318,12 +354,13 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
   private void startTicking() {
     if (!ticking) {
       ticking = true;
+      tickNanos = clock.getAsLong();
       timers.startTimerAtFixedRate(Tick.INSTANCE, TICK);
     }
   }
 
   private void onTick() {
-    tick++;
+    advance(1);
     if (requests.isEmpty()) {
       timers.cancel(Tick.INSTANCE);
       ticking = false;
@@ -335,19 +372,53 @@ public final class GroupRouter extends AbstractMatchingBehavior<GroupRouter.Comm
     attempts.values().forEach(attempt -> noteSilence(attempt, silenceTicks));
     requests.stream().filter(pending -> pending.delivery.retryTick() <= tick).toList().forEach(this::dispatch);
     questions.values().removeIf(question -> tick - question.sentTick() >= attemptTicks);
-    flushSoon(); // It may be time to ask for the leader again.
+    if (busy.stream().anyMatch(group -> group.needsLeader() && group.belief().target().isEmpty())) {
+      flushSoon(); // It may be time to ask for the leader again.
+    } else if (!hasTakenRequest && !requests.isEmpty()) {
+      maybeSkipTicks();
+    }
+    hasTakenRequest = false;
+  }
+
+  private void advance(long ticks) {
+    tick += ticks;
+    tickNanos += ticks * TICK_NANOS;
+  }
+
+  private void maybeSkipTicks() {
+    long dueTick = tick + MAX_SKIPPED_TICKS;
+    for (PendingRequest pending : requests) {
+      dueTick = Math.min(dueTick, Math.min(pending.delivery.deadlineTick(), pending.delivery.retryTick()));
+    }
+    for (Attempt attempt : attempts.values()) {
+      dueTick = Math.min(dueTick, attempt.owedTick + silenceTicks);
+    }
+    if (dueTick > tick + 1 && questions.isEmpty()) {
+      isSkippingTicks = true;
+      timers.startSingleTimer(Tick.INSTANCE, Duration.ofNanos((dueTick - tick) * TICK_NANOS));
+    }
+  }
+
+  /** Counts the skipped ticks, except for one that is about to be handled. */
+  private void resumeTicks(boolean isAtTick) {
+    isSkippingTicks = false;
+    long elapsedNanos = Math.max(0, clock.getAsLong() - tickNanos);
+    advance(Math.max(0, elapsedNanos / TICK_NANOS - (isAtTick ? 1 : 0)));
+    timers.startTimerAtFixedRate(Tick.INSTANCE, TICK.minusNanos(elapsedNanos % TICK_NANOS), TICK);
   }
 
   private void noteSilence(Attempt attempt, long enoughTicks) {
     GroupState group = attempt.pending.group;
-    if (group.belief().leader().filter(attempt.target::equals).isPresent()) {
-      group.believe(group.belief().onOwedAnswer(attempt.sentTick, tick, enoughTicks));
+    if (group.belief().isLeader(attempt.target)) {
+      group.believe(group.belief().onOwedAnswer(attempt.owedTick, tick, enoughTicks));
     }
   }
 
   private void giveUp(PendingRequest pending) {
     // Its attempts are forgotten now. If all requests had limits below the silence timeout, a dead leader would never be noticed otherwise.
-    pending.delivery.open().stream().map(attempts::get).forEach(attempt -> noteSilence(attempt, silenceTicks / 2));
+    if (pending.request.waitMillis(longQueryMillis) == longQueryMillis) {
+      pending.delivery.open().stream().map(attempts::get).forEach(attempt -> noteSilence(attempt, silenceTicks / 2));
+    }
     carryOut(pending, pending.delivery.giveUp(pending.group.belief()));
   }
 

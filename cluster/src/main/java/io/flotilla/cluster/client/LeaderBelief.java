@@ -19,6 +19,10 @@ record LeaderBelief(Optional<String> leader, long term, boolean isSilent, long h
   /** Longer than a round trip within a data centre, but short compared with an election. */
   private static final int TICKS_BETWEEN_QUESTIONS = 2;
 
+  boolean isLeader(String node) {
+    return leader.isPresent() && leader.get().equals(node);
+  }
+
   /** The node to send requests to. Empty: requests must wait until a replica claims to be the leader. */
   Optional<String> target() {
     return isSilent ? Optional.empty() : leader;
@@ -35,7 +39,7 @@ record LeaderBelief(Optional<String> leader, long term, boolean isSilent, long h
 
   /** A replica sent any reply. */
   LeaderBelief onHeard(String node, long tick) {
-    return leader.filter(node::equals).isPresent() ? new LeaderBelief(leader, term, false, tick, askedTick) : this;
+    return isLeader(node) ? new LeaderBelief(leader, term, false, tick, askedTick) : this;
   }
 
   /** A replica replied to a request. A denial of a stale query says nothing about the leader. */

@@ -39,7 +39,7 @@ public final class RegistryClient {
 
   /** The same, but only the difference to the known registry travels. That must be one of this very cluster. */
   public CompletionStage<Optional<Registry>> readChangeOf(Registry known, Duration limit) {
-    return send(Kind.LONG_QUERY, RegistryStateMachine.changeAfter(known.number()), limit).thenApply(reply ->
+    return send(Kind.BACKGROUND_QUERY, RegistryStateMachine.changeAfter(known.number()), limit).thenApply(reply ->
         reply instanceof GroupReply.Answered(var result) && result[0] == RegistryChange.TAG
             ? Optional.of(decode(RegistryChange.CODEC, Arrays.copyOfRange(result, 1, result.length)).applyTo(known))
             : result(reply, Registry.CODEC));

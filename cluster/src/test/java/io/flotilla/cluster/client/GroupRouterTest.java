@@ -56,6 +56,47 @@ class GroupRouterTest {
   }
 
   @Test
+  void aBackgroundQueryWaitsAtTheLeaderForASecond() {
+    knowLeader("n1");
+    CompletableFuture<GroupReply> _ = router.query(Kind.BACKGROUND_QUERY);
+    Duration wait = Duration.ofSeconds(1);
+    assertThat(((Request.Read) router.received("n1").getFirst().request()).waitMillis()).isEqualTo(wait.toMillis());
+
+    router.pass(wait);
+    router.nothingIsSent();
+
+    router.pass(PAUSE.multipliedBy(3));
+    assertThat(router.textsReceived("n2")).containsOnly("who leads?");
+  }
+
+  @Test
+  void aRequestThatComesWhileTicksAreSkippedHasItsUsualTimeouts() {
+    knowLeader("n1");
+    CompletableFuture<GroupReply> _ = router.query(Kind.BACKGROUND_QUERY);
+    router.pass(Duration.ofMillis(400));
+    CompletableFuture<GroupReply> _ = router.command("a");
+    assertThat(router.textsReceived("n1")).containsExactly("query", "a");
+
+    router.pass(SILENCE.minus(PAUSE));
+    router.nothingIsSent();
+
+    router.pass(PAUSE);
+    assertThat(router.textsReceived("n2")).containsOnly("who leads?");
+  }
+
+  @Test
+  void aLimitHoldsAlthoughTicksAreSkippedAgainAndAgain() {
+    knowLeader("n1");
+    CompletableFuture<GroupReply> reply = router.query(Kind.LONG_QUERY);
+    for (long passedMillis = 0; passedMillis < RouterFixture.LIMIT.toMillis(); passedMillis += 110) {
+      assertThat(reply).isNotDone();
+      router.received("n1").forEach(sent -> reply(sent, new Reply.NotYet(sent.request().requestId())));
+      router.pass(Duration.ofMillis(110));
+    }
+    assertThat(reply).isDone();
+  }
+
+  @Test
   void ifNoReplicaLeadsAllAreAskedAgainAfterAPause() {
     CompletableFuture<GroupReply> _ = router.command("a");
     Stream.of("n1", "n2", "n3").forEach(node -> router.received(node).forEach(RouterFixture::deny));

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
@@ -37,7 +38,10 @@ final class RouterFixture implements AutoCloseable {
   private static final List<String> ALL = List.of("n1", "n2", "n3");
   private static final long MIB = 1024 * 1024;
 
+  private static final long TICK_MILLIS = 25;
+
   private final ActorTestKit kit = ActorTestKit.create(ManualTime.config().withFallback(ConfigFactory.load()));
+  private final AtomicLong nowNanos = new AtomicLong();
   private final ManualTime time = ManualTime.get(kit.system());
   private final Map<String, TestInbox<RaftPeer.Command>> replicas = new TreeMap<>();
   private final Map<String, TestInbox<RaftPeer.Command>> bulkLanes = new TreeMap<>();
@@ -77,7 +81,8 @@ final class RouterFixture implements AutoCloseable {
       bulkLanes.put(node, TestInbox.create(node + "-bulk"));
     }
     router = kit.spawn(Behaviors.intercept(Barrier::new,
-        GroupRouter.create(new RoutingSettings(Duration.ofSeconds(1), Duration.ofMillis(300), 8 * MIB, MIB), self, actors())));
+        GroupRouter.create(new RoutingSettings(Duration.ofSeconds(1), Duration.ofMillis(300), 8 * MIB, MIB), self, actors(),
+            nowNanos::get)));
     useView(1, ALL);
   }
 
@@ -182,10 +187,15 @@ final class RouterFixture implements AutoCloseable {
     }
   }
 
+  /** Moves in steps of one tick, because the router may change its timer at each. */
   void pass(Duration duration) {
     settle();
-    time.timePasses(duration);
-    settle();
+    for (long leftMillis = duration.toMillis(); leftMillis > 0; leftMillis -= TICK_MILLIS) {
+      Duration step = Duration.ofMillis(Math.min(leftMillis, TICK_MILLIS));
+      nowNanos.addAndGet(step.toNanos());
+      time.timePasses(step);
+      settle();
+    }
   }
 
   void close(CompletableFuture<GroupReply> waited) {

@@ -149,7 +149,8 @@ public final class KvSimulation {
 
     private void run(Node here) {
       ActorRef<GroupRouter.Command> router =
-          here.spawn(GroupRouter.create(settings.routing(), Optional.empty(), new SimulatedActors(world, here, world::node)), "router");
+          here.spawn(GroupRouter.create(settings.routing(), Optional.empty(), new SimulatedActors(world, here, world::node),
+              here.clock()::nanos), "router");
       SortedMap<String, String> addresses = new TreeMap<>();
       simulation.peers().stream().map(PeerId::node).forEach(id -> addresses.put(id, id));
       ClusterView view = new ClusterView(1, new TreeMap<>(Map.of(GROUP, new TreeSet<>(addresses.keySet()))), addresses, ShardMap.FIRST);
