@@ -107,9 +107,10 @@ public final class LinkWatch {
     List<Address> healthy = new ArrayList<>(addresses.stream()
         .filter(address -> !unanswered.containsKey(address) && isReachable.test(destinationOf(address)))
         .sorted(Comparator.comparing(LinkWatch::destinationOf)).toList());
+    int probed = Math.min(HEALTHY_PER_TICK, Math.ceilDiv(healthy.size(), 2));
     Collections.rotate(healthy, -turn);
-    turn = (turn + HEALTHY_PER_TICK) % Math.max(1, healthy.size());
-    Set<Address> skipped = healthy.stream().skip(HEALTHY_PER_TICK).collect(Collectors.toSet());
+    turn = (turn + probed) % Math.max(1, healthy.size());
+    Set<Address> skipped = healthy.stream().skip(probed).collect(Collectors.toSet());
     return addresses.stream().filter(address -> !skipped.contains(address)).toList();
   }
 

@@ -37,14 +37,17 @@ final class Neighbours {
 
   /**
    * The addresses to ask in this round: all that are in doubt, and so many of the others in turn. An address is in
-   * doubt unless it has answered the latest question, with the id of a cluster.
+   * doubt unless it has answered the latest question, with the id of a cluster. The others are asked at most in
+   * every second round.
    */
   List<String> due(int inTurn) {
     Predicate<String> isSettled = address -> stamps(address)
         && heard.get(address).round() >= askedRounds.getOrDefault(address, 0L);
     Set<String> skipped = firstRounds.keySet().stream().filter(isSettled)
         .sorted(Comparator.comparingLong(address -> heard.get(address).round())).skip(inTurn).collect(Collectors.toSet());
-    List<String> due = firstRounds.keySet().stream().filter(address -> !skipped.contains(address)).toList();
+    Predicate<String> hasJustAnswered = address -> isSettled.test(address) && heard.get(address).round() >= round - 1;
+    List<String> due = firstRounds.keySet().stream().filter(address -> !skipped.contains(address))
+        .filter(hasJustAnswered.negate()).toList();
     due.forEach(address -> askedRounds.put(address, round));
     return due;
   }

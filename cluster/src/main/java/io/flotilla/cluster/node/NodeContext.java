@@ -149,9 +149,9 @@ public final class NodeContext {
     return platform.spawn(behavior, name, ON_LOOPS);
   }
 
-  /** Sends a message to the actor with this name on a node. The message may be lost. */
+  /** Sends a message to the actor with this name on a node. The message may be lost, or overtake another one. */
   public void send(String node, String actor, Object message) {
-    directory.latest().addressOf(node).ifPresent(address -> actors.service(address, actor).tell(message));
+    directory.latest().addressOf(node).ifPresent(address -> actors.sendToService(address, actor, message));
   }
 
   /** This node's replica of a group. If there is none, messages to it are lost. Do not store the reference. */

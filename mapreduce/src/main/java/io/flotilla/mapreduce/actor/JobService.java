@@ -42,8 +42,8 @@ public final class JobService implements Service {
     runner = engine.runner();
     blocking = node.system().dispatchers().lookup(DispatcherSelector.blocking());
     client = new ClusterJobClient(node.system(), coordinator);
-    node.spawn(MapReduceWorker.create(new MapReduceWorker.Setup(self, engine.slots(), runner, settings, node.clock(), coordinator)),
-        MapReduceWorker.NAME);
+    node.spawn(MapReduceWorker.create(new MapReduceWorker.Setup(self, engine.slots(), runner, settings, node.clock(), coordinator,
+        (to, report) -> node.send(to.node(), COORDINATOR, report))), MapReduceWorker.NAME);
     node.spawn(MapReduceCoordinator.create(new MapReduceCoordinator.Setup(self,
         () -> new TreeSet<>(node.directory().latest().addresses().keySet()),
         (worker, message) -> node.send(worker, MapReduceWorker.NAME, message),

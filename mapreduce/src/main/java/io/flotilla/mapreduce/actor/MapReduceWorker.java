@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -48,9 +49,16 @@ public final class MapReduceWorker extends AbstractMatchingBehavior<MapReduceWor
    * What the worker needs from its node.
    *
    * @param slots how many attempts the worker may run at once; read before each use
+   * @param reports sends a report to the coordinator. The report may be lost
    */
   public record Setup(String node, IntSupplier slots, TaskRunner runner, MapReduceSettings settings, RaftClock clock,
-      KnownCoordinator coordinator) {}
+      KnownCoordinator coordinator, BiConsumer<KnownCoordinator.CoordinatorRef, CoordinatorProtocol.Report> reports) {
+    /** Reports go straight to the coordinator's actor. */
+    public Setup(String node, IntSupplier slots, TaskRunner runner, MapReduceSettings settings, RaftClock clock,
+        KnownCoordinator coordinator) {
+      this(node, slots, runner, settings, clock, coordinator, (to, report) -> to.coordinator().tell(report));
+    }
+  }
 
   /** The name of the actor. Other nodes use it in the actor's path. */
   public static final String NAME = "mapreduce-worker";
@@ -180,8 +188,8 @@ public final class MapReduceWorker extends AbstractMatchingBehavior<MapReduceWor
       SortedSet<String> jobs = new TreeSet<>();
       known.forEach(attempt -> jobs.add(attempt.task().jobId()));
       reports++;
-      current.coordinator().tell(new CoordinatorProtocol.Report(new WorkerReport(site, reports, setup.slots().getAsInt(), attempts,
-          new ArrayList<>(ended.values()), jobs)));
+      setup.reports().accept(current, new CoordinatorProtocol.Report(new WorkerReport(site, reports, setup.slots().getAsInt(),
+          attempts, new ArrayList<>(ended.values()), jobs)));
     });
   }
 

@@ -190,13 +190,16 @@ final class Dispatcher {
 
   private void onTick() {
     long nowNanos = context.self.nanos();
+    retention.maybeCompact(nowNanos);
+    if (calls.isEmpty()) {
+      return;
+    }
     failAll(call -> isLate(call, nowNanos), EtcdError.DEADLINE_EXCEEDED);
     context.answers.endStalled();
     List.copyOf(watches.values()).forEach(stream -> stream.onTick(nowNanos));
     if (calls.stream().anyMatch(Dispatcher::needsLeader)) {
       leaderCheck.maybeBegin(nowNanos, () -> failAll(Dispatcher::needsLeader, EtcdError.NO_LEADER));
     }
-    retention.maybeCompact(nowNanos);
   }
 
   private static boolean isLate(Call call, long nowNanos) {
