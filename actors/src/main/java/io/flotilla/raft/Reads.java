@@ -1,5 +1,8 @@
 package io.flotilla.raft;
 
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,8 +40,37 @@ final class Reads {
         || !leader.reads().inRound().isEmpty() || !knowsWhatIsCommitted(state, leader)) {
       return Step.to(state);
     }
-    return Step.to(withNextRound(state, leader, nowNanos)).then(Replication::sendHeartbeats)
+    return Replication.sendHeartbeats(withNextRound(state, leader, nowNanos), followersToAsk(state, leader, nowNanos))
         .then(next -> maybeConfirm(next, nowNanos));
+  }
+
+  /**
+   * A round that closely follows the previous one goes only to a quorum that has answered that one. If one of them is late, the next heartbeat
+   * repeats the round to all followers.
+   */
+  private static Collection<PeerId> followersToAsk(RaftState state, Role.Leader leader, long nowNanos) {
+    if (nowNanos - leader.reads().roundStartedNanos() < state.settings().heartbeatInterval().toNanos()) {
+      List<PeerId> asked = new ArrayList<>();
+      for (PeerId voter : answerersOfRound(state, leader)) {
+        asked.add(voter);
+        if (state.hasQuorum(peer -> peer.equals(state.self()) || asked.contains(peer))) {
+          return asked;
+        }
+      }
+    }
+    return leader.followers().keySet();
+  }
+
+  /** The voters that have answered the latest round, the quickest first. A witness is last, because it is often far away. */
+  private static List<PeerId> answerersOfRound(RaftState state, Role.Leader leader) {
+    List<PeerId> answerers = new ArrayList<>();
+    leader.followers().forEach((peer, progress) -> {
+      if (progress.acknowledgedRound() >= leader.reads().round() && state.membership().isVoter(peer)) {
+        answerers.add(peer);
+      }
+    });
+    answerers.sort(Comparator.comparingLong(peer -> peer.isWitness() ? Long.MAX_VALUE : leader.followers().get(peer).lastHeardNanos()));
+    return answerers;
   }
 
   /**

@@ -2,6 +2,7 @@ package io.flotilla.raft;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -174,20 +175,25 @@ final class Replication {
         .then(Replication::sendHeartbeats).and(heartbeatTimer(state));
   }
 
+  static Step sendHeartbeats(RaftState state) {
+    return sendHeartbeats(state, leader(state).followers().keySet());
+  }
+
   /**
-   * Sends an empty append to every follower. It starts where the logs are known to match, so it is never refused, even if messages are
+   * Sends an empty append to each of these followers. It starts where the logs are known to match, so it is never refused, even if messages are
    * reordered.
    */
-  static Step sendHeartbeats(RaftState state) {
+  static Step sendHeartbeats(RaftState state, Collection<PeerId> receivers) {
     List<Effect> sends = new ArrayList<>();
-    leader(state).followers().forEach((peer, progress) -> {
+    for (PeerId peer : receivers) {
+      Progress progress = leader(state).followers().get(peer);
       boolean known = state.log().covers(progress.matchIndex());
       long round = leader(state).reads().round();
       sends.add(new Effect.Send(peer,
           new RaftMessage.AppendEntries(state.currentTerm(), state.self(), known ? progress.matchIndex() : 0,
               known ? state.log().termAt(progress.matchIndex()) : 0, List.of(), state.commitIndex(), round,
               state.time().millis())));
-    });
+    }
     return new Step(state, sends);
   }
 

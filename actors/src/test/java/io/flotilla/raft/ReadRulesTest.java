@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,6 +64,26 @@ class ReadRulesTest {
     assertThat(first.effects()).contains(new Effect.ReadReady(List.of(7L), 2));
     assertThat(receive(first.next(), new RaftMessage.AppendAccepted(2, N3, 0, 2)).effects())
         .contains(new Effect.ReadReady(List.of(8L, 9L), 2));
+  }
+
+  @ParameterizedTest(name = "{0} ms after a round that {1} answered in this order, the next one goes to {2}")
+  @CsvSource({"49, n3, n3", "49, n3 n2, n3", "49, n2 n3, n2", "50, n3 n2, n2 n3"})
+  void aRoundThatCloselyFollowsAnotherGoesOnlyToTheQuickestQuorum(long millis, String answerers, String receivers) {
+    RaftState state = step(ready, new Input.Read(7, Input.ReadMode.READ_INDEX)).next();
+    long answerNanos = NOW;
+    for (String answerer : answerers.split(" ", -1)) {
+      state = RaftCore.step(state, new Input.Received(new RaftMessage.AppendAccepted(2, PeerId.of(answerer), 0, 1)), ++answerNanos).next();
+    }
+
+    Step next = RaftCore.step(state, new Input.Read(8, Input.ReadMode.READ_INDEX), NOW + millis * 1_000_000);
+
+    assertThat(receiversOfRound(next, 2)).containsExactlyElementsOf(peers(receivers));
+    assertThat(receiversOfRound(step(next.next(), new Input.TimerFired(Timer.HEARTBEAT)), 2)).as("if it is late").contains(N2, N3);
+  }
+
+  private static List<PeerId> receiversOfRound(Step step, long round) {
+    return step.effects().stream().flatMap(effect ->
+        effect instanceof Effect.Send(var to, RaftMessage.AppendEntries append) && append.round() == round ? Stream.of(to) : Stream.empty()).toList();
   }
 
   @ParameterizedTest(name = "{0} ms after the confirmed round began: answered at once {1}")
