@@ -6,11 +6,11 @@ import java.util.function.Function;
 public record TextForm<A>(Class<A> type, Function<? super A, String> toText, Function<String, ? extends A> fromText) implements Form {
   @Override
   public void write(ByteWriter out, Object value) {
-    Forms.writeText(out, toText.apply(type.cast(value)));
+    ValueForm.writeText(out, toText.apply(type.cast(value)));
   }
 
   @Override
   public Object read(ByteReader in) throws MalformedException {
-    return fromText.apply(Forms.readText(in));
+    return fromText.apply(ValueForm.readText(in));
   }
 }
