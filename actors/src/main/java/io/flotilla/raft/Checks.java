@@ -11,7 +11,24 @@ public final class Checks {
    */
   public static void check(boolean fact, String format, Object... values) {
     if (!fact) {
-      throw new BrokenInvariant("Broken invariant: " + format.formatted(values));
+      throw broken(format, values);
     }
+  }
+
+  /** The same for numbers. It allocates nothing while the fact holds. */
+  public static void check(boolean fact, String format, long first, long second) {
+    if (!fact) {
+      throw broken(format, first, second);
+    }
+  }
+
+  public static void check(boolean fact, String format, long first, long second, long third) {
+    if (!fact) {
+      throw broken(format, first, second, third);
+    }
+  }
+
+  private static BrokenInvariant broken(String format, Object... values) {
+    return new BrokenInvariant("Broken invariant: " + format.formatted(values));
   }
 }

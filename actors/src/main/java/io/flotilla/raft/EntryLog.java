@@ -4,7 +4,6 @@ import static io.flotilla.raft.Checks.check;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -165,7 +164,7 @@ public final class EntryLog {
         baseIndex, lastIndex());
     int start = (int) (firstIndex - baseIndex - 1);
     int length = (int) (lastIndex - firstIndex + 1);
-    return Collections.unmodifiableList(Arrays.asList(Arrays.copyOfRange(shared.entries, start, start + length)));
+    return length == 1 ? List.of(at(start)) : List.of(Arrays.copyOfRange(shared.entries, start, start + length));
   }
 
   /**

@@ -55,12 +55,22 @@ final class Following {
    */
   private static Step accept(RaftState state, RaftMessage.AppendEntries append) {
     long provenIndex = append.prevLogIndex() + append.entries().size();
-    List<LogEntry> news = append.entries().stream()
-        .filter(entry -> entry.index() > state.log().baseIndex())
-        .dropWhile(entry -> state.log().matches(entry.index(), entry.term())).toList();
+    List<LogEntry> news = withoutKnown(state.log(), append.entries());
     Step appended = news.isEmpty() ? Step.to(state) : append(state, news);
     return appended.then(next -> commit(next, Math.min(append.leaderCommit(), provenIndex)))
         .then(next -> acknowledge(next, append, provenIndex));
+  }
+
+  private static List<LogEntry> withoutKnown(EntryLog log, List<LogEntry> entries) {
+    int known = 0;
+    while (known < entries.size() && isKnown(log, entries.get(known))) {
+      known++;
+    }
+    return known == 0 ? entries : List.copyOf(entries.subList(known, entries.size()));
+  }
+
+  private static boolean isKnown(EntryLog log, LogEntry entry) {
+    return entry.index() <= log.baseIndex() || log.matches(entry.index(), entry.term());
   }
 
   private static Step append(RaftState state, List<LogEntry> news) {

@@ -65,7 +65,7 @@ final class MembershipChanges {
     if (!current.isVoter(state.self())) {
       return leaveGroup(state, leader, nowNanos);
     }
-    return leader.change().map(change -> towards(state, leader, change, nowNanos)).orElse(Step.to(state));
+    return leader.change().isPresent() ? towards(state, leader, leader.change().get(), nowNanos) : Step.to(state);
   }
 
   private static Step towards(RaftState state, Role.Leader leader, Role.MembershipChange change, long nowNanos) {

@@ -1,6 +1,5 @@
 package io.flotilla.raft;
 
-import java.util.Comparator;
 import java.util.Objects;
 
 /**
@@ -13,8 +12,6 @@ import java.util.Objects;
 public record PeerId(String node, long number) implements Comparable<PeerId> {
   /** The id of a witness ends with this. So every log says which voters are witnesses, and no replica can change its kind. */
   public static final String WITNESS_SUFFIX = ".witness";
-
-  private static final Comparator<PeerId> ORDER = Comparator.comparing(PeerId::node).thenComparingLong(PeerId::number);
 
   public PeerId {
     Objects.requireNonNull(node);
@@ -35,9 +32,21 @@ public record PeerId(String node, long number) implements Comparable<PeerId> {
     return isWitness(node);
   }
 
+  /** Written out, because each message compares ids, and the generated method is slow until it is optimised. */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof PeerId peer && number == peer.number && node.equals(peer.node);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * node.hashCode() + Long.hashCode(number);
+  }
+
   @Override
   public int compareTo(PeerId other) {
-    return ORDER.compare(this, other);
+    int byNode = node.compareTo(other.node);
+    return byNode == 0 ? Long.compare(number, other.number) : byNode;
   }
 
   @Override

@@ -111,7 +111,13 @@ public record Progress(long matchIndex, long nextIndex, Mode mode, long acknowle
   }
 
   private static List<Long> after(long match, List<Long> inFlight) {
-    return inFlight.stream().filter(lastIndex -> lastIndex > match).toList();
+    List<Long> left = new ArrayList<>();
+    for (Long lastIndex : inFlight) {
+      if (lastIndex > match) {
+        left.add(lastIndex);
+      }
+    }
+    return left;
   }
 
   /** Searches again for where the logs meet, starting at {@code index}. */

@@ -58,14 +58,22 @@ public final class Quorum {
   }
 
   private static boolean majorityOf(SortedSet<PeerId> voters, Predicate<PeerId> granted) {
-    return voters.stream().filter(granted).count() > voters.size() / 2;
+    int count = 0;
+    for (PeerId voter : voters) {
+      count += granted.test(voter) ? 1 : 0;
+    }
+    return count > voters.size() / 2;
   }
 
   private static long majorityReaches(SortedSet<PeerId> voters, ToLongFunction<PeerId> value) {
     if (voters.isEmpty()) {
       return 0;
     }
-    long[] values = voters.stream().mapToLong(value).toArray();
+    long[] values = new long[voters.size()];
+    int position = 0;
+    for (PeerId voter : voters) {
+      values[position++] = value.applyAsLong(voter);
+    }
     Arrays.sort(values);
     return values[(values.length - 1) / 2];
   }

@@ -98,7 +98,7 @@ public sealed interface Role {
    * Accepts proposals and replicates them.
    *
    * @param termStartIndex the index of this leader's no-op. Once it is committed, the leader knows what is committed (§8)
-   * @param followers all other members of the latest membership in the log
+   * @param followers all other members of the latest membership in the log. The map is not copied, so the caller must not change it
    * @param reads linearizable reads and the rounds that confirm them
    * @param change the current membership change
    * @param transfer the current leadership transfer. Until it ends, the leader refuses proposals
@@ -107,7 +107,7 @@ public sealed interface Role {
   record Leader(long termStartIndex, SortedMap<PeerId, Progress> followers, ReadRounds reads,
       Optional<MembershipChange> change, Optional<Transfer> transfer, WitnessFeed witnessFeed) implements Role {
     public Leader {
-      followers = Collections.unmodifiableSortedMap(new TreeMap<>(followers));
+      followers = Collections.unmodifiableSortedMap(followers);
     }
 
     boolean hasWitness() {

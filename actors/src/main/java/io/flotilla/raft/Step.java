@@ -1,6 +1,5 @@
 package io.flotilla.raft;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -13,25 +12,34 @@ public record Step(RaftState next, List<Effect> effects) {
     effects = List.copyOf(effects);
   }
 
+  public static Step to(RaftState next) {
+    return new Step(next, List.of());
+  }
+
   public static Step to(RaftState next, Effect... effects) {
     return new Step(next, List.of(effects));
   }
 
   /** Continues from this step's state, and adds the new effects after the existing ones. */
   Step then(Function<RaftState, Step> more) {
-    Step following = more.apply(next);
-    if (following.effects.isEmpty()) {
-      return new Step(following.next, effects);
-    }
-    if (effects.isEmpty()) {
-      return following;
-    }
-    List<Effect> all = new ArrayList<>(effects);
-    all.addAll(following.effects);
-    return new Step(following.next, all);
+    return followedBy(more.apply(next));
   }
 
   Step and(Effect... more) {
-    return then(state -> to(state, more));
+    return followedBy(to(next, more));
+  }
+
+  private Step followedBy(Step following) {
+    if (effects.isEmpty()) {
+      return following;
+    }
+    if (following.effects.isEmpty()) {
+      return new Step(following.next, effects);
+    }
+    Effect[] all = effects.toArray(new Effect[effects.size() + following.effects.size()]);
+    for (int i = 0; i < following.effects.size(); i++) {
+      all[effects.size() + i] = following.effects.get(i);
+    }
+    return to(following.next, all);
   }
 }

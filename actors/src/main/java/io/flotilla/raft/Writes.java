@@ -49,8 +49,11 @@ public record Writes(long lastWriteNumber, long durableIndex, List<Pending> pend
 
   /** The log was truncated from {@code index} on. Entries that pending writes put there no longer count. */
   Writes truncatedFrom(long index) {
-    return new Writes(lastWriteNumber, Math.min(durableIndex, index - 1), pending.stream()
-        .map(write -> new Pending(write.writeNumber, Math.min(write.lastIndex, index - 1), write.promises)).toList());
+    List<Pending> cut = new ArrayList<>();
+    for (Pending write : pending) {
+      cut.add(new Pending(write.writeNumber, Math.min(write.lastIndex, index - 1), write.promises));
+    }
+    return new Writes(lastWriteNumber, Math.min(durableIndex, index - 1), cut);
   }
 
   /** Drops the votes and acknowledgements of earlier terms. Their receivers no longer need them. */
@@ -61,17 +64,26 @@ public record Writes(long lastWriteNumber, long durableIndex, List<Pending> pend
 
   Writes persistedUpTo(long writeNumber) {
     long durable = durableIndex;
+    List<Pending> left = new ArrayList<>();
     for (Pending write : pending) {
       if (write.writeNumber <= writeNumber) {
         durable = Math.max(durable, write.lastIndex);
+      } else {
+        left.add(write);
       }
     }
-    return new Writes(lastWriteNumber, durable, pending.stream().filter(write -> write.writeNumber > writeNumber).toList());
+    return new Writes(lastWriteNumber, durable, left);
   }
 
   /** The promises that {@link #persistedUpTo} releases. */
   List<Effect.Send> promisesUpTo(long writeNumber) {
-    return pending.stream().filter(write -> write.writeNumber <= writeNumber).flatMap(write -> write.promises.stream()).toList();
+    List<Effect.Send> due = new ArrayList<>();
+    for (Pending write : pending) {
+      if (write.writeNumber <= writeNumber) {
+        due.addAll(write.promises);
+      }
+    }
+    return due;
   }
 
   /** A snapshot up to {@code lastIncludedIndex} is durable, and the remaining log ends at {@code lastIndex}. */
