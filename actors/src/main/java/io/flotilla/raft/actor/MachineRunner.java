@@ -33,7 +33,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,6 +71,19 @@ final class MachineRunner {
     return spilling.isPresent() && spilling.get().usage().isOnDisk();
   }
 
+  /** Whether the work consists of queries for records in memory. */
+  boolean needsNoDisk(Work work) {
+    if (!(work instanceof Query query)) {
+      return false;
+    }
+    for (WaitingQuery waiting : query.queries()) {
+      if (!spilling.orElseThrow().answersFromMemory(waiting.read().query())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** Whether the work would hold an event loop for too long. */
   boolean isSlow(Work work) {
     if (!(machine instanceof SlowWork judge)) {
@@ -104,10 +116,15 @@ final class MachineRunner {
     }
   }
 
-  /** Passes on each query whose timer must change, and whether it is parked. */
-  void forEachTimer(BiConsumer<WaitingQuery, Boolean> change) {
-    parkedOrAnswered.forEach(waiting -> change.accept(waiting, parked.contains(waiting)));
+  /** The queries whose timers must change. */
+  List<WaitingQuery> takeParkedOrAnswered() {
+    List<WaitingQuery> taken = List.copyOf(parkedOrAnswered);
     parkedOrAnswered.clear();
+    return taken;
+  }
+
+  boolean isParked(WaitingQuery query) {
+    return parked.contains(query);
   }
 
   /** Blocks. */
@@ -193,7 +210,11 @@ final class MachineRunner {
   private void onQuery(Query query) {
     ReplyBatches replies = new ReplyBatches();
     for (WaitingQuery waiting : query.queries()) {
-      answer(waiting).or(() -> park(waiting)).ifPresent(reply -> replies.add(waiting.replyTo(), reply));
+      Optional<Reply> answer = answer(waiting);
+      Optional<Reply> reply = answer.isPresent() ? answer : park(waiting);
+      if (reply.isPresent()) {
+        replies.add(waiting.replyTo(), reply.get());
+      }
     }
     replies.send();
     answeredReads += query.queries().size();

@@ -29,8 +29,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /**
  * Owns a replica's {@link StateMachine}. It applies committed entries, answers queries, and replies directly to the clients. A reply through the
  * peer would cost another hop. {@link MachineRunner} does this work, and this actor chooses the thread. Work that may block runs on another
- * one, and further work waits until it is done. That is each {@link Restore}, {@link SlowWork}, and all work of a machine with
- * records on disk.
+ * one, and further work waits until it is done. That is each {@link Restore}, {@link SlowWork}, and the work of a machine with
+ * records on disk, except for queries that it answers from memory.
  *
  * <p>If the state machine throws an exception at a command, the command has no effect, and its client gets an error. So no client can stop a
  * group. Only an {@link UnknownEntryException} or a failed read from the disk stops the replica.
@@ -93,8 +93,6 @@ final class StateMachineActor {
   private final Deque<Work> waiting = new ArrayDeque<>();
   /** While it is present, only its thread may use the runner. */
   private Optional<CompletableFuture<Void>> task = Optional.empty();
-  /** Whether a {@link ReportProgress} is in the mailbox, behind the commands that already wait there. */
-  private boolean isReportDue;
   private volatile boolean isStopped;
 
   private StateMachineActor(ActorContext<Command> context, TimerScheduler<Command> timers, ReplicaSpec replica,
@@ -127,7 +125,7 @@ final class StateMachineActor {
   private void doNext() {
     if (waiting.getFirst() instanceof Restore) {
       startTask(List.of(waiting.removeFirst()), DispatcherSelector.blocking());
-    } else if (runner.mayBlock()) {
+    } else if (runner.mayBlock() && !runner.needsNoDisk(waiting.getFirst())) {
       startTask(takeWaiting(), DispatcherSelector.fromConfig(RaftGroupSettings.DISK_DISPATCHER));
     } else if (runner.isSlow(waiting.getFirst())) {
       startTask(List.of(waiting.removeFirst()), DispatcherSelector.fromConfig(RaftGroupSettings.DISK_DISPATCHER));
@@ -136,15 +134,11 @@ final class StateMachineActor {
     }
   }
 
-  /** Under load, one report covers all batches that were waiting in the mailbox. */
   private void doHere(Work work) {
     runner.run(work);
     updateTimers();
-    if (work instanceof ReportProgress) {
-      isReportDue = false;
-    } else if (!isReportDue && !(work instanceof WaitEnded)) {
-      isReportDue = true;
-      context.getSelf().tell(ReportProgress.INSTANCE);
+    if (!(work instanceof ReportProgress || work instanceof WaitEnded)) {
+      runner.run(ReportProgress.INSTANCE);
     }
   }
 
@@ -152,9 +146,7 @@ final class StateMachineActor {
   private List<Work> takeWaiting() {
     List<Work> batch = new ArrayList<>(waiting);
     waiting.clear();
-    if (batch.removeIf(ReportProgress.class::isInstance)) {
-      isReportDue = false;
-    }
+    batch.removeIf(ReportProgress.class::isInstance);
     return batch;
   }
 
@@ -182,13 +174,13 @@ final class StateMachineActor {
   }
 
   private void updateTimers() {
-    runner.forEachTimer((query, isParked) -> {
-      if (isParked) {
+    for (WaitingQuery query : runner.takeParkedOrAnswered()) {
+      if (runner.isParked(query)) {
         timers.startSingleTimer(query, new WaitEnded(query), Duration.ofMillis(query.read().waitMillis()));
       } else {
         timers.cancel(query);
       }
-    });
+    }
   }
 
   /** The next run of the replica need not wait for the database to close, because it opens a copy of its own. */

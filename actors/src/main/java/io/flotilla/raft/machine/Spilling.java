@@ -12,8 +12,8 @@ import java.util.Optional;
  * <em>spills</em> them into a database. Each replica decides for itself when to begin, so no reply may depend on it.
  *
  * <p>Calls come one at a time, together with those of the {@link StateMachine}. Once the machine is on disk, they come from
- * threads that may block. A failed read must throw an {@link java.io.IOError}, which ends this run of the replica. An
- * exception would leave a command without effect on this replica only.
+ * threads that may block, except as {@link #answersFromMemory} allows. A failed read must throw an {@link java.io.IOError}, which
+ * ends this run of the replica. An exception would leave a command without effect on this replica only.
  */
 public interface Spilling {
   /**
@@ -42,6 +42,11 @@ public interface Spilling {
 
   /** This call must be quick, and must not block. */
   Usage usage();
+
+  /** Whether the query is certain to be answered quickly and without the disk. It then needs no other thread. Must not block. */
+  default boolean answersFromMemory(byte[] query) {
+    return false;
+  }
 
   /** Freezes the tree, and begins an empty one. From now on, {@link StateMachine#snapshot} leaves out the records. */
   Spill freeze(RecordDatabases databases);

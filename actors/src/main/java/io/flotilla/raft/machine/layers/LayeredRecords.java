@@ -1,5 +1,6 @@
 package io.flotilla.raft.machine.layers;
 
+import io.flotilla.persistence.KeyCursor;
 import io.flotilla.persistence.RecordDatabase;
 import io.flotilla.persistence.RecordDatabases;
 import io.flotilla.raft.machine.CopyOnWriteTree;
@@ -83,6 +84,13 @@ public final class LayeredRecords<V> {
   }
 
   // Spans
+
+  /** The span's first key in the top layer, unless that key is deleted. Otherwise null. Older layers may have lower keys. */
+  public byte[] firstKeyInTopLayer(Span span) {
+    KeyCursor<V> cursor = top.tree().cursor();
+    cursor.seek(span.start());
+    return cursor.key() != null && span.contains(cursor.key()) && !form.isMarker(cursor.value()) ? cursor.key() : null;
+  }
 
   /** Deletes all records of the span. The time depends only on those in the top layer. */
   public void clear(Span span) {

@@ -206,6 +206,18 @@ public final class EtcdMachine implements StateMachine {
       return rows.isOnDisk() && sweptBytes >= SWEPT_BYTES_FOR_A_SPILL ? rows.needingSnapshot() : rows;
     }
 
+    /** True for the current version of a key that has changed since the latest spill. */
+    @Override
+    public boolean answersFromMemory(byte[] query) {
+      try {
+        return EtcdQuery.CODEC.decode(query) instanceof EtcdQuery.Scan scan && scan.keys().isOneKey()
+            && scan.moment() instanceof EtcdQuery.AtRevision(long revision) && revision <= 0
+            && state.space().isRecent(scan.keys().start());
+      } catch (MalformedException _) {
+        return false;
+      }
+    }
+
     @Override
     public Spill freeze(RecordDatabases databases) {
       sweptBytes = 0;

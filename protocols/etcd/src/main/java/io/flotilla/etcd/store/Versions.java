@@ -35,6 +35,10 @@ final class Versions {
   /** The key's newest version before the position, which may be a deletion. */
   Entry find(byte[] key, Position at) {
     Span span = Rows.indexBefore(key, at);
+    byte[] recent = rows.firstKeyInTopLayer(span); // Older layers have only older versions, so the disk need not be read.
+    if (recent != null) {
+      return new Entry(key, Rows.positionInIndex(recent), decode(VERSION, rows.get(recent)));
+    }
     try (RecordsView<byte[]> view = rows.readAndCache(span)) {
       MergedScan<byte[]> scan = view.open(span, MergedScan.Direction.UP);
       return scan.key() == null

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.flotilla.etcd.store.EtcdReply.Outcomes;
 import io.flotilla.etcd.store.EtcdReply.State;
 import io.flotilla.etcd.store.Outcome.Reason;
+import io.flotilla.raft.machine.Spilling;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,6 +46,24 @@ class EtcdMachineTest {
 
     assertThat(write(write)).isEqualTo(new Outcome.Refused(reason));
     assertThat(ask(new EtcdQuery.GetState())).usingRecursiveComparison().isEqualTo(before);
+  }
+
+  @Test
+  void afterASpillOnlyTheCurrentVersionOfAChangedKeyIsAnsweredFromMemory() {
+    put("old", 1, 0);
+    put("changed", 1, 0);
+    Spilling spilling = machine.spilling().orElseThrow();
+    var _ = spilling.freeze(null);
+    put("changed", 2, 0);
+    KeySpan changed = KeySpan.only("changed".getBytes(UTF_8));
+    Predicate<EtcdQuery> isInMemory = query -> spilling.answersFromMemory(EtcdQuery.CODEC.encode(query));
+
+    assertThat(isInMemory).accepts(EtcdQuery.Scan.of(changed, new EtcdQuery.AtRevision(0))).rejects(
+        EtcdQuery.Scan.of(changed, new EtcdQuery.AtRevision(3)),
+        EtcdQuery.Scan.of(KeySpan.only("old".getBytes(UTF_8)), new EtcdQuery.AtRevision(0)),
+        EtcdQuery.Scan.of(KeySpan.only("absent".getBytes(UTF_8)), new EtcdQuery.AtRevision(0)),
+        EtcdQuery.Scan.of(KeySpan.ALL, new EtcdQuery.AtRevision(0)));
+    assertThat(spilling.answersFromMemory(new byte[] {-1})).isFalse();
   }
 
   @Test
