@@ -91,7 +91,7 @@ public interface NodeActors {
 
       @Override
       public <T> ActorRef<T> service(String address, String name) {
-        return resolver.resolveActorRef("%s%s/user/%s".formatted(protocol, address, name));
+        return resolver.resolveActorRef(protocol + address + "/user/" + name);
       }
     };
   }

@@ -25,8 +25,12 @@ public final class GroupReplies {
 
   /** Whether the group has refused a command because of its level. */
   public static boolean needsUpgrade(GroupReply reply) {
-    return reply instanceof GroupReply.Answered(var result)
-        && REQUEST_IS_UNKNOWN.stream().anyMatch(refusal -> Arrays.equals(refusal, result));
+    for (byte[] refusal : REQUEST_IS_UNKNOWN) {
+      if (reply instanceof GroupReply.Answered(var result) && Arrays.equals(refusal, result)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public static KvResult resultOf(GroupRequest request, GroupReply reply) {

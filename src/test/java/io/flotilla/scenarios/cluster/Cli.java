@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 /** Runs the command line in a separate process. It starts like the launcher, but with the classes under test. */
 public final class Cli {
   private static final Path NODE_OPTIONS = Program.HOME.resolve("node/jvm/node.options");
+  private static final String FIND_LEAKS = "-Dio.netty.leakDetection.level=simple";
 
   private Cli() {}
 
@@ -62,7 +63,7 @@ public final class Cli {
   /** The {@code java} program with the JVM options of a node that has a small heap. Commands use the same options here. */
   static List<String> java() {
     return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "@" + NODE_OPTIONS,
-        "-XX:+UseSerialGC", "-XX:NewRatio=1");
+        "-XX:+UseSerialGC", "-XX:NewRatio=1", FIND_LEAKS);
   }
 
   /** Starts {@code flotilla} with these arguments and does not wait. Its output goes into the file. */
@@ -111,7 +112,7 @@ public final class Cli {
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command).directory(workingFolder.toFile());
     // The nodes run only for seconds, so they compile early and without optimizing.
-    builder.environment().put("FLOTILLA_NODE_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.2");
+    builder.environment().put("FLOTILLA_NODE_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.2 " + FIND_LEAKS);
     return builder;
   }
 }

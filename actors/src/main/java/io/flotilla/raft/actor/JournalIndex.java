@@ -39,9 +39,10 @@ final class JournalIndex {
       return;
     }
     long firstIndex = entries.getFirst().index();
-    byFirstIndex.tailMap(firstIndex, true).clear();
-    Section event = new Section(sequenceNr, sequenceNr, firstIndex, entries.getLast().index(),
-        entries.stream().mapToLong(LogEntry::sizeBytes).sum());
+    while (!byFirstIndex.isEmpty() && byFirstIndex.lastKey() >= firstIndex) {
+      byFirstIndex.pollLastEntry();
+    }
+    Section event = new Section(sequenceNr, sequenceNr, firstIndex, entries.getLast().index(), LogEntry.sizeOf(entries));
     Map.Entry<Long, Section> last = byFirstIndex.lastEntry();
     if (last == null || last.getValue().bytes >= maxBytes / SECTIONS) {
       cutLast(firstIndex);

@@ -5,11 +5,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -111,11 +109,20 @@ public final class Pulses {
     if (!pulse.beats().isEmpty()) {
       echoes.put(pulse.from(), new Echo(agreeing, disagreeing));
     }
-    replicasOf(pulse.echo().agreeing()).forEach(replica -> replica.onAgreed(pulse.from()));
+    for (Quiescence replica : replicasOf(pulse.echo().agreeing())) {
+      replica.onAgreed(pulse.from());
+    }
     replicasOf(pulse.echo().disagreeing()).forEach(Quiescence::wake);
   }
 
-  private Stream<Quiescence> replicasOf(List<String> groupIds) {
-    return groupIds.stream().map(replicas::get).filter(Objects::nonNull);
+  private List<Quiescence> replicasOf(List<String> groupIds) {
+    List<Quiescence> found = new ArrayList<>();
+    for (String groupId : groupIds) {
+      Quiescence replica = replicas.get(groupId);
+      if (replica != null) {
+        found.add(replica);
+      }
+    }
+    return found;
   }
 }

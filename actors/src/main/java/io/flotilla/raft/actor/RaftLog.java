@@ -127,6 +127,7 @@ final class RaftLog extends AbstractPersistentActor {
   private static final Logger LOG = LoggerFactory.getLogger(RaftLog.class);
 
   private final ReplicaSpec replica;
+  private final String persistenceId;
   private final ActorRef<? super Reply> peer;
   private final Executor blocking;
 
@@ -146,6 +147,7 @@ final class RaftLog extends AbstractPersistentActor {
 
   private RaftLog(ReplicaSpec replica, ActorRef<? super Reply> peer) {
     this.replica = replica;
+    this.persistenceId = replica.persistenceId();
     this.peer = peer;
     this.journalIndex = new JournalIndex(replica.settings().retainLogBytes());
     this.blocking = Adapter.toTyped(getContext().getSystem()).dispatchers().lookup(DispatcherSelector.blocking());
@@ -158,7 +160,7 @@ final class RaftLog extends AbstractPersistentActor {
 
   @Override
   public String persistenceId() {
-    return replica.persistenceId();
+    return persistenceId;
   }
 
   @Override

@@ -48,7 +48,7 @@ public record ReplicaSpec(String groupId, PeerId self, Membership bootstrap, Raf
 
   /** The id of a replica, whether it runs or not. */
   public static String persistenceId(String groupId, PeerId self) {
-    return "raft|%s|%s".formatted(groupId, self);
+    return "raft|" + groupId + "|" + self;
   }
 
   /** The name in log lines: {@code n1/g1}. */

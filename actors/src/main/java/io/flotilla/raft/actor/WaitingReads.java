@@ -64,6 +64,8 @@ final class WaitingReads {
   }
 
   private static void addTo(List<StateMachineActor.WaitingQuery> ready, Batch batch) {
-    batch.queries.forEach(query -> ready.add(new StateMachineActor.WaitingQuery(query, batch.replyTo)));
+    for (Request.Read query : batch.queries) {
+      ready.add(new StateMachineActor.WaitingQuery(query, batch.replyTo));
+    }
   }
 }

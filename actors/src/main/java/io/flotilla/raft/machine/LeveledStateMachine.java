@@ -46,9 +46,9 @@ public final class LeveledStateMachine implements StateMachine, SlowWork {
   @Override
   public CommandCheck commandCheck() {
     CommandCheck inner = machine.commandCheck();
-    byte[] unchanged = LevelProtocol.reply(level);
+    int unchanged = level;
     return command -> LevelProtocol.isTagged(command)
-        ? Optional.of(unchanged).filter(_ -> decode(command).isEmpty()) : inner.refusalOf(command);
+        ? Optional.of(LevelProtocol.reply(unchanged)).filter(_ -> decode(command).isEmpty()) : inner.refusalOf(command);
   }
 
   /** Empty if the command is malformed, or if this program does not know the level. */

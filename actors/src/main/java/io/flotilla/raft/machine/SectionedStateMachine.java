@@ -110,7 +110,11 @@ public final class SectionedStateMachine implements StateMachine {
 
   @Override
   public long sizeBytes() {
-    return base.sizeBytes() + sections.values().stream().mapToLong(StateMachine::sizeBytes).sum();
+    long bytes = base.sizeBytes();
+    for (StateMachine section : sections.values()) {
+      bytes += section.sizeBytes();
+    }
+    return bytes;
   }
 
   @Override

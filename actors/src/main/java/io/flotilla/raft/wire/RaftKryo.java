@@ -167,11 +167,18 @@ public final class RaftKryo implements KryoModule {
 
   /** Writes objects of registered classes, each after the id of its class. */
   private static void objects(Kryo kryo, Output out, Collection<?> objects) {
-    Wire.writeAll(out, objects, object -> kryo.writeClassAndObject(out, object));
+    out.writeVarInt(objects.size(), true);
+    for (Object object : objects) {
+      kryo.writeClassAndObject(out, object);
+    }
   }
 
   @SuppressWarnings("unchecked")   // a malformed message may hold another class, which fails at its first use
   private static <T> List<T> objects(Kryo kryo, Input in) {
-    return Wire.readAll(in, () -> (T) kryo.readClassAndObject(in));
+    Object[] objects = new Object[Wire.readCount(in)];
+    for (int i = 0; i < objects.length; i++) {
+      objects[i] = kryo.readClassAndObject(in);
+    }
+    return (List<T>) List.of(objects);
   }
 }

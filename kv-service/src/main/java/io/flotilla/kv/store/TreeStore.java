@@ -107,13 +107,17 @@ class TreeStore {
 
   private void count(byte[] key, Optional<LeaseId> lease) {
     count++;
-    lease.ifPresent(id -> leases.add(id, key));
+    if (lease.isPresent()) {
+      leases.add(lease.get(), key);
+    }
   }
 
   private void uncount(byte[] key, Versioned former) {
     if (former != null) {
       count--;
-      former.lease().ifPresent(id -> leases.remove(id, key));
+      if (former.lease().isPresent()) {
+        leases.remove(former.lease().get(), key);
+      }
     }
   }
 

@@ -24,7 +24,7 @@ sealed interface Frame {
    * A message for an actor.
    *
    * @param receiver its path without an address, such as {@code /user/pulses}
-   * @param content Kryo's bytes. Those of a frame that was read are valid only until the next read
+   * @param content Kryo's bytes
    */
   record Message(String receiver, ByteBuffer content) implements Frame {}
 

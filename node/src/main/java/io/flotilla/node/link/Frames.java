@@ -14,30 +14,42 @@ final class Frames {
   private static final byte MESSAGE = 2;
   private static final byte PING = 3;
   private static final byte PONG = 4;
+  /** The length, the silence and the kind. */
+  private static final int FIXED_BYTES = 2 * Integer.BYTES + 1;
 
   private Frames() {}
 
+  /** The header is put together in an array, because each call of Netty's buffer costs as much as copying it. */
   static void write(Frame frame, int silenceMillis, ByteBuf out) {
-    int start = out.writerIndex();
-    out.writeInt(0).writeInt(silenceMillis);
+    byte[] bytes = new byte[FIXED_BYTES + fieldBytesOf(frame)];
+    ByteBuffer header = ByteBuffer.wrap(bytes).putInt(0).putInt(silenceMillis);
     switch (frame) {
-      case Frame.Hello(long clusterId, String from, String to) -> {
-        out.writeByte(HELLO).writeLong(clusterId);
-        writeText(from, out);
-        writeText(to, out);
-      }
-      case Frame.Message(String receiver, ByteBuffer content) -> {
-        writeText(receiver, out.writeByte(MESSAGE));
-        out.writeBytes(content.duplicate());
-      }
-      case Frame.Ping _ -> out.writeByte(PING);
-      case Frame.Pong _ -> out.writeByte(PONG);
+      case Frame.Hello(long clusterId, String from, String to) -> putText(to, putText(from, header.put(HELLO).putLong(clusterId)));
+      case Frame.Message(String receiver, _) -> putText(receiver, header.put(MESSAGE));
+      case Frame.Ping _ -> header.put(PING);
+      case Frame.Pong _ -> header.put(PONG);
     }
-    out.setInt(start, out.writerIndex() - start - Integer.BYTES);
+    ByteBuffer content = frame instanceof Frame.Message message ? message.content().duplicate() : ByteBuffer.allocate(0);
+    header.putInt(0, header.position() - Integer.BYTES + content.remaining());
+    out.writeBytes(bytes, 0, header.position()).writeBytes(content);
   }
 
-  private static void writeText(String text, ByteBuf out) {
-    out.writeShort(ByteBufUtil.utf8Bytes(text)).writeCharSequence(text, StandardCharsets.UTF_8);
+  /** At most. */
+  private static int fieldBytesOf(Frame frame) {
+    return switch (frame) {
+      case Frame.Hello(_, String from, String to) -> Long.BYTES + maxBytesOf(from) + maxBytesOf(to);
+      case Frame.Message(String receiver, _) -> maxBytesOf(receiver);
+      case Frame.Ping _, Frame.Pong _ -> 0;
+    };
+  }
+
+  private static int maxBytesOf(String text) {
+    return Short.BYTES + ByteBufUtil.utf8MaxBytes(text.length());
+  }
+
+  private static ByteBuffer putText(String text, ByteBuffer out) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    return out.putShort((short) bytes.length).put(bytes);
   }
 
   /**
@@ -56,37 +68,47 @@ final class Frames {
     if (in.readableBytes() - Integer.BYTES < length) {
       return Optional.empty();
     }
-    ByteBuf body = in.skipBytes(Integer.BYTES).readSlice(length);
-    int silenceMillis = take(body, Integer.BYTES).readInt();
+    byte[] bytes = new byte[length];
+    in.skipBytes(Integer.BYTES).readBytes(bytes);
+    ByteBuffer body = ByteBuffer.wrap(bytes);
+    int silenceMillis = require(body, Integer.BYTES).getInt();
     if (silenceMillis < 0) {
       throw new CorruptedFrameException("a frame has a silence of %d ms: must not be negative".formatted(silenceMillis));
     }
     Frame frame = readBody(body);
-    if (body.isReadable()) {
-      throw new CorruptedFrameException("%d bytes follow the last field of a frame".formatted(body.readableBytes()));
+    if (body.hasRemaining()) {
+      throw new CorruptedFrameException("%d bytes follow the last field of a frame".formatted(body.remaining()));
     }
     return Optional.of(new Frame.Received(frame, silenceMillis));
   }
 
-  private static Frame readBody(ByteBuf body) {
-    byte kind = take(body, 1).readByte();
+  private static Frame readBody(ByteBuffer body) {
+    byte kind = require(body, 1).get();
     return switch (kind) {
-      case HELLO -> new Frame.Hello(take(body, Long.BYTES).readLong(), readText(body), readText(body));
-      case MESSAGE -> new Frame.Message(readText(body), body.readSlice(body.readableBytes()).nioBuffer());
+      case HELLO -> new Frame.Hello(require(body, Long.BYTES).getLong(), readText(body), readText(body));
+      case MESSAGE -> new Frame.Message(readText(body), readRest(body));
       case PING -> new Frame.Ping();
       case PONG -> new Frame.Pong();
       default -> throw new CorruptedFrameException("a frame has the unknown kind " + kind);
     };
   }
 
-  private static String readText(ByteBuf body) {
-    return take(body, take(body, Short.BYTES).readUnsignedShort()).toString(StandardCharsets.UTF_8);
+  private static String readText(ByteBuffer body) {
+    byte[] bytes = new byte[Short.toUnsignedInt(require(body, Short.BYTES).getShort())];
+    require(body, bytes.length).get(bytes);
+    return new String(bytes, StandardCharsets.UTF_8);
   }
 
-  private static ByteBuf take(ByteBuf body, int bytes) {
-    if (body.readableBytes() < bytes) {
+  private static ByteBuffer readRest(ByteBuffer body) {
+    ByteBuffer rest = body.slice();
+    body.position(body.limit());
+    return rest;
+  }
+
+  private static ByteBuffer require(ByteBuffer body, int bytes) {
+    if (body.remaining() < bytes) {
       throw new CorruptedFrameException("a frame ends inside a field");
     }
-    return body.readSlice(bytes);
+    return body;
   }
 }

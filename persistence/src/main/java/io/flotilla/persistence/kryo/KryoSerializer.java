@@ -98,7 +98,9 @@ public final class KryoSerializer extends JSerializer implements ByteBufferSeria
     Instance instance = pool.obtain();
     try {
       instance.kryo.writeClassAndObject(instance.heap, object);
-      stamp.ifPresent(instance.heap::writeLong);
+      if (stamp.isPresent()) {
+        instance.heap.writeLong(stamp.getAsLong());
+      }
       return instance.heap.toBytes();
     } finally {
       release(instance.heap);

@@ -44,7 +44,9 @@ record WrittenMark(long manifestNumber, long manifestBytes, NavigableMap<Long, L
 
   byte[] encode() {
     ByteBuffer bytes = ByteBuffer.allocate(BYTES).putLong(manifestNumber).putLong(manifestBytes);
-    sequencesByLog.forEach((number, sequence) -> bytes.putLong(number).putLong(sequence));
+    for (Map.Entry<Long, Long> log : sequencesByLog.entrySet()) {
+      bytes.putLong(log.getKey()).putLong(log.getValue());
+    }
     return Checksum.add(KEY, bytes.array());
   }
 
