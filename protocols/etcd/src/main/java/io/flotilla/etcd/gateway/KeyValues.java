@@ -4,6 +4,7 @@ import io.flotilla.etcd.store.Entry;
 import io.flotilla.etcd.store.Version;
 import io.flotilla.etcd.wire.KeyValue;
 import io.flotilla.etcd.wire.Protobuf;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The store's entries as messages. */
@@ -17,7 +18,11 @@ final class KeyValues {
   }
 
   static byte[] encode(int field, List<Entry> entries) {
-    return Protobuf.encodeField(field, entries.stream().map(KeyValues::of).toList());
+    List<KeyValue> messages = new ArrayList<>(entries.size());
+    for (Entry entry : entries) {
+      messages.add(of(entry));
+    }
+    return Protobuf.encodeField(field, messages);
   }
 
   /** The size that {@link #encode} will give the entry, even if its value has not been read yet. */

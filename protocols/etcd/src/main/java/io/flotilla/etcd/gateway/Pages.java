@@ -122,7 +122,7 @@ final class Pages {
 
   private static long sizeOf(EtcdReply page) {
     return switch (page) {
-      case Scanned scanned -> scanned.entries().stream().mapToLong(Entry::heldBytes).sum();
+      case Scanned scanned -> SortedRange.sizeOf(scanned.entries());
       case Changes changes ->
           changes.changes().stream()
               .mapToLong(change -> change.entry().heldBytes() + change.previous().map(Entry::heldBytes).orElse(0L)).sum();

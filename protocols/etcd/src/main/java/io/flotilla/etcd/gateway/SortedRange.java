@@ -70,6 +70,10 @@ final class SortedRange {
   }
 
   static long sizeOf(List<Entry> some) {
-    return some.stream().mapToLong(Entry::heldBytes).sum();
+    long bytes = 0;
+    for (Entry entry : some) {
+      bytes += entry.heldBytes();
+    }
+    return bytes;
   }
 }

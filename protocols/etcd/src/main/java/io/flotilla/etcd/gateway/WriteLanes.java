@@ -91,8 +91,11 @@ final class WriteLanes {
   }
 
   private void send(Lane lane, List<Waiting> batch) {
-    EtcdCommand command = new EtcdCommand.Batch(lane.session(), lane.sequence(), Bounds.USUAL,
-        batch.stream().map(Waiting::write).toList());
+    List<Write> writes = new ArrayList<>(batch.size());
+    for (Waiting entry : batch) {
+      writes.add(entry.write());
+    }
+    EtcdCommand command = new EtcdCommand.Batch(lane.session(), lane.sequence(), Bounds.USUAL, writes);
     var _ = self.adopt(group.send(command, addsData)).whenComplete((reply, failure) -> {
       boolean isOverloaded = failure != null
           && EtcdError.in(failure).filter(EtcdError.TOO_MANY_REQUESTS::equals).isPresent();

@@ -22,6 +22,7 @@ final class GrpcCall extends PortCall {
   static final String CONTENT_TYPE = "application/grpc";
 
   private static final int PREFIX_BYTES = 5;
+  private static final int MAX_COPIED_BYTES = 1024;
   /**
    * Beyond this, a stream's further requests wait in the client. So one that does not read its responses cannot fill
    * the memory.
@@ -137,14 +138,19 @@ final class GrpcCall extends PortCall {
       hasBegun = true;
       outlet.begin(CONTENT_TYPE);
     }
-    byte[] prefix = piece.isFirst()
-        ? ByteBuffer.allocate(PREFIX_BYTES).put((byte) 0).putInt((int) piece.messageBytes()).array()
-        : new byte[0];
-    CompletionStage<Void> written = outlet.write(Unpooled.wrappedBuffer(prefix, piece.bytes()));
+    CompletionStage<Void> written = outlet.write(piece.isFirst() ? withPrefix(piece) : Unpooled.wrappedBuffer(piece.bytes()));
     if (piece.endsCall()) {
       outlet.end(SUCCESS);
     }
     return written;
+  }
+
+  /** A small piece is copied, which costs less than a buffer of two parts. A large one may be shared by many streams. */
+  private static ByteBuf withPrefix(Piece piece) {
+    boolean isSmall = piece.bytes().length <= MAX_COPIED_BYTES;
+    ByteBuffer first = ByteBuffer.allocate(PREFIX_BYTES + (isSmall ? piece.bytes().length : 0));
+    first.put((byte) 0).putInt((int) piece.messageBytes());
+    return isSmall ? Unpooled.wrappedBuffer(first.put(piece.bytes()).array()) : Unpooled.wrappedBuffer(first.array(), piece.bytes());
   }
 
   @Override

@@ -21,8 +21,15 @@ record Head(String method, String path, Function<String, CharSequence> headers, 
       'm', ChronoUnit.MILLIS, 'u', ChronoUnit.MICROS, 'n', ChronoUnit.NANOS);
   private static final String BEARER = "Bearer ";
 
+  /** The target of a request without its query. */
+  static String pathOf(String target) {
+    int query = target.indexOf('?');
+    return query < 0 ? target : target.substring(0, query);
+  }
+
   Optional<String> header(String name) {
-    return Optional.ofNullable(headers.apply(name)).map(CharSequence::toString);
+    CharSequence value = headers.apply(name);
+    return value == null ? Optional.empty() : Optional.of(value.toString());
   }
 
   /** The JSON gateway has other names for gRPC's headers. */

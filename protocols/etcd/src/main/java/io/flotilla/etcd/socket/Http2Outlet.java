@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
@@ -15,6 +17,8 @@ import java.util.concurrent.CompletionStage;
 
 /** One stream of HTTP/2. */
 final class Http2Outlet implements Outlet {
+  private static final int USUAL_HEADERS = 2;
+
   private final Http2ConnectionHandler connection;
   private final ChannelHandlerContext context;
   private final Http2Stream stream;
@@ -67,7 +71,7 @@ final class Http2Outlet implements Outlet {
 
   @Override
   public void begin(String contentType) {
-    var _ = writeHeaders(new DefaultHttp2Headers(false).status("200").set("content-type", contentType), false);
+    var _ = writeHeaders(newHeaders().status(HttpResponseStatus.OK.codeAsText()).set(HttpHeaderNames.CONTENT_TYPE, contentType), false);
   }
 
   @Override
@@ -87,9 +91,13 @@ final class Http2Outlet implements Outlet {
   }
 
   private static Http2Headers headersOf(Map<String, String> fields) {
-    Http2Headers headers = new DefaultHttp2Headers(false);
+    Http2Headers headers = newHeaders();
     fields.forEach(headers::set);
     return headers;
+  }
+
+  private static Http2Headers newHeaders() {
+    return new DefaultHttp2Headers(false, USUAL_HEADERS);
   }
 
   private ChannelFuture writeHeaders(Http2Headers headers, boolean isLast) {

@@ -113,7 +113,7 @@ final class Http2Streams extends Http2ConnectionHandler {
       if (!streams.containsKey(id)) {
         Http2Outlet outlet = new Http2Outlet(Http2Streams.this, context, connection().stream(id), peer);
         streams.put(id, outlet);
-        String path = Objects.toString(headers.path(), "").replaceFirst("\\?.*", "");
+        String path = Head.pathOf(Objects.toString(headers.path(), ""));
         outlet.connect(requests.open(new Head(Objects.toString(headers.method(), ""), path, headers::get, peer),
             outlet, true));
       }

@@ -67,7 +67,11 @@ record Compaction(long floor, Optional<Waiting> waiting, long sweepBelow, Positi
 
   /** The sweep may now take the changes below this revision. */
   long sweepLimit() {
-    return holds.stream().mapToLong(held -> held.revision() + 1).reduce(sweepBelow, Math::min);
+    long limit = sweepBelow;
+    for (Hold held : holds) {
+      limit = Math.min(limit, held.revision() + 1);
+    }
+    return limit;
   }
 
   boolean isSweepDue() {
@@ -76,7 +80,10 @@ record Compaction(long floor, Optional<Waiting> waiting, long sweepBelow, Positi
 
   /** When there is work next, or {@code Long.MAX_VALUE}. */
   long dueMillis() {
-    long waitingMillis = waiting.map(Waiting::dueMillis).orElse(Long.MAX_VALUE);
-    return isSweepDue() ? 0 : holds.stream().mapToLong(Hold::untilMillis).reduce(waitingMillis, Math::min);
+    long earliestMillis = waiting.isPresent() ? waiting.get().dueMillis() : Long.MAX_VALUE;
+    for (Hold held : holds) {
+      earliestMillis = Math.min(earliestMillis, held.untilMillis());
+    }
+    return isSweepDue() ? 0 : earliestMillis;
   }
 }

@@ -36,7 +36,7 @@ final class Execution {
   // Conditions
 
   private void choose(Transaction transaction) {
-    boolean holds = transaction.conditions().stream().allMatch(this::holds);
+    boolean holds = allHold(transaction.conditions());
     branches.add(holds);
     for (Operation operation : holds ? transaction.then() : transaction.otherwise()) {
       if (operation instanceof Transaction nested) {
@@ -45,6 +45,15 @@ final class Execution {
         chosen.add(operation);
       }
     }
+  }
+
+  private boolean allHold(List<Condition> conditions) {
+    for (Condition condition : conditions) {
+      if (!holds(condition)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private boolean holds(Condition condition) {

@@ -18,7 +18,12 @@ public sealed interface Outcome extends EtcdReply {
 
     /** That of the store afterwards. */
     public long revision() {
-      return changes.stream().anyMatch(count -> count > 0) ? start.revision() : start.revision() - 1;
+      for (int count : changes) {
+        if (count > 0) {
+          return start.revision();
+        }
+      }
+      return start.revision() - 1;
     }
   }
 

@@ -40,7 +40,7 @@ public sealed interface Write permits Transaction, Write.Compact, Write.Grant, W
       case Operation.Put put -> put.keepsValue();
       case Operation.Delete(var keys) -> !keys.isOneKey();
       case Operation.Read _ -> false;
-      case Transaction nested -> !nested.conditions().stream().allMatch(Condition::isLight);
+      case Transaction nested -> !nested.conditions().isEmpty() && !nested.conditions().stream().allMatch(Condition::isLight);
     }));
   }
 }

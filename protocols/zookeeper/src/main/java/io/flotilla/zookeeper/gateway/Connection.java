@@ -226,7 +226,7 @@ final class Connection {
 
   /** How long a client waits for an answer. */
   Duration patience() {
-    return timeout.multipliedBy(2).dividedBy(3);
+    return Duration.ofNanos(2 * timeout.toNanos() / 3);
   }
 
   private Optional<Serving> serving() {

@@ -170,8 +170,11 @@ final class RequestBatches {
       return;
     }
     run = Optional.of(new InProgress(kind, gateway.nanos() + connection.patience().toNanos(), List.of()));
-    Run sent = new Run(connection.attachment(), credentials.caller(), gateway.settings.maxAnswerBytes(),
-        next.stream().map(Waiting::operation).toList());
+    List<Run.Operation> operations = new ArrayList<>(next.size());
+    for (Waiting request : next) {
+      operations.add(request.operation());
+    }
+    Run sent = new Run(connection.attachment(), credentials.caller(), gateway.settings.maxAnswerBytes(), operations);
     if (kind == Waiting.Kind.READ) {
       new ReadCall(gateway, sent, connection.patience(), memory, outcome -> onOutcome(next.size(), outcome)).send();
       return;

@@ -32,7 +32,9 @@ final class ChangeLog {
     while (sizeBytes > capacityBytes) {
       var oldest = byZxid.pollFirstEntry();
       forgottenUpTo = oldest.getKey();
-      sizeBytes -= oldest.getValue().stream().mapToLong(TreeChange::sizeBytes).sum();
+      for (TreeChange change : oldest.getValue()) {
+        sizeBytes -= change.sizeBytes();
+      }
     }
   }
 

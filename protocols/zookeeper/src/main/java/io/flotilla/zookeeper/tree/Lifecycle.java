@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /** How sessions begin, move and end, and how containers and TTL znodes end. */
 final class Lifecycle {
@@ -103,7 +102,13 @@ final class Lifecycle {
 
   /** The earliest time at which a sweep would end something. */
   OptionalLong dueMillis() {
-    return Stream.of(tree.sessions.firstDue().map(Session::deadlineMillis), tree.znodes.firstDue().map(Znodes.Due::timeMillis))
-        .flatMap(Optional::stream).mapToLong(Long::longValue).min();
+    Optional<Session> session = tree.sessions.firstDue();
+    Optional<Znodes.Due> znode = tree.znodes.firstDue();
+    if (session.isEmpty() && znode.isEmpty()) {
+      return OptionalLong.empty();
+    }
+    long sessionMillis = session.isPresent() ? session.get().deadlineMillis() : Long.MAX_VALUE;
+    long znodeMillis = znode.isPresent() ? znode.get().timeMillis() : Long.MAX_VALUE;
+    return OptionalLong.of(Math.min(sessionMillis, znodeMillis));
   }
 }

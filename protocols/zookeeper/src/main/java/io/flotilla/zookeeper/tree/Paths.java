@@ -26,11 +26,20 @@ public final class Paths {
 
   /** Whether a znode may have this path. */
   public static boolean isValid(String path) {
-    if (!path.startsWith(ROOT) || path.chars().anyMatch(Paths::isForbidden)) {
+    if (!path.startsWith(ROOT) || hasForbiddenCharacter(path)) {
       return false;
     }
     String closed = path + "/";
     return path.equals(ROOT) || !(closed.contains("//") || closed.contains("/./") || closed.contains("/../"));
+  }
+
+  private static boolean hasForbiddenCharacter(String path) {
+    for (int i = 0; i < path.length(); i++) {
+      if (isForbidden(path.charAt(i))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean isForbidden(int character) {

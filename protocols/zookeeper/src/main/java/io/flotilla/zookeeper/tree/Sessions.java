@@ -14,8 +14,7 @@ final class Sessions {
   private static final int SMALL_ANSWER_BYTES = 256;
 
   private final CopyOnWriteTree<Session> byId = new CopyOnWriteTree<>();
-  private final NavigableSet<Session> byDeadline =
-      new TreeSet<>(Comparator.comparingLong(Session::deadlineMillis).thenComparingLong(Session::id));
+  private final NavigableSet<Session> byDeadline = new TreeSet<>(Sessions::compareDeadlines);
   private final NavigableSet<Session> withLargeAnswers =
       new TreeSet<>(Comparator.<Session>comparingLong(session -> session.lastAnswers().getLast().zxid()).thenComparingLong(Session::id));
   private long sizeBytes;
@@ -41,6 +40,11 @@ final class Sessions {
     previous.ifPresent(this::unindex);
     next.ifPresent(this::index);
     return previous;
+  }
+
+  private static int compareDeadlines(Session one, Session other) {
+    int byTime = Long.compare(one.deadlineMillis(), other.deadlineMillis());
+    return byTime == 0 ? Long.compare(one.id(), other.id()) : byTime;
   }
 
   private void index(Session session) {

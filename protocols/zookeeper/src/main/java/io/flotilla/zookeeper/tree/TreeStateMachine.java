@@ -11,6 +11,7 @@ import io.flotilla.raft.machine.UnknownEntryException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The state machine of the tree's group. */
 public final class TreeStateMachine implements StateMachine, SlowWork {
@@ -140,8 +141,9 @@ public final class TreeStateMachine implements StateMachine, SlowWork {
 
   @Override
   public Optional<Alarm> alarm() {
-    return new Lifecycle(tree).dueMillis().stream()
-        .mapToObj(dueMillis -> new Alarm(Math.min(dueMillis, tree.timeMillis() + SAVE_TIME_MILLIS), SWEEP)).findAny();
+    OptionalLong dueMillis = new Lifecycle(tree).dueMillis();
+    return dueMillis.isEmpty() ? Optional.empty()
+        : Optional.of(new Alarm(Math.min(dueMillis.getAsLong(), tree.timeMillis() + SAVE_TIME_MILLIS), SWEEP));
   }
 
   @Override

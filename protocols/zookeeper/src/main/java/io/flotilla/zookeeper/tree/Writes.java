@@ -15,6 +15,7 @@ import io.flotilla.zookeeper.wire.Jute;
 import io.flotilla.zookeeper.wire.Opcode;
 import io.flotilla.zookeeper.wire.Request;
 import io.flotilla.zookeeper.wire.RequestParser;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -52,9 +53,17 @@ final class Writes {
       return new TreeReply.Superseded();
     }
     Writes writes = new Writes(tree, command);
-    List<Answer> answers = command.run().operations().stream().map(writes::answer).toList();
+    List<Answer> answers = writes.answerAll();
     tree.put(session.withRun(command.number(), answers));
     return new TreeReply.Answers(answers);
+  }
+
+  private List<Answer> answerAll() {
+    List<Answer> answers = new ArrayList<>();
+    for (Run.Operation operation : command.run().operations()) {
+      answers.add(answer(operation));
+    }
+    return List.copyOf(answers);
   }
 
   private Answer answer(Run.Operation operation) {
