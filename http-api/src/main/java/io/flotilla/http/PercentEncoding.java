@@ -28,7 +28,7 @@ public final class PercentEncoding {
   /** Decodes a part of a query into bytes. A {@code +} is a space there, because form encoders write spaces as {@code +}. */
   static byte[] decodeQuery(String what, String encoded) {
     Matcher malformed = MALFORMED.matcher(encoded);
-    if (malformed.find()) {
+    if (encoded.indexOf('%') >= 0 && malformed.find()) {
       throw Problem.badRequest("%s: '%s' is not a percent-encoded byte: must be %% and two hexadecimal digits"
           .formatted(what, malformed.group())).refused();
     }

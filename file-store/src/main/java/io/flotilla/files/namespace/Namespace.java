@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The whole state. It passes each command and query to its part, which throws a {@link StoreException} to refuse it. */
 final class Namespace {
@@ -185,9 +184,17 @@ final class Namespace {
 
   /** {@code Long.MAX_VALUE} if nothing ends. */
   long nextDeadlineMillis() {
-    return Stream.concat(inHeap.stream(), inStore.stream())
-        .filter(rows -> !pins.holdPieces() || !rows.equals(chunks.pieces))
-        .mapToLong(Rows::nextDeadlineMillis).min().orElseThrow();
+    return Math.min(nextDeadlineMillisOf(inHeap), nextDeadlineMillisOf(inStore));
+  }
+
+  private long nextDeadlineMillisOf(List<Rows<?>> collections) {
+    long millis = Long.MAX_VALUE;
+    for (Rows<?> rows : collections) {
+      if (!pins.holdPieces() || !rows.equals(chunks.pieces)) {
+        millis = Math.min(millis, rows.nextDeadlineMillis());
+      }
+    }
+    return millis;
   }
 
   /** The memory that this replica uses. */
@@ -201,6 +208,10 @@ final class Namespace {
   }
 
   private static long sizeOf(List<Rows<?>> collections) {
-    return collections.stream().mapToLong(Rows::sizeBytes).sum();
+    long bytes = 0;
+    for (Rows<?> rows : collections) {
+      bytes += rows.sizeBytes();
+    }
+    return bytes;
   }
 }

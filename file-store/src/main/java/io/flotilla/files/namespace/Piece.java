@@ -30,7 +30,11 @@ public record Piece(long chunk, int offset, int length) {
   }
 
   public static long lengthOf(List<Piece> pieces) {
-    return pieces.stream().mapToLong(Piece::length).sum();
+    long length = 0;
+    for (Piece piece : pieces) {
+      length += piece.length();
+    }
+    return length;
   }
 
   /** At most {@code maxLength} bytes, after the first {@code skipped}. Both must end with a block, or beyond the piece. */

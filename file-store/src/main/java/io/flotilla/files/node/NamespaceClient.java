@@ -33,12 +33,14 @@ public final class NamespaceClient {
   private static final int LEVEL_4 = 4;
 
   private final MachineClient machine;
+  private final Duration replyLimit;
   private final FilePlatform platform;
   private final FileSettings settings;
   private final IntSupplier folderLevel;
 
   NamespaceClient(MachineClient machine, FilePlatform platform, FileSettings settings, IntSupplier folderLevel) {
     this.machine = machine;
+    this.replyLimit = settings.requestTimeout().multipliedBy(2);
     this.platform = platform;
     this.settings = settings;
     this.folderLevel = folderLevel;
@@ -135,7 +137,7 @@ public final class NamespaceClient {
   private TableReply await(CompletionStage<Result> stage, Refusal ifUnknown) {
     CompletableFuture<Result> result = stage.toCompletableFuture();
     try {
-      if (!platform.threads().await(result, settings.requestTimeout().multipliedBy(2))) {
+      if (!platform.threads().await(result, replyLimit)) {
         throw ifUnknown.because("%s did not reply in time", GROUP);
       }
     } catch (CancellationException _) {

@@ -9,6 +9,7 @@ import io.flotilla.files.namespace.ChunkPort;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.node.FileNode;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -106,7 +107,14 @@ final class OpenChunk {
       var _ = node.threads().await(idle.get(), Chains.MAX_AGE);
     }
     synchronized (this) {
-      return unconfirmed.stream().takeWhile(write -> write.run.offset() - unconfirmed.getFirst().run.offset() < MAX_SYNC_BYTES).toList();
+      List<Write> batch = new ArrayList<>();
+      for (Write write : unconfirmed) {
+        if (write.run.offset() - unconfirmed.getFirst().run.offset() >= MAX_SYNC_BYTES) {
+          break;
+        }
+        batch.add(write);
+      }
+      return batch;
     }
   }
 

@@ -17,7 +17,6 @@ final class HostNames {
   private static final int MAX_TRUSTED = 1_000;
   private static final int MAX_DOTS = 4;
   private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]*|\\[.*");
-  private static final Pattern PORT = Pattern.compile("\\.?(:[0-9]*)?$");
 
   private final String domain;
   private final ObjectStore store;
@@ -82,6 +81,12 @@ final class HostNames {
   }
 
   private static String hostOf(Exchange exchange) {
-    return PORT.matcher(exchange.headers().get("host", "")).replaceFirst("").toLowerCase(Locale.ROOT);
+    String host = exchange.headers().get("host", "");
+    int end = host.length();
+    while (end > 0 && host.charAt(end - 1) >= '0' && host.charAt(end - 1) <= '9') {
+      end--;
+    }
+    String name = host.startsWith(":", end - 1) ? host.substring(0, end - 1) : host;
+    return (name.endsWith(".") ? name.substring(0, name.length() - 1) : name).toLowerCase(Locale.ROOT);
   }
 }

@@ -110,7 +110,10 @@ final class S3Headers {
         stored.put(name, value);
       }
     });
-    int bytes = stored.entrySet().stream().mapToInt(header -> header.getKey().length() + header.getValue().length()).sum();
+    int bytes = 0;
+    for (Map.Entry<String, String> header : stored.entrySet()) {
+      bytes += header.getKey().length() + header.getValue().length();
+    }
     if (bytes > MAX_STORED_BYTES) {
       throw S3Error.METADATA_TOO_LARGE.forValue("bytes of stored headers", bytes, "at most " + MAX_STORED_BYTES)
           .with("MaxSizeAllowed", MAX_STORED_BYTES);
