@@ -20,6 +20,7 @@ declare -A LOAD_TITLES=(
   [etcd-write-at-follower]="etcd: Put, 1 outstanding, at a follower"
   [etcd-writes]="etcd: Put, 64 outstanding"
   [rest-read]="REST: GET, 1 outstanding"
+  [rest-writes]="REST: PUT, 64 connections"
   [zookeeper-write]="ZooKeeper: setData, 1 session"
   [zookeeper-writes]="ZooKeeper: setData, 16 sessions with 4 outstanding each"
   [zookeeper-reads]="ZooKeeper: sync and getData, 16 sessions with 4 outstanding each"
@@ -78,6 +79,14 @@ put_load() { # seconds, URL, outstanding requests
   echo "$count $1"
 }
 
+rest_put_load() { # seconds, URL
+  local count
+  load_value > "$WORK/value"
+  run_h2load "$1" --h1 -c 64 -d "$WORK/value" -H ':method: PUT' "$2/v1/kv/load"{1..200}
+  count=$(succeeded_requests)
+  echo "$count $1"
+}
+
 zookeeper_load() { # set or sync, sessions, outstanding operations of each, seconds, system, numbers of servers
   local i ports=()
   for i in "${@:6}"; do ports+=("$(port_of "$5" "$i" zookeeper)"); done
@@ -95,6 +104,7 @@ run_load() { # load, system, number of its leader, seconds
     etcd-write-at-follower) put_load "$4" "$(url_of "$2" $(($3 % 3 + 1)) etcd)" 1 ;;
     etcd-writes) put_load "$4" "$url" 64 ;;
     rest-read) read_load "$4" run_h2load --h1 "$url/v1/kv/load" ;;
+    rest-writes) rest_put_load "$4" "$url" ;;
     zookeeper-write) zookeeper_load set 1 1 "$4" "$2" "$3" ;;
     zookeeper-writes) zookeeper_load set 16 4 "$4" "$2" 1 2 3 ;;
     zookeeper-reads) zookeeper_load sync 16 4 "$4" "$2" 1 2 3 ;;
