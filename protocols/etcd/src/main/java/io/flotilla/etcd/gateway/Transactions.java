@@ -61,8 +61,12 @@ final class Transactions {
   static Transaction transactionOf(TxnRequest txn, int maxOperations) {
     int longest = Math.max(txn.compare().size(), Math.max(txn.success().size(), txn.failure().size()));
     EtcdError.TOO_MANY_OPERATIONS.unless(longest <= maxOperations);
-    return new Transaction(txn.compare().stream().map(Transactions::conditionOf).toList(),
-        branchOf(txn.success(), maxOperations - longest), branchOf(txn.failure(), maxOperations - longest));
+    List<Condition> conditions = new ArrayList<>();
+    for (Compare compare : txn.compare()) {
+      conditions.add(conditionOf(compare));
+    }
+    return new Transaction(conditions, branchOf(txn.success(), maxOperations - longest),
+        branchOf(txn.failure(), maxOperations - longest));
   }
 
   private static List<Operation> branchOf(List<RequestOp> branch, int maxOperations) {

@@ -2,7 +2,6 @@ package io.flotilla.etcd.wire;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The messages of the service KV. The constants are the numbers of the fields that the gateway appends in pieces. */
 public final class KvMessages {
@@ -64,13 +63,22 @@ public final class KvMessages {
 
     /** The one request. Like etcd, it reports a missing one as a missing key. */
     public KeyRequest request() {
-      List<KeyRequest> present =
-          Stream.of(requestRange, requestPut, requestDeleteRange, requestTxn).<KeyRequest>flatMap(Optional::stream).toList();
-      EtcdError.KEY_NOT_FOUND.unless(!present.isEmpty());
-      if (present.size() > 1) {
+      int present = countOf(requestRange) + countOf(requestPut) + countOf(requestDeleteRange) + countOf(requestTxn);
+      EtcdError.KEY_NOT_FOUND.unless(present > 0);
+      if (present > 1) {
         throw EtcdError.invalid("an operation of a transaction must have only one request").exception();
       }
-      return present.getFirst();
+      if (requestRange.isPresent()) {
+        return requestRange.get();
+      }
+      if (requestPut.isPresent()) {
+        return requestPut.get();
+      }
+      return requestDeleteRange.isPresent() ? requestDeleteRange.get() : requestTxn.orElseThrow();
+    }
+
+    private static int countOf(Optional<?> request) {
+      return request.isPresent() ? 1 : 0;
     }
   }
 
