@@ -37,17 +37,14 @@ final class Neighbours {
 
   /**
    * The addresses to ask in this round: all that are in doubt, and so many of the others in turn. An address is in
-   * doubt unless it has answered the latest question, with the id of a cluster. The others are asked at most in
-   * every second round.
+   * doubt unless it has answered the latest question, with the id of a cluster.
    */
   List<String> due(int inTurn) {
     Predicate<String> isSettled = address -> stamps(address)
         && heard.get(address).round() >= askedRounds.getOrDefault(address, 0L);
     Set<String> skipped = firstRounds.keySet().stream().filter(isSettled)
         .sorted(Comparator.comparingLong(address -> heard.get(address).round())).skip(inTurn).collect(Collectors.toSet());
-    Predicate<String> hasJustAnswered = address -> isSettled.test(address) && heard.get(address).round() >= round - 1;
-    List<String> due = firstRounds.keySet().stream().filter(address -> !skipped.contains(address))
-        .filter(hasJustAnswered.negate()).toList();
+    List<String> due = firstRounds.keySet().stream().filter(address -> !skipped.contains(address)).toList();
     due.forEach(address -> askedRounds.put(address, round));
     return due;
   }
