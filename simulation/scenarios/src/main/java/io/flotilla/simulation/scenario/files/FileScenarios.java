@@ -28,7 +28,8 @@ public final class FileScenarios {
         new Scenario("FS17", "WrongClock", ClockScenario::play),
         new Scenario("FS18", "SlowBackupOfFiles", BackupOfFiles::slowBackup),
         new Scenario("FS19", "RestoredBucket", BackupOfFiles::restoreBucket),
-        new Scenario("FS20", "RightsToLock", world -> new LockRightsScenario(world).play()));
+        new Scenario("FS20", "RightsToLock", world -> new LockRightsScenario(world).play()),
+        new Scenario("FS21", "RenameWithOldVersions", FolderScenarios::renameWithOldVersions));
   }
 
   public static Scenario swarm() {

@@ -1,13 +1,17 @@
 package io.flotilla.simulation.scenario.files;
 
+import io.flotilla.files.ObjectStore;
 import io.flotilla.files.namespace.Condition;
 import io.flotilla.files.namespace.ObjectName;
 import io.flotilla.files.namespace.Refusal;
 import io.flotilla.files.node.NamespaceClient;
+import io.flotilla.files.rules.BucketSetting;
+import io.flotilla.files.rules.Traits;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Renames and snapshots. Each alarm copies only one name. */
@@ -61,6 +65,19 @@ final class FolderScenarios {
     FileStory story = new FileStory(world, stage.withConfig(SMALL_STEPS));
     KEYS.forEach(key -> story.put(story.anyNode(), key, 50));
     return story;
+  }
+
+  /** The key has two versions when its folder is renamed. Both must be found under the new name. */
+  static void renameWithOldVersions(World world) {
+    FileStory story = new FileStory(world, Stage.REPLICATED);
+    VersionLaws laws = new VersionLaws(story);
+    VersionCalls calls = new VersionCalls(story, laws.model, world.newRandom());
+    for (Consumer<ObjectStore> call : List.of(VersionCalls.configure(new BucketSetting.Versioning(true)),
+        calls.put("a/x", Traits.NONE, Condition.NONE), calls.put("a/x", Traits.NONE, Condition.NONE),
+        VersionCalls.rename(List.of("a/", "b/")))) {
+      story.expect(() -> world.kernel().await(story.start(story.anyNode(), call)), "a call is refused");
+    }
+    world.check(laws.model.versionsOf("b/x").size() == 2, "Progress", "the folder was not renamed");
   }
 
   private static Call newRename(FileStory story, String source, String target) {

@@ -126,7 +126,7 @@ final class VersionCalls {
     return store -> store.settings().remove(Call.BUCKET, kind);
   }
 
-  private static Consumer<ObjectStore> rename(List<String> keys) {
+  static Consumer<ObjectStore> rename(List<String> keys) {
     return store -> store.rename(Call.nameOf(keys.getFirst()), Condition.NONE, Call.nameOf(keys.getLast()),
         Condition.NONE, Optional.empty());
   }

@@ -28,6 +28,8 @@ public final class SnapshotPitfallScenarios {
       flotilla.raft.log-cache-size = 0
       """;
   private static final String FOUR_AT_A_TIME = "flotilla.raft.max-append-entries = 4";   // so that some entries are committed before others
+  /** Rounds that follow each other within this interval go only to the quickest follower. */
+  private static final String READS_ASK_ALL = "flotilla.raft.heartbeat-interval = 1 ms\n";
   private static final int SHORTER_BURST = 18;   // less than two snapshot intervals, so the snapshot does not cover all entries
   private static final int BURST = 36;
   private static final int LONGER_BURST = 60;
@@ -57,13 +59,15 @@ public final class SnapshotPitfallScenarios {
         RaftStory.of("PF7", "OvertakenSnapshot", 3, LinkConditions.RELIABLE, EVERY_TEN + FOUR_AT_A_TIME,
             SnapshotPitfallScenarios::overtakenSnapshot),
         RaftStory.of("PF8", "ConflictingTail", 3, LinkConditions.RELIABLE, EVERY_TEN, SnapshotPitfallScenarios::conflictingTail),
-        RaftStory.of("PF10", "SnapshotNoLongerNeeded", 3, LinkConditions.RELIABLE, EVERY_TEN + FOUR_AT_A_TIME,
+        RaftStory.of("PF10", "SnapshotNoLongerNeeded", 3, LinkConditions.RELIABLE, READS_ASK_ALL + EVERY_TEN + FOUR_AT_A_TIME,
             SnapshotPitfallScenarios::snapshotNoLongerNeeded),
         RaftStory.of("PF20", "TimeoutWhileInstalling", 3, LinkConditions.RELIABLE, EVERY_TEN,
             SnapshotPitfallScenarios::timeoutWhileInstalling),
         RaftStory.of("PF22", "FullBehindTheSnapshot", 3, LinkConditions.RELIABLE, EVERY_TEN,
             SnapshotPitfallScenarios::fullBehindTheSnapshot),
-        RaftStory.of("PF46", "JoinedWritesThenSilence", 3, LinkConditions.RELIABLE, SnapshotPitfallScenarios::joinedWritesThenSilence));
+        RaftStory.of("PF46", "JoinedWritesThenSilence", 3, LinkConditions.RELIABLE, SnapshotPitfallScenarios::joinedWritesThenSilence),
+        RaftStory.of("PF70", "RestartRightAfterSnapshot", 3, LinkConditions.RELIABLE, EVERY_TEN,
+            SnapshotPitfallScenarios::restartRightAfterSnapshot));
   }
 
   /**
@@ -164,6 +168,20 @@ public final class SnapshotPitfallScenarios {
     simulation.crash(leader);
     simulation.advance(LIMIT);
     simulation.heal();
+    simulation.runUntil(Simulation::converged, LIMIT);
+  }
+
+  /** The followers restart after each command. So at some point, a snapshot is the only record of their vote. */
+  private static void restartRightAfterSnapshot(Simulation simulation, RaftProbes raft) {
+    for (int i = 0; i < SHORTER_BURST; i++) {
+      long _ = raft.agree(raft.newCommand(), 3, RaftProbes.Attempts.RETRY);
+      simulation.advance(A_MOMENT);
+      PeerId leader = raft.findLeader();
+      for (PeerId follower : List.of(raft.after(leader, 1), raft.after(leader, 2))) {
+        simulation.crash(follower);
+        simulation.restart(follower);
+      }
+    }
     simulation.runUntil(Simulation::converged, LIMIT);
   }
 
