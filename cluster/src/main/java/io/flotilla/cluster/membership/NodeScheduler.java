@@ -9,11 +9,12 @@ import scala.concurrent.ExecutionContext;
 import scala.concurrent.duration.FiniteDuration;
 
 /**
- * Pekko's scheduler, except that a delay of 100 years means "never". Pekko Cluster has no switch for its gossip of reachability, only an
- * interval, and Pekko's own scheduler refuses an interval of more than some months.
+ * Pekko's scheduler, except that a delay of ten years or more means "never". Pekko Cluster has no switch for its gossip of reachability,
+ * only an interval, and Pekko's own scheduler refuses an interval of more than some months. The settings say 100 years, because Pekko
+ * also schedules fractions of an interval.
  */
 public final class NodeScheduler extends LightArrayRevolverScheduler {
-  private static final long NEVER_DAYS = 36_500;
+  private static final long NEVER_DAYS = 3_650;
 
   /** Pekko calls this constructor. */
   public NodeScheduler(Config config, LoggingAdapter log, ThreadFactory threads) {
