@@ -68,8 +68,7 @@ public final class Content extends FilterInputStream {
           "the file is a snapshot of Consul; restore it there, and then use 'flotilla kv import --from consul'");
     }
     if (ETCD_SNAPSHOT.matcher(head).lookingAt()) {
-      throw new BadFileException(
-          "the file is a snapshot of etcd; start etcd with it, and then use 'flotilla kv import --from etcd'");
+      throw new BadFileException("the file is a snapshot of etcd; 'flotilla etcd import FILE' loads it");
     }
     return switch (FileKind.of(file.head())) {
       case FileKind.Text(var charset, var markBytes) -> {

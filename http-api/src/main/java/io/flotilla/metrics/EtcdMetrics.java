@@ -9,18 +9,17 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Metrics of a node's port for etcd's clients, and of its gateway. */
 public final class EtcdMetrics implements GatewayEvents {
   private final MeterRegistry registry;
-  /** After the constructor, only the gateway's actor uses these two. */
-  private final Map<Method, Timer> timers = new EnumMap<>(Method.class);
-  private final Map<Code, Counter> errors = new EnumMap<>(Code.class);
+  private final Map<Method, Timer> timers = new ConcurrentHashMap<>();
+  private final Map<Code, Counter> errors = new ConcurrentHashMap<>();
 
   public EtcdMetrics(MeterRegistry registry) {
     this.registry = registry;

@@ -14,16 +14,21 @@ import io.flotilla.etcd.store.PageLimits;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.HttpSettings;
 import io.flotilla.http.Route;
+import io.flotilla.http.access.EtcdAudit;
 import io.flotilla.http.etcd.EtcdImportRoutes;
 import io.flotilla.http.etcd.EtcdRoutes;
 import io.flotilla.metrics.EtcdGauges;
 import io.flotilla.metrics.EtcdMetrics;
+import io.flotilla.metrics.etcd.EtcdSeries;
 import io.flotilla.os.ProcessLimits;
+import io.flotilla.persistence.rocksdb.PersistenceSettings;
+import io.flotilla.persistence.rocksdb.RocksPersistence;
 import io.flotilla.port.loop.EventLoops;
 import io.flotilla.raft.actor.RaftGroupSettings;
 import io.flotilla.settings.SettingsReader;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -70,14 +75,17 @@ final class EtcdFrontend implements ServiceFrontend {
     }
     AccessClient names = new AccessClient(node.groups());
     names.follow(node.time());
-    return Access.on(names::copy, InstantSource.system());
+    return Access.on(names::copy, InstantSource.system(), new EtcdAudit());
   }
 
   private static List<Service> startWithPort(EtcdSettings settings, NodeContext node, Access access,
       MeterRegistry registry) {
     EtcdMetrics metrics = new EtcdMetrics(registry);
-    Gateway gateway = new Gateway(node, settings.gateway(), access, metrics);
-    EtcdPort port = new EtcdPort(settings.port(), EventLoops.of(node.system()), gateway, node.admission()::isOpen);
+    EtcdSeries series = new EtcdSeries(node, metrics);
+    RocksPersistence.get(node.system()).reportSyncsTo(series::synced);
+    Path spool = PersistenceSettings.from(node.system().settings().config()).directory().resolve("spool");
+    Gateway gateway = new Gateway(node, settings.gateway(), access, series, spool);
+    EtcdPort port = new EtcdPort(settings.port(), EventLoops.of(node.system()), gateway, series, node.admission()::isOpen);
     metrics.show(port, gateway);
     String url = settings.advertisedUrl().map(URI::toString).orElseGet(() -> urlOf(settings.port(), node));
     return List.of(EtcdService.withGateway(node, gateway, url, PageLimits.USUAL), port);

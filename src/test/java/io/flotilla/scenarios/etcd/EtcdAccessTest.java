@@ -7,6 +7,7 @@ import io.flotilla.scenarios.cluster.Await;
 import io.flotilla.scenarios.cluster.Cli;
 import io.flotilla.testing.Authority;
 import io.flotilla.tls.TlsSettings;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,35 @@ class EtcdAccessTest {
           .containsExactly("OK", "OK", "1", "7 permission denied",
           "permission denied", "1", "user name is empty", "authentication failed, invalid user ID or password",
           "permission denied", "\"value\":\"Mg==\"", "\"value\":\"Mg==\"", "invalid auth token");
+    }
+  }
+
+  @Test
+  void operatorsCallsAreAuditedAndWrongTokensAreThrottled(@TempDir Path folder) throws Exception {
+    EtcdPrograms.assumeEtcd();
+    try (EtcdCluster cluster = EtcdCluster.start(folder.resolve("cluster"), 1, "flotilla.access=on")) {
+      String admin = cluster.flotilla("access add root --admin --token").out().strip();
+      String writer = cluster.flotilla("access add app --write etcd:// --token").out().strip();
+
+      Cli.Result result = EtcdPrograms.script(folder, cluster.url("n1"), """
+          admin=%s writer=%s
+          status() { curl -s -o /dev/null -w '%%{http_code}\\n' -H "Authorization: $1" "$ETCDCTL_ENDPOINTS$2" "${@:3}"; }
+          until [ "$(status "Bearer $writer" /metrics)" = 200 ]; do sleep 1; done
+          status '' /metrics
+          status "$writer" /v3/maintenance/transfer-leadership -d '{}'
+          etcdctl --user "app:$writer" snapshot save a.db 2>&1 | tail -n 1 | grep -o 'permission denied'
+          etcdctl --user "root:$admin" snapshot save a.db 2> /dev/null
+          for _ in {1..25}; do status wrong /v3/kv/range -d '{"key":"YQ=="}'; done | sort -u
+          status "$writer" /v3/kv/range -d '{"key":"YQ=="}'
+          """.formatted(admin, writer));
+
+      assertThat(result.out().lines()).as(result.err())
+          .containsExactly("401", "403", "permission denied", "Snapshot saved at a.db", "401", "429", "200");
+      String log = Files.readString(cluster.nodes().folder().resolve("logs/n1.log")).replaceAll("\"token\":\"[^\"]*\",", "").replace('"', '\'');
+      assertThat(log).doesNotContain(admin, writer).contains(
+          "'address':'127.0.0.1','name':'root','request':'/etcdserverpb.Maintenance/Snapshot','status':200",
+          "'name':'app','request':'/etcdserverpb.Maintenance/Snapshot','status':403",
+          "'name':'','request':'/etcdserverpb.KV/Range','status':429");
     }
   }
 

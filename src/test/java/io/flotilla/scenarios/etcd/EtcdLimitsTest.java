@@ -133,6 +133,32 @@ class EtcdLimitsTest {
   }
 
   @Test
+  void aCompressedRequestIsLimitedByItsUnpackedSize() {
+    grpc.compressRequests();
+
+    assertThat(grpc.call(Method.PUT, putOf("packed", LARGE_BYTES)).has("header")).isTrue();
+    assertThat(grpc.call(Method.PUT, putOf("packed", 1_600_000)).toString()).contains("request is too large");
+    assertThat(grpc.call(Method.PUT, putOf("packed", 10_000_000)).toString()).contains("received message larger than max");
+    assertThat(json.get("packed").orElseThrow()).hasSize(LARGE_BYTES);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HEAD, /health, 200", "OPTIONS, /readyz, 200", "HEAD, /livez, 200", "DELETE, /livez, 404", "GET, /livez?verbose=%zz, 400"})
+  void probesTakeTheMethodsOfLoadBalancers(String method, String target, int status) throws IOException {
+    assertThat(exchange("%s %s HTTP/1.0\r\n\r\n".formatted(method, target).getBytes(UTF_8))).contains(" " + status + " ");
+  }
+
+  @Test
+  void aDescendingRangeMayBeLargerThanTheMemoryForAnswers() {
+    List<String> keys = IntStream.range(10, 25).mapToObj(number -> "down/" + number).toList();
+    keys.forEach(key -> grpc.call(Method.PUT, putOf(key, LARGE_BYTES)));
+
+    JsonNode answer = grpc.call(Method.RANGE, "{'key':'%s','range_end':'%s','sort_order':'DESCEND'}".formatted(base64("down/"), base64("down0")));
+
+    assertThat(answer.findValuesAsText("key")).isEqualTo(keys.reversed().stream().map(Messages::base64).toList());
+  }
+
+  @Test
   void aSortedRangeOfSeveralPiecesArrivesWholeAndInOrder() {
     List<String> keys = Stream.of("c", "a", "e", "b", "d", "f").map("sorted/"::concat).toList();
     keys.forEach(key -> grpc.call(Method.PUT, putOf(key, 150_000)));

@@ -101,10 +101,15 @@ final class GrpcClient implements AutoCloseable {
   }
 
   private final ManagedChannel channel;
+  private CallOptions options = CallOptions.DEFAULT;
 
   GrpcClient(int port) {
     channel = NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().flowControlWindow(64 * 1024)
         .maxInboundMessageSize(Integer.MAX_VALUE).build();
+  }
+
+  void compressRequests() {
+    options = options.withCompression("gzip");
   }
 
   /** {@code headers} has names and values. */
@@ -115,7 +120,7 @@ final class GrpcClient implements AutoCloseable {
     }
     MethodDescriptor<byte[], byte[]> descriptor = MethodDescriptor.newBuilder(BYTES, BYTES)
         .setType(MethodDescriptor.MethodType.BIDI_STREAMING).setFullMethodName(method.grpcPath().substring(1)).build();
-    return new OpenCall(channel.newCall(descriptor, CallOptions.DEFAULT), method, metadata);
+    return new OpenCall(channel.newCall(descriptor, options), method, metadata);
   }
 
   JsonNode call(Method method, String json, String... headers) {

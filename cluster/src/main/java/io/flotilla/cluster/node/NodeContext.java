@@ -114,6 +114,11 @@ public final class NodeContext {
     return platform.hasRoom();
   }
 
+  /** How much more the disk can take. Without a known limit, it is 1 PiB. */
+  public long roomBytes() {
+    return platform.hasRoom() ? platform.recordRoomBytes().orElse(1L << 50) : 0;
+  }
+
   public PlannerClient planner() {
     return PlannerClient.of(system(), directory, actors);
   }

@@ -1,5 +1,6 @@
 package io.flotilla.http.access;
 
+import io.flotilla.etcd.gateway.Audit;
 import io.flotilla.http.Call;
 import io.flotilla.http.Json;
 import io.flotilla.http.Problem;
@@ -44,6 +45,16 @@ public final class AuditLog {
       write(refusal.address(), refusal.name(), refusal.accessKeyId(),
           "%s %s (%s)".formatted(refusal.call(), shown(refusal.resource()), refusal.code()), Problem.Kind.FORBIDDEN.status);
     }
+  }
+
+  void onRefused(Audit.Event event) {
+    if (repeats.add(event.toString()) == 1) {
+      write(event);
+    }
+  }
+
+  static void write(Audit.Event event) {
+    write(event.address(), shown(event.name()), event.tokenId(), event.request(), event.code().httpStatus());
   }
 
   private static String shown(String path) {

@@ -17,7 +17,7 @@ public final class Credentials {
   /** No stored name has parentheses. */
   private static final String LOCAL_NAME = "(local)";
   private static final String BEARER = "Bearer ";
-  private static final int MAX_FAILURES = 10;
+  static final int MAX_FAILURES = 10;
 
   private final HttpSettings settings;
   private final AccessClient access;

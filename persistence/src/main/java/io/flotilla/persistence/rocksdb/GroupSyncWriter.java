@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -41,6 +42,7 @@ final class GroupSyncWriter {
   private final Queue<Pending> queue = new ConcurrentLinkedQueue<>();
   private final AtomicInteger queued = new AtomicInteger();
   private final CompletableFuture<RuntimeException> failure = new CompletableFuture<>();
+  private volatile LongConsumer onSynced = _ -> { };
 
   GroupSyncWriter(RocksDatabase database, Executor executor) {
     this.database = database;
@@ -70,6 +72,10 @@ final class GroupSyncWriter {
   /** Completed with the cause when a write fails. After that all operations fail until the database is opened again. */
   CompletionStage<RuntimeException> failure() {
     return failure;
+  }
+
+  void reportSyncsTo(LongConsumer listener) {
+    onSynced = listener;
   }
 
   private void writeBatch() {
@@ -118,7 +124,9 @@ final class GroupSyncWriter {
         throw failure.join();
       }
       if (batch.count() > 0) {
+        long startedNanos = System.nanoTime();
         database.write(batch);
+        onSynced.accept(System.nanoTime() - startedNanos);
       }
     } catch (RuntimeException e) {
       boolean _ = failure.complete(e);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
@@ -89,6 +90,11 @@ public final class RocksPersistence implements Extension {
   /** Completed with the cause when a write fails. After that nothing is written until another actor system opens the database. */
   public CompletionStage<RuntimeException> failure() {
     return writer.failure();
+  }
+
+  /** The listener gets the nanoseconds that each write has taken with its sync. It replaces an earlier one, and must not block. */
+  public void reportSyncsTo(LongConsumer listener) {
+    writer.reportSyncsTo(listener);
   }
 
   /** Passes stored events to a consumer, in order. Blocks. */

@@ -61,7 +61,7 @@ public final class EtcdService implements Service {
 
   @Override
   public List<String> whyNotReady() {
-    return gateway.isEmpty() || announcement.isDone()
+    return gateway.isEmpty() || (announcement.isDone() && gateway.get().hasSeenLeader())
         ? List.of()
         : List.of("%s does not list this node's port yet".formatted(EtcdGroup.ID));
   }

@@ -3,6 +3,6 @@
  *
  * <p>A request passes four packages. {@code socket} takes it from gRPC or JSON. {@code wire} has its message.
  * {@code gateway} checks it and turns it into commands and queries. {@code store} is the state machine that answers
- * those. {@code transfer} reads the store for a backup.
+ * those. {@code snapshot} has etcd's file format.
  */
 package io.flotilla.etcd;

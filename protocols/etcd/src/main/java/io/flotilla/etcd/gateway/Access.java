@@ -9,10 +9,11 @@ import io.flotilla.cluster.access.Secrets;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
-import java.time.Instant;
+import io.flotilla.etcd.wire.EtcdException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -21,8 +22,10 @@ public final class Access {
   /** A permission applies to etcd's keys if its prefix begins with this. */
   public static final String SCHEME = "etcd://";
   /** For a node without access control. */
-  public static final Access OFF = new Access(Optional.empty(), InstantSource.fixed(Instant.EPOCH));
+  public static final Access OFF = new Access(Optional.empty());
 
+  private static final EtcdError TOO_MANY_FAILURES =
+      EtcdError.ofFlotilla(Code.RESOURCE_EXHAUSTED, "too many wrong tokens from this address; try again in a minute");
   private static final EtcdError NO_NAMES = EtcdError.ofFlotilla(Code.UNAVAILABLE, AccessService.NO_NAMES);
 
   /** The keys that a caller may use. A range must lie within one span, because a filtered list would look complete. */
@@ -64,21 +67,21 @@ public final class Access {
     }
   }
 
-  private final Optional<Supplier<Optional<AccessList>>> names;
-  private final InstantSource wallClock;
+  private record Control(Supplier<Optional<AccessList>> names, InstantSource wallClock, Audit audit) {}
 
-  private Access(Optional<Supplier<Optional<AccessList>>> names, InstantSource wallClock) {
-    this.names = names;
-    this.wallClock = wallClock;
+  private final Optional<Control> control;
+
+  private Access(Optional<Control> control) {
+    this.control = control;
   }
 
   /** {@code names} returns the node's copy of the access list. */
-  public static Access on(Supplier<Optional<AccessList>> names, InstantSource wallClock) {
-    return new Access(Optional.of(names), wallClock);
+  public static Access on(Supplier<Optional<AccessList>> names, InstantSource wallClock, Audit audit) {
+    return new Access(Optional.of(new Control(names, wallClock, audit)));
   }
 
   boolean isOn() {
-    return names.isPresent();
+    return control.isPresent();
   }
 
   /** Refuses a call without a valid token or certificate. */
@@ -113,12 +116,62 @@ public final class Access {
     return password;
   }
 
+  /** Refuses the call unless its name has the permission. Otherwise the audit log gets the call when it ends. */
+  void admitOperator(Call call, Predicate<Permissions> isEnough) {
+    if (isOn()) {
+      AccessList list = list();
+      EtcdError.PERMISSION_DENIED.unless(isEnough.test(list.names().get(nameOf(call.metadata, list))));
+      Audit.Event begun = eventOf(call.metadata, call.method.grpcPath(), Code.OK);
+      call.onEnd(code -> audit().onAdministered(new Audit.Event(begun.address(), begun.name(), begun.tokenId(), begun.request(), code)));
+    }
+  }
+
+  /** For a request that is not a call. */
+  void admitAnyName(Metadata metadata, String request) {
+    try {
+      Rights _ = rightsOf(metadata);
+    } catch (EtcdException refused) {
+      throw onFailed(metadata, request, refused.error()).exception();
+    }
+  }
+
+  /** Gives a refusal to the audit log. Returns the error for the client. */
+  EtcdError onFailed(Call call, EtcdError error) {
+    return onFailed(call.metadata, call.method.grpcPath(), error);
+  }
+
+  private EtcdError onFailed(Metadata metadata, String request, EtcdError error) {
+    boolean isWrongToken = error.equals(EtcdError.INVALID_TOKEN) || error.equals(EtcdError.AUTHENTICATION_FAILED);
+    boolean hasNoName = isWrongToken || error.equals(EtcdError.USER_EMPTY);
+    if (!isOn() || !(hasNoName || error.equals(EtcdError.PERMISSION_DENIED))) {
+      return error;
+    }
+    boolean isThrottled = isWrongToken && audit().onWrongToken(metadata.address());
+    Code code = isThrottled ? TOO_MANY_FAILURES.code() : hasNoName ? Code.UNAUTHENTICATED : Code.PERMISSION_DENIED;
+    audit().onRefused(hasNoName ? new Audit.Event(metadata.address(), "", "", request, code) : eventOf(metadata, request, code));
+    return isThrottled ? TOO_MANY_FAILURES : error;
+  }
+
+  private Audit.Event eventOf(Metadata metadata, String request, Code code) {
+    Optional<AccessList.Token> token = metadata.token().flatMap(secret -> tokenOf(secret, list()));
+    String name = token.map(AccessList.Token::name).or(metadata::certificateName).orElse("");
+    return new Audit.Event(metadata.address(), name, token.map(AccessList.Token::id).orElse(""), request, code);
+  }
+
+  private Audit audit() {
+    return control.orElseThrow().audit();
+  }
+
   private AccessList list() {
-    return names.orElseThrow().get().orElseThrow(NO_NAMES::exception);
+    return control.orElseThrow().names().get().orElseThrow(NO_NAMES::exception);
   }
 
   private Optional<String> nameOf(String token, AccessList list) {
-    return Optional.ofNullable(list.tokens().get(Secrets.hash(token))).filter(known -> known.isValidAt(wallClock.millis()))
-        .map(AccessList.Token::name);
+    return tokenOf(token, list).map(AccessList.Token::name);
+  }
+
+  private Optional<AccessList.Token> tokenOf(String secret, AccessList list) {
+    long nowMillis = control.orElseThrow().wallClock().millis();
+    return Optional.ofNullable(list.tokens().get(Secrets.hash(secret))).filter(known -> known.isValidAt(nowMillis));
   }
 }

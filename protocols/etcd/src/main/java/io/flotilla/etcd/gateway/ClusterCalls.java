@@ -1,7 +1,5 @@
 package io.flotilla.etcd.gateway;
 
-import io.flotilla.cluster.Asks;
-import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.etcd.store.EtcdQuery.GetMembers;
@@ -19,23 +17,20 @@ import io.flotilla.etcd.wire.ClusterMessages.StatusResponse;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.Done;
 import io.flotilla.etcd.wire.EtcdError;
+import io.flotilla.etcd.wire.HealthMessages.HealthCheckRequest;
+import io.flotilla.etcd.wire.HealthMessages.HealthCheckResponse;
+import io.flotilla.etcd.wire.HealthMessages.ServingStatus;
+import io.flotilla.etcd.wire.Method;
 import io.flotilla.etcd.wire.ResponseHeader;
-import io.flotilla.raft.actor.RaftPeer;
 import io.flotilla.raft.actor.ReplicaStatus;
-import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 
-/** The services Cluster, Maintenance and Auth. As in etcd, most of their calls are answered even without a majority. */
+/** The services Cluster, Maintenance, Auth and Health. As in etcd, most of their calls are answered even without a majority. */
 final class ClusterCalls {
-  private static final Duration STATUS_LIMIT = Duration.ofMillis(500);
-  /** There is no quota, but health checks divide by it. 1 PiB is exact in a double, and its percentages fit a long. */
-  private static final long UNREACHABLE_QUOTA_BYTES = 1L << 50;
+  private static final EtcdError UNKNOWN_SERVICE = new EtcdError(Code.NOT_FOUND, "unknown service");
   private static final EtcdError NO_ALARMS =
       EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "there are no alarms that could be raised");
 
@@ -51,35 +46,29 @@ final class ClusterCalls {
   CompletionStage<Body> members(MemberListRequest request) {
     return context.pages.ask(new GetMembers(), request.linearizable() ? Kind.QUERY : Kind.STALE_QUERY).thenApply(reply -> {
       Members known = (Members) reply;
-      List<Member> members = known.in(node.directory().latest().addresses().keySet()).entrySet().stream()
-          .map(member -> new Member(GatewayContext.memberIdOf(member.getKey()), member.getKey(),
-              List.of(member.getValue()))).toList();
+      SortedMap<String, String> addresses = node.directory().latest().addresses();
+      List<Member> members = known.in(addresses.keySet()).entrySet().stream()
+          .map(member -> memberOf(member.getKey(), member.getValue(), addresses.get(member.getKey()))).toList();
       return Body.of(new MemberListResponse(context.header(known.revision()), members));
     });
   }
 
+  /** The nodes speak no HTTP with each other, but etcd's tools refuse a peer's URL with another scheme. */
+  private static Member memberOf(String id, String clientUrl, String address) {
+    String peerUrl = (clientUrl.startsWith("https:") ? "https://" : "http://") + address;
+    return new Member(Replicas.memberIdOf(id), id, List.of(peerUrl), List.of(clientUrl));
+  }
+
   CompletionStage<Body> status(Call call) {
     Access.Rights _ = context.rightsOf(call);
-    return context.pages.state(Kind.STALE_QUERY).thenCombine(replicaStatus(), (state, replica) -> {
-      long leader = replica.flatMap(ReplicaStatus::leaderId).map(peer -> GatewayContext.memberIdOf(peer.node())).orElse(0L);
+    return context.pages.state(Kind.STALE_QUERY).thenCombine(context.leadership.refresh(context.self), (state, replica) -> {
+      long leader = replica.flatMap(ReplicaStatus::leaderId).map(peer -> Replicas.memberIdOf(peer.node())).orElse(0L);
       long sizeBytes = Math.max(1, state.usage().storedBytes()); // etcdctl 3.6 divides by it.
       return Body.of(new StatusResponse(context.header(state.revision()), ClusterMessages.VERSION, sizeBytes, leader,
           replica.map(ReplicaStatus::commitIndex).orElse(0L), replica.map(ReplicaStatus::term).orElse(0L),
           replica.map(ReplicaStatus::lastApplied).orElse(0L),
-          leader == 0 ? List.of(EtcdError.NO_LEADER.message()) : List.of(), sizeBytes, UNREACHABLE_QUOTA_BYTES));
+          leader == 0 ? List.of(EtcdError.NO_LEADER.message()) : List.of(), sizeBytes, sizeBytes + node.roomBytes()));
     });
-  }
-
-  /** That of this node's replica. A node without one asks all members, and takes the highest term. */
-  private CompletionStage<Optional<ReplicaStatus>> replicaStatus() {
-    ClusterView view = node.directory().latest();
-    SortedSet<String> members = view.members().getOrDefault(EtcdGroup.ID, new TreeSet<>());
-    Stream<String> asked = members.contains(node.self().id()) ? Stream.of(node.self().id()) : members.stream();
-    return context.self.adopt(Asks.gather(asked.flatMap(member -> view.addressOf(member).stream()).map(address ->
-            Asks.<RaftPeer.Command, ReplicaStatus>maybeAsk(node.system(), node.actors().replica(address, EtcdGroup.ID),
-                RaftPeer.GetStatus::new, STATUS_LIMIT))))
-        .thenApply(answers ->
-            answers.stream().flatMap(Optional::stream).max(Comparator.comparingLong(ReplicaStatus::term)));
   }
 
   CompletionStage<Body> alarm(Call call, AlarmRequest request) {
@@ -100,6 +89,17 @@ final class ClusterCalls {
 
   CompletionStage<Body> authStatus() {
     return header().thenApply(header -> Body.of(new AuthStatusResponse(header, context.access.isOn())));
+  }
+
+  /** As in etcd, a node that answers is serving, with or without a leader. A stream stays open until the node stops. */
+  CompletionStage<Void> health(Call call, HealthCheckRequest request) {
+    boolean isKnown = request.service().isEmpty();
+    Body answer = Body.of(new HealthCheckResponse(isKnown ? ServingStatus.SERVING : ServingStatus.SERVICE_UNKNOWN));
+    if (call.method == Method.HEALTH_WATCH) {
+      return call.send(answer);
+    }
+    UNKNOWN_SERVICE.unless(isKnown);
+    return call.finish(answer);
   }
 
   private CompletionStage<Optional<ResponseHeader>> header() {

@@ -5,13 +5,10 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.flotilla.etcd.store.Change;
 import io.flotilla.etcd.store.Entry;
-import io.flotilla.etcd.store.EtcdQuery.AtPosition;
 import io.flotilla.etcd.store.EtcdQuery.ReadChanges;
-import io.flotilla.etcd.store.EtcdQuery.Scan;
 import io.flotilla.etcd.store.EtcdReply;
 import io.flotilla.etcd.store.EtcdReply.Changes;
 import io.flotilla.etcd.store.EtcdReply.Swept;
-import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.store.Position;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.Protobuf;
@@ -148,13 +145,11 @@ final class Delivery {
     Entry entry = changes.getFirst().entry();
     long bytes = entry.heldBytes();
     call.hold(bytes);
-    return context.pages.scan(call,
-        Scan.of(KeySpan.only(entry.key()), new AtPosition(Position.startOf(entry.modRevision()))), false)
-        .whenComplete((_, _) -> call.release(bytes)).thenApply(before -> {
-          List<Change> whole = new ArrayList<>(changes);
-          whole.set(0, new Change(entry, before.entries().stream().findFirst()));
-          return eventsOf(whole);
-        });
+    return context.pages.previous(call, entry).whenComplete((_, _) -> call.release(bytes)).thenApply(before -> {
+      List<Change> whole = new ArrayList<>(changes);
+      whole.set(0, new Change(entry, before.entries().stream().findFirst()));
+      return eventsOf(whole);
+    });
   }
 
   private static byte[] eventsOf(List<Change> changes) {

@@ -18,9 +18,12 @@ import io.flotilla.etcd.wire.ClusterMessages.AuthStatusRequest;
 import io.flotilla.etcd.wire.ClusterMessages.AuthenticateRequest;
 import io.flotilla.etcd.wire.ClusterMessages.DefragmentRequest;
 import io.flotilla.etcd.wire.ClusterMessages.MemberListRequest;
+import io.flotilla.etcd.wire.ClusterMessages.MoveLeaderRequest;
+import io.flotilla.etcd.wire.ClusterMessages.SnapshotRequest;
 import io.flotilla.etcd.wire.ClusterMessages.StatusRequest;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
+import io.flotilla.etcd.wire.HealthMessages.HealthCheckRequest;
 import io.flotilla.etcd.wire.KvMessages.CompactionRequest;
 import io.flotilla.etcd.wire.KvMessages.DeleteRangeRequest;
 import io.flotilla.etcd.wire.KvMessages.PutRequest;
@@ -41,6 +44,7 @@ import io.flotilla.etcd.wire.LockMessages.UnlockRequest;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.etcd.wire.Request;
 import io.flotilla.etcd.wire.WatchMessages.WatchRequest;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -64,6 +68,7 @@ final class Dispatcher {
   private final LeaseCalls leases;
   private final LockCalls locks;
   private final ClusterCalls cluster;
+  private final MaintenanceCalls maintenance;
   private final WatcherCount watchers;
   private final LeaderCheck leaderCheck;
   private final Retention retention;
@@ -71,22 +76,23 @@ final class Dispatcher {
   private final Map<Call, WatchStream> watches = new LinkedHashMap<>();
   private Optional<CompletableFuture<Void>> stopped = Optional.empty();
 
-  static Behavior<GatewayMessage> create(GatewayContext context, WatcherCount watchers, GatewayEvents events) {
+  static Behavior<GatewayMessage> create(GatewayContext context, WatcherCount watchers, Path spoolFolder) {
     return Behaviors.withTimers(timers -> {
       timers.startTimerWithFixedDelay(new Tick(), TICK);
-      return new Dispatcher(context, watchers, events).running();
+      return new Dispatcher(context, watchers, spoolFolder).running();
     });
   }
 
-  private Dispatcher(GatewayContext context, WatcherCount watchers, GatewayEvents events) {
+  private Dispatcher(GatewayContext context, WatcherCount watchers, Path spoolFolder) {
     this.context = context;
     this.watchers = watchers;
-    this.events = events;
+    events = context.self.events;
     Listings listings = new Listings(context);
     kv = new KvCalls(context, listings);
     leases = new LeaseCalls(context);
     locks = new LockCalls(context, listings, leases);
     cluster = new ClusterCalls(context);
+    maintenance = new MaintenanceCalls(context, spoolFolder);
     leaderCheck = new LeaderCheck(context);
     retention = new Retention(context);
   }
@@ -125,7 +131,7 @@ final class Dispatcher {
       return dispatch(call, request);
     }).whenComplete((_, failure) -> {
       if (failure != null) {
-        call.fail(context.self.errorOf(failure));
+        call.fail(context.access.onFailed(call, context.self.errorOf(failure)));
       }
       handled.complete(null);
     });
@@ -134,8 +140,10 @@ final class Dispatcher {
   private void begin(Call call) {
     call.requireOpen();
     if (calls.add(call)) {
+      events.started(call.method);
       call.onEnd(code -> onEnded(call, code));
       EtcdError.STOPPED.unless(!context.isStopping());
+      EtcdError.NO_LEADER.unless(!(call.metadata.requiresLeader() && context.leadership.isLost()));
     }
   }
 
@@ -163,6 +171,9 @@ final class Dispatcher {
       case StatusRequest _               -> cluster.status(call).thenCompose(call::finish);
       case AlarmRequest alarm            -> cluster.alarm(call, alarm).thenCompose(call::finish);
       case DefragmentRequest _           -> cluster.acknowledge(call).thenCompose(call::finish);
+      case SnapshotRequest _             -> maintenance.snapshot(call);
+      case MoveLeaderRequest move        -> maintenance.moveLeader(call, move).thenCompose(call::finish);
+      case HealthCheckRequest check      -> cluster.health(call, check);
       case AuthenticateRequest login     -> cluster.authenticate(login).thenCompose(call::finish);
       case AuthStatusRequest _           -> cluster.authStatus().thenCompose(call::finish);
     };
@@ -190,12 +201,14 @@ final class Dispatcher {
 
   private void onTick() {
     long nowNanos = context.self.nanos();
+    context.leadership.onTick(context.self);
     retention.maybeCompact(nowNanos);
     if (calls.isEmpty()) {
       return;
     }
     failAll(call -> isLate(call, nowNanos), EtcdError.DEADLINE_EXCEEDED);
     context.answers.endStalled();
+    maintenance.onTick(nowNanos);
     List.copyOf(watches.values()).forEach(stream -> stream.onTick(nowNanos));
     if (calls.stream().anyMatch(Dispatcher::needsLeader)) {
       leaderCheck.maybeBegin(nowNanos, () -> failAll(Dispatcher::needsLeader, EtcdError.NO_LEADER));

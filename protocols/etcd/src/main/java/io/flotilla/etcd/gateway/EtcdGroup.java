@@ -25,7 +25,7 @@ public record EtcdGroup(GroupClient groups, Duration limit) {
   /** An application's own state machine may be called etcd, but its name cannot begin like this one. */
   public static final String ID = "flotilla-etcd_1";
 
-  private static final EtcdError CLOSED = EtcdError.ofFlotilla(Code.UNAVAILABLE, "an import or a restore is in progress");
+  static final EtcdError CLOSED = EtcdError.ofFlotilla(Code.UNAVAILABLE, "an import or a restore is in progress");
   private static final EtcdError TOO_MANY_KEYS = new EtcdError(Code.INVALID_ARGUMENT,
       "flotilla: a transaction or a lease may cover at most %d keys and %d bytes; use several smaller ones, or compact if most keys are deleted"
           .formatted(Bounds.USUAL.maxKeys(), Bounds.USUAL.maxBytes()));

@@ -1,7 +1,6 @@
 package io.flotilla.etcd.gateway;
 
 import io.flotilla.cluster.client.ClientTime;
-import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.etcd.store.Change;
 import io.flotilla.etcd.store.EtcdQuery.ReadChanges;
 import io.flotilla.etcd.store.EtcdQuery.Wanted;
@@ -99,7 +98,7 @@ final class Feed {
     isReading = !all.isEmpty();
     if (isReading) {
       ReadChanges query = new ReadChanges(KeySpan.ALL, position, Long.MAX_VALUE, Wanted.KEYS);
-      var _ = pages.ask(query, GroupRequest.Kind.LONG_UNCONFIRMED_QUERY).thenCompose(this::onPage).exceptionallyCompose(failure -> {
+      var _ = pages.awaitChanges(query).thenCompose(this::onPage).exceptionallyCompose(failure -> {
         EtcdError _ = self.errorOf(failure);
         return self.after(ClientTime.RETRY_PAUSE);
       }).thenRun(this::read);

@@ -1,6 +1,5 @@
 package io.flotilla.etcd.gateway;
 
-import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.etcd.gateway.GatewayMessage.FailCall;
 import io.flotilla.etcd.gateway.GatewayMessage.RequestReceived;
@@ -13,6 +12,7 @@ import io.flotilla.etcd.wire.Request;
 import io.flotilla.port.budget.Account;
 import io.flotilla.port.budget.FairBudget;
 import io.flotilla.port.budget.User;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -58,26 +58,32 @@ public final class Gateway {
   private final Access access;
   private final GatewayEvents events;
   private final EtcdGroup group;
+  private final Leadership leadership;
+  private final Health health;
   private final FairBudget answers;
   private final WatcherCount watchers;
   private final SharedEvents sharedEvents = new SharedEvents();
   private final Self self;
   private final ActorSystem<?> system;
 
-  public Gateway(NodeContext node, GatewaySettings settings, Access access, GatewayEvents events) {
+  /** {@code spoolFolder} is for the temporary file of a snapshot. */
+  public Gateway(NodeContext node, GatewaySettings settings, Access access, GatewayEvents events, Path spoolFolder) {
     this.access = access;
     this.events = events;
     system = node.system();
     group = new EtcdGroup(node.groups(), settings.requestTimeout());
+    Replicas replicas = new Replicas(node);
+    leadership = new Leadership(replicas, events);
+    health = new Health(group, replicas, leadership);
     answers = new FairBudget(settings.maxAnswerBytes(), settings.answerAllowanceBytes(), node.time()::nanos);
     watchers = new WatcherCount(settings.maxWatchers());
-    self = new Self(node.spawnOnLoops(behavior(node, settings), "etcd-gateway"), node.time(), events);
+    self = new Self(node.spawnOnLoops(behavior(node, settings, spoolFolder), "etcd-gateway"), node.time(), events);
   }
 
-  private Behavior<GatewayMessage> behavior(NodeContext node, GatewaySettings settings) {
+  private Behavior<GatewayMessage> behavior(NodeContext node, GatewaySettings settings, Path spoolFolder) {
     return Behaviors.setup(actor -> {
       Self own = new Self(actor.getSelf(), node.time(), events);
-      return Dispatcher.create(new GatewayContext(node, settings, access, group, answers, own), watchers, events);
+      return Dispatcher.create(new GatewayContext(node, settings, access, group, answers, leadership, own), watchers, spoolFolder);
     });
   }
 
@@ -98,6 +104,7 @@ public final class Gateway {
   /** Counts a call that the port does not open, and returns the exception for it. */
   public EtcdException refuse(Method method, EtcdError error) {
     EtcdError sent = error.forCallOf(method);
+    events.started(method);
     events.ended(method, sent.code(), 0);
     return sent.exception();
   }
@@ -107,10 +114,22 @@ public final class Gateway {
     return access.isOn() ? new User.Named(access.nameOf(metadata)) : User.UNCHECKED;
   }
 
-  /** Whether the group's leader answers, and serves clients. */
-  public CompletionStage<Boolean> isHealthy() {
-    return group.state(GroupRequest.Kind.QUERY)
-        .handle((state, failure) -> failure == null && !state.latestImport().isLoading());
+  /** Throws an {@link EtcdException} unless the caller may read the metrics. */
+  public void admitScraper(Metadata metadata) {
+    access.admitAnyName(metadata, "GET /metrics");
+  }
+
+  public Health health() {
+    return health;
+  }
+
+  /** Whether the node has known no leader for a second. */
+  public boolean hasLostLeader() {
+    return leadership.isLost();
+  }
+
+  public boolean hasSeenLeader() {
+    return leadership.hasSeenLeader();
   }
 
   public Status status() {

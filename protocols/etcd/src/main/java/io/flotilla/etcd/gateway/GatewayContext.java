@@ -1,7 +1,6 @@
 package io.flotilla.etcd.gateway;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.etcd.store.Bounds;
 import io.flotilla.etcd.store.EtcdQuery.Evaluate;
@@ -13,21 +12,17 @@ import io.flotilla.etcd.wire.Done;
 import io.flotilla.etcd.wire.ResponseHeader;
 import io.flotilla.port.budget.FairBudget;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 
 /** What the services of one gateway share. */
 final class GatewayContext {
-  /**
-   * The state machine knows no term. Patroni leaves a node whose term is lower than one it has seen, so all headers
-   * have the same.
-   */
-  private static final long TERM = 1;
-
   final NodeContext node;
   final GatewaySettings settings;
   final Access access;
+  final EtcdGroup group;
+  final Replicas replicas;
+  final Leadership leadership;
   final Self self;
   final FairBudget answers;
   final Pacer pacer;
@@ -43,24 +38,22 @@ final class GatewayContext {
   private boolean isStopping;
 
   GatewayContext(NodeContext node, GatewaySettings settings, Access access, EtcdGroup group, FairBudget answers,
-      Self self) {
+      Leadership leadership, Self self) {
     this.node = node;
     this.settings = settings;
     this.access = access;
     this.answers = answers;
+    this.group = group;
+    this.leadership = leadership;
     this.self = self;
+    replicas = new Replicas(node);
     pacer = new Pacer(self::pause);
-    pages = new Pages(group, self, pacer);
+    pages = new Pages(group, leadership, self, pacer);
     feed = new Feed(pages, self, pacer);
     random = node.newRandom();
     adding = new WriteLanes(group, self, random, true);
     reclaiming = new WriteLanes(group, self, random, false);
-    memberId = memberIdOf(node.self().id());
-  }
-
-  /** Ids are positive, because some clients read them as signed numbers. */
-  static long memberIdOf(String nodeId) {
-    return UUID.nameUUIDFromBytes(nodeId.getBytes(UTF_8)).getMostSignificantBits() >>> 1;
+    memberId = Replicas.memberIdOf(node.self().id());
   }
 
   Optional<ResponseHeader> header(long revision) {
@@ -68,7 +61,7 @@ final class GatewayContext {
       clusterId = node.clusterId().map(id -> id & Long.MAX_VALUE).orElse(0L);
     }
     reportedRevision = Math.max(reportedRevision, revision);
-    return Optional.of(new ResponseHeader(clusterId, memberId, revision, TERM));
+    return Optional.of(new ResponseHeader(clusterId, memberId, revision, leadership.term()));
   }
 
   /** The highest revision in any header so far. The store has reached it, and a client may know that. */
@@ -103,6 +96,11 @@ final class GatewayContext {
     CompletionStage<? extends EtcdReply> reply =
         transaction.mayChangeKeys() ? write(call, transaction) : pages.ask(new Evaluate(transaction, Bounds.USUAL));
     return reply.thenApply(Outcome.Executed.class::cast);
+  }
+
+  /** Decides the conditions of a transaction that only reads, at any replica. */
+  CompletionStage<Outcome.Executed> evaluateLocally(Transaction transaction) {
+    return pages.ask(new Evaluate(transaction, Bounds.USUAL), GroupRequest.Kind.STALE_QUERY).thenApply(Outcome.Executed.class::cast);
   }
 
   boolean isStopping() {

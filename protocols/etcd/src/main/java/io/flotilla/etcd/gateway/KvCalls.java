@@ -12,8 +12,10 @@ import io.flotilla.etcd.store.Write;
 import io.flotilla.etcd.wire.KvMessages.CompactionRequest;
 import io.flotilla.etcd.wire.KvMessages.KeyRequest;
 import io.flotilla.etcd.wire.KvMessages.RangeRequest;
+import io.flotilla.etcd.wire.KvMessages.RequestOp;
 import io.flotilla.etcd.wire.KvMessages.TxnRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** The service KV. A put and a deletion are transactions of one operation. */
@@ -44,8 +46,23 @@ final class KvCalls {
     Transaction transaction = Transactions.transactionOf(request, context.settings.maxOperations());
     WrittenKeys.check(transaction);
     Transactions.requireRights(request, context.rightsOf(call));
-    return context.execute(call, transaction)
+    return (isSerializable(request) ? context.evaluateLocally(transaction) : context.execute(call, transaction))
         .thenCompose(executed -> new TxnAnswer(listings, call, executed).of(request, context.header(executed.revision())));
+  }
+
+  /** Whether it has only serializable ranges. One without any operation has not asked for that. */
+  private static boolean isSerializable(TxnRequest request) {
+    return request.success().size() + request.failure().size() > 0
+        && hasOnlySerializableRanges(request.success()) && hasOnlySerializableRanges(request.failure());
+  }
+
+  private static boolean hasOnlySerializableRanges(List<RequestOp> branch) {
+    for (RequestOp operation : branch) {
+      if (!(operation.request() instanceof RangeRequest range && range.serializable())) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private Operation checked(Call call, KeyRequest request) {

@@ -18,7 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** Reads ranges. One in the order of its keys is streamed, and any other is collected first. */
+/** Reads ranges. One that is ordered by its keys is streamed, and any other is collected first. */
 final class Listings {
   private final GatewayContext context;
   private final KnownCounts counts = new KnownCounts();
@@ -36,6 +36,9 @@ final class Listings {
     if (isInKeyOrder || request.countOnly()) {
       return new StreamedRange(context.pages, call, counts, scan.withLimit(limit), RangeResponse.KVS,
           request.serializable()).list();
+    }
+    if (request.sortTarget() == SortTarget.KEY) {
+      return new DescendingRange(context, call, scan, limit, request.serializable()).list();
     }
     Scan all = scan.withValues(scan.withValues() || request.sortTarget() == SortTarget.VALUE);
     return new SortedRange(context, call, orderOf(request), limit, request.serializable()).collect(all)

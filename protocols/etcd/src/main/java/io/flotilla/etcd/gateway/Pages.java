@@ -1,10 +1,12 @@
 package io.flotilla.etcd.gateway;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.flotilla.cluster.client.GroupRequest.Kind;
 import io.flotilla.etcd.store.Entry;
 import io.flotilla.etcd.store.EtcdQuery;
+import io.flotilla.etcd.store.EtcdQuery.AtPosition;
 import io.flotilla.etcd.store.EtcdQuery.AtRevision;
 import io.flotilla.etcd.store.EtcdQuery.ReadChanges;
 import io.flotilla.etcd.store.EtcdQuery.Scan;
@@ -16,6 +18,7 @@ import io.flotilla.etcd.store.EtcdReply.Scanned;
 import io.flotilla.etcd.store.EtcdReply.State;
 import io.flotilla.etcd.store.EtcdReply.Swept;
 import io.flotilla.etcd.store.KeySpan;
+import io.flotilla.etcd.store.Position;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,13 +37,15 @@ final class Pages {
   private static final Kind AT_POSITION = Kind.LEASE_QUERY;
 
   private final EtcdGroup group;
+  private final Leadership leadership;
   private final Self self;
   private final Pacer pacer;
   /** Watchers with the same question share its query. */
   private final Map<ByteBuffer, List<CompletableFuture<EtcdReply>>> shared = new HashMap<>();
 
-  Pages(EtcdGroup group, Self self, Pacer pacer) {
+  Pages(EtcdGroup group, Leadership leadership, Self self, Pacer pacer) {
     this.group = group;
+    this.leadership = leadership;
     this.self = self;
     this.pacer = pacer;
   }
@@ -88,11 +93,39 @@ final class Pages {
     return withinMemory(call, () -> askTogether(query));
   }
 
+  /** A key before a change, with its value. */
+  CompletionStage<Scanned> previous(Call call, Entry changed) {
+    Scan scan = Scan.of(KeySpan.only(changed.key()), new AtPosition(Position.startOf(changed.modRevision())));
+    return withinMemory(call, () -> ask(scan, kindForWatchers())).thenApply(Scanned.class::cast);
+  }
+
+  /** Without a leader, watchers get the history that a replica has. */
+  private Kind kindForWatchers() {
+    return leadership.isLost() ? Kind.STALE_QUERY : AT_POSITION;
+  }
+
+  /** The state from which a new watcher starts. It is linearizable, unless the node has lost the leader. */
+  CompletionStage<State> stateForWatcher() {
+    if (leadership.isLost()) {
+      return state(Kind.STALE_QUERY);
+    }
+    return state(Kind.QUERY).exceptionallyCompose(failure -> leadership.isLost() ? state(Kind.STALE_QUERY) : failedFuture(failure));
+  }
+
+  /** Waits for the next page of the log. Without a leader, it first takes what a replica already has. */
+  CompletionStage<EtcdReply> awaitChanges(ReadChanges query) {
+    if (!leadership.isLost()) {
+      return ask(query, Kind.LONG_UNCONFIRMED_QUERY);
+    }
+    return state(Kind.STALE_QUERY).thenCompose(state ->
+        ask(query, query.from().revision() <= state.revision() ? Kind.STALE_QUERY : Kind.LONG_UNCONFIRMED_QUERY));
+  }
+
   /** Each watcher encodes and sends the page, so many watchers get it one after another. */
   private CompletionStage<EtcdReply> askTogether(ReadChanges query) {
     ByteBuffer question = ByteBuffer.wrap(EtcdQuery.CODEC.encode(query));
     if (!shared.containsKey(question)) {
-      var _ = ask(query, AT_POSITION).whenComplete((reply, failure) -> handOut(shared.remove(question), reply, failure));
+      var _ = ask(query, kindForWatchers()).whenComplete((reply, failure) -> handOut(shared.remove(question), reply, failure));
     }
     CompletableFuture<EtcdReply> page = new CompletableFuture<>();
     shared.computeIfAbsent(question, _ -> new ArrayList<>()).add(page);

@@ -18,7 +18,7 @@ final class Self {
 
   private final ActorRef<GatewayMessage> actor;
   private final ClientTime time;
-  private final GatewayEvents events;
+  final GatewayEvents events;
 
   Self(ActorRef<GatewayMessage> actor, ClientTime time, GatewayEvents events) {
     this.actor = actor;

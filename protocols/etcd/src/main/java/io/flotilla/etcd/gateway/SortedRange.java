@@ -58,15 +58,19 @@ final class SortedRange {
     }
     heldBytes += addedBytes;
     call.hold(addedBytes);
+    throwUnlessWithinMemory(context, call);
+    return page.next().isEmpty() ? completedFuture(null) : context.pages
+        .scan(call, scan.continuedIn(scan.keys().from(page.next().get()), page.at()), maybeStale)
+        .thenCompose(next -> add(scan, next));
+  }
+
+  static void throwUnlessWithinMemory(GatewayContext context, Call call) {
     long maxBytes = context.settings.maxAnswerBytes() / 2;
     if (call.heldBytes() > maxBytes) {
       throw EtcdError.ofFlotilla(Code.RESOURCE_EXHAUSTED,
           "sorted ranges may have at most %d bytes; set a limit, or ask for the order of the keys".formatted(maxBytes))
           .exception();
     }
-    return page.next().isEmpty() ? completedFuture(null) : context.pages
-        .scan(call, scan.continuedIn(scan.keys().from(page.next().get()), page.at()), maybeStale)
-        .thenCompose(next -> add(scan, next));
   }
 
   static long sizeOf(List<Entry> some) {

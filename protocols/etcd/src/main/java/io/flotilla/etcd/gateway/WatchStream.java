@@ -3,7 +3,6 @@ package io.flotilla.etcd.gateway;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.flotilla.cluster.client.ClientTime;
-import io.flotilla.cluster.client.GroupRequest;
 import io.flotilla.etcd.gateway.GatewayMessage.AdvanceWatchers;
 import io.flotilla.etcd.store.EtcdReply.State;
 import io.flotilla.etcd.store.EtcdReply.Swept;
@@ -17,18 +16,15 @@ import io.flotilla.etcd.wire.WatchMessages.WatchRequest;
 import io.flotilla.etcd.wire.WatchMessages.WatchResponse;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 
 /**
  * The watchers of one call. Its requests are answered in their order, because the Go client matches the responses by
@@ -85,7 +81,7 @@ final class WatchStream {
   CompletionStage<Void> onRequest(WatchRequest request) {
     if (request.createRequest().isPresent()) {
       // A watch "from now" must have every write that is acknowledged after it, and none from before its request.
-      CompletionStage<State> state = context.pages.state(GroupRequest.Kind.QUERY);
+      CompletionStage<State> state = context.pages.stateForWatcher();
       requests = requests.thenCompose(_ -> state).thenAccept(now -> create(request.createRequest().get(), now));
     } else if (request.cancelRequest().isPresent()) {
       requests = requests.thenRun(() -> cancel(request.cancelRequest().get().watchId()));
@@ -104,7 +100,7 @@ final class WatchStream {
       DUPLICATE_ID.unless(request.watchId() == 0 || !isInUse(request.watchId()));
       count.add(keys);
     } catch (EtcdException refused) {
-      send(WatchResponse.ofRefusal(context.header(now.revision()), reasonOf(refused.error())));
+      send(WatchResponse.ofRefusal(context.header(now.revision()), reasonOf(context.access.onFailed(call, refused.error()))));
       return;
     }
     long start = request.startRevision() == 0 ? now.revision() + 1 : request.startRevision();
@@ -124,11 +120,9 @@ final class WatchStream {
 
   /** The Go client recognises an expired token by this form, and logs in again. */
   private static String reasonOf(EtcdError error) {
-    String code = Arrays.stream(error.code().name().split("_"))
-        .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT)).collect(Collectors.joining());
     return error.code() == Code.UNKNOWN
         ? error.message()
-        : "rpc error: code = %s desc = %s".formatted(code, error.message());
+        : "rpc error: code = %s desc = %s".formatted(error.code().goName(), error.message());
   }
 
   private boolean isInUse(long id) {

@@ -49,6 +49,7 @@ final class WriteLanes {
   CompletionStage<Outcome> submit(Write write, BooleanSupplier isWanted) {
     Waiting entry = new Waiting(write, isWanted, self.nanos() + group.limit().toNanos(), new CompletableFuture<>());
     waiting.add(entry);
+    self.events.proposed();
     flushSoon();
     return entry.outcome().thenApply(EtcdGroup::unlessRefused);
   }
@@ -84,6 +85,7 @@ final class WriteLanes {
       if (next.isWanted().getAsBoolean() && self.nanos() - next.deadlineNanos() < 0) {
         batch.add(next);
       } else {
+        self.events.proposalsEnded(1, true);
         next.outcome().completeExceptionally(EtcdError.TIMED_OUT.exception());
       }
     }
@@ -103,6 +105,7 @@ final class WriteLanes {
         self.ignoreErrors(self.after(OVERLOAD_PAUSE).thenRun(() -> send(lane, batch)));
         return;
       }
+      self.events.proposalsEnded(batch.size(), failure != null);
       idle.push(new Lane(lane.session(), lane.sequence() + 1));
       flushSoon();
       for (int i = 0; i < batch.size(); i++) {

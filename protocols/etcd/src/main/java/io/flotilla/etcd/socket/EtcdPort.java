@@ -50,9 +50,9 @@ public final class EtcdPort implements Service {
   private final TcpServer server;
 
   /** Throws an {@link IllegalArgumentException} if the port or a file of TLS cannot be used. */
-  public EtcdPort(PortSettings settings, EventLoops loops, Gateway gateway, BooleanSupplier admitsClients) {
+  public EtcdPort(PortSettings settings, EventLoops loops, Gateway gateway, PortMetrics metrics, BooleanSupplier admitsClients) {
     this.gateway = gateway;
-    requests = new Requests(settings, gateway);
+    requests = new Requests(settings, gateway, metrics);
     server = listen(settings, loops, new TcpServer.Protocol() {
       @Override
       public boolean isOpen() {

@@ -1,11 +1,15 @@
 package io.flotilla.etcd.socket;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.Method;
+import io.flotilla.etcd.wire.Request;
+import io.flotilla.port.budget.Share;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -28,11 +32,16 @@ final class GrpcCall extends PortCall {
    * the memory.
    */
   private static final int MAX_UNANSWERED = 256;
+  /** A larger message is unpacked on another thread, because Raft's heartbeats share the connection's thread. */
+  private static final int MAX_QUICK_UNPACKED_BYTES = 16 * 1024;
   private static final Map<String, String> SUCCESS = Map.of("grpc-status", "0");
-  private static final EtcdError COMPRESSED = EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "messages must not be compressed");
+  private static final EtcdError UNKNOWN_ENCODING =
+      EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "a compressed message must have the grpc-encoding gzip");
 
+  private final boolean acceptsGzip;
   private ByteBuf unread = Unpooled.EMPTY_BUFFER;
   private int unanswered;
+  private boolean isUnpacking;
   private boolean hasRequest;
   private boolean hasInputEnded;
   private boolean isEndPassed;
@@ -40,6 +49,7 @@ final class GrpcCall extends PortCall {
 
   GrpcCall(Requests requests, Method method, Head head, Outlet outlet) {
     super(requests, method, head, outlet);
+    acceptsGzip = head.header("grpc-encoding").equals(Optional.of("gzip"));
   }
 
   static CompletionStage<Void> refuse(Outlet outlet, EtcdError error) {
@@ -76,17 +86,18 @@ final class GrpcCall extends PortCall {
   @Override
   void readRequests() {
     boolean mustWait = false;
-    while (unread.readableBytes() >= PREFIX_BYTES) {
+    while (!isUnpacking && unread.readableBytes() >= PREFIX_BYTES) {
       int length = lengthOfNext();
       if (unanswered >= MAX_UNANSWERED) {
         awaitReader();
       }
-      mustWait = unanswered >= MAX_UNANSWERED || !hasRoom(Math.min(length, unread.readableBytes() - PREFIX_BYTES), length);
+      mustWait = unanswered >= MAX_UNANSWERED || !hasRoomForNext(length);
       if (mustWait || unread.readableBytes() < PREFIX_BYTES + length) {
         break;
       }
       passNext(length);
     }
+    mustWait |= isUnpacking;
     unread = unread.isReadable() ? unread.discardReadBytes() : Unpooled.EMPTY_BUFFER;
     if (!mustWait) {
       resume();
@@ -97,7 +108,7 @@ final class GrpcCall extends PortCall {
   }
 
   private int lengthOfNext() {
-    COMPRESSED.unless(unread.getByte(unread.readerIndex()) == 0);
+    UNKNOWN_ENCODING.unless(!isNextCompressed() || acceptsGzip);
     if (hasRequest && !method.hasManyRequests()) {
       throw EtcdError.malformed("the call must have only one request").exception();
     }
@@ -106,11 +117,55 @@ final class GrpcCall extends PortCall {
     return (int) length;
   }
 
+  private boolean isNextCompressed() {
+    return unread.getByte(unread.readerIndex()) != 0;
+  }
+
+  /** The unpacked size is known only at the end of a message. Until then, it may be as large as any request. */
+  private boolean hasRoomForNext(int length) {
+    int arrivedBytes = Math.min(length, unread.readableBytes() - PREFIX_BYTES);
+    if (!isNextCompressed()) {
+      return hasRoom(arrivedBytes, length);
+    }
+    if (arrivedBytes < length) {
+      return hasRoom(arrivedBytes, requests.settings().maxRequestBytes());
+    }
+    long bytes = Math.max(length, Gzip.unpackedBytes(unread.slice(unread.readerIndex() + PREFIX_BYTES, length)));
+    requests.checkSize(bytes);
+    return hasRoom(bytes, bytes);
+  }
+
   private void passNext(int length) {
-    byte[] message = new byte[length];
-    unread.skipBytes(PREFIX_BYTES).readBytes(message);
+    boolean isCompressed = isNextCompressed();
+    ByteBuf sent = unread.skipBytes(PREFIX_BYTES).readSlice(length);
     hasRequest = true;
-    CompletionStage<Void> handled = pass(List.of(requests.decode(method, message)), endArrival(length));
+    if (isCompressed && Gzip.unpackedBytes(sent) > MAX_QUICK_UNPACKED_BYTES) {
+      unpackElsewhere(Unpooled.wrappedBuffer(ByteBufUtil.getBytes(sent)));
+    } else {
+      byte[] message = isCompressed ? Gzip.unpack(sent) : ByteBufUtil.getBytes(sent);
+      passOn(requests.decode(method, message), endArrival(message.length));
+    }
+  }
+
+  /** The call reads no further request meanwhile. The message counts until it is unpacked, even if its client leaves. */
+  private void unpackElsewhere(ByteBuf packed) {
+    awaitReader();
+    isUnpacking = true;
+    Share share = endArrival((int) Gzip.unpackedBytes(packed));
+    var _ = supplyAsync(() -> requests.decode(method, Gzip.unpack(packed)), requests.gateway().slowWork()).whenCompleteAsync((request, failure) -> {
+      isUnpacking = false;
+      if (failure == null) {
+        passOn(request, share);
+        maybeRead();
+      } else {
+        share.close();
+        refuse(errorOf(failure));
+      }
+    }, this::execute);
+  }
+
+  private void passOn(Request request, Share share) {
+    CompletionStage<Void> handled = pass(List.of(request), share);
     if (method.hasManyRequests()) {
       unanswered++;
       var _ = handled.thenRun(() -> execute(() -> {

@@ -2,8 +2,10 @@ package io.flotilla.etcd.socket;
 
 import io.flotilla.etcd.gateway.Metadata;
 import io.flotilla.etcd.wire.EtcdError;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -12,19 +14,28 @@ import java.util.regex.Pattern;
 /**
  * The head of a request in either version of HTTP.
  *
+ * @param target the path with its query
  * @param headers finds the value for a name in lower case, or null
  */
-record Head(String method, String path, Function<String, CharSequence> headers, Peer peer) {
+record Head(String method, String target, Function<String, CharSequence> headers, Peer peer) {
   private static final Pattern TIMEOUT = Pattern.compile("[0-9]{1,8}[HMSmun]");
   private static final Map<Character, ChronoUnit> UNITS =
       Map.of('H', ChronoUnit.HOURS, 'M', ChronoUnit.MINUTES, 'S', ChronoUnit.SECONDS,
       'm', ChronoUnit.MILLIS, 'u', ChronoUnit.MICROS, 'n', ChronoUnit.NANOS);
   private static final String BEARER = "Bearer ";
 
-  /** The target of a request without its query. */
-  static String pathOf(String target) {
+  String path() {
     int query = target.indexOf('?');
     return query < 0 ? target : target.substring(0, query);
+  }
+
+  /** The values of a parameter in the query. One without an equals sign has an empty value. */
+  List<String> parameter(String name) {
+    try {
+      return new QueryStringDecoder(target).parameters().getOrDefault(name, List.of());
+    } catch (IllegalArgumentException _) {
+      throw EtcdError.invalid("the query has a malformed percent sign").exception();
+    }
   }
 
   Optional<String> header(String name) {
@@ -38,7 +49,7 @@ record Head(String method, String path, Function<String, CharSequence> headers, 
         .map(value -> value.startsWith(BEARER) ? value.substring(BEARER.length()) : value);
     boolean requiresLeader =
         header("hasleader").or(() -> header("grpc-metadata-hasleader")).filter("true"::equals).isPresent();
-    return new Metadata(token, peer.certificateName, requiresLeader, header("grpc-timeout").map(Head::timeoutOf));
+    return new Metadata(peer.address, token, peer.certificateName, requiresLeader, header("grpc-timeout").map(Head::timeoutOf));
   }
 
   private static Duration timeoutOf(String text) {

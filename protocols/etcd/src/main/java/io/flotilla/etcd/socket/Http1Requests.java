@@ -90,7 +90,7 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
     if (HttpUtil.is100ContinueExpected(request)) {
       var _ = link.channel().writeAndFlush(Unpooled.wrappedBuffer(CONTINUE));
     }
-    Head head = new Head(request.method().name(), Head.pathOf(request.uri()), request.headers()::get, peer);
+    Head head = new Head(request.method().name(), request.uri(), request.headers()::get, peer);
     outlet.connect(() -> requests.open(head, outlet, false), hasNoBody);
   }
 

@@ -23,16 +23,18 @@ final class Http2Outlet implements Outlet {
   private final ChannelHandlerContext context;
   private final Http2Stream stream;
   private final Peer peer;
+  private final boolean isHead;
   private Incoming incoming = Incoming.IGNORED;
   private boolean isReading = true;
   /** Received while the stream was not reading. The client's window stays smaller by these. */
   private int withheldBytes;
 
-  Http2Outlet(Http2ConnectionHandler connection, ChannelHandlerContext context, Http2Stream stream, Peer peer) {
+  Http2Outlet(Http2ConnectionHandler connection, ChannelHandlerContext context, Http2Stream stream, Head head) {
     this.connection = connection;
     this.context = context;
     this.stream = stream;
-    this.peer = peer;
+    peer = head.peer();
+    isHead = head.method().equals("HEAD");
   }
 
   void connect(Incoming request) {
@@ -65,8 +67,9 @@ final class Http2Outlet implements Outlet {
 
   @Override
   public CompletionStage<Void> respond(int status, Map<String, String> headers, byte[] body) {
-    ChannelFuture written = writeHeaders(headersOf(headers).status(Integer.toString(status)), body.length == 0);
-    return Outlet.whenDone(body.length == 0 ? written : writeData(Unpooled.wrappedBuffer(body), true));
+    boolean isEmpty = isHead || body.length == 0;
+    ChannelFuture written = writeHeaders(headersOf(headers).status(Integer.toString(status)), isEmpty);
+    return Outlet.whenDone(isEmpty ? written : writeData(Unpooled.wrappedBuffer(body), true));
   }
 
   @Override

@@ -111,11 +111,10 @@ final class Http2Streams extends Http2ConnectionHandler {
     public void onHeadersRead(ChannelHandlerContext context, int id, Http2Headers headers, int padding,
         boolean endsStream) {
       if (!streams.containsKey(id)) {
-        Http2Outlet outlet = new Http2Outlet(Http2Streams.this, context, connection().stream(id), peer);
+        Head head = new Head(Objects.toString(headers.method(), ""), Objects.toString(headers.path(), ""), headers::get, peer);
+        Http2Outlet outlet = new Http2Outlet(Http2Streams.this, context, connection().stream(id), head);
         streams.put(id, outlet);
-        String path = Head.pathOf(Objects.toString(headers.path(), ""));
-        outlet.connect(requests.open(new Head(Objects.toString(headers.method(), ""), path, headers::get, peer),
-            outlet, true));
+        outlet.connect(requests.open(head, outlet, true));
       }
       if (endsStream && streams.containsKey(id)) {
         streams.get(id).incoming().onEnd();

@@ -18,16 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One call of the JSON gateway. Its whole body is read first. The responses of a stream are lines of
  * {@code {"result":…}}.
  */
 final class JsonCall extends PortCall {
-  private static final Logger LOG = LoggerFactory.getLogger(EtcdPort.class);
-  private static final String CONTENT_TYPE = "application/json";
+  static final String CONTENT_TYPE = "application/json";
   private static final int MAX_STREAM_REQUESTS = 256;
   /** Base64 makes a request a third longer, and the names of its fields add to that. */
   private static final int BODY_FACTOR = 2;
@@ -59,7 +56,7 @@ final class JsonCall extends PortCall {
     }
   }
 
-  static CompletionStage<Void> respond(Outlet outlet, Code code, String json) {
+  private static CompletionStage<Void> respond(Outlet outlet, Code code, String json) {
     return outlet.respond(code.httpStatus(), Map.of("content-type", CONTENT_TYPE), json.getBytes(UTF_8));
   }
 
@@ -122,13 +119,6 @@ final class JsonCall extends PortCall {
         refuse(errorOf(failure));
       }
     }, this::execute);
-  }
-
-  private static EtcdError errorOf(Throwable failure) {
-    return EtcdError.in(failure).orElseGet(() -> {
-      LOG.error("The body of an etcd client's request could not be parsed", failure);
-      return EtcdError.BUG;
-    });
   }
 
   /** An empty body stands for a request without fields. Thread-safe. */

@@ -8,6 +8,7 @@ import java.util.concurrent.RejectedExecutionException;
 /** One connection, with the common name in its client's certificate. */
 final class Peer {
   final Link link;
+  final String address;
   final Accounts accounts;
   /** Empty until a caller has proved a name. */
   Optional<User> user = Optional.empty();
@@ -16,6 +17,7 @@ final class Peer {
 
   Peer(Link link, Accounts accounts, Optional<String> certificateName) {
     this.link = link;
+    address = link.peer().getAddress().getHostAddress();
     this.accounts = accounts;
     this.certificateName = certificateName;
   }

@@ -16,12 +16,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What a call has in common in gRPC and in JSON: it stands between an {@link Outlet} and the gateway, and changes
  * threads for both.
  */
 abstract class PortCall implements Incoming, Sink {
+  private static final Logger LOG = LoggerFactory.getLogger(EtcdPort.class);
   /**
    * An error can follow so few unsent bytes. More of them are dropped, because the gateway no longer counts their
    * memory.
@@ -185,6 +188,14 @@ abstract class PortCall implements Incoming, Sink {
     return handled.thenRun(share::close);
   }
 
+  /** The error for the client. A failure that is no {@link EtcdException} is a bug, and is logged. */
+  static EtcdError errorOf(Throwable failure) {
+    return EtcdError.in(failure).orElseGet(() -> {
+      LOG.error("A request at etcd's port has failed", failure);
+      return EtcdError.BUG;
+    });
+  }
+
   final void execute(Runnable task) {
     boolean _ = peer.execute(task);
   }
@@ -201,12 +212,12 @@ abstract class PortCall implements Incoming, Sink {
     endPause();
   }
 
-  /** A stream may be silent for any time, but only if its caller has a name. */
+  /** A stream may be silent for any time, but only if its caller has a name or needs none. */
   @Override
   public final void checkArrival() {
     if (takesInput && arrivingSinceNanos.isPresent() && isLate(arrivingSinceNanos.getAsLong())) {
       refuse(arriving.filter(Share::awaitsRoom).isPresent() ? EtcdError.TOO_MANY_REQUESTS : TOO_SLOW);
-    } else if (takesInput && isLate(openedNanos)) {
+    } else if (takesInput && isLate(openedNanos) && method != Method.HEALTH_WATCH) {
       requests.recognise(head).ifPresent(this::refuse);
     }
   }
@@ -230,6 +241,7 @@ abstract class PortCall implements Incoming, Sink {
   public final CompletionStage<Void> write(Piece piece) {
     CompletableFuture<Void> written = new CompletableFuture<>();
     int sizeBytes = piece.bytes().length;
+    requests.metrics().sent(sizeBytes);
     boolean isRunning = peer.execute(() -> {
       isAnswered = piece.endsCall();
       isWithinMessage = !piece.isLast();

@@ -1,7 +1,6 @@
 package io.flotilla.etcd.socket;
 
 import io.flotilla.etcd.gateway.Gateway;
-import io.flotilla.etcd.wire.ClusterMessages;
 import io.flotilla.etcd.wire.Code;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.EtcdException;
@@ -20,21 +19,23 @@ final class Requests {
 
   /** etcd lets gRPC receive this much more than a request may have, and has another error beyond that. */
   private static final int GRPC_SPARE_BYTES = 512 * 1024;
-  private static final String VERSIONS =
-      "{\"etcdserver\":\"%1$s\",\"etcdcluster\":\"%1$s\"}".formatted(ClusterMessages.VERSION);
   /** Any page could otherwise post to a port on loopback. */
   private static final EtcdError FROM_BROWSER =
       EtcdError.ofFlotilla(Code.PERMISSION_DENIED, "requests of web pages are refused");
 
   private final PortSettings settings;
   private final Gateway gateway;
+  private final PortMetrics metrics;
+  private final PlainRequests plain;
   private final FairBudget calls;
   private final FairBudget memory;
   private final FairBudget paused;
 
-  Requests(PortSettings settings, Gateway gateway) {
+  Requests(PortSettings settings, Gateway gateway, PortMetrics metrics) {
     this.settings = settings;
     this.gateway = gateway;
+    this.metrics = metrics;
+    plain = new PlainRequests(gateway, metrics);
     calls = new FairBudget(settings.maxCalls(), 1, System::nanoTime); // So strangers cannot keep a client from its login.
     memory = new FairBudget(settings.maxBytesInFlight(), PortSettings.ALLOWANCE_BYTES, System::nanoTime);
     paused = new FairBudget(settings.maxBytesInFlight(), 0, System::nanoTime);
@@ -46,6 +47,10 @@ final class Requests {
 
   Gateway gateway() {
     return gateway;
+  }
+
+  PortMetrics metrics() {
+    return metrics;
   }
 
   Accounts newAccounts() {
@@ -110,20 +115,13 @@ final class Requests {
   }
 
   private Incoming answerPlainly(Head head, Outlet outlet) {
-    switch (head.method().equals("GET") ? head.path() : "") {
-      case "/version" -> JsonCall.respond(outlet, Code.OK, VERSIONS);
-      case "/livez" -> answerHealth(outlet, true);
-      case "/health", "/readyz" ->
-          gateway.isHealthy().thenAccept(isHealthy -> head.peer().execute(() -> answerHealth(outlet, isHealthy)));
-      default -> throw (Method.ofJsonPath(head.path()).isPresent()
+    var _ = recognise(head);
+    if (!plain.maybeAnswer(head, outlet)) {
+      throw (Method.ofJsonPath(head.path()).isPresent()
           ? EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "the method must be POST")
           : refusalOf(head.path(), false)).exception();
     }
     return Incoming.IGNORED;
-  }
-
-  private static void answerHealth(Outlet outlet, boolean isHealthy) {
-    var _ = JsonCall.respond(outlet, isHealthy ? Code.OK : Code.UNAVAILABLE, "{\"health\":\"%s\"}".formatted(isHealthy));
   }
 
   void checkSize(long messageBytes) {
@@ -136,6 +134,7 @@ final class Requests {
 
   Request decode(Method method, byte[] message) {
     checkSize(message.length);
+    metrics.received(message.length);
     return Protobuf.decode(method.request(), message, settings.maxElements());
   }
 }

@@ -15,7 +15,7 @@ public final class ClusterMessages {
   public record MemberListRequest(@Field(1) boolean linearizable) implements Request {}
 
   public record Member(@Field(value = 1, name = "ID") long id, @Field(2) String name,
-      @Field(value = 4, name = "clientURLs") List<String> clientUrls) {}
+      @Field(value = 3, name = "peerURLs") List<String> peerUrls, @Field(value = 4, name = "clientURLs") List<String> clientUrls) {}
 
   public record MemberListResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) List<Member> members) {}
 
@@ -31,6 +31,12 @@ public final class ClusterMessages {
       @Field(value = 7, name = "raftAppliedIndex") long raftAppliedIndex, @Field(8) List<String> errors,
       @Field(value = 9, name = "dbSizeInUse") long dbSizeInUse,
       @Field(value = 12, name = "dbSizeQuota") long dbSizeQuota) {}
+
+  public record SnapshotRequest() implements Request {}
+
+  public record SnapshotResponse(@Field(1) Optional<ResponseHeader> header, @Field(2) long remainingBytes, @Field(3) byte[] blob) {}
+
+  public record MoveLeaderRequest(@Field(value = 1, name = "targetID") long targetId) implements Request {}
 
   public record AuthenticateRequest(@Field(1) String name, @Field(2) String password) implements Request {}
 

@@ -1,5 +1,9 @@
 package io.flotilla.etcd.wire;
 
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
 /** The status codes of gRPC that the service uses, each with the status that it has in HTTP. */
 public enum Code {
   OK(0, 200),
@@ -27,6 +31,16 @@ public enum Code {
 
   public int number() {
     return number;
+  }
+
+  /** As Go spells it, in etcd's texts and metrics. */
+  public String goName() {
+    return switch (this) {
+      case OK -> "OK";
+      case CANCELLED -> "Canceled";
+      default -> Arrays.stream(name().split("_")).map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+          .collect(Collectors.joining());
+    };
   }
 
   public int httpStatus() {

@@ -21,6 +21,7 @@ public record EtcdError(Code code, String message) {
   public static final EtcdError LEASE_EXISTS = ofEtcd(Code.FAILED_PRECONDITION, "lease already exists");
   public static final EtcdError TTL_TOO_LARGE = ofEtcd(Code.OUT_OF_RANGE, "too large lease TTL");
   public static final EtcdError NO_LEADER = ofEtcd(Code.UNAVAILABLE, "no leader");
+  public static final EtcdError BAD_TRANSFEREE = ofEtcd(Code.FAILED_PRECONDITION, "bad leader transferee");
   public static final EtcdError TIMED_OUT = ofEtcd(Code.UNAVAILABLE, "request timed out");
   public static final EtcdError STOPPED = ofEtcd(Code.UNAVAILABLE, "server stopped");
   public static final EtcdError USER_EMPTY = ofEtcd(Code.INVALID_ARGUMENT, "user name is empty");

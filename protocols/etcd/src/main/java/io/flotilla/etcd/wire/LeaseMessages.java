@@ -10,6 +10,9 @@ public final class LeaseMessages {
   /** An entry in the list of leases. */
   public record LeaseReference(@Field(value = 1, name = "ID") long id) {}
 
+  /** A lease in etcd's database. {@code remainingTtl} is 0 unless etcd has made a checkpoint. */
+  public record StoredLease(@Field(1) long id, @Field(2) long ttl, @Field(3) long remainingTtl) {}
+
   public record LeaseGrantRequest(@Field(value = 1, name = "TTL") long ttl, @Field(value = 2, name = "ID") long id)
       implements Request {}
 

@@ -8,8 +8,13 @@ import io.flotilla.etcd.wire.ClusterMessages.AuthenticateResponse;
 import io.flotilla.etcd.wire.ClusterMessages.DefragmentRequest;
 import io.flotilla.etcd.wire.ClusterMessages.MemberListRequest;
 import io.flotilla.etcd.wire.ClusterMessages.MemberListResponse;
+import io.flotilla.etcd.wire.ClusterMessages.MoveLeaderRequest;
+import io.flotilla.etcd.wire.ClusterMessages.SnapshotRequest;
+import io.flotilla.etcd.wire.ClusterMessages.SnapshotResponse;
 import io.flotilla.etcd.wire.ClusterMessages.StatusRequest;
 import io.flotilla.etcd.wire.ClusterMessages.StatusResponse;
+import io.flotilla.etcd.wire.HealthMessages.HealthCheckRequest;
+import io.flotilla.etcd.wire.HealthMessages.HealthCheckResponse;
 import io.flotilla.etcd.wire.KvMessages.CompactionRequest;
 import io.flotilla.etcd.wire.KvMessages.DeleteRangeRequest;
 import io.flotilla.etcd.wire.KvMessages.DeleteRangeResponse;
@@ -73,9 +78,13 @@ public enum Method {
   STATUS("etcdserverpb.Maintenance/Status", "maintenance/status", StatusRequest.class, StatusResponse.class),
   ALARM("etcdserverpb.Maintenance/Alarm", "maintenance/alarm", AlarmRequest.class, Done.class),
   DEFRAGMENT("etcdserverpb.Maintenance/Defragment", "maintenance/defragment", DefragmentRequest.class, Done.class),
+  SNAPSHOT("etcdserverpb.Maintenance/Snapshot", "maintenance/snapshot", SnapshotRequest.class, SnapshotResponse.class),
+  MOVE_LEADER("etcdserverpb.Maintenance/MoveLeader", "maintenance/transfer-leadership", MoveLeaderRequest.class, Done.class),
   AUTHENTICATE("etcdserverpb.Auth/Authenticate", "auth/authenticate", AuthenticateRequest.class,
       AuthenticateResponse.class),
-  AUTH_STATUS("etcdserverpb.Auth/AuthStatus", "auth/status", AuthStatusRequest.class, AuthStatusResponse.class);
+  AUTH_STATUS("etcdserverpb.Auth/AuthStatus", "auth/status", AuthStatusRequest.class, AuthStatusResponse.class),
+  HEALTH_CHECK("grpc.health.v1.Health/Check", "health/check", HealthCheckRequest.class, HealthCheckResponse.class),
+  HEALTH_WATCH("grpc.health.v1.Health/Watch", "health/watch", HealthCheckRequest.class, HealthCheckResponse.class);
 
   private static final Map<String, Method> BY_GRPC_PATH = byPath(Method::grpcPath);
   private static final Map<String, Method> BY_JSON_PATH = byPath(Method::jsonPath);
@@ -108,9 +117,7 @@ public enum Method {
   /** The answer to any other path. It names Flotilla's command if there is one. */
   public static EtcdError refusalOf(String path) {
     String lower = path.toLowerCase(Locale.ROOT);
-    String advice = Stream.of(Map.entry("auth", "access"), Map.entry("member", "nodes"),
-        Map.entry("snapshot", "backup create"),
-            Map.entry("leader", "groups"), Map.entry("downgrade", "upgrade"))
+    String advice = Stream.of(Map.entry("auth", "access"), Map.entry("member", "nodes"), Map.entry("downgrade", "upgrade"))
         .filter(subject -> lower.contains(subject.getKey())).findFirst()
         .map(subject -> "; use 'flotilla %s'".formatted(subject.getValue())).orElse("");
     return EtcdError.ofFlotilla(Code.UNIMPLEMENTED, "this call is not offered" + advice);
@@ -137,7 +144,7 @@ public enum Method {
   }
 
   public boolean hasManyResponses() {
-    return hasManyRequests() || this == OBSERVE;
+    return hasManyRequests() || this == OBSERVE || this == SNAPSHOT || this == HEALTH_WATCH;
   }
 
   /** Whether a call may last for any time, even in a healthy cluster. */

@@ -8,4 +8,5 @@ public sealed interface Request permits KvMessages.KeyRequest, KvMessages.Compac
     LockMessages.LockRequest, LockMessages.UnlockRequest, LockMessages.CampaignRequest, LockMessages.ProclaimRequest,
     LockMessages.LeaderRequest, LockMessages.ObserveRequest, LockMessages.ResignRequest,
     ClusterMessages.MemberListRequest, ClusterMessages.StatusRequest, ClusterMessages.AlarmRequest,
-    ClusterMessages.DefragmentRequest, ClusterMessages.AuthenticateRequest, ClusterMessages.AuthStatusRequest {}
+    ClusterMessages.DefragmentRequest, ClusterMessages.AuthenticateRequest, ClusterMessages.AuthStatusRequest,
+    ClusterMessages.SnapshotRequest, ClusterMessages.MoveLeaderRequest, HealthMessages.HealthCheckRequest {}

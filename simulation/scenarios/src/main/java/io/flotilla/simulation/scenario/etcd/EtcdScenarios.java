@@ -20,7 +20,11 @@ public final class EtcdScenarios {
         new Scenario("ET9", "LeasesThroughElections", LeaseScenarios::throughElections),
         new Scenario("ET10", "QueueOfALock", LeaseScenarios::queueOfALock),
         new Scenario("ET11", "EtcdBackupAndRestore", world -> new RestoreScenario(world).play()),
-        new Scenario("ET12", "ObserverOfAQuietElection", LeaseScenarios::observerOfAQuietElection));
+        new Scenario("ET12", "ObserverOfAQuietElection", LeaseScenarios::observerOfAQuietElection),
+        new Scenario("ET13", "EtcdSnapshots", OperatorScenarios::snapshotsDuringWrites),
+        new Scenario("ET14", "TheLastEtcdNode", OperatorScenarios::lastNode),
+        new Scenario("ET15", "MovedEtcdLeader", OperatorScenarios::movedLeader),
+        new Scenario("ET16", "DescendingRanges", KeyScenarios::descendingRanges));
   }
 
   public static Scenario swarm() {

@@ -23,6 +23,7 @@ import io.flotilla.simulation.cluster.ClusterSimulation;
 import io.flotilla.simulation.law.LawBroken;
 import io.flotilla.simulation.world.Node;
 import io.flotilla.simulation.world.World;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,10 +45,10 @@ final class EtcdStory {
   static final Duration SWEEP_DELAY = Duration.ofMillis(500);
   /** So even a few small keys need several pages. */
   static final PageLimits SMALL_PAGES = new PageLimits(300, 5);
+  /** The temporary file of a snapshot is a real one. It has no name, and no effect on the order of events. */
+  static final Path SPOOL = Path.of(System.getProperty("java.io.tmpdir"));
   private static final int NODES = 3;
   private static final int MAX_ANSWER_BYTES = 16 * 1024;
-  private static final GatewaySettings SETTINGS =
-      new GatewaySettings(Duration.ofSeconds(3), 128, 1_000, MAX_ANSWER_BYTES, SWEEP_DELAY, Optional.empty());
 
   /** The response of a call, or its error. */
   record Answer<R>(Optional<R> response, Optional<EtcdError> error) {}
@@ -56,8 +57,10 @@ final class EtcdStory {
   final ClusterSimulation cluster;
   final ModelStore model;
   final KvClient kv;
+  private final GatewaySettings settings;
   private final ObservedStore.Replicas replicas = new ObservedStore.Replicas();
   private final Map<String, Gateway> gateways = new HashMap<>();
+  private final Map<String, Long> leaderlessNanos = new HashMap<>();
 
   EtcdStory(World world) {
     this(world, SMALL_PAGES, "");
@@ -65,7 +68,12 @@ final class EtcdStory {
 
   /** {@code config} has lines of {@code application.conf}. */
   EtcdStory(World world, PageLimits limits, String config) {
+    this(world, limits, config, MAX_ANSWER_BYTES);
+  }
+
+  EtcdStory(World world, PageLimits limits, String config, int maxAnswerBytes) {
     this.world = world;
+    settings = new GatewaySettings(Duration.ofSeconds(3), 128, 1_000, maxAnswerBytes, SWEEP_DELAY, Optional.empty());
     model = new ModelStore(world);
     kv = new KvClient(this);
     cluster = ClusterSimulation.of(world, NODES, 0).config(config).with(node -> startService(node, limits));
@@ -75,7 +83,18 @@ final class EtcdStory {
   }
 
   /** A bug must not hide behind the error that its client gets. */
-  private record BugWatch(World world) implements GatewayEvents {
+  private final class GatewayWatch implements GatewayEvents {
+    private final String node;
+
+    GatewayWatch(String node) {
+      this.node = node;
+    }
+
+    @Override
+    public void leaderLost() {
+      leaderlessNanos.put(node, world.nowNanos());
+    }
+
     @Override
     public void ended(Method method, Code code, long durationNanos) {}
 
@@ -86,7 +105,7 @@ final class EtcdStory {
   }
 
   private Service startService(NodeContext context, PageLimits limits) {
-    Gateway gateway = new Gateway(context, SETTINGS, Access.OFF, new BugWatch(world));
+    Gateway gateway = new Gateway(context, settings, Access.OFF, new GatewayWatch(context.self().id()), SPOOL);
     gateways.put(context.self().id(), gateway);
     EtcdService service = EtcdService.withGateway(context, gateway, "http://" + context.self().id(), limits);
     return new Service() {
@@ -130,6 +149,11 @@ final class EtcdStory {
     return gateways.get(node.id());
   }
 
+  /** Whether the node's gateway has been without a leader at any moment since then. */
+  boolean hasLackedLeader(Node node, long sinceNanos) {
+    return leaderlessNanos.getOrDefault(node.id(), Long.MIN_VALUE) >= sinceNanos;
+  }
+
   EtcdGroup group(Node node) {
     return new EtcdGroup(cluster.groups(node.id()), LIMIT);
   }
@@ -150,8 +174,12 @@ final class EtcdStory {
   }
 
   <R> CompletableFuture<Answer<R>> call(Node node, Method method, Request request, Class<R> type) {
+    return call(node, method, Metadata.NONE, request, type);
+  }
+
+  <R> CompletableFuture<Answer<R>> call(Node node, Method method, Metadata metadata, Request request, Class<R> type) {
     List<R> responses = new ArrayList<>();
-    SimulatedCall<R> call = open(node, method, Metadata.NONE, type, responses::add);
+    SimulatedCall<R> call = open(node, method, metadata, type, responses::add);
     call.send(request);
     return call.ended().thenApply(error -> new Answer<>(responses.stream().findFirst(), error));
   }

@@ -94,13 +94,14 @@ final class EtcdSwarm {
 
   private CompletableFuture<?> anyCallAboutKeys(Node node) {
     KvClient kv = story.kv;
-    return switch (random.nextInt(12)) {
+    return switch (random.nextInt(13)) {
       case 0, 1, 2, 3 -> kv.put(node, anyOf(KEYS), 0, random.nextInt(4) == 0 ? 200 : 0);
       case 4 -> kv.delete(node, anyOf(SPANS));
       case 5, 6 -> kv.swap(node, "a",
           story.model.now().stream().filter(each -> each.key().equals("a")).mapToLong(Kv::modRevision).sum(), "b");
       case 7 -> kv.list(node, 1 + random.nextInt(3));
       case 8 -> kv.compact(node, recentRevision());
+      case 9 -> kv.range(node, KvClient.descendingRangeOf(anyOf(SPANS), random.nextBoolean() ? 0 : recentRevision(), random.nextInt(6)));
       default -> kv.range(node, KvClient.rangeOf(anyOf(SPANS), random.nextBoolean() ? 0 : recentRevision(),
           random.nextInt(3), random.nextInt(4) == 0));
     };

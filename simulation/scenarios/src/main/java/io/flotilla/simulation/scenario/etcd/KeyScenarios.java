@@ -76,6 +76,21 @@ final class KeyScenarios {
     require(story.await(story.kv.list(node, 3)), EtcdStory.PROGRESS, "the list fails");
   }
 
+  /** A descending range is exact with any limit, although it is larger than the gateway's memory for answers. */
+  static void descendingRanges(World world) {
+    EtcdStory story = new EtcdStory(world, world.random().nextBoolean() ? EtcdStory.SMALL_PAGES : PageLimits.USUAL, "");
+    Node node = story.follower();
+    for (int number = 10; number < 50; number++) {
+      story.expectSuccess(story.kv.put(node, "k" + number, 0, 400 + world.random().nextInt(400)));
+    }
+    story.expectSuccess(story.kv.delete(node, KeySpan.ofPrefix(Kv.bytes("k3"))));
+    for (int limit : List.of(0, 1, 2, 7, 11, 29, 30, 31)) {
+      CompletableFuture<EtcdStory.Answer<RangeResponse>> range = story.kv.range(node, KvClient.descendingRangeOf(KvClient.ALL, 0, limit));
+      story.expectSuccess(story.kv.put(node, "k10", 0, 500));
+      story.expectSuccess(range);
+    }
+  }
+
   /** A full group refuses puts. It accepts renewals, deletions and compactions, and then has room again by itself. */
   static void fullGroup(World world) {
     EtcdStory story = new EtcdStory(world, PageLimits.USUAL, "flotilla.raft.max-state-size = 32 KiB");

@@ -65,6 +65,11 @@ final class KvClient {
         isSerializable, false, false, 0, 0, 0, 0);
   }
 
+  static RangeRequest descendingRangeOf(KeySpan keys, long revision, long limit) {
+    return new RangeRequest(keys.start(), rangeEndOf(keys), limit, revision, SortOrder.DESCEND, SortTarget.KEY,
+        false, false, false, 0, 0, 0, 0);
+  }
+
   static long revisionOf(Optional<ResponseHeader> header) {
     return header.orElseThrow().revision();
   }
@@ -92,7 +97,8 @@ final class KvClient {
 
   void checkRange(RangeRequest request, RangeResponse response, long revision) {
     List<Kv> all = model.at(revision, KeySpan.of(request.key(), request.rangeEnd()));
-    List<Kv> expected = all.stream().limit(request.limit() == 0 ? all.size() : request.limit()).toList();
+    List<Kv> ordered = request.sortOrder() == SortOrder.DESCEND ? all.reversed() : all;
+    List<Kv> expected = ordered.stream().limit(request.limit() == 0 ? all.size() : request.limit()).toList();
     boolean isExact = kvsOf(response.kvs()).equals(expected) && response.count() == all.size()
         && response.more() == (expected.size() < all.size());
     world.check(isExact, EXACT_RANGES, "at revision %d, a range has %s of %d, but the model has %s", revision,

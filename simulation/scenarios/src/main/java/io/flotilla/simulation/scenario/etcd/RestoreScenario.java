@@ -2,13 +2,13 @@ package io.flotilla.simulation.scenario.etcd;
 
 import static io.flotilla.simulation.law.LawBroken.require;
 
+import io.flotilla.etcd.gateway.EtcdBackup;
 import io.flotilla.etcd.gateway.Metadata;
 import io.flotilla.etcd.store.EtcdCommand;
 import io.flotilla.etcd.store.EtcdReply;
 import io.flotilla.etcd.store.EtcdReply.ImportRefused;
 import io.flotilla.etcd.store.EtcdReply.State;
 import io.flotilla.etcd.store.Saved;
-import io.flotilla.etcd.transfer.EtcdBackup;
 import io.flotilla.etcd.wire.KvMessages.RangeResponse;
 import io.flotilla.etcd.wire.Method;
 import io.flotilla.etcd.wire.WatchMessages.WatchCreateRequest;

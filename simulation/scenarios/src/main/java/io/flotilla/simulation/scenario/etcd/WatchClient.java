@@ -2,6 +2,7 @@ package io.flotilla.simulation.scenario.etcd;
 
 import static io.flotilla.simulation.law.LawBroken.require;
 
+import io.flotilla.cluster.client.ClientTime;
 import io.flotilla.etcd.gateway.Metadata;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.wire.Empty;
@@ -43,6 +44,8 @@ final class WatchClient {
     /** The first revision that the client may lack. 0 until a watch "from now" is created. */
     private long nextRevision;
     private long sentRevision;
+    private long sentNanos;
+    private boolean wasSentWithoutLeader;
     private boolean isCompacted;
 
     private Watched(KeySpan keys, long startRevision, boolean takesFragments) {
@@ -75,7 +78,7 @@ final class WatchClient {
     this.story = story;
     this.world = story.world;
     this.model = story.model;
-    metadata = new Metadata(Optional.empty(), Optional.empty(), requiresLeader, Optional.empty());
+    metadata = new Metadata("", Optional.empty(), Optional.empty(), requiresLeader, Optional.empty());
     connect(node);
   }
 
@@ -89,9 +92,25 @@ final class WatchClient {
     var _ = call.ended().thenAccept(error -> {
       if (!isClosed) {
         errors.add(error.orElseThrow());
-        connect(story.nodes().get((story.nodes().indexOf(node) + 1) % story.nodes().size()));
+        reconnect(error.get());
       }
     });
+  }
+
+  /** A node without a leader refuses at once, so without a pause no time would pass. */
+  private void reconnect(EtcdError error) {
+    Node next = story.nodes().get((story.nodes().indexOf(node) + 1) % story.nodes().size());
+    if (error.equals(EtcdError.NO_LEADER)) {
+      world.after(ClientTime.RETRY_PAUSE, () -> connectUnlessClosed(next));
+    } else {
+      connect(next);
+    }
+  }
+
+  private void connectUnlessClosed(Node next) {
+    if (!isClosed) {
+      connect(next);
+    }
   }
 
   // Requests
@@ -107,6 +126,8 @@ final class WatchClient {
   private void create(Watched watched) {
     watched.fragments.clear();
     watched.sentRevision = model.revision();
+    watched.sentNanos = world.nowNanos();
+    watched.wasSentWithoutLeader = story.gateway(node).hasLostLeader();
     uncreated.add(watched);
     call.send(new WatchRequest(Optional.of(new WatchCreateRequest(watched.keys.start(),
         KvClient.rangeEndOf(watched.keys), watched.nextRevision,
@@ -164,7 +185,8 @@ final class WatchClient {
   }
 
   private void onCreated(long id, Watched watched, long revision) {
-    world.check(revision >= watched.sentRevision, KvClient.LINEARIZABILITY,
+    boolean mayBeStale = watched.wasSentWithoutLeader || story.hasLackedLeader(node, watched.sentNanos);
+    world.check(revision >= watched.sentRevision || mayBeStale, KvClient.LINEARIZABILITY,
         "a watch after revision %d is created at %d", watched.sentRevision, revision);
     byId.put(id, watched);
     watched.nextRevision = watched.nextRevision == 0 ? revision + 1 : watched.nextRevision;

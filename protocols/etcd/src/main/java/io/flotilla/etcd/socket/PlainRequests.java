@@ -1,0 +1,74 @@
+package io.flotilla.etcd.socket;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.flotilla.etcd.gateway.Gateway;
+import io.flotilla.etcd.wire.ClusterMessages;
+import io.flotilla.etcd.wire.Code;
+import io.flotilla.etcd.wire.EtcdError;
+import io.flotilla.etcd.wire.EtcdException;
+import io.flotilla.port.budget.Share;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** Answers the requests that are not calls: the version, the probes and the metrics. Thread-safe. */
+final class PlainRequests {
+  /** HAProxy checks with OPTIONS, and other load balancers with HEAD. */
+  private static final Set<String> METHODS = Set.of("GET", "HEAD", "OPTIONS");
+  private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";
+  private static final PlainAnswer VERSIONS = new PlainAnswer(Code.OK, JsonCall.CONTENT_TYPE,
+      "{\"etcdserver\":\"%1$s\",\"etcdcluster\":\"%1$s\"}".formatted(ClusterMessages.VERSION));
+  private static final EtcdError NO_CREDENTIAL =
+      EtcdError.ofFlotilla(Code.UNAUTHENTICATED, "the request must have a valid token (Authorization: Bearer) or client certificate");
+
+  private final Gateway gateway;
+  private final PortMetrics metrics;
+  private final Probes probes;
+
+  PlainRequests(Gateway gateway, PortMetrics metrics) {
+    this.gateway = gateway;
+    this.metrics = metrics;
+    probes = new Probes(gateway.health());
+  }
+
+  /** Returns false if the request is not of this kind. Throws an {@link EtcdException} to refuse it. */
+  boolean maybeAnswer(Head head, Outlet outlet) {
+    Optional<Supplier<CompletionStage<PlainAnswer>>> answer = switch (METHODS.contains(head.method()) ? head.path() : "") {
+      case "" -> Optional.empty();
+      case "/version" -> Optional.of(() -> completedFuture(VERSIONS));
+      case "/metrics" -> Optional.of(() -> scrape(head));
+      default -> probes.find(head);
+    };
+    answer.ifPresent(known -> answer(head.peer(), outlet, known));
+    return answer.isPresent();
+  }
+
+  private CompletionStage<PlainAnswer> scrape(Head head) {
+    try {
+      gateway.admitScraper(head.metadata());
+    } catch (EtcdException refused) {
+      throw refused.error().equals(EtcdError.USER_EMPTY) ? NO_CREDENTIAL.exception() : refused;
+    }
+    return metrics.scrape().thenApply(text -> new PlainAnswer(Code.OK, PROMETHEUS_TEXT, text));
+  }
+
+  /** The request counts as a call. Otherwise one connection could start any number of checks. */
+  private static void answer(Peer peer, Outlet outlet, Supplier<CompletionStage<PlainAnswer>> answer) {
+    Share place = peer.accounts.calls().newShare();
+    EtcdError.TOO_MANY_REQUESTS.unless(place.tryGrow(1));
+    var _ = completedFuture(null).thenCompose(_ -> answer.get()).whenComplete((ready, failure) -> peer.execute(() ->
+        (failure == null ? send(peer, outlet, ready) : JsonCall.refuse(outlet, PortCall.errorOf(failure))).thenRun(place::close)));
+  }
+
+  private static CompletionStage<Void> send(Peer peer, Outlet outlet, PlainAnswer answer) {
+    Share memory = peer.accounts.requests().newShare(() -> peer.execute(outlet::abort));
+    if (!memory.tryGrow(answer.body().length)) {
+      return JsonCall.refuse(outlet, EtcdError.TOO_MANY_REQUESTS);
+    }
+    memory.setAwaitsClient(true);
+    return outlet.respond(answer.code().httpStatus(), Map.of("content-type", answer.contentType()), answer.body()).thenRun(memory::close);
+  }
+}
