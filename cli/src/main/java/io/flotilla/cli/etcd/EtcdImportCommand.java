@@ -4,14 +4,17 @@ import static io.flotilla.cli.common.Json.JSON;
 
 import io.flotilla.backup.EtcdTally;
 import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.etcd.snapshot.SnapshotReader;
 import io.flotilla.os.UserPaths;
 import io.flotilla.settings.SettingsReader;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.tls.TlsFiles;
 import io.flotilla.tls.TlsSettings;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import javax.net.ssl.SSLContext;
@@ -25,9 +28,10 @@ import picocli.CommandLine.Spec;
 
 /** {@code flotilla etcd import}. */
 @Command(name = "import", description =
-    "Copies the keys and leases of a running etcd into the cluster, which must have none. Needs admin.",
-    footer = {"", "Stop etcd's clients first: the import fails if they change a key. It keeps revisions, versions and leases, and drops the "
-        + "history, users and roles. It only reads etcd. The cluster serves no client of etcd until it ends. If it is stopped, repeat it."})
+    "Copies the keys and leases of a running etcd or of its snapshot into the cluster, which must have none. Needs admin.",
+    footer = {"", "It keeps revisions, versions and leases, and drops the history, users and roles. It only reads the source. "
+        + "Stop the clients of a running etcd first: the import fails if they change a key. A file is checked and copied to $TMPDIR "
+        + "before anything is written. The cluster serves no client of etcd until the import ends. If it is stopped, repeat it."})
 final class EtcdImportCommand implements Callable<Integer> {
   private static final String PASSWORD = "ETCDCTL_PASSWORD";
 
@@ -37,7 +41,8 @@ final class EtcdImportCommand implements Callable<Integer> {
   @Mixin
   private EndpointOptions endpoints;
 
-  @Parameters(paramLabel = "URL", description = "a client URL of etcd, such as http://127.0.0.1:2379")
+  @Parameters(paramLabel = "URL|FILE", description =
+      "a client URL of etcd, such as http://127.0.0.1:2379; a file of 'etcdctl snapshot save'; or member/snap/db of a stopped etcd")
   private String source;
 
   @Option(names = "--etcd-cacert", paramLabel = "FILE",
@@ -59,6 +64,9 @@ final class EtcdImportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (isFile()) {
+      return Interruption.reaching(this::importFile);
+    }
     URI url = url();
     Optional<JsonGateway.Login> login = user.map(name -> new JsonGateway.Login(name,
         Optional.ofNullable(System.getenv(PASSWORD))
@@ -70,8 +78,7 @@ final class EtcdImportCommand implements Callable<Integer> {
 
   private int run(JsonGateway gateway, Optional<JsonGateway.Login> login) throws IOException {
     RemoteEtcd store = new RemoteEtcd(endpoints, spec.commandLine().getErr());
-    RemoteEtcd.ImportState state = store.state("");
-    state.requireUnused("stop them and delete those, or use a new cluster");
+    RemoteEtcd.ImportState state = unusedState(store);
     if (login.isPresent()) {
       gateway.logIn(login.get());
     }
@@ -85,6 +92,32 @@ final class EtcdImportCommand implements Callable<Integer> {
       print(tally, upload.finish(etcd.revision() + EtcdUpload.REVISION_JUMP));
     }
     return 0;
+  }
+
+  /** A URL may lack its scheme, so a name that could be a host counts as a file only if it exists. */
+  private boolean isFile() {
+    return !source.contains("://") && (Files.exists(UserPaths.of(source)) || source.matches("-|[^:@]*/.*|.*\\.(db|snap|snapshot)"));
+  }
+
+  private int importFile() throws IOException {
+    if (user.isPresent() || !(authorities + certificate + key).isEmpty()) {
+      throw wrongUse("--etcd-user and the options of TLS are for a URL, and not for a file");
+    }
+    PrintWriter err = spec.commandLine().getErr();
+    RemoteEtcd store = new RemoteEtcd(endpoints, err);
+    RemoteEtcd.ImportState state = unusedState(store);
+    try (SnapshotReader snapshot = SnapshotFile.read(UserPaths.of(source), err);
+        EtcdUpload upload = store.begin(state, "etcd at revision " + snapshot.revision())) {
+      EtcdTally tally = upload.send(snapshot::next, snapshot.keys());
+      print(tally, upload.finish(snapshot.revision() + EtcdUpload.REVISION_JUMP));
+    }
+    return 0;
+  }
+
+  private static RemoteEtcd.ImportState unusedState(RemoteEtcd store) throws IOException {
+    RemoteEtcd.ImportState state = store.state("");
+    state.requireUnused("stop them and delete those, or use a new cluster");
+    return state;
   }
 
   private URI url() {
@@ -127,5 +160,6 @@ final class EtcdImportCommand implements Callable<Integer> {
         ? JSON.createObjectNode().put("keys", tally.keys()).put("leases", tally.leases()).put("bytes", tally.bytes())
             .put("revision", revision)
         : "Imported %s. The store continues at revision %s.".formatted(EtcdUpload.describe(tally), revision));
+    spec.commandLine().getErr().println("etcd's users and roles are not imported. 'flotilla access add' creates users.");
   }
 }
