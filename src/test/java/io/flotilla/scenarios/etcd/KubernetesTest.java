@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real Kubernetes begins on a real etcd, moves to three nodes of Flotilla, and goes on while each of them is killed. */
+/** A real Kubernetes begins on a real etcd, moves to three nodes of Flotilla, goes on while each of them is killed, and moves back. */
 @Tag("slow")
 @Tag("etcd")
 class KubernetesTest {
@@ -40,7 +40,8 @@ class KubernetesTest {
       List<String> pods = awaitPods(2);
       kubernetes.stop();
 
-      Cli.Result imported = cluster.flotilla("etcd import " + etcd.url());
+      save(etcd.url(), "etcd.db");
+      Cli.Result imported = cluster.flotilla("etcd import etcd.db");
       assertThat(imported.status()).as("%s", imported).isZero();
       kubernetes.start(cluster.urls());
 
@@ -48,11 +49,31 @@ class KubernetesTest {
       assertThat(awaitPods(5)).containsAll(pods);
       List<String> names = watchWhileEachNodeIsKilled(cluster);
       assertThat(listInPages()).containsExactlyElementsOf(names);
-      kubernetes.complete("DELETE", DEPLOYMENTS + "/shop", "");
-      awaitPods(0);
+      kubernetes.complete("PATCH", DEPLOYMENTS + "/shop", "{'spec':{'replicas':3}}");
+      awaitPods(3);
       long importedAt = Long.parseLong(imported.out().replaceAll("(?s).* revision (\\d+).*", "$1"));
       Await.until("Kubernetes has compacted", () -> cluster.metric("n1", "flotilla_etcd_compacted_revision") > importedAt);
+      returnToEtcd(cluster, names);
     }
+  }
+
+  private void returnToEtcd(EtcdCluster cluster, List<String> names) throws Exception {
+    List<String> pods = awaitPods(3);
+    kubernetes.stop();
+    try (RealEtcd back = RealEtcd.restore(save(cluster.url("n1"), "flotilla.db"), folder.resolve("back"))) {
+      cluster.nodes().kill(cluster.nodes().ids());
+      kubernetes.start(back.url());
+      assertThat(awaitPods(3)).isEqualTo(pods);
+      assertThat(listInPages()).containsExactlyElementsOf(names);
+      kubernetes.complete("DELETE", DEPLOYMENTS + "/shop", "");
+      awaitPods(0);
+    }
+  }
+
+  private Path save(String url, String name) throws Exception {
+    Cli.Result saved = EtcdPrograms.script(folder, url, "etcdctl snapshot save " + name);
+    assertThat(saved.status()).as(saved.err()).isZero();
+    return folder.resolve(name);
   }
 
   private List<String> awaitPods(int count) {
