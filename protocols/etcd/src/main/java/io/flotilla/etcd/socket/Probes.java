@@ -9,8 +9,8 @@ import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.etcd.wire.JsonOutput;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -46,7 +46,7 @@ final class Probes {
       return Optional.of(() -> answerHealth(head));
     }
     if (probes.containsKey(path)) {
-      SortedMap<String, Check> checks = new TreeMap<>(probes.get(path));
+      NavigableMap<String, Check> checks = new TreeMap<>(probes.get(path));
       head.parameter("exclude").forEach(checks::remove);
       return Optional.of(() -> run(checks, head));
     }
