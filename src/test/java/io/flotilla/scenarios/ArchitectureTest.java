@@ -48,7 +48,7 @@ class ArchitectureTest {
       .layer("cluster").definedBy("io.flotilla.cluster..")
       .layer("actors").definedBy("io.flotilla.raft..")
       .layer("persistence").definedBy("io.flotilla.persistence..", "io.flotilla.settings..", "io.flotilla.codec..",
-          "io.flotilla.os..", "io.flotilla.text..")
+          "io.flotilla.os..", "io.flotilla.text..", "io.flotilla.work..")
       .whereLayer("cli").mayNotBeAccessedByAnyLayer()
       .whereLayer("convert").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("embedded").mayNotBeAccessedByAnyLayer()

@@ -1,7 +1,7 @@
 package io.flotilla.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.flotilla.terminal.Pause;
+import io.flotilla.work.Pause;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

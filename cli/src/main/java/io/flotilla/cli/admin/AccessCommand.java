@@ -4,13 +4,13 @@ import static io.flotilla.cli.common.AdminRequests.path;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.DatedChange;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.Tables;
 import io.flotilla.signer.ClientKey;
 import io.flotilla.signer.CredentialsFile;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,10 +4,10 @@ import static io.flotilla.cli.common.AdminRequests.path;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.DatedChange;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.Tables;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

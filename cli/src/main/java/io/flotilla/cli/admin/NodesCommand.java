@@ -4,10 +4,10 @@ import static io.flotilla.cli.common.AdminRequests.path;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.Tables;
-import io.flotilla.terminal.Pause;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Pause;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

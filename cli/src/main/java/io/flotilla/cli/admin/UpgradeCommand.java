@@ -2,13 +2,13 @@ package io.flotilla.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.Tables;
 import io.flotilla.cli.local.FolderConversion;
 import io.flotilla.cli.local.LocalCluster;
-import io.flotilla.terminal.Pause;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Pause;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.Files;

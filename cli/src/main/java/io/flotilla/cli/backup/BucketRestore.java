@@ -2,7 +2,6 @@ package io.flotilla.cli.backup;
 
 import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.PartRecord;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.repository.Pack;
 import io.flotilla.cli.repository.Slice;
@@ -11,6 +10,8 @@ import io.flotilla.cli.repository.SliceReader;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.SavedRecord;
 import io.flotilla.text.Printable;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Progress;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -55,7 +56,7 @@ final class BucketRestore implements Closeable {
     this.err = err;
     this.index = packs.repository().index(packs.manifest());
     this.upload = new PieceUpload(cluster, backup, index, new SliceReader(packs.repository().storage()));
-    this.progress = new ProgressDisplay(err, "restoring files", ProgressDisplay.Unit.BYTES, tally.bytes());
+    this.progress = new ProgressDisplay(err, "restoring files", Progress.Unit.BYTES, tally.bytes());
   }
 
   static String nameOf(String bucket, SavedRecord.SavedVersion saved) {

@@ -4,12 +4,9 @@ import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.KeyLines;
 import io.flotilla.backup.PartRecord;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.InputFile;
-import io.flotilla.cli.common.ParallelTasks;
 import io.flotilla.cli.common.ProgressDisplay;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.common.Retries;
 import io.flotilla.cli.etcd.RemoteEtcd;
 import io.flotilla.cli.zookeeper.RemoteTree;
@@ -17,6 +14,10 @@ import io.flotilla.kv.SavedKey;
 import io.flotilla.kv.backup.Outline;
 import io.flotilla.kv.backup.Restores;
 import io.flotilla.terminal.Interruption;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.ParallelTasks;
+import io.flotilla.work.Progress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -189,7 +190,7 @@ final class ClusterRestore {
   /** Reads the next page while the cluster loads one. Returns the lines of the names. */
   private byte[] loadKeys(Restores.Begun begun, Outline outline) throws IOException, InterruptedException {
     try (BackupReader reader = backup.read(); ParallelTasks loading = new ParallelTasks(2);
-        ProgressDisplay progress = new ProgressDisplay(err, "restoring", ProgressDisplay.Unit.KEYS, outline.keys())) {
+        ProgressDisplay progress = new ProgressDisplay(err, "restoring", Progress.Unit.KEYS, outline.keys())) {
       ByteArrayOutputStream page = new ByteArrayOutputStream();
       long read = 0;
       for (Optional<SavedKey> saved = reader.next(); saved.isPresent(); saved = reader.next()) {
@@ -236,7 +237,7 @@ final class ClusterRestore {
     PartLoad load = new PartLoad(parts, part, contents.summary().sha256(), List.of());
     try (BackupReader reader = backup.read();
         ProgressDisplay progress =
-            new ProgressDisplay(err, "restoring " + part, ProgressDisplay.Unit.BYTES, ProgressDisplay.UNKNOWN)) {
+            new ProgressDisplay(err, "restoring " + part, Progress.Unit.BYTES, Progress.UNKNOWN)) {
       List<byte[]> page = new ArrayList<>();
       long bytes = 0;
       for (Optional<PartRecord> next = reader.nextRecord(); next.isPresent(); next = reader.nextRecord()) {

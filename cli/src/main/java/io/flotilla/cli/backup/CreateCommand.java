@@ -1,17 +1,17 @@
 package io.flotilla.cli.backup;
 
 import io.flotilla.backup.BackupHeader;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.InputFile;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.common.Retries;
 import io.flotilla.cli.repository.Manifest;
 import io.flotilla.cli.repository.PackWriter;
 import io.flotilla.cli.repository.Repository;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.terminal.Terminal;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.CommandFailedException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -1,9 +1,10 @@
 package io.flotilla.cli.backup;
 
 import io.flotilla.backup.BackupReader;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.ProgressDisplay;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -51,7 +52,7 @@ record Download(Endpoints nodes, String query, PrintWriter err) {
 
   Contents into(OutputStream target, Contents.FileRecords onFiles) throws IOException {
     InputStream body = nodes.download(Endpoints.Request.get("/v1/backup?" + query), this::sayWhatIsLeftOut);
-    try (ProgressDisplay progress = new ProgressDisplay(err, "saving", ProgressDisplay.Unit.BYTES, ProgressDisplay.UNKNOWN);
+    try (ProgressDisplay progress = new ProgressDisplay(err, "saving", Progress.Unit.BYTES, Progress.UNKNOWN);
         BackupReader reader = BackupReader.open(copying(progress.counting(body), target))) {
       return Contents.read(reader, onFiles);
     } catch (IOException failure) {

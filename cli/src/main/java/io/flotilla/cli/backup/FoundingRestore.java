@@ -1,9 +1,9 @@
 package io.flotilla.cli.backup;
 
 import io.flotilla.backup.BadFileException;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.kv.backup.Restores;
+import io.flotilla.work.CommandFailedException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -2,9 +2,9 @@ package io.flotilla.cli.backup;
 
 import io.flotilla.backup.BackupSummary;
 import io.flotilla.backup.BadFileException;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.os.DurableFiles;
+import io.flotilla.work.CommandFailedException;
 import java.io.Closeable;
 import java.io.FileOutputStream;
 import java.io.IOException;

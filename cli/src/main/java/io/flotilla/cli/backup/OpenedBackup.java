@@ -2,13 +2,13 @@ package io.flotilla.cli.backup;
 
 import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.BadFileException;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.repository.DamagedException;
 import io.flotilla.cli.repository.LocalFile;
 import io.flotilla.cli.repository.Manifest;
 import io.flotilla.cli.repository.PackCheck;
 import io.flotilla.cli.repository.Repository;
+import io.flotilla.work.CommandFailedException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;

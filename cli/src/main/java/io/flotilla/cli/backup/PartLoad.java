@@ -1,7 +1,7 @@
 package io.flotilla.cli.backup;
 
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.files.namespace.Piece;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;

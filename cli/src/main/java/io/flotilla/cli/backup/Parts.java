@@ -1,9 +1,9 @@
 package io.flotilla.cli.backup;
 
 import io.flotilla.backup.BackupHeader;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.files.FilePart;
 import io.flotilla.text.Printable;
+import io.flotilla.text.Quantities;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Set;

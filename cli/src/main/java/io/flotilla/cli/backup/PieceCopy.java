@@ -1,6 +1,5 @@
 package io.flotilla.cli.backup;
 
-import io.flotilla.cli.common.ParallelTasks;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.repository.IndexWriter;
 import io.flotilla.cli.repository.KnownSlices;
@@ -13,6 +12,8 @@ import io.flotilla.cli.repository.StoredSlice;
 import io.flotilla.files.PieceLists;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.SavedRecord;
+import io.flotilla.work.ParallelTasks;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -68,7 +69,7 @@ final class PieceCopy {
       counted.copiesOf(slice).forEach(stock::countAsLive);
     });
     KnownSlices known = stock.slices();
-    try (ProgressDisplay progress = new ProgressDisplay(err, "saving files", ProgressDisplay.Unit.BYTES, totalBytes)) {
+    try (ProgressDisplay progress = new ProgressDisplay(err, "saving files", Progress.Unit.BYTES, totalBytes)) {
       forEachSlice(list, slice -> add(new Wanted(slice,
           known.copiesOf(slice).stream().filter(copy -> stock.isWorthUsing(copy.pack())).findFirst()), progress));
       fetchOpenBatch();

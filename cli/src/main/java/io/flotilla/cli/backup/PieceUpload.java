@@ -1,6 +1,5 @@
 package io.flotilla.cli.backup;
 
-import io.flotilla.cli.common.ParallelTasks;
 import io.flotilla.cli.repository.Pack;
 import io.flotilla.cli.repository.Slice;
 import io.flotilla.cli.repository.SliceIndex;
@@ -8,6 +7,7 @@ import io.flotilla.cli.repository.SliceReader;
 import io.flotilla.cli.repository.StoredSlice;
 import io.flotilla.files.PieceLists;
 import io.flotilla.files.namespace.Piece;
+import io.flotilla.work.ParallelTasks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

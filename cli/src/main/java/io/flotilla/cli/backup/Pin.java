@@ -1,9 +1,9 @@
 package io.flotilla.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints;
-import io.flotilla.cli.common.Heartbeat;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Heartbeat;
 import java.io.IOException;
 import java.time.Duration;
 

@@ -1,6 +1,5 @@
 package io.flotilla.cli.backup;
 
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.files.S3Options;
 import io.flotilla.cli.files.S3Storage;
 import io.flotilla.cli.repository.FolderStorage;
@@ -8,6 +7,7 @@ import io.flotilla.cli.repository.Repository;
 import io.flotilla.os.UserPaths;
 import io.flotilla.signer.S3Endpoint;
 import io.flotilla.text.Printable;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

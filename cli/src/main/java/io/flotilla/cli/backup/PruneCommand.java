@@ -3,12 +3,12 @@ package io.flotilla.cli.backup;
 import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.repository.Pruning;
 import io.flotilla.cli.repository.Repository;
 import io.flotilla.cli.repository.Retention;
 import io.flotilla.cli.repository.Sweep;
 import io.flotilla.terminal.Interruption;
+import io.flotilla.text.Quantities;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.IntSummaryStatistics;

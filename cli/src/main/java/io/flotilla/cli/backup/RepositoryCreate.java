@@ -1,6 +1,5 @@
 package io.flotilla.cli.backup;
 
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.files.S3Storage;
 import io.flotilla.cli.repository.FolderStorage;
 import io.flotilla.cli.repository.IndexWriter;
@@ -14,6 +13,7 @@ import io.flotilla.cli.repository.Stock;
 import io.flotilla.cli.repository.Storage;
 import io.flotilla.files.namespace.SavedRecord;
 import io.flotilla.node.LocalToken;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;

@@ -1,12 +1,12 @@
 package io.flotilla.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.Retries;
 import io.flotilla.kv.backup.Outline;
 import io.flotilla.kv.backup.Restores;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;

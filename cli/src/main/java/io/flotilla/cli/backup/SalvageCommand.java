@@ -3,14 +3,15 @@ package io.flotilla.cli.backup;
 import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.BackupSummary;
 import io.flotilla.backup.BadFileException;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.ProgressDisplay;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.salvage.Folders;
 import io.flotilla.salvage.Rescue;
 import io.flotilla.salvage.Spool;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -78,7 +79,7 @@ final class SalvageCommand implements Callable<Integer> {
         throw new CommandFailedException("No backup was written. Name more folders, or an earlier backup with --base. "
             + "To go on without these keys, add --accept-loss.");
       }
-      try (ProgressDisplay progress = new ProgressDisplay(err, "writing", ProgressDisplay.Unit.KEYS, rescue.collect())) {
+      try (ProgressDisplay progress = new ProgressDisplay(err, "writing", Progress.Unit.KEYS, rescue.collect())) {
         rescue.write(file.out(), Instant.now(), BuildInfo.version(), () -> progress.advance(1));
       }
       BackupSummary summary = file.commit(err);

@@ -3,7 +3,8 @@ package io.flotilla.cli.common;
 import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.flotilla.terminal.Pause;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Pause;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

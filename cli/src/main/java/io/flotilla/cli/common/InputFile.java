@@ -2,6 +2,7 @@ package io.flotilla.cli.common;
 
 import io.flotilla.text.Printable;
 import io.flotilla.text.TextFile;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

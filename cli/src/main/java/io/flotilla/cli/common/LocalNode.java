@@ -1,6 +1,7 @@
 package io.flotilla.cli.common;
 
 import io.flotilla.text.RawText;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,6 +9,7 @@ import io.flotilla.node.NodeSettings;
 import io.flotilla.os.DurableFiles;
 import io.flotilla.s3.S3Settings;
 import io.flotilla.text.RawText;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

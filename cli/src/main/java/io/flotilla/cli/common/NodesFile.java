@@ -9,6 +9,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.node.NodeIds;
 import io.flotilla.os.DurableFiles;
+import io.flotilla.work.CommandFailedException;
 import io.flotilla.zookeeper.ZooKeeperSettings;
 import java.io.IOException;
 import java.net.URI;

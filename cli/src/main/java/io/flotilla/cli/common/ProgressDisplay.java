@@ -1,9 +1,9 @@
 package io.flotilla.cli.common;
 
 import io.flotilla.terminal.Terminal;
-import java.io.FilterInputStream;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.Progress;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,15 +15,10 @@ import me.tongfei.progressbar.ProgressBar;
  * Shows on standard error how far one step of a command is: a bar on a terminal, and otherwise a line every five seconds.
  * A quick step shows nothing. One thread at a time may use it.
  */
-public final class ProgressDisplay implements AutoCloseable {
-  /** A total that is not known. */
-  public static final long UNKNOWN = -1;
+public final class ProgressDisplay implements Progress {
   private static final Duration BAR_AFTER = Duration.ofMillis(500);
   private static final Duration LINE_EVERY = Duration.ofSeconds(5);
   private static final long MEBIBYTE = 1 << 20;
-
-  /** What a step counts. */
-  public enum Unit { BYTES, KEYS, ZNODES, CHUNKS, ROWS }
 
   private final PrintWriter err;
   private final String step;
@@ -47,6 +42,7 @@ public final class ProgressDisplay implements AutoCloseable {
     return new ProgressDisplay(err, step, Unit.BYTES, Files.isRegularFile(file) ? Files.size(file) : UNKNOWN);
   }
 
+  @Override
   public void advance(long units) {
     done += units;
     if (bar.isPresent()) {
@@ -54,25 +50,6 @@ public final class ProgressDisplay implements AutoCloseable {
     } else if (System.nanoTime() - shownNanos > (hasTerminal ? BAR_AFTER : LINE_EVERY).toNanos()) {
       show();
     }
-  }
-
-  /** Advances by the bytes that are read from the stream. */
-  public InputStream counting(InputStream source) {
-    return new FilterInputStream(source) {
-      @Override
-      public int read() throws IOException {
-        int next = in.read();
-        advance(next < 0 ? 0 : 1);
-        return next;
-      }
-
-      @Override
-      public int read(byte[] target, int from, int length) throws IOException {
-        int count = in.read(target, from, length);
-        advance(Math.max(0, count));
-        return count;
-      }
-    };
   }
 
   /** Leaves the bar on the screen. */

@@ -1,7 +1,8 @@
 package io.flotilla.cli.common;
 
-import io.flotilla.terminal.Pause;
 import io.flotilla.text.Times;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Pause;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.PrintWriter;

@@ -3,6 +3,7 @@ package io.flotilla.cli.common;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.terminal.Terminal;
 import io.flotilla.text.Printable;
+import io.flotilla.text.Quantities;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

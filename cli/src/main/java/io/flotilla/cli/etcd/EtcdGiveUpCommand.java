@@ -1,8 +1,8 @@
 package io.flotilla.cli.etcd;
 
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
-import io.flotilla.cli.common.Quantities;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -5,10 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.flotilla.backup.EtcdLines;
 import io.flotilla.backup.EtcdTally;
 import io.flotilla.backup.Fields;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.ProgressDisplay;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.etcd.store.Saved;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Progress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -44,7 +45,7 @@ public final class EtcdUpload implements AutoCloseable {
 
   /** Sends all items, and returns their tally. {@code keys} is only for the progress. */
   public EtcdTally send(Source items, long keys) throws IOException {
-    try (ProgressDisplay progress = new ProgressDisplay(err, "loading", ProgressDisplay.Unit.KEYS, keys)) {
+    try (ProgressDisplay progress = new ProgressDisplay(err, "loading", Progress.Unit.KEYS, keys)) {
       for (Optional<Saved> next = items.next(); next.isPresent(); next = items.next()) {
         add(next.get());
         progress.advance(next.get() instanceof Saved.SavedEntry ? 1 : 0);

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.Fields;
-import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;

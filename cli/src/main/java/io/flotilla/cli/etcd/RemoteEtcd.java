@@ -1,12 +1,12 @@
 package io.flotilla.cli.etcd;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.common.Retries;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.HttpURLConnection;

@@ -1,12 +1,13 @@
 package io.flotilla.cli.etcd;
 
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.ProgressDisplay;
-import io.flotilla.cli.common.TemporaryFolder;
 import io.flotilla.etcd.snapshot.BadSnapshotException;
 import io.flotilla.etcd.snapshot.SnapshotReader;
+import io.flotilla.os.TemporaryFolder;
 import io.flotilla.text.FileKind;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -24,7 +25,7 @@ final class SnapshotFile {
     String name = InputFile.nameOf(file);
     throwUnlessPlainFile(file, name);
     Path folder = TemporaryFolder.usual();
-    try (ProgressDisplay progress = new ProgressDisplay(err, "checking", ProgressDisplay.Unit.BYTES, ProgressDisplay.UNKNOWN)) {
+    try (ProgressDisplay progress = new ProgressDisplay(err, "checking", Progress.Unit.BYTES, Progress.UNKNOWN)) {
       SnapshotReader snapshot = SnapshotReader.open(file, folder, progress::advance);
       if (!snapshot.hasHash()) {
         err.println(name + " has no checksum, so only its structure is checked. A member's file may lack the last writes before a crash.");

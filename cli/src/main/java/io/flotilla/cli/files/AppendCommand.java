@@ -1,8 +1,8 @@
 package io.flotilla.cli.files;
 
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.os.UserPaths;
 import io.flotilla.text.Printable;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.concurrent.Callable;

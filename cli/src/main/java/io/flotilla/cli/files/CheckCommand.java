@@ -7,7 +7,8 @@ import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.Json;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Retries;
-import io.flotilla.terminal.Pause;
+import io.flotilla.work.Pause;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -55,7 +56,7 @@ final class CheckCommand implements Callable<Integer> {
     long total = checking(first).mapToLong(node -> node.path("chunks").asLong()).sum();
     long startNanos = System.nanoTime();
     JsonNode status = first;
-    try (ProgressDisplay progress = new ProgressDisplay(spec.commandLine().getErr(), "checking", ProgressDisplay.Unit.CHUNKS, total)) {
+    try (ProgressDisplay progress = new ProgressDisplay(spec.commandLine().getErr(), "checking", Progress.Unit.CHUNKS, total)) {
       long shown = 0;
       while (checking(status).findAny().isPresent()) {
         Pause.of(LOOK_AGAIN);

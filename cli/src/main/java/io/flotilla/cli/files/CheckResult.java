@@ -2,8 +2,8 @@ package io.flotilla.cli.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.text.Printable;
+import io.flotilla.text.Quantities;
 import java.util.ArrayList;
 import java.util.List;
 

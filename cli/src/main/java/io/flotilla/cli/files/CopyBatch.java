@@ -1,10 +1,11 @@
 package io.flotilla.cli.files;
 
-import io.flotilla.cli.common.CommandFailedException;
-import io.flotilla.cli.common.ParallelTasks;
 import io.flotilla.cli.common.ProgressDisplay;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.text.Printable;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.ParallelTasks;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
@@ -47,7 +48,7 @@ final class CopyBatch {
   /** Returns a summary. Large copies run one at a time, because each needs memory for several parts. */
   String run() throws IOException, InterruptedException {
     long total = items.stream().mapToLong(Item::size).sum();
-    try (ProgressDisplay progress = new ProgressDisplay(err, "copying", ProgressDisplay.Unit.BYTES, total);
+    try (ProgressDisplay progress = new ProgressDisplay(err, "copying", Progress.Unit.BYTES, total);
         ParallelTasks tasks = new ParallelTasks(AT_ONCE)) {
       for (Item item : items) {
         if (item.size() < PartSizes.MIN_MIB << 20) {

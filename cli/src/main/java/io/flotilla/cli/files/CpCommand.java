@@ -1,10 +1,10 @@
 package io.flotilla.cli.files;
 
-import io.flotilla.cli.common.CommandFailedException;
-import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.files.StoreCalls.ListedObject;
 import io.flotilla.os.UserPaths;
 import io.flotilla.text.Printable;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +97,7 @@ final class CpCommand implements Callable<Integer> {
           .forEach((file, size) -> batch.add(size, upload(uploader, file, to.resolve(path.relativize(file).toString()))));
     } else {
       S3Url url = to.isFolder() || isRecursive ? to.resolve(path.getFileName().toString()) : to;
-      batch.add(Files.isRegularFile(path) ? Files.size(path) : ProgressDisplay.UNKNOWN, upload(uploader, path, url));
+      batch.add(Files.isRegularFile(path) ? Files.size(path) : Progress.UNKNOWN, upload(uploader, path, url));
     }
   }
 

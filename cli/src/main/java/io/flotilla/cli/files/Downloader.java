@@ -1,10 +1,10 @@
 package io.flotilla.cli.files;
 
-import io.flotilla.cli.common.ParallelTasks;
 import io.flotilla.cli.files.StoreCalls.ListedObject;
 import io.flotilla.os.DurableFiles;
 import io.flotilla.signer.RequestSigner;
 import io.flotilla.text.Printable;
+import io.flotilla.work.ParallelTasks;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

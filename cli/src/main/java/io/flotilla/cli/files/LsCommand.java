@@ -1,11 +1,11 @@
 package io.flotilla.cli.files;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Json;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.files.StoreCalls.ListedObject;
 import io.flotilla.text.Printable;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.Callable;

@@ -1,9 +1,10 @@
 package io.flotilla.cli.files;
 
-import io.flotilla.cli.common.CommandFailedException;
-import io.flotilla.cli.common.ParallelTasks;
 import io.flotilla.cli.common.ProgressDisplay;
-import io.flotilla.cli.common.Quantities;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.ParallelTasks;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ final class RbCommand implements Callable<Integer> {
     List<VersionCalls.ListedVersion> ofKey = new ArrayList<>();
     long count;
     try (ProgressDisplay progress =
-        new ProgressDisplay(err, "deleting", ProgressDisplay.Unit.KEYS, ProgressDisplay.UNKNOWN);
+        new ProgressDisplay(err, "deleting", Progress.Unit.KEYS, Progress.UNKNOWN);
         ParallelTasks tasks = new ParallelTasks(RmCommand.AT_ONCE)) {
       count = versions.list(bucket, true, row -> {
         if (!ofKey.isEmpty() && !ofKey.getFirst().url().equals(row.url())) {

@@ -1,10 +1,11 @@
 package io.flotilla.cli.files;
 
-import io.flotilla.cli.common.CommandFailedException;
-import io.flotilla.cli.common.ParallelTasks;
 import io.flotilla.cli.common.ProgressDisplay;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.files.VersionCalls.ListedVersion;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.ParallelTasks;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.OffsetDateTime;
@@ -66,7 +67,7 @@ final class RestoreCommand implements Callable<Integer> {
           + "See 'flotilla files versioning'").formatted(url.withKey("")));
     }
     try (ProgressDisplay progress =
-        new ProgressDisplay(err, "restoring", ProgressDisplay.Unit.KEYS, ProgressDisplay.UNKNOWN);
+        new ProgressDisplay(err, "restoring", Progress.Unit.KEYS, Progress.UNKNOWN);
         ParallelTasks tasks = new ParallelTasks(AT_ONCE)) {
       versions.list(isRecursive ? url.asFolder() : url, isRecursive, row -> {
         if (row instanceof ListedVersion version && (isRecursive || version.url().equals(url)) && mustRestore(version)) {

@@ -1,9 +1,10 @@
 package io.flotilla.cli.files;
 
-import io.flotilla.cli.common.ParallelTasks;
 import io.flotilla.cli.common.ProgressDisplay;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.files.StoreCalls.ListedObject;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.ParallelTasks;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -44,7 +45,7 @@ final class RmCommand implements Callable<Integer> {
   /** Sends a request for each object, because the XML of DeleteObjects cannot carry every key. */
   static void deleteAll(StoreCalls store, List<ListedObject> objects, PrintWriter err) throws IOException, InterruptedException {
     Queue<S3Url> changed = new ConcurrentLinkedQueue<>();
-    try (ProgressDisplay progress = new ProgressDisplay(err, "deleting", ProgressDisplay.Unit.KEYS, objects.size());
+    try (ProgressDisplay progress = new ProgressDisplay(err, "deleting", Progress.Unit.KEYS, objects.size());
         ParallelTasks tasks = new ParallelTasks(AT_ONCE)) {
       for (ListedObject object : objects) {
         tasks.start(() -> {

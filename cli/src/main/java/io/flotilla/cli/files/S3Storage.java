@@ -1,13 +1,14 @@
 package io.flotilla.cli.files;
 
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Retries;
-import io.flotilla.cli.common.TemporaryFolder;
 import io.flotilla.cli.files.VersionCalls.ListedVersion;
 import io.flotilla.cli.repository.BucketStorage;
 import io.flotilla.cli.repository.LocalFile;
+import io.flotilla.os.TemporaryFolder;
 import io.flotilla.signer.S3Target;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
@@ -106,7 +107,7 @@ public final class S3Storage implements BucketStorage {
     LocalFile copy = newDraft();
     try (OutputStream out = copy.write();
         ProgressDisplay progress =
-            new ProgressDisplay(err, "fetching", ProgressDisplay.Unit.BYTES, ProgressDisplay.UNKNOWN)) {
+            new ProgressDisplay(err, "fetching", Progress.Unit.BYTES, Progress.UNKNOWN)) {
       for (long from = 0;; from += READ_BYTES) {
         byte[] bytes = read(name, from, READ_BYTES);
         out.write(bytes);

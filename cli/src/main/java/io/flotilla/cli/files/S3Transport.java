@@ -2,7 +2,7 @@ package io.flotilla.cli.files;
 
 import io.flotilla.signer.RequestSigner;
 import io.flotilla.signer.S3Target;
-import io.flotilla.terminal.Pause;
+import io.flotilla.work.Pause;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.ConnectException;

@@ -1,6 +1,6 @@
 package io.flotilla.cli.files;
 
-import io.flotilla.cli.common.Quantities;
+import io.flotilla.text.Quantities;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;

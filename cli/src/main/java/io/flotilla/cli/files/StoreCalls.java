@@ -1,7 +1,8 @@
 package io.flotilla.cli.files;
 
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.ProgressDisplay;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URLDecoder;
@@ -90,7 +91,7 @@ final class StoreCalls {
   /** Fails for a folder without objects, unless it is a whole bucket. */
   List<ListedObject> objectsIn(S3Url folder, PrintWriter err) throws IOException, InterruptedException {
     List<ListedObject> objects = new ArrayList<>();
-    try (ProgressDisplay progress = new ProgressDisplay(err, "listing", ProgressDisplay.Unit.KEYS, ProgressDisplay.UNKNOWN)) {
+    try (ProgressDisplay progress = new ProgressDisplay(err, "listing", Progress.Unit.KEYS, Progress.UNKNOWN)) {
       list(folder.asFolder(), true, row -> {
         if (row instanceof ListedObject object) {
           objects.add(object);

@@ -1,9 +1,9 @@
 package io.flotilla.cli.files;
 
 import io.flotilla.cli.common.InputFile;
-import io.flotilla.cli.common.ParallelTasks;
 import io.flotilla.cli.files.UploadCalls.Upload;
-import io.flotilla.terminal.Pause;
+import io.flotilla.work.ParallelTasks;
+import io.flotilla.work.Pause;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.flotilla.cli.files;
 
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.text.Printable;
+import io.flotilla.text.Quantities;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.flotilla.cli.jobs;
 
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.mapreduce.job.Counters;
 import io.flotilla.terminal.Terminal;
+import io.flotilla.text.Quantities;
 import java.io.PrintWriter;
 import java.util.Locale;
 import me.tongfei.progressbar.ProgressBar;

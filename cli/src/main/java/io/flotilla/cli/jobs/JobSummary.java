@@ -1,8 +1,8 @@
 package io.flotilla.cli.jobs;
 
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.mapreduce.job.Counters;
 import io.flotilla.text.Printable;
+import io.flotilla.text.Quantities;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;

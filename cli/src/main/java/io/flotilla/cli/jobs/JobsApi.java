@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Answer;
 import io.flotilla.cli.common.Endpoints.Request;
-import io.flotilla.terminal.Pause;
+import io.flotilla.work.Pause;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.flotilla.cli.jobs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.EndpointOptions;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.common.Tables;
+import io.flotilla.text.Quantities;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -4,11 +4,11 @@ import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.mapreduce.job.JobSpec;
 import io.flotilla.os.UserPaths;
-import io.flotilla.terminal.Pause;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Pause;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

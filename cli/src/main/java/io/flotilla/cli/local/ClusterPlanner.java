@@ -1,9 +1,9 @@
 package io.flotilla.cli.local;
 
 import io.flotilla.cli.common.ClusterPlan;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.LocalNode;
 import io.flotilla.node.NodeIds;
+import io.flotilla.work.CommandFailedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;

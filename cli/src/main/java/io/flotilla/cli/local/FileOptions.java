@@ -1,12 +1,12 @@
 package io.flotilla.cli.local;
 
 import io.flotilla.cli.common.ClusterPlan;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.codec.Level;
 import io.flotilla.node.NodeMain;
 import io.flotilla.s3.S3Settings;
 import io.flotilla.settings.SettingsReader;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -2,14 +2,14 @@ package io.flotilla.cli.local;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.AdminRequests;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.LocalNode;
 import io.flotilla.node.NodeIds;
 import io.flotilla.signer.ClientKey;
 import io.flotilla.signer.RequestSigner;
-import io.flotilla.terminal.Pause;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Pause;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;

@@ -4,7 +4,7 @@ import io.flotilla.cli.common.ClusterPlan;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.LocalNode;
 import io.flotilla.persistence.DataDirectory;
-import io.flotilla.terminal.Pause;
+import io.flotilla.work.Pause;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

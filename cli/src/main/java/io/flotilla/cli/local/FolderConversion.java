@@ -1,11 +1,11 @@
 package io.flotilla.cli.local;
 
 import io.flotilla.cli.common.ClusterPlan;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.convert.Conversion;
 import io.flotilla.convert.NodeFolder;
 import io.flotilla.os.DurableFiles;
 import io.flotilla.terminal.Interruption;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package io.flotilla.cli.local;
 
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.LocalNode;
 import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.cli.common.NodesFile;
 import io.flotilla.node.NodeIds;
 import io.flotilla.os.PrivateFolders;
-import io.flotilla.terminal.Pause;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Pause;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

@@ -1,12 +1,12 @@
 package io.flotilla.cli.local;
 
 import io.flotilla.cli.common.ClusterPlan;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.LocalNode;
 import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.cli.common.NodesFile;
 import io.flotilla.cli.common.Processes;
 import io.flotilla.node.Variables;
+import io.flotilla.work.CommandFailedException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.flotilla.cli.local;
 
 import io.flotilla.cli.common.ClusterPlan;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.JsonFile;
 import io.flotilla.node.NodeIds;
 import io.flotilla.os.DurableFiles;
 import io.flotilla.persistence.DataDirectory;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

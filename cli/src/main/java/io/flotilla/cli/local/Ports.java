@@ -1,12 +1,12 @@
 package io.flotilla.cli.local;
 
 import io.flotilla.cli.common.ClusterPlan;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.LocalNode;
 import io.flotilla.cli.common.NodeConfig;
 import io.flotilla.etcd.EtcdSettings;
 import io.flotilla.node.ListeningPorts;
 import io.flotilla.settings.SettingsReader;
+import io.flotilla.work.CommandFailedException;
 import io.flotilla.zookeeper.ZooKeeperSettings;
 import java.nio.file.Path;
 import java.util.List;

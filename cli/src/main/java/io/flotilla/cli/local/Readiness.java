@@ -1,7 +1,7 @@
 package io.flotilla.cli.local;
 
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.LocalNode;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;

@@ -1,8 +1,8 @@
 package io.flotilla.cli.local;
 
 import io.flotilla.cli.common.ClusterPlan;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.codec.Level;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

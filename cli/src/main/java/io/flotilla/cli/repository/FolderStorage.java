@@ -1,8 +1,8 @@
 package io.flotilla.cli.repository;
 
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.os.DurableFiles;
 import io.flotilla.text.Printable;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,6 @@
 package io.flotilla.cli.repository;
 
-import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.work.CommandFailedException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;

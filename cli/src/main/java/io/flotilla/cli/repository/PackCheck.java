@@ -1,6 +1,7 @@
 package io.flotilla.cli.repository;
 
 import io.flotilla.cli.common.ProgressDisplay;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ public final class PackCheck {
   Map<Pack, String> badAmong(Map<Pack, Long> sizes) throws IOException {
     long unread = sizes.keySet().stream().filter(pack -> !faults.containsKey(pack)).mapToLong(sizes::get).sum();
     Map<Pack, String> bad = new TreeMap<>(Comparator.comparing(Pack::name));
-    try (ProgressDisplay progress = new ProgressDisplay(err, "verifying packs", ProgressDisplay.Unit.BYTES, unread)) {
+    try (ProgressDisplay progress = new ProgressDisplay(err, "verifying packs", Progress.Unit.BYTES, unread)) {
       for (Map.Entry<Pack, Long> pack : sizes.entrySet()) {
         if (!faults.containsKey(pack.getKey())) {
           faults.put(pack.getKey(), faultOf(pack.getKey(), pack.getValue()));

@@ -1,7 +1,7 @@
 package io.flotilla.cli.repository;
 
-import io.flotilla.cli.common.CommandFailedException;
-import io.flotilla.cli.common.ParallelTasks;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.ParallelTasks;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;

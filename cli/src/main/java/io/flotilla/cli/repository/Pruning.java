@@ -1,8 +1,9 @@
 package io.flotilla.cli.repository;
 
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.ProgressDisplay;
-import io.flotilla.terminal.Pause;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Pause;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Comparator;
@@ -74,7 +75,7 @@ public record Pruning(Repository repository, Retention retention, PrintWriter er
     deleteMarks(others.stream().filter(RunMark.Other::creates));
     boolean isAlone = others.stream().noneMatch(RunMark.Other::isAlive);
     Plan plan = syncedPlanOf(candidates.stream().filter(item -> isAlone || !LocalFile.isNameOfDraft(item.name())).toList());
-    try (ProgressDisplay progress = new ProgressDisplay(err, "deleting", ProgressDisplay.Unit.BYTES, plan.freedBytes())) {
+    try (ProgressDisplay progress = new ProgressDisplay(err, "deleting", Progress.Unit.BYTES, plan.freedBytes())) {
       for (Storage.Item file : plan.files) {
         repository.storage().delete(file.name());
         progress.advance(file.sizeBytes());

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.text.Printable;
+import io.flotilla.work.CommandFailedException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

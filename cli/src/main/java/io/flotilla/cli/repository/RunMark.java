@@ -2,9 +2,9 @@ package io.flotilla.cli.repository;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.flotilla.cli.common.CommandFailedException;
-import io.flotilla.cli.common.Heartbeat;
-import io.flotilla.terminal.Pause;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Heartbeat;
+import io.flotilla.work.Pause;
 import java.io.Closeable;
 import java.io.IOException;
 import java.security.SecureRandom;

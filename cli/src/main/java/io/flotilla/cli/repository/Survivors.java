@@ -1,7 +1,7 @@
 package io.flotilla.cli.repository;
 
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.files.FilePart;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.flotilla.cli.repository;
 
-import io.flotilla.cli.common.ParallelTasks;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.repository.BucketStorage.Refused;
 import io.flotilla.cli.repository.BucketStorage.Upload;
 import io.flotilla.cli.repository.BucketStorage.Version;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.ParallelTasks;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.flotilla.cli.simulate;
 
-import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.ServiceLoader;

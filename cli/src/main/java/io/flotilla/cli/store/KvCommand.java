@@ -4,7 +4,6 @@ import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -16,6 +15,7 @@ import io.flotilla.kv.Key;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.text.Printable;
 import io.flotilla.text.RawText;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,12 +1,13 @@
 package io.flotilla.cli.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.ProgressDisplay;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.common.Retries;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.HttpURLConnection;
@@ -31,7 +32,7 @@ final class RangeDeletion {
 
   /** Returns the number of keys. Prints a failure itself, because after Ctrl-C the process ends as soon as this returns. */
   OptionalLong run() {
-    try (ProgressDisplay progress = new ProgressDisplay(err, "deleting", ProgressDisplay.Unit.KEYS, ProgressDisplay.UNKNOWN)) {
+    try (ProgressDisplay progress = new ProgressDisplay(err, "deleting", Progress.Unit.KEYS, Progress.UNKNOWN)) {
       String cursor = "";
       do {
         JsonNode page = deletePage(cursor);

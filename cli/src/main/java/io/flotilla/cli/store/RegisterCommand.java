@@ -3,13 +3,13 @@ package io.flotilla.cli.store;
 import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.store.KvCommand.Common;
 import io.flotilla.kv.register.Registers;
 import io.flotilla.text.Printable;
 import io.flotilla.text.RawText;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.HttpURLConnection;

@@ -4,7 +4,7 @@ import com.typesafe.config.ConfigFactory;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.kv.coordination.Lease;
-import io.flotilla.terminal.Pause;
+import io.flotilla.work.Pause;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

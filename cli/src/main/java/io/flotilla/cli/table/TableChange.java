@@ -6,10 +6,10 @@ import static java.net.HttpURLConnection.HTTP_PRECON_FAILED;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Answer;
 import io.flotilla.cli.common.Endpoints.Request;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

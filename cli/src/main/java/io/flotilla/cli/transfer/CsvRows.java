@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Fields;
-import io.flotilla.cli.common.Quantities;
+import io.flotilla.text.Quantities;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PushbackReader;

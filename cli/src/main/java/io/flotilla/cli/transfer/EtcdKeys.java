@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.Fields;
-import io.flotilla.cli.common.Quantities;
+import io.flotilla.text.Quantities;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -4,15 +4,16 @@ import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.ProgressDisplay;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.common.Retries;
 import io.flotilla.kv.KvLimits;
 import io.flotilla.terminal.Terminal;
 import io.flotilla.text.Printable;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
@@ -53,7 +54,7 @@ public final class ExportCommand implements Callable<Integer> {
     String scan = "/v1/kv?limit=%s&delimiter=%s&prefix=%s"
         .formatted(KvLimits.MAX_SCAN_ITEMS, UUID.randomUUID(), Endpoints.encode(prefix));
     try (ProgressDisplay progress =
-        new ProgressDisplay(err, "exporting", ProgressDisplay.Unit.KEYS, ProgressDisplay.UNKNOWN)) {
+        new ProgressDisplay(err, "exporting", Progress.Unit.KEYS, Progress.UNKNOWN)) {
       Optional<String> next = Optional.of(scan);
       while (next.isPresent()) {
         JsonNode page = Endpoints.ok(nodes.send(Endpoints.Request.get(next.get())));

@@ -2,9 +2,10 @@ package io.flotilla.cli.transfer;
 
 import io.flotilla.backup.BadFileException;
 import io.flotilla.cli.common.ProgressDisplay;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.transfer.RemoteStore.Match;
 import io.flotilla.kv.KvLimits;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -151,7 +152,7 @@ final class Import {
 
   private void forEachBatch(String step, BatchAction action) throws IOException {
     RowCount rows = new RowCount();
-    ProgressDisplay.Unit unit = tableRows.isPresent() ? ProgressDisplay.Unit.ROWS : ProgressDisplay.Unit.KEYS;
+    Progress.Unit unit = tableRows.isPresent() ? Progress.Unit.ROWS : Progress.Unit.KEYS;
     try (ProgressDisplay progress = new ProgressDisplay(err, step, unit, tableRows.orElse(spool.count()))) {
       for (Spool.Cursor entries = spool.read(); entries.hasNext();) {
         List<Entry> batch = nextBatch(entries);

@@ -4,9 +4,10 @@ import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.cli.common.Endpoints;
-import io.flotilla.cli.common.ParallelTasks;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Retries;
+import io.flotilla.work.ParallelTasks;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ final class RowWriter {
   }
 
   void write(Spool spool, PrintWriter err) throws IOException, InterruptedException {
-    try (ProgressDisplay progress = new ProgressDisplay(err, "writing", ProgressDisplay.Unit.ROWS, spool.count());
+    try (ProgressDisplay progress = new ProgressDisplay(err, "writing", Progress.Unit.ROWS, spool.count());
         ParallelTasks tasks = new ParallelTasks(AT_ONCE)) {
       for (Spool.Cursor entries = spool.read(); entries.hasNext();) {
         Entry row = entries.next();

@@ -1,7 +1,7 @@
 package io.flotilla.cli.transfer;
 
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.kv.Key;
+import io.flotilla.work.CommandFailedException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;

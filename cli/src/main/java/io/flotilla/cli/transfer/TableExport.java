@@ -3,15 +3,16 @@ package io.flotilla.cli.transfer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.ProgressDisplay;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.common.Retries;
-import io.flotilla.cli.common.TemporaryFolder;
 import io.flotilla.kv.row.TableLimits;
+import io.flotilla.os.TemporaryFolder;
 import io.flotilla.terminal.Terminal;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -89,7 +90,7 @@ public final class TableExport {
     long rows = 0;
     String previous = "";
     try (ProgressDisplay progress =
-        new ProgressDisplay(err, "exporting", ProgressDisplay.Unit.ROWS, ProgressDisplay.UNKNOWN)) {
+        new ProgressDisplay(err, "exporting", Progress.Unit.ROWS, Progress.UNKNOWN)) {
       for (Optional<String> next = Optional.of(scan); next.isPresent(); ) {
         JsonNode page = Endpoints.ok(nodes.send(Endpoints.Request.get(next.get())));
         for (JsonNode part : page.path("rows")) {

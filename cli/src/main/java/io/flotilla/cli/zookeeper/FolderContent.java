@@ -1,8 +1,8 @@
 package io.flotilla.cli.zookeeper;
 
-import io.flotilla.cli.common.CommandFailedException;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.text.Printable;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.CommandFailedException;
 import io.flotilla.zookeeper.tree.Paths;
 import io.flotilla.zookeeper.tree.SavedZnode;
 import io.flotilla.zookeeper.tree.Znode;

@@ -1,7 +1,7 @@
 package io.flotilla.cli.zookeeper;
 
 import io.flotilla.cli.common.EndpointOptions;
-import io.flotilla.cli.common.Quantities;
+import io.flotilla.text.Quantities;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

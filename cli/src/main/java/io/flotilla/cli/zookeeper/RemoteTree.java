@@ -1,11 +1,11 @@
 package io.flotilla.cli.zookeeper;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.Retries;
+import io.flotilla.work.CommandFailedException;
 import io.flotilla.zookeeper.transfer.ZnodeLimits;
 import io.flotilla.zookeeper.tree.Tally;
 import java.io.IOException;

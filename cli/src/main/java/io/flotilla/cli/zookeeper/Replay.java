@@ -1,8 +1,8 @@
 package io.flotilla.cli.zookeeper;
 
-import io.flotilla.cli.common.CommandFailedException;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.cli.zookeeper.ZooKeeperFolder.DataFile;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.CommandFailedException;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;

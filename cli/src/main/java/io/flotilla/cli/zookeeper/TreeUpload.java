@@ -1,8 +1,9 @@
 package io.flotilla.cli.zookeeper;
 
 import io.flotilla.backup.ZnodeLines;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.ProgressDisplay;
+import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Progress;
 import io.flotilla.zookeeper.tree.SavedZnode;
 import io.flotilla.zookeeper.tree.Tally;
 import java.io.ByteArrayOutputStream;
@@ -35,7 +36,7 @@ public final class TreeUpload implements AutoCloseable {
 
   /** Sends all znodes, and returns their tally. {@code count} is only for the progress. */
   public Tally send(Source znodes, long count) throws IOException {
-    try (ProgressDisplay progress = new ProgressDisplay(err, "loading", ProgressDisplay.Unit.ZNODES, count)) {
+    try (ProgressDisplay progress = new ProgressDisplay(err, "loading", Progress.Unit.ZNODES, count)) {
       for (Optional<SavedZnode> next = znodes.next(); next.isPresent(); next = znodes.next()) {
         add(next.get());
         progress.advance(1);

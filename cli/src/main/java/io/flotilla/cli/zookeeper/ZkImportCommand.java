@@ -2,10 +2,10 @@ package io.flotilla.cli.zookeeper;
 
 import static io.flotilla.cli.common.Json.JSON;
 
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.EndpointOptions;
-import io.flotilla.cli.common.Quantities;
 import io.flotilla.terminal.Interruption;
+import io.flotilla.text.Quantities;
+import io.flotilla.work.CommandFailedException;
 import io.flotilla.zookeeper.tree.SavedZnode;
 import java.io.IOException;
 import java.nio.file.Path;

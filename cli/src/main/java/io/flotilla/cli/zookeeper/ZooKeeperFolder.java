@@ -1,6 +1,6 @@
 package io.flotilla.cli.zookeeper;
 
-import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

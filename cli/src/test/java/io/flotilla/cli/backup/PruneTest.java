@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.backup.BackupReader;
 import io.flotilla.cli.CapturedCommandLine;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.repository.DamagedException;
 import io.flotilla.cli.repository.FolderStorage;
 import io.flotilla.cli.repository.LocalFile;
@@ -15,6 +14,7 @@ import io.flotilla.cli.repository.Pruning;
 import io.flotilla.cli.repository.Repository;
 import io.flotilla.cli.repository.Retention;
 import io.flotilla.cli.repository.SliceIndex;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

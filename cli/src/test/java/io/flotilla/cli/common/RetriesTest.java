@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.flotilla.cli.common.Endpoints.Request;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,7 +3,7 @@ package io.flotilla.cli.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.flotilla.cli.common.CommandFailedException;
+import io.flotilla.work.CommandFailedException;
 import io.flotilla.zookeeper.tree.SavedZnode;
 import io.flotilla.zookeeper.tree.ZnodeKind;
 import java.io.IOException;

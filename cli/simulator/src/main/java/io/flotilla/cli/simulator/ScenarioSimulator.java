@@ -3,7 +3,6 @@ package io.flotilla.cli.simulator;
 import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import io.flotilla.cli.common.CommandFailedException;
 import io.flotilla.cli.common.Tables;
 import io.flotilla.cli.simulate.SeedRange;
 import io.flotilla.cli.simulate.Simulator;
@@ -13,6 +12,7 @@ import io.flotilla.simulation.scenario.all.Scenarios;
 import io.flotilla.simulation.scenario.all.Swarm;
 import io.flotilla.simulation.theatre.Recording;
 import io.flotilla.terminal.Terminal;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.flotilla.cli.common;
+package io.flotilla.os;
 
 import java.nio.file.Path;
 

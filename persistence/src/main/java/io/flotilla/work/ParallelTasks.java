@@ -1,6 +1,5 @@
-package io.flotilla.cli.common;
+package io.flotilla.work;
 
-import io.flotilla.terminal.Interruption;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionService;
@@ -27,8 +26,12 @@ public final class ParallelTasks implements AutoCloseable {
     this.limit = limit;
   }
 
-  /** Returns once there is room for another task. */
+  /** Returns once there is room for another task. With a limit of 1, the calling thread runs the task. */
   public void start(Task task) throws IOException, InterruptedException {
+    if (limit == 1) {
+      task.run();
+      return;
+    }
     var _ = ended.submit(() -> {
       task.run();
       return null;
@@ -55,8 +58,8 @@ public final class ParallelTasks implements AutoCloseable {
   }
 
   /** Lets Ctrl-C end a command that waits for a pipe. An interrupt does not end such a wait, so another thread waits. */
-  public static <T> T interruptibly(Interruption.Work<T> work) throws IOException, InterruptedException {
-    FutureTask<T> task = new FutureTask<>(work::run);
+  public static <T> T interruptibly(Callable<T> work) throws IOException, InterruptedException {
+    FutureTask<T> task = new FutureTask<>(work);
     Thread.ofPlatform().name("pipe").daemon().start(task);
     return resultOf(task);
   }

@@ -1,4 +1,4 @@
-package io.flotilla.terminal;
+package io.flotilla.work;
 
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

@@ -1,6 +1,5 @@
-package io.flotilla.cli.common;
+package io.flotilla.text;
 
-import io.flotilla.text.Times;
 import java.time.Duration;
 import java.util.Locale;
 

@@ -1,4 +1,4 @@
-package io.flotilla.cli.common;
+package io.flotilla.work;
 
 import java.io.IOException;
 import java.time.Duration;

@@ -1,0 +1,5 @@
+/**
+ * Support for the long, blocking work of commands. Such work reports through a {@code CommandContext}, and fails with a
+ * {@code CommandFailedException}. So it needs no terminal, and also runs in the simulation.
+ */
+package io.flotilla.work;
