@@ -33,6 +33,7 @@
     <module>protocols/zookeeper</module>
     <module>protocols/etcd</module>
     <module>protocols/s3</module>
+    <module>backup</module>
     <module>simulation/engine</module>
     <module>simulation/scenarios</module>
     <module>cli/support</module>

@@ -20,6 +20,7 @@
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-mapreduce</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-zookeeper</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-etcd</artifactId></dependency>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-backup</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-s3</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-port</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -21,6 +21,7 @@
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-simulation-engine</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-zookeeper</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-etcd</artifactId></dependency>
+    <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-backup</artifactId></dependency>
     <dependency><groupId>io.flotilla</groupId><artifactId>flotilla-client</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -29,7 +29,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule MODULES_DEPEND_ONLY_ON_LOWER_ONES = layeredArchitecture().consideringOnlyDependenciesInLayers()
       .layer("cli").definedBy("io.flotilla.cli..")
-      .layer("convert").definedBy("io.flotilla.convert..", "io.flotilla.salvage..")
+      .layer("convert").definedBy("io.flotilla.convert..")
       .layer("tls").definedBy("io.flotilla.tls..", "io.flotilla.net..")
       .layer("node").definedBy("io.flotilla.node..")
       .layer("http-api").definedBy("io.flotilla.http..", "io.flotilla.metrics..")
@@ -54,7 +54,7 @@ class ArchitectureTest {
       .whereLayer("embedded").mayNotBeAccessedByAnyLayer()
       .whereLayer("node").mayOnlyBeAccessedByLayers("cli", "embedded")
       .whereLayer("http-api").mayOnlyBeAccessedByLayers("cli", "embedded", "node")
-      .whereLayer("backup").mayOnlyBeAccessedByLayers("cli", "convert", "http-api")
+      .whereLayer("backup").mayOnlyBeAccessedByLayers("cli", "node", "http-api", "simulation")
       .whereLayer("benchmarks").mayOnlyBeAccessedByLayers("cli")
       .whereLayer("cli-support").mayOnlyBeAccessedByLayers("cli", "benchmarks")
       .whereLayer("simulation").mayOnlyBeAccessedByLayers("cli")
@@ -63,12 +63,12 @@ class ArchitectureTest {
       .whereLayer("etcd").mayOnlyBeAccessedByLayers("cli", "convert", "node", "http-api", "backup", "simulation")
       .whereLayer("s3").mayOnlyBeAccessedByLayers("cli", "node", "http-api")
       .whereLayer("port").mayOnlyBeAccessedByLayers("node", "http-api", "s3", "zookeeper", "etcd", "simulation")
-      .whereLayer("file-store").mayOnlyBeAccessedByLayers("cli", "node", "http-api", "s3", "simulation", "mapreduce")
+      .whereLayer("file-store").mayOnlyBeAccessedByLayers("cli", "node", "http-api", "backup", "s3", "simulation", "mapreduce")
       .whereLayer("kv-service").mayOnlyBeAccessedByLayers("cli", "convert", "http-api", "backup", "benchmarks", "simulation", "mapreduce",
           "embedded", "node")
       .whereLayer("cluster").mayOnlyBeAccessedByLayers("convert", "http-api", "backup", "simulation", "mapreduce", "kv-service", "embedded",
           "zookeeper", "etcd", "file-store", "s3", "node")
-      .whereLayer("actors").mayOnlyBeAccessedByLayers("convert", "http-api", "simulation", "mapreduce", "kv-service", "cluster", "embedded",
+      .whereLayer("actors").mayOnlyBeAccessedByLayers("convert", "http-api", "backup", "simulation", "mapreduce", "kv-service", "cluster", "embedded",
           "zookeeper", "etcd", "file-store", "node");
 
   @ArchTest

@@ -2,11 +2,11 @@ package io.flotilla.cli.backup;
 
 import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.PartRecord;
+import io.flotilla.backup.repository.Pack;
+import io.flotilla.backup.repository.Slice;
+import io.flotilla.backup.repository.SliceIndex;
+import io.flotilla.backup.repository.SliceReader;
 import io.flotilla.cli.common.ProgressDisplay;
-import io.flotilla.cli.repository.Pack;
-import io.flotilla.cli.repository.Slice;
-import io.flotilla.cli.repository.SliceIndex;
-import io.flotilla.cli.repository.SliceReader;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.SavedRecord;
 import io.flotilla.text.Printable;

@@ -1,13 +1,13 @@
 package io.flotilla.cli.backup;
 
 import io.flotilla.backup.BackupHeader;
+import io.flotilla.backup.repository.Manifest;
+import io.flotilla.backup.repository.PackWriter;
+import io.flotilla.backup.repository.Repository;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.Retries;
-import io.flotilla.cli.repository.Manifest;
-import io.flotilla.cli.repository.PackWriter;
-import io.flotilla.cli.repository.Repository;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.terminal.Terminal;
 import io.flotilla.text.Quantities;

@@ -3,10 +3,10 @@ package io.flotilla.cli.backup;
 import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.flotilla.backup.repository.DamagedException;
+import io.flotilla.backup.repository.Manifest;
+import io.flotilla.backup.repository.Repository;
 import io.flotilla.cli.common.Tables;
-import io.flotilla.cli.repository.DamagedException;
-import io.flotilla.cli.repository.Manifest;
-import io.flotilla.cli.repository.Repository;
 import io.flotilla.text.Printable;
 import io.flotilla.text.Quantities;
 import java.io.IOException;

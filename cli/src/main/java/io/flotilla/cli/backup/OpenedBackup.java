@@ -2,12 +2,13 @@ package io.flotilla.cli.backup;
 
 import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.repository.DamagedException;
+import io.flotilla.backup.repository.LocalFile;
+import io.flotilla.backup.repository.Manifest;
+import io.flotilla.backup.repository.PackCheck;
+import io.flotilla.backup.repository.Repository;
 import io.flotilla.cli.common.InputFile;
-import io.flotilla.cli.repository.DamagedException;
-import io.flotilla.cli.repository.LocalFile;
-import io.flotilla.cli.repository.Manifest;
-import io.flotilla.cli.repository.PackCheck;
-import io.flotilla.cli.repository.Repository;
+import io.flotilla.cli.common.TerminalContext;
 import io.flotilla.work.CommandFailedException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -73,7 +74,7 @@ record OpenedBackup(String name, LocalFile file, Optional<Packs> packs) implemen
           + insteadOf(manifest.id(), repository), damaged);
     }
     Optional<String> fault =
-        needsAllPacks ? new PackCheck(repository, false, err).badPacksOf(manifest).values().stream().findFirst() : Optional.empty();
+        needsAllPacks ? new PackCheck(repository, false, new TerminalContext(err)).badPacksOf(manifest).values().stream().findFirst() : Optional.empty();
     if (fault.isPresent()) {
       throw new CommandFailedException("%s, so nothing was changed.%s To restore this one without its lost objects, add --accept-loss."
           .formatted(fault.get(), insteadOf(manifest.id(), repository)));

@@ -1,14 +1,14 @@
 package io.flotilla.cli.backup;
 
+import io.flotilla.backup.repository.IndexWriter;
+import io.flotilla.backup.repository.KnownSlices;
+import io.flotilla.backup.repository.LocalFile;
+import io.flotilla.backup.repository.PackWriter;
+import io.flotilla.backup.repository.Sha256;
+import io.flotilla.backup.repository.Slice;
+import io.flotilla.backup.repository.Stock;
+import io.flotilla.backup.repository.StoredSlice;
 import io.flotilla.cli.common.ProgressDisplay;
-import io.flotilla.cli.repository.IndexWriter;
-import io.flotilla.cli.repository.KnownSlices;
-import io.flotilla.cli.repository.LocalFile;
-import io.flotilla.cli.repository.PackWriter;
-import io.flotilla.cli.repository.Sha256;
-import io.flotilla.cli.repository.Slice;
-import io.flotilla.cli.repository.Stock;
-import io.flotilla.cli.repository.StoredSlice;
 import io.flotilla.files.PieceLists;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.SavedRecord;

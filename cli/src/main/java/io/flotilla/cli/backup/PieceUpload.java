@@ -1,10 +1,10 @@
 package io.flotilla.cli.backup;
 
-import io.flotilla.cli.repository.Pack;
-import io.flotilla.cli.repository.Slice;
-import io.flotilla.cli.repository.SliceIndex;
-import io.flotilla.cli.repository.SliceReader;
-import io.flotilla.cli.repository.StoredSlice;
+import io.flotilla.backup.repository.Pack;
+import io.flotilla.backup.repository.Slice;
+import io.flotilla.backup.repository.SliceIndex;
+import io.flotilla.backup.repository.SliceReader;
+import io.flotilla.backup.repository.StoredSlice;
 import io.flotilla.files.PieceLists;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.work.ParallelTasks;

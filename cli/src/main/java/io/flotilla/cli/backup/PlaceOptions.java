@@ -1,9 +1,9 @@
 package io.flotilla.cli.backup;
 
+import io.flotilla.backup.repository.FolderStorage;
+import io.flotilla.backup.repository.Repository;
 import io.flotilla.cli.files.S3Options;
 import io.flotilla.cli.files.S3Storage;
-import io.flotilla.cli.repository.FolderStorage;
-import io.flotilla.cli.repository.Repository;
 import io.flotilla.os.UserPaths;
 import io.flotilla.signer.S3Endpoint;
 import io.flotilla.text.Printable;

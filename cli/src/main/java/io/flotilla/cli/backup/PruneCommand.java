@@ -3,10 +3,11 @@ package io.flotilla.cli.backup;
 import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.flotilla.cli.repository.Pruning;
-import io.flotilla.cli.repository.Repository;
-import io.flotilla.cli.repository.Retention;
-import io.flotilla.cli.repository.Sweep;
+import io.flotilla.backup.repository.Pruning;
+import io.flotilla.backup.repository.Repository;
+import io.flotilla.backup.repository.Retention;
+import io.flotilla.backup.repository.Sweep;
+import io.flotilla.cli.common.TerminalContext;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.text.Quantities;
 import java.io.IOException;
@@ -65,7 +66,7 @@ final class PruneCommand implements Callable<Integer> {
           "Name what stays, such as --keep-daily 7. No number may be negative.");
     }
     try (Repository repository = places.existingAt(place)) {
-      Pruning pruning = new Pruning(repository, new Retention(last, days, weeks, months), spec.commandLine().getErr());
+      Pruning pruning = new Pruning(repository, new Retention(last, days, weeks, months), TerminalContext.of(spec));
       Pruning.Plan plan = isDryRun ? pruning.plan() : Interruption.reaching(pruning::run);
       print(plan, Sweep.after(pruning, plan, isDryRun), spec.commandLine().getOut());
     }

@@ -1,16 +1,17 @@
 package io.flotilla.cli.backup;
 
+import io.flotilla.backup.repository.FolderStorage;
+import io.flotilla.backup.repository.IndexWriter;
+import io.flotilla.backup.repository.LocalFile;
+import io.flotilla.backup.repository.Manifest;
+import io.flotilla.backup.repository.Pack;
+import io.flotilla.backup.repository.PackWriter;
+import io.flotilla.backup.repository.Repository;
+import io.flotilla.backup.repository.RunMark;
+import io.flotilla.backup.repository.Stock;
+import io.flotilla.backup.repository.Storage;
+import io.flotilla.cli.common.TerminalContext;
 import io.flotilla.cli.files.S3Storage;
-import io.flotilla.cli.repository.FolderStorage;
-import io.flotilla.cli.repository.IndexWriter;
-import io.flotilla.cli.repository.LocalFile;
-import io.flotilla.cli.repository.Manifest;
-import io.flotilla.cli.repository.Pack;
-import io.flotilla.cli.repository.PackWriter;
-import io.flotilla.cli.repository.Repository;
-import io.flotilla.cli.repository.RunMark;
-import io.flotilla.cli.repository.Stock;
-import io.flotilla.cli.repository.Storage;
 import io.flotilla.files.namespace.SavedRecord;
 import io.flotilla.node.LocalToken;
 import io.flotilla.work.CommandFailedException;
@@ -34,7 +35,7 @@ record RepositoryCreate(Repository repository, PartsApi cluster, Download downlo
     Storage storage = repository.storage();
     refuseInsideDataFolder(storage);
     repository.requireUsableBy(described.id());
-    try (RunMark mark = RunMark.ofCreate(storage)) {
+    try (RunMark mark = RunMark.ofCreate(storage, new TerminalContext(err).randomLong())) {
       if (storage instanceof S3Storage bucket && described.hasData().containsKey(Parts.FILES)
           && cluster.hasObject(bucket.bucket(), bucket.keyOf(mark.name()))) {
         throw inside();
@@ -88,7 +89,7 @@ record RepositoryCreate(Repository repository, PartsApi cluster, Download downlo
   private long copyPieces(LocalFile pieces, LocalFile draft, RunMark mark, Map<String, Long> sizes)
       throws IOException, InterruptedException {
     try (Stock stock = copiesAll ? Stock.none(repository) : Stock.of(repository, err::println);
-        PackWriter packs = mark.newPacks(packBytes); IndexWriter index = new IndexWriter(draft)) {
+        PackWriter packs = mark.newPacks(packBytes, new TerminalContext(err)); IndexWriter index = new IndexWriter(draft)) {
       new PieceCopy(cluster, packs, index).run(pieces, stock, err);
       Map<Pack, Long> written = packs.finish();
       index.packs().forEach(pack ->

@@ -5,14 +5,15 @@ import static io.flotilla.cli.common.Json.JSON;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupReader;
-import io.flotilla.cli.repository.DamagedException;
-import io.flotilla.cli.repository.LocalFile;
-import io.flotilla.cli.repository.Manifest;
-import io.flotilla.cli.repository.Pack;
-import io.flotilla.cli.repository.PackCheck;
-import io.flotilla.cli.repository.Repository;
-import io.flotilla.cli.repository.Slice;
-import io.flotilla.cli.repository.SliceIndex;
+import io.flotilla.backup.repository.DamagedException;
+import io.flotilla.backup.repository.LocalFile;
+import io.flotilla.backup.repository.Manifest;
+import io.flotilla.backup.repository.Pack;
+import io.flotilla.backup.repository.PackCheck;
+import io.flotilla.backup.repository.Repository;
+import io.flotilla.backup.repository.Slice;
+import io.flotilla.backup.repository.SliceIndex;
+import io.flotilla.cli.common.TerminalContext;
 import io.flotilla.files.namespace.Piece;
 import io.flotilla.files.namespace.SavedRecord;
 import io.flotilla.text.Quantities;
@@ -38,7 +39,7 @@ final class RepositoryVerify {
   RepositoryVerify(Repository repository, boolean readsPacks, boolean json, PrintWriter out, PrintWriter err)
       throws IOException {
     this.repository = repository;
-    this.packs = new PackCheck(repository, readsPacks, err);
+    this.packs = new PackCheck(repository, readsPacks, new TerminalContext(err));
     this.readsPacks = readsPacks;
     this.json = json;
     this.out = out;

@@ -1,7 +1,7 @@
 package io.flotilla.cli.backup;
 
+import io.flotilla.backup.repository.Repository;
 import io.flotilla.cli.common.InputFile;
-import io.flotilla.cli.repository.Repository;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

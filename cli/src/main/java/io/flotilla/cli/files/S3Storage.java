@@ -1,10 +1,10 @@
 package io.flotilla.cli.files;
 
+import io.flotilla.backup.repository.BucketStorage;
+import io.flotilla.backup.repository.LocalFile;
 import io.flotilla.cli.common.ProgressDisplay;
 import io.flotilla.cli.common.Retries;
 import io.flotilla.cli.files.VersionCalls.ListedVersion;
-import io.flotilla.cli.repository.BucketStorage;
-import io.flotilla.cli.repository.LocalFile;
 import io.flotilla.os.TemporaryFolder;
 import io.flotilla.signer.S3Target;
 import io.flotilla.work.CommandFailedException;

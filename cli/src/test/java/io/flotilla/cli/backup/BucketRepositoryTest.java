@@ -3,21 +3,22 @@ package io.flotilla.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.flotilla.backup.repository.Manifest;
+import io.flotilla.backup.repository.Pruning;
+import io.flotilla.backup.repository.Repository;
+import io.flotilla.backup.repository.Retention;
+import io.flotilla.backup.repository.RunMark;
+import io.flotilla.backup.repository.SliceIndex;
+import io.flotilla.backup.repository.SliceReader;
+import io.flotilla.backup.repository.Sweep;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Retries;
 import io.flotilla.cli.files.MockStore;
 import io.flotilla.cli.files.MockStore.Habit;
 import io.flotilla.cli.files.S3Storage;
-import io.flotilla.cli.repository.Manifest;
-import io.flotilla.cli.repository.Pruning;
-import io.flotilla.cli.repository.Repository;
-import io.flotilla.cli.repository.Retention;
-import io.flotilla.cli.repository.RunMark;
-import io.flotilla.cli.repository.SliceIndex;
-import io.flotilla.cli.repository.SliceReader;
-import io.flotilla.cli.repository.Sweep;
 import io.flotilla.files.PieceLists;
 import io.flotilla.files.namespace.Piece;
+import io.flotilla.work.CommandContext;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -42,7 +43,8 @@ import picocli.CommandLine.Mixin;
 
 /** Backups in the buckets of other vendors' stores. */
 class BucketRepositoryTest {
-  private static final PrintWriter QUIET = new PrintWriter(Writer.nullWriter());
+  private static final CommandContext QUIET = _ -> { };
+  private static final PrintWriter NOWHERE = new PrintWriter(Writer.nullWriter());
   private static final String PACK = "packs/00000000000000aa-000000.pack";
 
   @Command
@@ -217,7 +219,7 @@ class BucketRepositoryTest {
     Pruning pruning = pruningOf(1);
     Pruning.Plan plan = pruning.run();
 
-    try (RunMark mark = RunMark.ofCreate(repository.storage())) {
+    try (RunMark mark = RunMark.ofCreate(repository.storage(), 7)) {
       store.bucket.put("shop/" + PACK, new byte[1]);
       store.bucket.beginUpload("shop/packs/00000000000000aa-000001.pack");
 
@@ -246,7 +248,7 @@ class BucketRepositoryTest {
   private void open(Habit... habits) throws IOException {
     node = new FakeFileNode();
     store = new MockStore(habits);
-    repository = new Repository(S3Storage.open("s3://backups/shop", List.of(), Optional.empty(), store.environment(), QUIET));
+    repository = new Repository(S3Storage.open("s3://backups/shop", List.of(), Optional.empty(), store.environment(), NOWHERE));
   }
 
   /** It shares no pack with earlier backups. */
@@ -266,7 +268,7 @@ class BucketRepositoryTest {
 
   private void assertIntact() throws IOException {
     StringWriter out = new StringWriter();
-    assertThat(new RepositoryVerify(repository, true, false, new PrintWriter(out), QUIET).run(repository.ids()))
+    assertThat(new RepositoryVerify(repository, true, false, new PrintWriter(out), NOWHERE).run(repository.ids()))
         .as(out::toString).isTrue();
   }
 
@@ -283,7 +285,7 @@ class BucketRepositoryTest {
     target.start();
     try (SliceIndex index = repository.index(backup)) {
       PartsApi cluster = new PartsApi(new Retries(CommandLine.populateCommand(new Target(),
-          "--endpoint=http://127.0.0.1:" + target.getAddress().getPort()).endpoints.open(), Duration.ZERO, QUIET));
+          "--endpoint=http://127.0.0.1:" + target.getAddress().getPort()).endpoints.open(), Duration.ZERO, NOWHERE));
       assertThat(new PieceUpload(cluster, backup.id(), index, new SliceReader(repository.storage())).send(List.of(piece))).isEmpty();
     } finally {
       target.stop(0);

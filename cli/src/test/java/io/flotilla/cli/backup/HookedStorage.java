@@ -1,8 +1,8 @@
 package io.flotilla.cli.backup;
 
-import io.flotilla.cli.repository.FolderStorage;
-import io.flotilla.cli.repository.LocalFile;
-import io.flotilla.cli.repository.Storage;
+import io.flotilla.backup.repository.FolderStorage;
+import io.flotilla.backup.repository.LocalFile;
+import io.flotilla.backup.repository.Storage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

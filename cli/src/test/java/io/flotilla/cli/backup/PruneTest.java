@@ -4,20 +4,19 @@ import static io.flotilla.cli.common.Json.JSON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.backup.BackupReader;
+import io.flotilla.backup.repository.DamagedException;
+import io.flotilla.backup.repository.FolderStorage;
+import io.flotilla.backup.repository.LocalFile;
+import io.flotilla.backup.repository.Manifest;
+import io.flotilla.backup.repository.PackCheck;
+import io.flotilla.backup.repository.Pruning;
+import io.flotilla.backup.repository.Repository;
+import io.flotilla.backup.repository.Retention;
+import io.flotilla.backup.repository.SliceIndex;
 import io.flotilla.cli.CapturedCommandLine;
-import io.flotilla.cli.repository.DamagedException;
-import io.flotilla.cli.repository.FolderStorage;
-import io.flotilla.cli.repository.LocalFile;
-import io.flotilla.cli.repository.Manifest;
-import io.flotilla.cli.repository.PackCheck;
-import io.flotilla.cli.repository.Pruning;
-import io.flotilla.cli.repository.Repository;
-import io.flotilla.cli.repository.Retention;
-import io.flotilla.cli.repository.SliceIndex;
+import io.flotilla.work.CommandContext;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A prune of partial and damaged backups never deletes the last good copy of a part. */
 class PruneTest {
-  private static final PrintWriter QUIET = new PrintWriter(Writer.nullWriter());
+  private static final CommandContext QUIET = _ -> { };
   private static final List<String> PARTS = List.of(Parts.FILES, Parts.ETCD, Parts.REGISTERS);
   private static final int SEEDS = Integer.getInteger("prune.seeds", 40);
 

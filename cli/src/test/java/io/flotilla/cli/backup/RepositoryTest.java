@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.flotilla.backup.repository.FolderStorage;
+import io.flotilla.backup.repository.Manifest;
+import io.flotilla.backup.repository.Pruning;
+import io.flotilla.backup.repository.Repository;
+import io.flotilla.backup.repository.Retention;
+import io.flotilla.backup.repository.Storage;
 import io.flotilla.cli.CapturedCommandLine;
-import io.flotilla.cli.repository.FolderStorage;
-import io.flotilla.cli.repository.Manifest;
-import io.flotilla.cli.repository.Pruning;
-import io.flotilla.cli.repository.Repository;
-import io.flotilla.cli.repository.Retention;
-import io.flotilla.cli.repository.Storage;
 import io.flotilla.files.namespace.Piece;
+import io.flotilla.work.CommandContext;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -32,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Backups in a folder: what they share, what damage costs, and commands that die or run side by side. */
 class RepositoryTest {
-  private static final PrintWriter QUIET = new PrintWriter(Writer.nullWriter());
+  private static final CommandContext QUIET = _ -> { };
+  private static final PrintWriter NOWHERE = new PrintWriter(Writer.nullWriter());
 
   private final CapturedCommandLine cli = new CapturedCommandLine();
   private FakeFileNode node;
@@ -217,11 +219,9 @@ class RepositoryTest {
     node.backUp(storage);
     node.write(0, 30);
     StringWriter said = new StringWriter();
-    Pruning pruning = new Pruning(new Repository(storage), new Retention(1, 0, 0, 0), new PrintWriter(said) {
-      @Override
-      public void flush() {
-        Thread.currentThread().interrupt();
-      }
+    Pruning pruning = new Pruning(new Repository(storage), new Retention(1, 0, 0, 0), line -> {
+      said.append(line);
+      Thread.currentThread().interrupt();
     });
 
     node.backUp(with(name -> {
@@ -353,7 +353,7 @@ class RepositoryTest {
     StringWriter out = new StringWriter();
     Repository repository = new Repository(storage);
     assertThat(repository.ids()).isNotEmpty();
-    assertThat(new RepositoryVerify(repository, true, false, new PrintWriter(out), QUIET).run(repository.ids()))
+    assertThat(new RepositoryVerify(repository, true, false, new PrintWriter(out), NOWHERE).run(repository.ids()))
         .as(out::toString).isTrue();
   }
 

@@ -1,0 +1,71 @@
+package io.flotilla.backup.repository;
+
+import io.flotilla.work.CommandFailedException;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+
+/** A file on this machine's disk. A temporary one is deleted when it is closed. */
+public record LocalFile(Path path, boolean isTemporary) implements Closeable {
+  private static final int BUFFER_BYTES = 64 << 10;
+
+  /** Only its owner may read it. */
+  public static LocalFile createIn(Path folder) throws IOException {
+    try {
+      return new LocalFile(Files.createTempFile(folder, "flotilla-backup-", ".partial"), true);
+    } catch (FileSystemException refused) {
+      throw new CommandFailedException("cannot write in %s: %s"
+          .formatted(folder, CommandFailedException.describe(refused)), refused);
+    }
+  }
+
+  static boolean isNameOfDraft(String name) {
+    return name.matches(Storage.DRAFTS + "flotilla-backup-[0-9]+\\.partial");
+  }
+
+  public InputStream read() throws IOException {
+    return new BufferedInputStream(Files.newInputStream(path), BUFFER_BYTES);
+  }
+
+  /**
+   * A failed write, as on a full disk, throws a {@link CommandFailedException}. So it differs from a failure of the
+   * source.
+   */
+  public OutputStream write() throws IOException {
+    return new BufferedOutputStream(new FilterOutputStream(Files.newOutputStream(path)) {
+      @Override
+      public void write(byte[] bytes, int from, int length) {
+        try {
+          out.write(bytes, from, length);
+        } catch (IOException e) {
+          throw new CommandFailedException("cannot write in %s: %s".formatted(path.getParent(), e.getMessage()), e);
+        }
+      }
+    }, BUFFER_BYTES);
+  }
+
+  public String sha256() throws IOException {
+    MessageDigest digest = Sha256.create();
+    try (InputStream in = new DigestInputStream(read(), digest)) {
+      in.transferTo(OutputStream.nullOutputStream());
+    }
+    return HexFormat.of().formatHex(digest.digest());
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (isTemporary) {
+      Files.deleteIfExists(path);
+    }
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Makes a backup from the data folders that are left of a cluster. Only {@code flotilla backup salvage} loads this package.
+ * Start with {@link io.flotilla.backup.salvage.Rescue}: it reads the replicas of {@code Folders}, lets
+ * {@link io.flotilla.kv.salvage.Salvage} decide, and brings the keys into order in a {@code Spool}.
+ *
+ * <p>Rule: no file of a data folder is created or changed.
+ */
+package io.flotilla.backup.salvage;
