@@ -2,9 +2,12 @@ package io.flotilla.scenarios;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.callMethodWhere;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.not;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -14,7 +17,11 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.flotilla.backup.BackupHeader;
+import io.flotilla.backup.BackupWriter;
+import io.flotilla.cluster.Background;
 import io.flotilla.cluster.host.GroupManager;
+import io.flotilla.cluster.node.PartRefusal;
 import io.flotilla.cluster.planner.Planner;
 import io.flotilla.cluster.upgrade.Upgrader;
 import io.flotilla.raft.machine.StateMachine;
@@ -85,6 +92,19 @@ class ArchitectureTest {
           "io.flotilla.kv.salvage")
       .should().haveNameMatching(".*\\.(KvState|TreeState|Etcd|Namespace|Copied|Session|AccessState|S3Secrets|Epoch"
           + "|RegistryState|JobsState|BackupNotes|PartialBackup)Machine");
+
+  @ArchTest
+  static final ArchRule THE_ORDER_OF_BACKUPS_NAMES_NO_SERVICE = classes().that().resideInAPackage("io.flotilla.backup.order")
+      .should().onlyDependOnClassesThat(resideInAnyPackage("io.flotilla.backup.order", "java..", "org.slf4j")
+          .or(belongToAnyOf(BackupHeader.class, BackupWriter.class, PartRefusal.class, Background.class)))
+      .andShould(not(callMethodWhere(target(owner(belongToAnyOf(BackupHeader.class, BackupWriter.class)))
+          .and(target(nameMatching("write|with.*|treeZxid|etcdRevision"))))))
+      .because("a new service must join backups without a change to this code");
+
+  @ArchTest
+  static final ArchRule BACKUPS_KNOW_NO_HTTP_AND_NO_COMMAND_LINE = noClasses().that().resideInAPackage("io.flotilla.backup..")
+      .should().dependOnClassesThat().resideInAnyPackage("java.net..", "io.netty..", "picocli..", "me.tongfei..")
+      .because("the simulation runs them");
 
   @ArchTest
   static final ArchRule THE_THIN_CLIENT_NEEDS_ONLY_THE_JDK = noClasses().that().resideInAPackage("io.flotilla.client..")

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The first line of a backup.
@@ -48,6 +49,27 @@ public record BackupHeader(Instant time, String version, long revision, Optional
   /** For a backup without etcd's keys. */
   public BackupHeader(Instant time, String version, long revision, OptionalLong treeZxid) {
     this(time, version, revision, treeZxid, OptionalLong.empty());
+  }
+
+  public BackupHeader withRevision(long other) {
+    return new BackupHeader(time, version, other, treeZxid, etcdRevision, parts, lacks);
+  }
+
+  public BackupHeader withTree(long zxid) {
+    return new BackupHeader(time, version, revision, OptionalLong.of(zxid), etcdRevision, parts, lacks);
+  }
+
+  public BackupHeader withEtcd(long ofEtcd) {
+    return new BackupHeader(time, version, revision, treeZxid, OptionalLong.of(ofEtcd), parts, lacks);
+  }
+
+  public BackupHeader withPart(String name) {
+    List<String> all = Stream.concat(parts.stream(), Stream.of(name)).toList();
+    return new BackupHeader(time, version, revision, treeZxid, etcdRevision, all, lacks);
+  }
+
+  public BackupHeader withLacks(List<String> others) {
+    return new BackupHeader(time, version, revision, treeZxid, etcdRevision, parts, others);
   }
 
   /** Whether the backup silences the alert. */

@@ -18,9 +18,18 @@ public final class BackupWriter implements AutoCloseable {
   private Optional<Key> previous = Optional.empty();
   private long keys;
 
-  public BackupWriter(OutputStream target, BackupHeader header, AccessList access) throws IOException {
+  public BackupWriter(OutputStream target, BackupHeader header) throws IOException {
     out = new SealedGzip.Output(target);
     add(header.toLine());
+  }
+
+  public BackupWriter(OutputStream target, BackupHeader header, AccessList access) throws IOException {
+    this(target, header);
+    write(access);
+  }
+
+  /** Adds the names and tokens. They must come first. */
+  public void write(AccessList access) throws IOException {
     add(AccessLines.write(access));
   }
 

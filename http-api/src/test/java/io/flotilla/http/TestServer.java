@@ -2,6 +2,8 @@ package io.flotilla.http;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.flotilla.backup.save.ClusterParts;
+import io.flotilla.backup.save.NodeBackups;
 import io.flotilla.cluster.ClusterDirectory;
 import io.flotilla.cluster.ClusterView;
 import io.flotilla.cluster.NodeActors;
@@ -21,12 +23,10 @@ import io.flotilla.cluster.recovery.RecoveryReply;
 import io.flotilla.cluster.register.RegisterPart;
 import io.flotilla.cluster.upgrade.Upgrades;
 import io.flotilla.etcd.EtcdSettings;
-import io.flotilla.etcd.gateway.EtcdGroup;
 import io.flotilla.http.access.AccessRoutes;
 import io.flotilla.http.access.Credentials;
 import io.flotilla.http.access.Logins;
 import io.flotilla.http.backup.BackupRoutes;
-import io.flotilla.http.backup.ClusterParts;
 import io.flotilla.http.backup.PartRoutes;
 import io.flotilla.http.backup.RestoreRoutes;
 import io.flotilla.http.cluster.ClusterRoutes;
@@ -54,7 +54,6 @@ import io.flotilla.http.store.TableRoutes;
 import io.flotilla.http.zookeeper.BrowseRoutes;
 import io.flotilla.http.zookeeper.ImportRoutes;
 import io.flotilla.kv.KvClient;
-import io.flotilla.kv.backup.Backups;
 import io.flotilla.kv.backup.Restores;
 import io.flotilla.kv.cache.NearCaches;
 import io.flotilla.kv.client.KvClients;
@@ -81,6 +80,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -168,8 +168,8 @@ final class TestServer implements AutoCloseable {
         new TableRoutes(tables, http).routes(),
         new RegisterRoutes(registers, http).routes(),
         new CacheRoutes(new NearCaches(store, NO_GROUPS, directory), http, metrics).routes(),
-        new BackupRoutes(new Backups(NO_GROUPS, new ClientTime(system, clock), Random::new), access, parts,
-            Optional.empty(), new EtcdGroup(NO_GROUPS, Duration.ofSeconds(1)), notes, Runnable::run).routes(),
+        new BackupRoutes(new NodeBackups(new NodeBackups.Platform(NO_GROUPS, new ClientTime(system, clock),
+            InstantSource.system(), Random::new, "test", Runnable::run), parts, ZnodeLimits.from(config))).routes(),
         new PartRoutes(parts, notes, cluster.admission, () -> cluster.identity, http.bodies()).routes(),
         new PieceRoutes(Optional.empty(), http).routes(),
         new RestoreRoutes(new Restores(NO_GROUPS, NO_PLANNER, new ClientTime(system, clock), settings.maxValueBytes()),

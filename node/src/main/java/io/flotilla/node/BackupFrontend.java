@@ -1,10 +1,10 @@
 package io.flotilla.node;
 
+import io.flotilla.backup.save.ClusterParts;
 import io.flotilla.cluster.backup.BackupService;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.node.NodeCore;
 import io.flotilla.http.HttpContext;
-import io.flotilla.http.backup.ClusterParts;
 import io.flotilla.http.backup.PartRoutes;
 import io.flotilla.metrics.BackupGauges;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,15 +1,15 @@
 package io.flotilla.node;
 
 import com.typesafe.config.Config;
+import io.flotilla.backup.save.ClusterParts;
+import io.flotilla.backup.save.NodeBackups;
 import io.flotilla.cluster.access.AccessClient;
-import io.flotilla.cluster.backup.BackupNotesClient;
 import io.flotilla.cluster.node.NodeContext;
 import io.flotilla.cluster.placement.PlacementSettings;
-import io.flotilla.etcd.gateway.EtcdGroup;
+import io.flotilla.http.BuildInfo;
 import io.flotilla.http.HttpContext;
 import io.flotilla.http.Route;
 import io.flotilla.http.backup.BackupRoutes;
-import io.flotilla.http.backup.ClusterParts;
 import io.flotilla.http.backup.RestoreRoutes;
 import io.flotilla.http.store.CacheRoutes;
 import io.flotilla.http.store.StoreRoutes;
@@ -19,24 +19,16 @@ import io.flotilla.kv.client.KvSettings;
 import io.flotilla.kv.service.KvService;
 import io.flotilla.metrics.ShardMetrics;
 import io.flotilla.metrics.StoreGauges;
-import io.flotilla.zookeeper.gateway.TreeClient;
-import io.flotilla.zookeeper.transfer.TreeBackup;
 import io.flotilla.zookeeper.transfer.ZnodeLimits;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /** The key-value store on a real node. */
 final class KvFrontend implements ServiceFrontend {
-  /** For each page of etcd's keys in a backup. It outlasts an election. */
-  private static final Duration ETCD_LIMIT = Duration.ofSeconds(15);
-
   private final KvSettings settings;
   private final long moveBytesPerSecond;
   private final ZnodeLimits znodeLimits;
@@ -54,14 +46,13 @@ final class KvFrontend implements ServiceFrontend {
     KvService store = new KvService(node, KvClients.ofNode(node, settings), settings, moveBytesPerSecond, shardMetrics);
     AccessClient access = new AccessClient(node.groups());
     Executor blocking = node.system().dispatchers().lookup(DispatcherSelector.blocking());
-    Supplier<TreeBackup> trees =
-        () -> new TreeBackup(new TreeClient(node.groups(), node.time()), znodeLimits, ThreadLocalRandom.current().nextLong());
+    NodeBackups.Platform platform = new NodeBackups.Platform(node.groups(), node.time(), InstantSource.system(),
+        node::newRandom, BuildInfo.version(), blocking);
     List<Route> routes = Stream.of(
         StoreRoutes.of(store.client(), store.shards(), node.directory(), http, metrics),
         new TableRoutes(store.tables(), http).routes(),
         new CacheRoutes(store.caches(), http, metrics).routes(),
-        new BackupRoutes(store.backups(), access, ClusterParts.of(node), Optional.of(trees),
-            new EtcdGroup(node.groups(), ETCD_LIMIT), new BackupNotesClient(node.groups()), blocking).routes(),
+        new BackupRoutes(new NodeBackups(platform, ClusterParts.of(node), znodeLimits)).routes(),
         new RestoreRoutes(store.restores(), access, http, blocking).routes()).flatMap(List::stream).toList();
     return new Started(List.of(store), routes, new StoreGauges(metrics, node.groups()));
   }

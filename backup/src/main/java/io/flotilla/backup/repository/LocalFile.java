@@ -1,12 +1,16 @@
 package io.flotilla.backup.repository;
 
+import io.flotilla.work.CommandContext;
 import io.flotilla.work.CommandFailedException;
+import io.flotilla.work.Progress;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
+import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -34,7 +38,32 @@ public record LocalFile(Path path, boolean isTemporary) implements Closeable {
   }
 
   public InputStream read() throws IOException {
-    return new BufferedInputStream(Files.newInputStream(path), BUFFER_BYTES);
+    return read(_ -> { });
+  }
+
+  /** Shows the progress of this step, until the stream is closed. */
+  public InputStream read(String step, CommandContext context) throws IOException {
+    return read(context.progress(step, Progress.Unit.BYTES, Files.size(path)));
+  }
+
+  /** The JDK's stream would ignore Ctrl-C. */
+  private InputStream read(Progress progress) throws IOException {
+    return new BufferedInputStream(new FilterInputStream(progress.counting(Files.newInputStream(path))) {
+      @Override
+      public int read(byte[] target, int from, int length) throws IOException {
+        if (Thread.currentThread().isInterrupted()) {
+          throw new InterruptedIOException("interrupted");
+        }
+        return in.read(target, from, length);
+      }
+
+      @Override
+      public void close() throws IOException {
+        try (progress) {
+          in.close();
+        }
+      }
+    }, BUFFER_BYTES);
   }
 
   /**

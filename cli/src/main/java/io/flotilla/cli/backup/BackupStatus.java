@@ -1,6 +1,7 @@
 package io.flotilla.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.backup.contents.Parts;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;

@@ -1,13 +1,18 @@
 package io.flotilla.cli.backup;
 
-import io.flotilla.backup.BackupHeader;
+import io.flotilla.backup.contents.Contents;
+import io.flotilla.backup.contents.Parts;
+import io.flotilla.backup.create.NewBackup;
+import io.flotilla.backup.repository.FolderStorage;
 import io.flotilla.backup.repository.Manifest;
 import io.flotilla.backup.repository.PackWriter;
 import io.flotilla.backup.repository.Repository;
+import io.flotilla.backup.repository.Storage;
 import io.flotilla.cli.common.EndpointOptions;
-import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.InputFile;
-import io.flotilla.cli.common.Retries;
+import io.flotilla.cli.common.TerminalContext;
+import io.flotilla.cli.files.S3Storage;
+import io.flotilla.node.LocalToken;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.terminal.Terminal;
 import io.flotilla.text.Quantities;
@@ -17,14 +22,14 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -42,9 +47,6 @@ import picocli.CommandLine.Spec;
       "  flotilla backup create shop.gz",
       "  flotilla backup create - | age -r \"$RECIPIENT\" > shop.gz.age"})
 final class CreateCommand implements Callable<Integer> {
-  /** A node tries several times to hold all groups before it answers. */
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(50);
-
   @Spec
   private CommandSpec spec;
 
@@ -62,11 +64,11 @@ final class CreateCommand implements Callable<Integer> {
   @Option(names = "--with-secrets", description = "also save the S3 keys with their secrets. A backup is not encrypted")
   private boolean withSecrets;
 
-  @Option(names = "--without", split = ",", paramLabel = "PART", converter = Parts.Converter.class,
+  @Option(names = "--without", split = ",", paramLabel = "PART", converter = PartName.class,
       description = "leave out " + Parts.HELP)
   private Set<String> without = new TreeSet<>();
 
-  @Option(names = "--keys-only", description = "leave out all your own state machines")
+  @Option(names = "--keys-only", description = "leave out all your own state machines and services")
   private boolean keysOnly;
 
   @Option(names = "--without-tree", description = "leave out ZooKeeper's tree")
@@ -81,8 +83,6 @@ final class CreateCommand implements Callable<Integer> {
   @Option(names = "--json", description = "print JSON")
   private boolean json;
 
-  private final String id = UUID.randomUUID().toString();
-
   @Override
   public Integer call() throws IOException, InterruptedException {
     Optional<Repository> repository = places.isRepository(place)
@@ -92,88 +92,63 @@ final class CreateCommand implements Callable<Integer> {
     require(!withSecrets || !without.contains(Parts.S3_KEYS), "--with-secrets cannot be combined with --without s3-keys.");
     require(!place.equals("-") || !Terminal.showsOutput(),
         "A backup is not text: send standard output to a pipe or a file.");
-    Endpoints nodes = endpoints.open(ANSWER_LIMIT);
-    PartsApi api = new PartsApi(new Retries(nodes, Retries.USUAL_LIMIT, err()));
-    Optional<PartsApi.Cluster> cluster = api.cluster();
-    if (cluster.isEmpty() && (repository.isPresent() || withSecrets)) {
-      throw PartsApi.needsLevel(withSecrets ? "--with-secrets" : "a repository");
+    if (withoutTree) {
+      without.add(Parts.TREE);
     }
-    Download download = new Download(nodes, queryOf(cluster, repository.isPresent()), err());
-    Contents contents = repository.isPresent() ? intoRepository(repository.get(), api, cluster.orElseThrow(), download)
-        : place.equals("-") ? intoPipe(download) : intoFile(download);
-    Parts.sayWhatIsLacking(contents.summary().header(), err());
-    if (cluster.isPresent()) {
-      noteBackup(api, contents);
+    if (withoutEtcd) {
+      without.add(Parts.ETCD);
     }
+    PartsApi cluster = HttpCalls.ofParts(endpoints, err());
+    NewBackup backup = new NewBackup(cluster, new NewBackup.Options(without, keysOnly, withSecrets), TerminalContext.of(spec));
+    backup.announce(repository.isPresent() ? intoRepository(repository.get(), cluster, backup)
+        : place.equals("-") ? intoPipe(backup) : intoFile(backup));
     return 0;
   }
 
-  private String queryOf(Optional<PartsApi.Cluster> cluster, boolean hasRepository) {
-    boolean lacksMachines = keysOnly || without.stream().anyMatch(Parts::isMachine);
-    return "id=" + id + (lacksMachines ? "&keys-only=true" : "")
-        + (withoutTree || without.contains(Parts.TREE) ? "&without-tree=true" : "")
-        + (withoutEtcd || without.contains(Parts.ETCD) ? "&without-etcd=true" : "")
-        + cluster.map(found -> found.hasData().keySet().stream().filter(part -> found.hasData().get(part) && saves(part, hasRepository))
-            .collect(Collectors.joining(",", "&parts=", ""))).orElse("");
-  }
-
-  private boolean saves(String part, boolean hasRepository) {
-    return !without.contains(part) && switch (part) {
-      case Parts.FILES   -> hasRepository;
-      case Parts.S3_KEYS -> withSecrets;
-      default            -> !keysOnly || !Parts.isMachine(part);
-    };
-  }
-
-  private Contents intoFile(Download download) throws IOException {
+  private Contents intoFile(NewBackup backup) throws IOException {
     Path file = places.fileAt(place);
-    Contents contents = download.repeating(() -> {
-      try (NewBackupFile target = NewBackupFile.create(file)) {
-        Contents verified = download.into(target.out(), _ -> { });
-        target.commitVerified();
-        return verified;
-      }
-    });
+    Contents contents = backup.intoFile(file);
     out().println(json ? contents.toJson() : "%s has %s.".formatted(InputFile.nameOf(file), contents.describe()));
     return contents;
   }
 
-  /** What was written cannot be taken back, so there is only one attempt. */
-  private Contents intoPipe(Download download) throws IOException {
+  private Contents intoPipe(NewBackup backup) throws IOException {
     try (OutputStream pipe = new FileOutputStream(FileDescriptor.out)) {
-      Contents contents = download.into(pipe, _ -> { });
+      Contents contents = backup.intoStream(pipe);
       err().println(json ? contents.toJson() : "Wrote %s.".formatted(contents.describe()));
       return contents;
-    } catch (Download.BrokenException broken) {
-      throw new CommandFailedException("the backup broke off (%s), so the output is incomplete"
-          .formatted(broken.getMessage()), broken);
     }
   }
 
-  private Contents intoRepository(Repository repository, PartsApi api, PartsApi.Cluster cluster, Download download)
+  private Contents intoRepository(Repository repository, PartsApi cluster, NewBackup backup)
       throws IOException, InterruptedException {
-    boolean hasFiles = cluster.hasData().containsKey(Parts.FILES) && saves(Parts.FILES, true);
-    RepositoryCreate.Created created = Interruption.reaching(() -> {
-      try (repository; Pin _ = hasFiles ? new Pin(download.nodes(), id) : null) {
-        return new RepositoryCreate(repository, api, download, isFull, PackWriter.PACK_BYTES, err()).run(cluster);
+    Storage storage = repository.storage();
+    NewBackup.Created created = Interruption.reaching(() -> {
+      try (repository) {
+        if (storage instanceof FolderStorage(Path root) && isInDataFolder(root)) {
+          throw inside(storage);
+        }
+        return backup.intoRepository(repository, isFull, PackWriter.PACK_BYTES, name -> {
+          if (storage instanceof S3Storage bucket && backup.hasFileStore() && cluster.hasObject(bucket.bucket(), bucket.keyOf(name))) {
+            throw inside(storage);
+          }
+        });
       }
     });
-    Manifest backup = created.manifest();
-    out().println(json ? ListCommand.jsonOf(backup) : "Backup %s has %s. It has added %s to %s."
-        .formatted(backup.id(), backup.contents(), Quantities.bytes(backup.writtenBytes()), repository.storage()));
+    Manifest manifest = created.manifest();
+    out().println(json ? ListCommand.jsonOf(manifest) : "Backup %s has %s. It has added %s to %s."
+        .formatted(manifest.id(), manifest.contents(), Quantities.bytes(manifest.writtenBytes()), storage));
     return created.contents();
   }
 
-  private void noteBackup(PartsApi api, Contents contents) throws IOException {
-    BackupHeader header = contents.summary().header();
-    if (!header.isComplete()) {
-      err().println("It does not count as a complete backup, so it does not silence the alert.");
-    }
-    try {
-      api.noteBackup(header);
-    } catch (CommandFailedException failure) {
-      err().println("The backup is stored, but the cluster does not know that: " + failure.getMessage());
-    }
+  private static boolean isInDataFolder(Path root) throws IOException {
+    Path existing = Stream.iterate(root.toAbsolutePath(), Path::getParent).filter(Files::exists).findFirst().orElseThrow();
+    return Stream.iterate(existing.toRealPath(), Objects::nonNull, Path::getParent).anyMatch(folder ->
+        Files.exists(folder.resolve(LocalToken.FILE)) || Files.exists(folder.resolve("n1").resolve(LocalToken.FILE)));
+  }
+
+  private static CommandFailedException inside(Storage storage) {
+    return new CommandFailedException("%s lies inside the cluster, so it would be lost with it; choose another place".formatted(storage));
   }
 
   private void require(boolean holds, String rule) {

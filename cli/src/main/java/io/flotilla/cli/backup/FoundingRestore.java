@@ -1,8 +1,14 @@
 package io.flotilla.cli.backup;
 
 import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.contents.Parts;
+import io.flotilla.backup.restore.ClusterRestore;
+import io.flotilla.backup.restore.OpenedBackup;
+import io.flotilla.backup.restore.VerifiedBackup;
 import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.cli.common.TerminalContext;
 import io.flotilla.kv.backup.Restores;
+import io.flotilla.terminal.Interruption;
 import io.flotilla.work.CommandFailedException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -38,7 +44,7 @@ public final class FoundingRestore implements Closeable {
   private CommandSpec spec;
 
   private Optional<OpenedBackup> backup = Optional.empty();
-  private Optional<ClusterRestore.Verified> verified = Optional.empty();
+  private Optional<VerifiedBackup> verified = Optional.empty();
 
   public boolean isWanted() {
     return place != null;
@@ -54,11 +60,11 @@ public final class FoundingRestore implements Closeable {
     }
     backup = Optional.of(options.open(place));
     try {
-      verified = Optional.of(ClusterRestore.verifyWhole(backup.get(), options, spec.commandLine().getErr()));
+      verified = Optional.of(VerifiedBackup.withFiles(backup.get(), options.chosen(), TerminalContext.of(spec)));
     } catch (BadFileException bad) {
       throw backup.get().refusal(bad);
     }
-    verified.get().contents().parts().stream().filter(Parts::isMachine).findFirst().ifPresent(part -> {
+    verified.get().contents().parts().stream().filter(Parts::isOfApplication).findFirst().ifPresent(part -> {
       throw new CommandFailedException(("the backup has %s, and only your own program has its code. Start that with "
           + "flotilla.cluster.await-restore = on, and run 'backup restore'. Or add --without %s")
               .formatted(Parts.describe(part), part));
@@ -86,7 +92,8 @@ public final class FoundingRestore implements Closeable {
     PrintWriter err = spec.commandLine().getErr();
     EndpointOptions endpoints = CommandLine.populateCommand(new Target(), "--data=" + folder).endpoints;
     try {
-      err.println(new ClusterRestore(endpoints, backup.orElseThrow(), options, err).run(verified.orElseThrow()).describe());
+      ClusterRestore restore = new ClusterRestore(HttpCalls.of(endpoints, err), verified.orElseThrow(), TerminalContext.of(spec));
+      err.println(Interruption.reaching(restore::run).describe());
     } catch (BadFileException bad) {
       throw backup.orElseThrow().refusal(bad);
     } catch (CommandFailedException failure) {

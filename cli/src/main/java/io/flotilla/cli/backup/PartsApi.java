@@ -3,6 +3,9 @@ package io.flotilla.cli.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.PartRecord;
+import io.flotilla.backup.calls.BackupChoice;
+import io.flotilla.backup.calls.PartCalls;
+import io.flotilla.backup.contents.Parts;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Retries;
 import io.flotilla.files.PieceLists;
@@ -10,32 +13,36 @@ import io.flotilla.files.namespace.Piece;
 import io.flotilla.work.CommandFailedException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
 import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The requests about a backup's parts and pieces. Each of them is safe to repeat. Thread-safe. */
-final class PartsApi {
+final class PartsApi implements PartCalls {
   private static final Map<String, String> LINES = Map.of("Content-Type", "application/jsonl");
   private static final Map<String, String> BYTES = Map.of("Content-Type", "application/octet-stream");
 
-  /** {@code hasData} has all parts that the cluster can save or load. */
-  record Cluster(String id, SortedMap<String, Boolean> hasData) {}
-
-  record Loaded(long records, boolean isDone, List<Piece> missing) {}
-
+  private final Endpoints endpoints;
   private final Retries nodes;
+  private final PrintWriter err;
 
-  PartsApi(Retries nodes) {
-    this.nodes = nodes;
+  /** A request is repeated for at most {@code limit}. */
+  PartsApi(Endpoints endpoints, Duration limit, PrintWriter err) {
+    this.endpoints = endpoints;
+    this.nodes = new Retries(endpoints, limit, err);
+    this.err = err;
   }
 
-  /** Empty below level 3, where backups have no parts. */
-  Optional<Cluster> cluster() throws IOException {
+  @Override
+  public Optional<Cluster> cluster() throws IOException {
     Endpoints.Answer answer = nodes.send(Endpoints.Request.get("/v1/backup/parts"));
     if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND || answer.status() == HttpURLConnection.HTTP_CONFLICT) {
       return Optional.empty();
@@ -46,12 +53,31 @@ final class PartsApi {
     return Optional.of(new Cluster(json.path("cluster").asText(), parts));
   }
 
-  static CommandFailedException needsLevel(String what) {
-    return new CommandFailedException(what + " needs a cluster at level 3; see 'flotilla upgrade'");
+  @Override
+  public InputStream download(String id, BackupChoice choice) throws IOException {
+    String query = "id=" + id + (choice.keysOnly() ? "&keys-only=true" : "") + (choice.withoutTree() ? "&without-tree=true" : "")
+        + (choice.withoutEtcd() ? "&without-etcd=true" : "") + choice.parts().map(parts -> "&parts=" + String.join(",", parts)).orElse("");
+    return endpoints.download(Endpoints.Request.get("/v1/backup?" + query), headers -> {
+      if (choice.parts().isEmpty()) { // With parts, the file's header says this.
+        sayWhatIsLeftOut(headers.getOrDefault("flotilla-left-out", ""));
+      }
+    });
+  }
+
+  private void sayWhatIsLeftOut(String parts) {
+    Stream.of(Parts.FILES, Parts.REGISTERS).filter(parts::contains).forEach(part ->
+        err.println("The backup leaves out %s, because the cluster is below level 3.".formatted(Parts.describe(part))));
+    err.flush();
+  }
+
+  @Override
+  public Pin keepPin(String id) {
+    return new RenewedPin(endpoints, id);
   }
 
   /** An older node answers 400 to the field {@code lacks}, and a cluster at level 3 answers 409. */
-  void noteBackup(BackupHeader header) throws IOException {
+  @Override
+  public void noteBackup(BackupHeader header) throws IOException {
     String time = header.time().toString();
     if (!header.lacks().isEmpty()) {
       Endpoints.Answer answer = putState(Map.of("lastBackup", time, "lacks", header.lacks()));
@@ -69,7 +95,8 @@ final class PartsApi {
     return nodes.send(Endpoints.Request.json("PUT", "/v1/backup/state", body));
   }
 
-  void open() throws IOException {
+  @Override
+  public void open() throws IOException {
     Endpoints.ok(nodes.send(Endpoints.Request.of("POST", "/v1/restore/open")));
   }
 
@@ -78,7 +105,8 @@ final class PartsApi {
         .formatted(bucket, Endpoints.encode(key)))).isOk();
   }
 
-  byte[] bytesOf(List<Piece> slices) throws IOException {
+  @Override
+  public byte[] bytesOf(List<Piece> slices) throws IOException {
     Endpoints.Answer answer =
         nodes.send(new Endpoints.Request("POST", "/v1/backup/pieces", BYTES, PieceLists.write(slices)));
     if (!answer.isOk() || answer.body().length != Piece.lengthOf(slices)) {
@@ -87,12 +115,13 @@ final class PartsApi {
     return answer.body();
   }
 
-  /** The body has pieces, each followed by its bytes. */
-  void storePieces(String backup, byte[] body) throws IOException {
+  @Override
+  public void storePieces(String backup, byte[] body) throws IOException {
     Endpoints.ok(nodes.send(new Endpoints.Request("POST", "/v1/restore/pieces?backup=" + backup, BYTES, body)));
   }
 
-  Loaded load(String part, String backup, long after, List<byte[]> records, boolean isLast) throws IOException {
+  @Override
+  public Loaded load(String part, String backup, long after, List<byte[]> records, boolean isLast) throws IOException {
     ByteArrayOutputStream lines = new ByteArrayOutputStream();
     records.forEach(record -> lines.writeBytes(new PartRecord(part, record).toLine()));
     JsonNode loaded = Endpoints.ok(nodes.send(new Endpoints.Request("POST",

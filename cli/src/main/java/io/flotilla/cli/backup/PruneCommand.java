@@ -3,6 +3,7 @@ package io.flotilla.cli.backup;
 import static io.flotilla.cli.common.Json.JSON;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.flotilla.backup.contents.Parts;
 import io.flotilla.backup.repository.Pruning;
 import io.flotilla.backup.repository.Repository;
 import io.flotilla.backup.repository.Retention;

@@ -5,6 +5,9 @@ import static io.flotilla.cli.common.Json.JSON;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupReader;
+import io.flotilla.backup.contents.Contents;
+import io.flotilla.backup.contents.FileTally;
+import io.flotilla.backup.contents.Parts;
 import io.flotilla.backup.repository.DamagedException;
 import io.flotilla.backup.repository.LocalFile;
 import io.flotilla.backup.repository.Manifest;
@@ -55,7 +58,7 @@ final class RepositoryVerify {
       isIntact &= faults.isEmpty();
       report(id, faults);
     }
-    newest.ifPresent(header -> Parts.sayWhatIsLacking(header, err));
+    newest.ifPresent(header -> Parts.sayWhatIsLacking(header, new TerminalContext(err)));
     if (!isIntact) {
       err.println("'backup create --full' makes a backup that needs no former pack. 'backup restore --accept-loss' skips lost objects.");
     }
@@ -99,7 +102,7 @@ final class RepositoryVerify {
     lostVersions++;
     out.println(json ? JSON.createObjectNode().put("backup", id).put("bucket", bucket).put("lost", saved.key())
         .put("version", saved.version().id().toString()).put("pack", pack.name())
-        : "%s has lost %s with %s".formatted(id, BucketRestore.nameOf(bucket, saved), pack.name()));
+        : "%s has lost %s with %s".formatted(id, FileTally.nameOf(bucket, saved), pack.name()));
   }
 
   private void report(String id, List<String> faults) {

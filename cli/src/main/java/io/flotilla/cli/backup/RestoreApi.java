@@ -1,6 +1,7 @@
 package io.flotilla.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.backup.calls.KeyCalls;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.Retries;
@@ -14,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Sends the steps of a restore. Each of them is safe to repeat. */
-final class RestoreApi {
+final class RestoreApi implements KeyCalls {
   private static final Map<String, String> LINES = Map.of("Content-Type", "application/jsonl");
 
   private final Retries nodes;
@@ -23,18 +24,19 @@ final class RestoreApi {
     this.nodes = nodes;
   }
 
-  /** The SHA-256 of the backup whose restore has not ended. Empty as well if the node cannot say, as an older one. */
-  Optional<String> unfinished() throws IOException {
+  @Override
+  public Optional<String> unfinished() throws IOException {
     Endpoints.Answer answer = nodes.send(Request.get("/v1/restore"));
     return answer.isOk() ? Optional.ofNullable(Endpoints.ok(answer).path("sha256").textValue()) : Optional.empty();
   }
 
-  Restores.Begun begin(Outline backup) throws IOException {
+  @Override
+  public Restores.Begun begin(Outline backup) throws IOException {
     return begunOf(send(Request.json("POST", "/v1/restore", jsonOf(backup))));
   }
 
-  /** Empty unless the cluster is still closed for this backup. */
-  Optional<Restores.Begun> resume(Outline backup) throws IOException {
+  @Override
+  public Optional<Restores.Begun> resume(Outline backup) throws IOException {
     Endpoints.Answer answer = nodes.send(Request.json("POST", "/v1/restore?continue-only=true", jsonOf(backup)));
     return answer.status() == HttpURLConnection.HTTP_CONFLICT ? Optional.empty() : Optional.of(begunOf(Endpoints.ok(answer)));
   }
@@ -49,18 +51,19 @@ final class RestoreApi {
     return new Restores.Begun(begun.path("id").asLong(), begun.path("loadedKeys").asLong());
   }
 
-  /** Returns the names that the cluster already has with other permissions. */
-  List<String> addNames(byte[] lines) throws IOException {
+  @Override
+  public List<String> addNames(byte[] lines) throws IOException {
     return send(new Request("POST", "/v1/restore/names", LINES, lines)).path("differing").valueStream()
         .map(JsonNode::asText).toList();
   }
 
-  void load(long id, byte[] keyLines) throws IOException {
+  @Override
+  public void load(long id, byte[] keyLines) throws IOException {
     send(new Request("POST", "/v1/restore/" + id + "/keys", LINES, keyLines));
   }
 
-  /** Returns the revision at which the groups continue. */
-  long finish(long id, long keys) throws IOException {
+  @Override
+  public long finish(long id, long keys) throws IOException {
     return send(Request.json("POST", "/v1/restore/" + id + "/finish", Map.of("keys", keys))).path("revision").asLong();
   }
 

@@ -5,16 +5,26 @@ import static io.flotilla.cli.common.Json.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.flotilla.backup.BackupSummary;
 import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.contents.Contents;
+import io.flotilla.backup.contents.Parts;
+import io.flotilla.backup.contents.Summaries;
+import io.flotilla.backup.restore.ClusterRestore;
+import io.flotilla.backup.restore.OpenedBackup;
+import io.flotilla.backup.restore.SingleBucket;
+import io.flotilla.backup.restore.VerifiedBackup;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Retries;
+import io.flotilla.cli.common.TerminalContext;
 import io.flotilla.cli.transfer.KeyImport;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.text.Quantities;
+import io.flotilla.work.CommandContext;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -122,13 +132,16 @@ final class RestoreCommand implements Callable<Integer> {
       restoreBucket(backup);
       return 0;
     }
-    ClusterRestore restore = new ClusterRestore(endpoints, backup, options, err());
+    CommandContext context = TerminalContext.of(spec);
+    ClusterRestore restore = new ClusterRestore(HttpCalls.of(endpoints, err()), onlyTree || onlyEtcd
+        ? VerifiedBackup.of(backup, options.chosen(), context)
+        : VerifiedBackup.withFiles(backup, options.chosen(), context), context);
     if (onlyTree) {
-      restoreOnlyTree(restore, ClusterRestore.verify(backup, options, err()).contents());
+      printOnly(Parts.TREE, Interruption.reaching(restore::runOnlyTree), Summaries::describeTree);
     } else if (onlyEtcd) {
-      restoreOnlyEtcd(restore, ClusterRestore.verify(backup, options, err()).contents());
+      printOnly(Parts.ETCD, Interruption.reaching(restore::runOnlyEtcd), Summaries::describeEtcd);
     } else {
-      ClusterRestore.Restored restored = restore.run(ClusterRestore.verifyWhole(backup, options, err()));
+      ClusterRestore.Restored restored = Interruption.reaching(restore::run);
       Contents contents = restored.contents();
       print(contents.toJson().put("continuesAtRevision", restored.revision()).put("lostObjects", restored.lostVersions())
           .set("publicBuckets", JSON.valueToTree(contents.has(Parts.FILES) ? contents.files().publicBuckets() : List.of())),
@@ -138,7 +151,7 @@ final class RestoreCommand implements Callable<Integer> {
   }
 
   private int restoreKeys(OpenedBackup backup) throws IOException, InterruptedException {
-    KeyImport.Source source = new KeyImport.Source(backup.path(), backup.name());
+    KeyImport.Source source = new KeyImport.Source(backup.file().path(), backup.name());
     KeyImport work = new KeyImport(new Retries(endpoints.open(), Retries.USUAL_LIMIT, err()), overwrites, json,
         spec.commandLine());
     backup.read().close(); // An import would also take files that are not backups.
@@ -149,8 +162,8 @@ final class RestoreCommand implements Callable<Integer> {
 
   private void restoreBucket(OpenedBackup backup) throws IOException, InterruptedException {
     String target = as == null ? bucket : as;
-    PartsApi cluster = new PartsApi(new Retries(endpoints.open(ClusterRestore.ANSWER_LIMIT), Retries.USUAL_LIMIT, err()));
-    SingleBucket.Restored restored = new SingleBucket(cluster, backup, options.acceptsLoss, err()).restore(bucket, target);
+    SingleBucket.Restored restored =
+        new SingleBucket(HttpCalls.ofParts(endpoints, err()), backup, options.acceptsLoss, TerminalContext.of(spec)).restore(bucket, target);
     List<String> publicBuckets = target.equals(bucket) ? restored.tally().publicBuckets() : List.of();
     JsonNode result = restored.tally().toJson().put("lostObjects", restored.lostVersions())
         .set("publicBuckets", JSON.valueToTree(publicBuckets));
@@ -158,26 +171,9 @@ final class RestoreCommand implements Callable<Integer> {
         restored.lostVersions() == 0 ? "" : ", except for " + Quantities.count(restored.lostVersions(), "lost object")));
   }
 
-  private void restoreOnlyTree(ClusterRestore restore, Contents contents) throws IOException, InterruptedException {
-    BackupSummary summary = contents.summary();
-    if (!contents.has(Parts.TREE)) {
-      throw new BadFileException("the backup has no ZooKeeper tree");
-    }
-    restore.requireNoOtherRestore(contents);
-    Interruption.reaching(() -> restore.tree(contents).around(() -> summary, Optional::empty));
-    print(BackupFiles.jsonOf(summary).retain("time", "version", "sha256", "tree"),
-        "Restored %s, from %s.".formatted(BackupFiles.describeTree(summary), BackupFiles.timeOf(summary)));
-  }
-
-  private void restoreOnlyEtcd(ClusterRestore restore, Contents contents) throws IOException, InterruptedException {
-    BackupSummary summary = contents.summary();
-    if (!contents.has(Parts.ETCD)) {
-      throw new BadFileException("the backup has no keys of etcd");
-    }
-    restore.requireNoOtherRestore(contents);
-    Interruption.reaching(() -> restore.etcd(contents).alone());
-    print(BackupFiles.jsonOf(summary).retain("time", "version", "sha256", "etcd"),
-        "Restored %s, from %s.".formatted(BackupFiles.describeEtcd(summary), BackupFiles.timeOf(summary)));
+  private void printOnly(String part, BackupSummary summary, Function<BackupSummary, String> description) {
+    print(Summaries.jsonOf(summary).retain("time", "version", "sha256", part),
+        "Restored %s, from %s.".formatted(description.apply(summary), Summaries.timeOf(summary)));
   }
 
   private void print(JsonNode forPrograms, String forPeople) {

@@ -1,6 +1,14 @@
 package io.flotilla.cli.backup;
 
+import io.flotilla.backup.contents.Parts;
+import io.flotilla.backup.repository.LocalFile;
+import io.flotilla.backup.restore.OpenedBackup;
+import io.flotilla.backup.restore.VerifiedBackup;
+import io.flotilla.cli.common.InputFile;
+import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +32,7 @@ public final class RestoreOptions {
       description = "also restore the access tokens and S3 keys, even those that were revoked after the backup")
   boolean withTokens;
 
-  @Option(names = "--without", split = ",", paramLabel = "PART", converter = Parts.Converter.class,
+  @Option(names = "--without", split = ",", paramLabel = "PART", converter = PartName.class,
       description = "leave out " + Parts.HELP)
   Set<String> without = new TreeSet<>();
 
@@ -32,7 +40,18 @@ public final class RestoreOptions {
   boolean acceptsLoss;
 
   OpenedBackup open(String place) throws IOException {
-    return id != null || places.isRepository(place) ? OpenedBackup.of(places.existingAt(place), Optional.ofNullable(id))
-        : OpenedBackup.ofFile(places.fileAt(place));
+    if (id != null || places.isRepository(place)) {
+      return OpenedBackup.of(places.existingAt(place), Optional.ofNullable(id));
+    }
+    Path file = places.fileAt(place);
+    if (InputFile.isStandardInput(file) || (Files.exists(file) && !Files.isRegularFile(file))) {
+      throw new CommandFailedException(InputFile.nameOf(file) + " must be a regular file, because it is read twice");
+    }
+    InputFile.open(file).close();
+    return new OpenedBackup(InputFile.nameOf(file), new LocalFile(file, false), Optional.empty());
+  }
+
+  VerifiedBackup.Options chosen() {
+    return new VerifiedBackup.Options(without, withTokens, acceptsLoss);
   }
 }

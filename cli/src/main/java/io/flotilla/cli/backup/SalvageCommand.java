@@ -3,11 +3,14 @@ package io.flotilla.cli.backup;
 import io.flotilla.backup.BackupReader;
 import io.flotilla.backup.BackupSummary;
 import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.contents.Summaries;
+import io.flotilla.backup.create.NewBackupFile;
 import io.flotilla.backup.salvage.Folders;
 import io.flotilla.backup.salvage.Rescue;
 import io.flotilla.backup.salvage.Spool;
 import io.flotilla.cli.common.InputFile;
 import io.flotilla.cli.common.ProgressDisplay;
+import io.flotilla.cli.common.TerminalContext;
 import io.flotilla.http.BuildInfo;
 import io.flotilla.text.Quantities;
 import io.flotilla.work.CommandFailedException;
@@ -82,9 +85,9 @@ final class SalvageCommand implements Callable<Integer> {
       try (ProgressDisplay progress = new ProgressDisplay(err, "writing", Progress.Unit.KEYS, rescue.collect())) {
         rescue.write(file.out(), Instant.now(), BuildInfo.version(), () -> progress.advance(1));
       }
-      BackupSummary summary = file.commit(err);
+      BackupSummary summary = file.commit(new TerminalContext(err));
       rescue.describe().forEach(out::println);
-      out.printf("%nWrote %s: %s.%n", target, BackupFiles.describe(summary));
+      out.printf("%nWrote %s: %s.%n", target, Summaries.describe(summary));
       out.println("Next, start a new cluster with empty data folders, and run: flotilla backup restore " + quoted(target));
     }
   }

@@ -1,7 +1,10 @@
 package io.flotilla.cli.backup;
 
+import io.flotilla.backup.contents.Contents;
+import io.flotilla.backup.contents.Parts;
 import io.flotilla.backup.repository.Repository;
 import io.flotilla.cli.common.InputFile;
+import io.flotilla.cli.common.TerminalContext;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -52,7 +55,7 @@ final class VerifyCommand implements Callable<Integer> {
     Path file = places.fileAt(place);
     Contents contents = BackupFiles.verifyContents(file, err);
     out.println(json ? contents.toJson() : "%s is intact: %s.".formatted(InputFile.nameOf(file), contents.describe()));
-    Parts.sayWhatIsLacking(contents.summary().header(), err);
+    Parts.sayWhatIsLacking(contents.summary().header(), new TerminalContext(err));
     return 0;
   }
 }

@@ -1,5 +1,5 @@
 /**
- * {@code flotilla backup}. {@code BackupCommand} lists the subcommands. Each command that writes a backup does so through a
- * {@code NewBackupFile}. The file's format is in {@code io.flotilla.backup}.
+ * {@code flotilla backup}. {@code BackupCommand} lists the subcommands, and {@code HttpCalls} sends their calls to a cluster.
+ * The work itself is in {@code io.flotilla.backup}.
  */
 package io.flotilla.cli.backup;

@@ -1,5 +1,6 @@
 package io.flotilla.cli.etcd;
 
+import io.flotilla.backup.calls.EtcdCalls;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.text.Quantities;
 import io.flotilla.work.CommandFailedException;
@@ -23,7 +24,7 @@ final class EtcdGiveUpCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     RemoteEtcd store = new RemoteEtcd(endpoints, spec.commandLine().getErr());
-    RemoteEtcd.ImportState state = store.state("");
+    EtcdCalls.ImportState state = store.state("");
     if (state.isLoading() && !store.giveUp(state.attempt())) {
       throw new CommandFailedException("another import has just begun; repeat this command to end it");
     }

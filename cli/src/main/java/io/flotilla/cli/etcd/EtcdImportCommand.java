@@ -3,7 +3,10 @@ package io.flotilla.cli.etcd;
 import static io.flotilla.cli.common.Json.JSON;
 
 import io.flotilla.backup.EtcdTally;
+import io.flotilla.backup.calls.EtcdCalls;
+import io.flotilla.backup.restore.EtcdUpload;
 import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.cli.common.TerminalContext;
 import io.flotilla.etcd.snapshot.SnapshotReader;
 import io.flotilla.os.UserPaths;
 import io.flotilla.settings.SettingsReader;
@@ -78,13 +81,14 @@ final class EtcdImportCommand implements Callable<Integer> {
 
   private int run(JsonGateway gateway, Optional<JsonGateway.Login> login) throws IOException {
     RemoteEtcd store = new RemoteEtcd(endpoints, spec.commandLine().getErr());
-    RemoteEtcd.ImportState state = unusedState(store);
+    EtcdCalls.ImportState state = unusedState(store);
     if (login.isPresent()) {
       gateway.logIn(login.get());
     }
     RunningEtcd etcd = new RunningEtcd(gateway);
-    try (EtcdUpload upload = store.begin(state, "etcd at revision " + etcd.revision())) {
-      EtcdTally tally = upload.send(etcd, etcd.keys());
+    try (EtcdUpload upload = begin(store, state, etcd.revision())) {
+      upload.send(etcd, etcd.keys());
+      EtcdTally tally = upload.tally();
       if (tally.keys() != etcd.keys()) {
         throw gateway.failure("it has counted %d keys, but has returned %d".formatted(etcd.keys(), tally.keys()));
       }
@@ -105,17 +109,21 @@ final class EtcdImportCommand implements Callable<Integer> {
     }
     PrintWriter err = spec.commandLine().getErr();
     RemoteEtcd store = new RemoteEtcd(endpoints, err);
-    RemoteEtcd.ImportState state = unusedState(store);
+    EtcdCalls.ImportState state = unusedState(store);
     try (SnapshotReader snapshot = SnapshotFile.read(UserPaths.of(source), err);
-        EtcdUpload upload = store.begin(state, "etcd at revision " + snapshot.revision())) {
-      EtcdTally tally = upload.send(snapshot::next, snapshot.keys());
-      print(tally, upload.finish(snapshot.revision() + EtcdUpload.REVISION_JUMP));
+        EtcdUpload upload = begin(store, state, snapshot.revision())) {
+      upload.send(snapshot::next, snapshot.keys());
+      print(upload.tally(), upload.finish(snapshot.revision() + EtcdUpload.REVISION_JUMP));
     }
     return 0;
   }
 
-  private static RemoteEtcd.ImportState unusedState(RemoteEtcd store) throws IOException {
-    RemoteEtcd.ImportState state = store.state("");
+  private EtcdUpload begin(RemoteEtcd store, EtcdCalls.ImportState seen, long revision) throws IOException {
+    return new EtcdUpload(store, store.begin(seen, "etcd at revision " + revision), TerminalContext.of(spec));
+  }
+
+  private static EtcdCalls.ImportState unusedState(RemoteEtcd store) throws IOException {
+    EtcdCalls.ImportState state = store.state("");
     state.requireUnused("stop them and delete those, or use a new cluster");
     return state;
   }

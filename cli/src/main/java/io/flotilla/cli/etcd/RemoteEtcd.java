@@ -1,11 +1,11 @@
 package io.flotilla.cli.etcd;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.backup.calls.EtcdCalls;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
 import io.flotilla.cli.common.Retries;
-import io.flotilla.text.Quantities;
 import io.flotilla.work.CommandFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** The routes under {@code /v1/etcd/import}. Each request is safe to repeat. */
-public final class RemoteEtcd {
+public final class RemoteEtcd implements EtcdCalls {
   private static final String PATH = "/v1/etcd/import";
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(50);
   /** After a failure or Ctrl-C, the user must not wait for long. */
@@ -23,41 +23,14 @@ public final class RemoteEtcd {
 
   private final Retries nodes;
   private final Retries nodesInHaste;
-  private final PrintWriter err;
-
-  /** The latest import, and what the store has now. */
-  public record ImportState(long attempt, String source, String phase, long revision, long keys, long leases,
-      long maxPageBytes) {
-    boolean isLoading() {
-      return phase.equals("loading");
-    }
-
-    /** Clients may have changed the keys since. */
-    public boolean hasImported(String wanted) {
-      return phase.equals("finished") && source.equals(wanted);
-    }
-
-    public boolean isInUse() {
-      return !isLoading() && (keys > 0 || leases > 0);
-    }
-
-    /** {@code advice} ends the message. */
-    public void requireUnused(String advice) {
-      if (isInUse()) {
-        throw new CommandFailedException("the cluster already has %s and %s of etcd's clients; %s"
-            .formatted(Quantities.count(keys, "key"), Quantities.count(leases, "lease"), advice));
-      }
-    }
-  }
 
   public RemoteEtcd(EndpointOptions options, PrintWriter err) throws IOException {
     Endpoints endpoints = options.open(ANSWER_LIMIT);
     this.nodes = new Retries(endpoints, Retries.USUAL_LIMIT, err);
     this.nodesInHaste = new Retries(endpoints.withTimeout(GIVE_UP_LIMIT), GIVE_UP_LIMIT, err);
-    this.err = err;
   }
 
-  /** Fails if the cluster does not have the service. {@code otherwise} then ends the message, and may be empty. */
+  @Override
   public ImportState state(String otherwise) throws IOException {
     Endpoints.Answer answer = nodes.send(Request.get(PATH));
     if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
@@ -67,25 +40,27 @@ public final class RemoteEtcd {
     return stateOf(answer);
   }
 
-  /** Closes the store for clients, until the result is finished or closed. The store must still be as it was seen. */
-  public EtcdUpload begin(ImportState seen, String source) throws IOException {
+  @Override
+  public ImportState begin(ImportState seen, String source) throws IOException {
     long attempt = ThreadLocalRandom.current().nextLong(1, 1L << 53);
     Request request = Request.json("PUT", PATH + "/" + attempt, Map.of("revision", seen.revision(), "source", source));
-    return new EtcdUpload(this, stateOf(nodes.send(request)), err);
+    return stateOf(nodes.send(request));
   }
 
-  void load(long attempt, long after, byte[] lines) throws IOException {
+  @Override
+  public void load(long attempt, long after, byte[] lines) throws IOException {
     String path = "%s/%s/items?after=%s".formatted(PATH, attempt, after);
     Endpoints.ok(nodes.send(new Request("POST", path, Map.of("Content-Type", "application/octet-stream"), lines)));
   }
 
-  ImportState finish(long attempt, long items, long revision) throws IOException {
+  @Override
+  public long finish(long attempt, long items, long revision) throws IOException {
     return stateOf(nodes.send(Request.json("POST", "%s/%s/finish".formatted(PATH, attempt),
-        Map.of("items", items, "revision", revision))));
+        Map.of("items", items, "revision", revision)))).revision();
   }
 
-  /** Returns false if another import has taken over. */
-  boolean giveUp(long attempt) throws IOException {
+  @Override
+  public boolean giveUp(long attempt) throws IOException {
     return stateOf(nodesInHaste.send(Request.of("DELETE", PATH + "/" + attempt))).attempt() == attempt;
   }
 

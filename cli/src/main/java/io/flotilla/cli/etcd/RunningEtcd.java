@@ -2,6 +2,7 @@ package io.flotilla.cli.etcd;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.backup.restore.Upload;
 import io.flotilla.etcd.store.KeySpan;
 import io.flotilla.etcd.store.Saved;
 import java.io.IOException;
@@ -12,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Reads the leases of an etcd, and its keys as of one revision. */
-final class RunningEtcd implements EtcdUpload.Source {
+final class RunningEtcd implements Upload.Source<Saved> {
   /** As a key it is the lowest one, and as the end of a range it means no end. */
   private static final byte[] ZERO = {0};
   /** etcd builds each page in its memory. The size of the next values is unknown, so a page grows only step by step. */

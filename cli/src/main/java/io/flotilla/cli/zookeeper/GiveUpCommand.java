@@ -1,5 +1,6 @@
 package io.flotilla.cli.zookeeper;
 
+import io.flotilla.backup.calls.TreeCalls;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.text.Quantities;
 import java.io.IOException;
@@ -21,7 +22,7 @@ final class GiveUpCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     RemoteTree tree = new RemoteTree(endpoints, spec.commandLine().getErr());
-    RemoteTree.State state = tree.state("");
+    TreeCalls.State state = tree.state("");
     if (state.isLoading()) {
       tree.giveUp(state.attempt());
     }

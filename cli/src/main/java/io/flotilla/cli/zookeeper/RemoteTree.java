@@ -1,6 +1,7 @@
 package io.flotilla.cli.zookeeper;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.flotilla.backup.calls.TreeCalls;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
 import io.flotilla.cli.common.Endpoints.Request;
@@ -17,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** The routes under {@code /v1/zookeeper/import}. Each request is safe to repeat. */
-public final class RemoteTree {
+public final class RemoteTree implements TreeCalls {
   private static final String PATH = "/v1/zookeeper/import";
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(50);
   /** After a failure or Ctrl-C, the user must not wait for long. */
@@ -25,36 +26,14 @@ public final class RemoteTree {
 
   private final Retries nodes;
   private final Retries nodesInHaste;
-  private final PrintWriter err;
-
-  /** The latest import, and the settings of the node that has answered. */
-  public record State(long attempt, String phase, Tally loaded, long zxid, Optional<String> whyUsed, ZnodeLimits limits,
-      long containerDelayMillis) {
-    boolean isLoading() {
-      return phase.equals("loading");
-    }
-
-    /** Whether the latest import has finished with these znodes. Clients may have changed them since. */
-    public boolean hasImported(Tally znodes) {
-      return phase.equals("finished") && loaded.equals(znodes);
-    }
-
-    /** {@code advice} ends the message. */
-    public void requireUnused(String advice) {
-      if (whyUsed.isPresent()) {
-        throw new CommandFailedException("the cluster's tree is in use: %s; %s".formatted(whyUsed.get(), advice));
-      }
-    }
-  }
 
   public RemoteTree(EndpointOptions options, PrintWriter err) throws IOException {
     Endpoints endpoints = options.open(ANSWER_LIMIT);
     this.nodes = new Retries(endpoints, Retries.USUAL_LIMIT, err);
     this.nodesInHaste = new Retries(endpoints.withTimeout(GIVE_UP_LIMIT), GIVE_UP_LIMIT, err);
-    this.err = err;
   }
 
-  /** Fails if the cluster has no tree. {@code otherwise} then ends the message, and may be empty. */
+  @Override
   public State state(String otherwise) throws IOException {
     Endpoints.Answer answer = nodes.send(Request.get(PATH));
     if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
@@ -64,31 +43,32 @@ public final class RemoteTree {
     return stateOf(answer);
   }
 
-  /**
-   * Closes the tree for sessions, until the result is finished or closed. The request names its attempt. Otherwise a stalled node could
-   * begin a further one later, and drop the pages of this one.
-   */
-  public TreeUpload begin() throws IOException {
+  /** The request names its attempt. Otherwise a stalled node could begin another one later, and drop the pages of this one. */
+  @Override
+  public long begin() throws IOException {
     State seen = state("");
     long nonce = ThreadLocalRandom.current().nextLong(1L << 53);
     Endpoints.Answer answer =
         nodes.send(Request.of("POST", "%s?attempt=%s&zxid=%s&nonce=%s".formatted(PATH, seen.attempt() + 1, seen.zxid(), nonce)));
     boolean isOlderNode = answer.status() == HttpURLConnection.HTTP_BAD_REQUEST; // Release 1.0.0 refuses the parameters.
-    return new TreeUpload(this, stateOf(isOlderNode ? nodes.send(Request.of("POST", PATH)) : answer), err);
+    return stateOf(isOlderNode ? nodes.send(Request.of("POST", PATH)) : answer).attempt();
   }
 
-  void load(long attempt, long after, byte[] lines) throws IOException {
+  @Override
+  public void load(long attempt, long after, byte[] lines) throws IOException {
     String path = "%s/%s/znodes?after=%s".formatted(PATH, attempt, after);
     Endpoints.ok(nodes.send(new Request("POST", path, Map.of("Content-Type", "application/octet-stream"), lines)));
   }
 
-  State finish(long attempt, Tally sent, long zxid) throws IOException {
+  @Override
+  public long finish(long attempt, Tally sent, long zxid) throws IOException {
     return stateOf(nodes.send(Request.json("POST", "%s/%s/finish".formatted(PATH, attempt),
-        Map.of("znodes", sent.znodes(), "checksum", sent.checksum(), "zxid", zxid))));
+        Map.of("znodes", sent.znodes(), "checksum", sent.checksum(), "zxid", zxid)))).zxid();
   }
 
-  void giveUp(long attempt) throws IOException {
-    Endpoints.ok(nodesInHaste.send(Request.of("DELETE", PATH + "/" + attempt)));
+  @Override
+  public boolean giveUp(long attempt) throws IOException {
+    return stateOf(nodesInHaste.send(Request.of("DELETE", PATH + "/" + attempt))).attempt() == attempt;
   }
 
   private static State stateOf(Endpoints.Answer answer) throws IOException {

@@ -2,7 +2,10 @@ package io.flotilla.cli.zookeeper;
 
 import static io.flotilla.cli.common.Json.JSON;
 
+import io.flotilla.backup.calls.TreeCalls;
+import io.flotilla.backup.restore.TreeUpload;
 import io.flotilla.cli.common.EndpointOptions;
+import io.flotilla.cli.common.TerminalContext;
 import io.flotilla.terminal.Interruption;
 import io.flotilla.text.Quantities;
 import io.flotilla.work.CommandFailedException;
@@ -52,11 +55,11 @@ final class ZkImportCommand implements Callable<Integer> {
   private int run() throws IOException, InterruptedException {
     ZooKeeperFolder folder = ZooKeeperFolder.open(dataDir, logDir);
     RemoteTree tree = new RemoteTree(endpoints, spec.commandLine().getErr());
-    RemoteTree.State state = tree.state("");
+    TreeCalls.State state = tree.state("");
     state.requireUnused("stop its clients and delete their znodes, or use a new cluster");
     FolderContent content = read(folder, state);
     Iterator<SavedZnode> znodes = content.znodes().iterator();
-    try (TreeUpload upload = tree.begin()) {
+    try (TreeUpload upload = new TreeUpload(tree, TerminalContext.of(spec))) {
       upload.send(() -> znodes.hasNext() ? Optional.of(znodes.next()) : Optional.empty(), content.znodes().size());
       folder.requireUnchanged();
       long zxid = upload.finish(content.zxid());
@@ -66,7 +69,7 @@ final class ZkImportCommand implements Callable<Integer> {
     return 0;
   }
 
-  private FolderContent read(ZooKeeperFolder folder, RemoteTree.State state) throws IOException, InterruptedException {
+  private FolderContent read(ZooKeeperFolder folder, TreeCalls.State state) throws IOException, InterruptedException {
     FolderContent content;
     try (Replay replay = new Replay(folder, this::say)) {
       content = new FolderContent(replay.run(), state.containerDelayMillis(), System.currentTimeMillis());

@@ -3,6 +3,7 @@ package io.flotilla.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.flotilla.backup.contents.Parts;
 import io.flotilla.backup.repository.Manifest;
 import io.flotilla.backup.repository.Pruning;
 import io.flotilla.backup.repository.Repository;
@@ -11,8 +12,8 @@ import io.flotilla.backup.repository.RunMark;
 import io.flotilla.backup.repository.SliceIndex;
 import io.flotilla.backup.repository.SliceReader;
 import io.flotilla.backup.repository.Sweep;
+import io.flotilla.backup.restore.PieceUpload;
 import io.flotilla.cli.common.EndpointOptions;
-import io.flotilla.cli.common.Retries;
 import io.flotilla.cli.files.MockStore;
 import io.flotilla.cli.files.MockStore.Habit;
 import io.flotilla.cli.files.S3Storage;
@@ -284,9 +285,9 @@ class BucketRepositoryTest {
     });
     target.start();
     try (SliceIndex index = repository.index(backup)) {
-      PartsApi cluster = new PartsApi(new Retries(CommandLine.populateCommand(new Target(),
-          "--endpoint=http://127.0.0.1:" + target.getAddress().getPort()).endpoints.open(), Duration.ZERO, NOWHERE));
-      assertThat(new PieceUpload(cluster, backup.id(), index, new SliceReader(repository.storage())).send(List.of(piece))).isEmpty();
+      PartsApi cluster = new PartsApi(CommandLine.populateCommand(new Target(),
+          "--endpoint=http://127.0.0.1:" + target.getAddress().getPort()).endpoints.open(), Duration.ZERO, NOWHERE);
+      assertThat(new PieceUpload(cluster, backup.id(), index, new SliceReader(repository.storage()), QUIET).send(List.of(piece))).isEmpty();
     } finally {
       target.stop(0);
     }

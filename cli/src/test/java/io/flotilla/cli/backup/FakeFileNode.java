@@ -1,15 +1,18 @@
 package io.flotilla.cli.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.sun.net.httpserver.HttpServer;
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupWriter;
 import io.flotilla.backup.PartRecord;
+import io.flotilla.backup.contents.Parts;
+import io.flotilla.backup.create.NewBackup;
 import io.flotilla.backup.repository.Manifest;
 import io.flotilla.backup.repository.Repository;
 import io.flotilla.backup.repository.Storage;
 import io.flotilla.cli.common.EndpointOptions;
 import io.flotilla.cli.common.Endpoints;
-import io.flotilla.cli.common.Retries;
 import io.flotilla.cluster.access.AccessList;
 import io.flotilla.files.PieceLists;
 import io.flotilla.files.namespace.ObjectInfo;
@@ -32,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -66,8 +70,11 @@ final class FakeFileNode implements AutoCloseable {
 
   FakeFileNode() throws IOException {
     server.createContext("/", exchange -> {
-      byte[] body = exchange.getRequestURI().getPath().equals("/v1/backup") ? file()
-          : bytesOf(PieceLists.read(exchange.getRequestBody().readAllBytes()));
+      byte[] body = switch (exchange.getRequestURI().getPath()) {
+        case "/v1/backup" -> file();
+        case "/v1/backup/parts" -> "{\"cluster\":\"one\"}".getBytes(UTF_8);
+        default -> bytesOf(PieceLists.read(exchange.getRequestBody().readAllBytes()));
+      };
       exchange.getResponseHeaders().add("Connection", "close");
       exchange.sendResponseHeaders(200, body.length);
       exchange.getResponseBody().write(body);
@@ -87,9 +94,8 @@ final class FakeFileNode implements AutoCloseable {
         "--endpoint=http://127.0.0.1:" + server.getAddress().getPort())
         .endpoints.open();
     PrintWriter err = new PrintWriter(Writer.nullWriter());
-    return new RepositoryCreate(new Repository(storage), new PartsApi(new Retries(nodes, Duration.ZERO, err)),
-        new Download(nodes, "id=test", err), false, 10 * OBJECT_BYTES, err)
-        .run(new PartsApi.Cluster("one", new TreeMap<>())).manifest();
+    return new NewBackup(new PartsApi(nodes, Duration.ZERO, err), new NewBackup.Options(Set.of(), false, false), _ -> { })
+        .intoRepository(new Repository(storage), false, 10 * OBJECT_BYTES, _ -> { }).manifest();
   }
 
   private byte[] file() throws IOException {
@@ -111,7 +117,7 @@ final class FakeFileNode implements AutoCloseable {
     return file.toByteArray();
   }
 
-  static SavedRecord.SavedVersion versionOf(String key, List<Piece> pieces) {
+  private static SavedRecord.SavedVersion versionOf(String key, List<Piece> pieces) {
     ObjectInfo info = new ObjectInfo(1, Piece.lengthOf(pieces), 0, "", Optional.empty(), new TreeMap<>());
     return new SavedRecord.SavedVersion(key,
         new Version.StoredVersion(new StoredObject(info, pieces, 0), false, Traits.NONE, List.of(), 0), Optional.empty());

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BackupWriter;
 import io.flotilla.backup.BadFileException;
+import io.flotilla.backup.contents.Summaries;
+import io.flotilla.backup.create.NewBackupFile;
 import io.flotilla.cluster.access.AccessList;
 import io.flotilla.kv.Key;
 import io.flotilla.kv.SavedKey;
@@ -37,7 +39,7 @@ class NewBackupFileTest {
       assertThat(target).doesNotExist();
       assertThat(Files.getPosixFilePermissions(files().getFirst())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
 
-      assertThat(BackupFiles.describe(file.commit(err))).isEqualTo("1 key (3 B) and 0 names, from 1970-01-01T00:00:00Z");
+      assertThat(Summaries.describe(file.commit(_ -> { }))).isEqualTo("1 key (3 B) and 0 names, from 1970-01-01T00:00:00Z");
     }
 
     assertThat(files()).containsExactly(target);
@@ -49,7 +51,7 @@ class NewBackupFileTest {
     try (NewBackupFile file = NewBackupFile.create(folder.resolve("shop.gz"))) {
       writeBackup(file, false);
 
-      assertThatThrownBy(() -> file.commit(err)).isInstanceOf(BadFileException.class).hasMessageContaining("cut off");
+      assertThatThrownBy(() -> file.commit(_ -> { })).isInstanceOf(BadFileException.class).hasMessageContaining("cut off");
     }
     assertThat(folder).isEmptyDirectory();
   }
@@ -61,7 +63,7 @@ class NewBackupFileTest {
       writeBackup(file, true);
       Files.writeString(target, "other");
 
-      assertThatThrownBy(() -> file.commit(err)).hasMessageContaining("exists already");
+      assertThatThrownBy(() -> file.commit(_ -> { })).hasMessageContaining("exists already");
     }
     assertThat(files()).containsExactly(target);
     assertThat(target).hasContent("other");

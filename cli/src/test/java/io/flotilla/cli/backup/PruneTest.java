@@ -4,6 +4,8 @@ import static io.flotilla.cli.common.Json.JSON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.flotilla.backup.BackupReader;
+import io.flotilla.backup.contents.Contents;
+import io.flotilla.backup.contents.Parts;
 import io.flotilla.backup.repository.DamagedException;
 import io.flotilla.backup.repository.FolderStorage;
 import io.flotilla.backup.repository.LocalFile;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.flotilla.backup.PartRecord;
+import io.flotilla.backup.contents.Parts;
 import io.flotilla.backup.repository.FolderStorage;
 import io.flotilla.backup.repository.Manifest;
 import io.flotilla.cli.CapturedCommandLine;

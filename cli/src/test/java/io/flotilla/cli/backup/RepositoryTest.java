@@ -11,7 +11,6 @@ import io.flotilla.backup.repository.Repository;
 import io.flotilla.backup.repository.Retention;
 import io.flotilla.backup.repository.Storage;
 import io.flotilla.cli.CapturedCommandLine;
-import io.flotilla.files.namespace.Piece;
 import io.flotilla.work.CommandContext;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -24,7 +23,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -302,15 +300,6 @@ class RepositoryTest {
     assertThat(new Repository(storage).ids()).map(id -> id.substring(4, 8))
         .containsExactly("0131", "0201", "0208", "0209", "0210");
     assertThat(cli.run("backup", "prune", folder.toString())).isEqualTo(2);
-  }
-
-  @Test
-  void aRestoreCutsAHugeObjectIntoFewEnoughPieces() {
-    List<Piece> tebibyte = LongStream.range(0, 16_384).mapToObj(chunk -> new Piece(chunk, 0, 64 << 20)).toList();
-
-    assertThat(BucketRestore.cut(FakeFileNode.versionOf("k", tebibyte.subList(0, 2))).pieces()).hasSize(32);
-    assertThat(BucketRestore.cut(FakeFileNode.versionOf("k", tebibyte.subList(0, 3_000))).pieces()).hasSizeLessThan(14_000);
-    assertThat(BucketRestore.cut(FakeFileNode.versionOf("k", tebibyte)).pieces()).isEqualTo(tebibyte);
   }
 
   private Storage with(HookedStorage.Hook hook) {

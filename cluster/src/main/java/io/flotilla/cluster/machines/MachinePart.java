@@ -14,6 +14,7 @@ import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.raft.machine.SectionedStateMachine;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
@@ -36,13 +37,14 @@ public final class MachinePart implements BackupPart {
         .<BackupPart>map(id -> new MachinePart(node, id)).toList();
   }
 
-  public static String nameOf(String groupId) {
+  @Override
+  public String name() {
     return PREFIX + GroupKinds.of(groupId);
   }
 
   @Override
-  public String name() {
-    return nameOf(groupId);
+  public Set<String> groupIds() {
+    return Set.of(groupId);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.flotilla.cluster.node;
 
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
@@ -44,6 +45,11 @@ public interface BackupPart {
 
   /** Lower-case letters, digits and hyphens. It is stored in backups. */
   String name();
+
+  /** The groups whose state the part saves. A backup is refused if it would silently lack the group of a service. */
+  default Set<String> groupIds() {
+    return Set.of();
+  }
 
   /** True if in doubt. */
   CompletionStage<Boolean> hasData();

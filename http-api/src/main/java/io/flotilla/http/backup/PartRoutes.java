@@ -1,8 +1,11 @@
 package io.flotilla.http.backup;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.flotilla.backup.BackupHeader;
 import io.flotilla.backup.BadFileException;
 import io.flotilla.backup.PartRecord;
+import io.flotilla.backup.save.ClusterParts;
 import io.flotilla.cluster.backup.BackupNotes;
 import io.flotilla.cluster.backup.BackupNotesClient;
 import io.flotilla.cluster.host.ClusterIdentity;
@@ -126,11 +129,11 @@ public final class PartRoutes {
     UUID backup = BackupIds.required(query);
     long after = query.number("after", 0, Long.MAX_VALUE).orElse(0);
     boolean isLast = BackupRoutes.isTrue(query, "last");
-    BackupPart part = parts.named(name);
     return bodies.read(call.request(), "body", MAX_BODY_BYTES, body -> {
       BackupPart.Load load =
           new BackupPart.Load(backup, after, recordsOf(name, body), isLast, ShardAdmin.unusedRevision(Instant.now()));
-      return BackupAnswers.ofPart(notes.requireLevel().thenCompose(_ -> part.load(load))
+      return BackupAnswers.ofPart(completedFuture(name).thenApply(parts::named)
+          .thenCompose(part -> notes.requireLevel().thenCompose(_ -> part.load(load)))
           .thenApply(loaded -> Answers.json(new LoadedJson(loaded.records(), loaded.isDone(), loaded.missing()))));
     });
   }

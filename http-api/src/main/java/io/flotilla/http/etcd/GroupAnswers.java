@@ -4,13 +4,13 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.flotilla.cluster.ClusterDirectory;
+import io.flotilla.cluster.ClusterView;
 import io.flotilla.etcd.gateway.EtcdGroup;
 import io.flotilla.etcd.wire.EtcdError;
 import io.flotilla.http.Answers;
 import io.flotilla.http.Call;
 import io.flotilla.http.Problem;
 import io.flotilla.http.Response;
-import io.flotilla.http.backup.ClusterParts;
 import java.util.concurrent.CompletionStage;
 
 /** Turns the replies of etcd's group into responses. */
@@ -19,7 +19,11 @@ final class GroupAnswers {
 
   /** Refuses the request in a cluster without the group. A node that has just started does not know yet. */
   static void requireGroup(ClusterDirectory directory) {
-    if (!ClusterParts.groupIdsIn(directory).contains(EtcdGroup.ID)) {
+    ClusterView view = directory.latest();
+    if (view.version() <= 0) {
+      throw Problem.unavailable("this node has not received the list of groups yet", 1).refused();
+    }
+    if (!view.members().containsKey(EtcdGroup.ID)) {
       throw Problem.of(Problem.Kind.NOT_FOUND,
           "the cluster has no keys of etcd; a node creates their group if flotilla.etcd.port is set").refused();
     }

@@ -1,5 +1,6 @@
 package io.flotilla.kv.backup;
 
+import io.flotilla.cluster.node.PartRefusal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -20,6 +21,15 @@ public sealed interface Answer<T> {
 
   default CompletionStage<Answer<T>> now() {
     return CompletableFuture.completedFuture(this);
+  }
+
+  /** The value, or else a {@link PartRefusal}. */
+  default T orThrow() {
+    return switch (this) {
+      case Done<T>(var value) -> value;
+      case Conflict<T>(var detail) -> throw PartRefusal.lasting(detail);
+      case Unavailable<T>(var detail, _) -> throw PartRefusal.temporary(detail);
+    };
   }
 
   /** Continues with the next step if this one is done. */

@@ -6,7 +6,6 @@ import io.flotilla.cluster.planner.ShardMeter;
 import io.flotilla.cluster.registry.GroupKinds;
 import io.flotilla.cluster.registry.Registry;
 import io.flotilla.kv.KvClient;
-import io.flotilla.kv.backup.Backups;
 import io.flotilla.kv.backup.Restores;
 import io.flotilla.kv.cache.NearCaches;
 import io.flotilla.kv.client.KvClients;
@@ -24,12 +23,11 @@ import io.flotilla.kv.table.Tables;
 import java.util.Map;
 import java.util.Optional;
 
-/** The key-value store on a node: the state machine of its groups, the node's own client, the mover of shards, tables, and backups. */
+/** The key-value store on a node: the state machine of its groups, the node's own client, the mover of shards, tables, and restores. */
 public final class KvService implements Service {
   private final CoordinationClient client;
   private final ShardAdmin shards;
   private final ShardMeter meter;
-  private final Backups backups;
   private final Restores restores;
   private final NearCaches caches;
   private final Tables tables;
@@ -45,7 +43,6 @@ public final class KvService implements Service {
     client = new CoordinationClient(store, node.groups(), node.directory(), node.time(), node.newRandom(), node::spawn);
     shards = new ShardAdmin(node.groups(), node.planner(), node.clock());
     meter = new KvShardMeter(node.groups(), node.clock());
-    backups = new Backups(node.groups(), node.time(), node::newRandom);
     restores = new Restores(node.groups(), node.planner(), node.time(), settings.bounds().maxValueBytes());
     caches = new NearCaches(store, node.groups(), node.directory());
     tables = new TableTime(node.clock(), node.time()::after).tablesOf(store);
@@ -60,10 +57,6 @@ public final class KvService implements Service {
 
   public ShardAdmin shards() {
     return shards;
-  }
-
-  public Backups backups() {
-    return backups;
   }
 
   public Restores restores() {
